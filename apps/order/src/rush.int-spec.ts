@@ -106,8 +106,10 @@ async function expensive(steps: readonly Step[], max: number): Promise<string[]>
 /** The same for a sale with many open orders, and for the jobs. */
 async function expensiveInRush(sale: SaleDocument): Promise<string[]> {
   await copy(await paidOrder(sale), 'paid', openOrders);
+  // Paid orders stay for years, so no job may read them all.
+  const withPaid = await expensive(jobs.map(runs), rowsMax);
   await copy(await unpaidOrder(sale), 'open', openOrders);
-  return [...(await expensive(stepsOf(sale), rowsMax)), ...(await expensive(jobs.map(runs), jobRowsMax))];
+  return [...withPaid, ...(await expensive(stepsOf(sale), rowsMax)), ...(await expensive(jobs.map(runs), jobRowsMax))];
 }
 
 describe('in a rush, Postgres reads few rows for each buyer', () => {

@@ -137,10 +137,11 @@ export class RefundStore {
   async ordersPaidBack(limit: number): Promise<{ saleId: string; rid: string; reason: ReleaseReason }[]> {
     await this.database.query({
       name: 'refund-note-paid-back',
-      text: `UPDATE payment p SET state = 'REFUNDED', updated_at = clock_timestamp() FROM refund s, orders o
-        WHERE s.settled_by IS NOT NULL AND p.payment_id = s.payment_id AND p.state = 'CAPTURED' AND p.pays
-          AND o.sale_id = p.sale_id AND o.rid = p.rid AND o.state = 'REFUNDING'
-          AND (SELECT sum(amount) FILTER (WHERE state = 'DONE') FROM refund WHERE payment_id = p.payment_id) >= p.amount`,
+      text: `UPDATE payment p SET state = 'REFUNDED', updated_at = clock_timestamp()
+        WHERE ${stateIs('p.state', 'CAPTURED')} AND p.payment_id = ANY (ARRAY(
+          SELECT p.payment_id FROM orders o JOIN ${payingPayment}
+          WHERE o.state = 'REFUNDING' AND (SELECT count(settled_by) > 0 AND sum(amount) FILTER (WHERE state = 'DONE') >= p.amount
+            FROM refund WHERE payment_id = p.payment_id)))`,
       values: [],
     });
     return this.database.query<{ saleId: string; rid: string; reason: ReleaseReason }>({
