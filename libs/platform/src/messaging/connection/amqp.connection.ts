@@ -1,7 +1,9 @@
 import { EventEmitter } from 'node:events';
+import type { Writable } from 'node:stream';
 import { Logger } from '@nestjs/common';
 import amqp, { type ChannelModel, type RecoveringChannelModel } from 'amqplib';
 import { errorText } from '../../errors.js';
+import { joinWrites } from './join-writes.js';
 
 /**
  * Each purpose has its own connection: if the broker blocks publishing, consumers must still acknowledge messages, and requests must still
@@ -122,6 +124,7 @@ export class AmqpConnection extends EventEmitter<ConnectionEvents> {
     if (this.lastError) this.logger.log('connected again');
     this.lastError = '';
     this.blocked = false;
+    joinWrites((model.connection as unknown as { stream: Writable }).stream);
     this.model = model;
     this.emit('up', model);
   }
