@@ -113,6 +113,7 @@ export class OrderListStore {
    * of it. If several payments are refunded, the newest counts. One statement, because the page of each paid order needs it.
    */
   async later(orders: readonly OrderRow[]): Promise<Map<string, LaterNews>> {
+    if (orders.length === 0) return new Map();
     const rows = await this.database.query<LaterRow>({
       name: 'order-later',
       text: `WITH wanted AS (SELECT * FROM unnest($1::text[], $2::text[], $3::boolean[]) AS w (sale_id, rid, is_paid))

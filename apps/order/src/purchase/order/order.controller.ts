@@ -7,6 +7,7 @@ import {
   type Ask,
   type ExplanationView,
   type Refusal,
+  type ReservationView,
 } from '@floodgate/contracts';
 import { Answers, Database, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -32,16 +33,15 @@ export class OrderController {
   ) {}
 
   @Answers('get-reservation')
-  async getReservation({ rid, accountId }: Ask<'get-reservation'>): Promise<Answer<'get-reservation'>> {
-    const order = await this.orders.find(rid, accountId);
-    if (!order) return notFound();
-    const later = mayChangeLater(order) ? (await this.lists.later([order])).get(rid) : undefined;
-    return accept({ ...reservationView(order, await this.vouchers.itemsOf(order)), ...later });
+  async getReservation(wanted: Ask<'get-reservation'>): Promise<Answer<'get-reservation'>> {
+    return (await this.getReservations({ wanted: [wanted] })).all[0]!;
   }
 
   @Answers('get-reservations')
   async getReservations({ wanted }: Ask<'get-reservations'>): Promise<Answer<'get-reservations'>> {
-    return { all: await Promise.all(wanted.map((one) => this.getReservation(one))) };
+    const orders = await Promise.all(wanted.map(({ rid, accountId }) => this.orders.find(rid, accountId)));
+    const views = await this.reservationViews(orders.filter((order) => order !== null));
+    return { all: orders.map((order) => (order ? accept(views.shift()!) : notFound())) };
   }
 
   @Answers('list-reservations')
@@ -53,14 +53,7 @@ export class OrderController {
   }: Ask<'list-reservations'>): Promise<Answer<'list-reservations'>> {
     const page = await this.lists.ofAccount(accountId, saleId, { limit, cursor });
     if (page === 'invalid-cursor') return refuseCursor();
-    const later = await this.lists.later(page.orders.filter(mayChangeLater));
-    const views = await Promise.all(
-      page.orders.map(async (order) => ({
-        ...reservationView(order, await this.vouchers.itemsOf(order)),
-        ...later.get(order.rid),
-      })),
-    );
-    return accept({ items: views, nextCursor: page.nextCursor });
+    return accept({ items: await this.reservationViews(page.orders), nextCursor: page.nextCursor });
   }
 
   @Answers('get-order')
@@ -102,6 +95,16 @@ export class OrderController {
       number: order.number,
       entries: entries.length > 0 ? entries : await this.refused(order),
     });
+  }
+
+  private async reservationViews(orders: readonly OrderRow[]): Promise<ReservationView[]> {
+    const later = await this.lists.later(orders.filter(mayChangeLater));
+    return Promise.all(
+      orders.map(async (order) => ({
+        ...reservationView(order, await this.vouchers.itemsOf(order)),
+        ...later.get(order.rid),
+      })),
+    );
   }
 
   /** A refused reservation has no ledger entries. The free units at the time of the decision explain the refusal. */
