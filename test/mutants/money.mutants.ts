@@ -3,6 +3,25 @@ import type { Mutant } from '../../tools/commands/src/mutants/mutant.js';
 /** Mutants of refunds, and of calls to payment providers. */
 export const moneyMutants: readonly Mutant[] = [
   {
+    name: 'refund-job-reads-all-payments',
+    guard: 'no job reads the payments of all paid orders',
+    file: 'apps/order/src/payment/refund/refund.store.ts',
+    find: 'AND p.payment_id = ANY (ARRAY(',
+    replace: 'AND lower(p.payment_id) = ANY (ARRAY(',
+    test: { path: 'apps/order/src/rush.int-spec.ts', name: 'in a new database' },
+  },
+  {
+    name: 'a-connection-for-each-cancellation',
+    guard: 'cancellations that wait for their lane leave connections for other buyers',
+    file: 'apps/order/src/closing/order.closer.ts',
+    find: 'sizeMax: 256, batchesInFlightMax: 1,',
+    replace: 'sizeMax: 1, batchesInFlightMax: 256,',
+    test: {
+      path: 'apps/order/src/closing/cancel/cancel-order.int-spec.ts',
+      name: 'leaves connections for other buyers',
+    },
+  },
+  {
     name: 'refund-at-provider-keeps-order',
     guard: 'an order ends when its payment was refunded at the provider',
     file: 'apps/order/src/payment/race/payment.effects.ts',

@@ -1,4 +1,5 @@
 export { Batcher, type BatcherOptions } from './batching/batcher.js';
+export { Batchers, type LaneKey } from './batching/batchers.js';
 export { isolateFailures } from './batching/isolate-failures.js';
 export { pauseBetweenBatchesMs } from './batching/pause-between-batches.js';
 export { collectGarbage } from './collect-garbage.js';

@@ -1,5 +1,5 @@
 import type { ReleaseReason } from '@floodgate/contracts';
-import { classifyFailure, crashPoint, createLogger, Database, errorText, isolateFailures } from '@floodgate/platform';
+import { Batchers, classifyFailure, crashPoint, createLogger, Database, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { NoticeHandler } from '../payment/race/notice.handler.js';
 import { ProviderBusyError, ProviderUnavailableError } from '../payment/provider/payment-provider.js';
@@ -29,6 +29,8 @@ export interface CloseResult {
 const closed: CloseResult = { word: 'closed', problem: null };
 const unknown = (problem: string): CloseResult => ({ word: 'unknown', problem });
 
+/** Closing locks the lane, so a second transaction for the sale would only wait, and occupy a connection meanwhile. */
+export const oneAfterTheOther = { sizeMax: 256, batchesInFlightMax: 1, gathers: true };
 /** Concurrent requests to the provider. */
 const askingMax = 16;
 /** After this time no further payments are closed, because the sweeper's lease of the orders ends a little later. */
@@ -42,6 +44,10 @@ const notAsked: CloseResult = { word: 'unknown', problem: 'the provider was not 
 @Injectable()
 export class OrderCloser {
   private readonly log = createLogger('order-closer');
+  private readonly releases = new Batchers(
+    ([saleId]: [string], orders: ClosingOrder[]) => this.release(saleId, orders),
+    oneAfterTheOther,
+  );
 
   constructor(
     private readonly database: Database,
@@ -70,9 +76,7 @@ export class OrderCloser {
       break;
     }
     const closable = orders.filter((order) => results.get(order.rid)?.word === 'closed');
-    for (const [saleId, group] of Map.groupBy(closable, (order) => order.saleId)) {
-      await this.release(saleId, group, results);
-    }
+    await Promise.all(closable.map(async (order) => results.set(order.rid, await this.closeOrder(order))));
     return results;
   }
 
@@ -100,31 +104,25 @@ export class OrderCloser {
     }
   }
 
-  /** Closes the orders in one transaction. If one of them cannot be closed, the others still are. */
-  private async release(
-    saleId: string,
-    orders: readonly ClosingOrder[],
-    results: Map<string, CloseResult>,
-  ): Promise<void> {
-    await isolateFailures(
-      orders,
-      async (some) => {
-        await this.database.transaction(async (tx) => {
-          // The reason stored with each row since CLOSING takes precedence over this one.
-          await this.arbiter.closeOrders(
-            tx,
-            saleId,
-            some.map((order) => order.rid),
-            some[0]!.reason,
-          );
-          crashPoint('close.before-commit');
-        });
-        crashPoint('close.after-commit');
-      },
-      ({ rid }, error) => {
-        this.log.error({ rid, err: error }, 'an order could not be closed');
-        results.set(rid, unknown(errorText(error)));
-      },
-    );
+  /** If this order cannot be closed, the others of its batch still are. */
+  private async closeOrder(order: ClosingOrder): Promise<CloseResult> {
+    try {
+      return await this.releases.ask([order.saleId], order);
+    } catch (error) {
+      if (classifyFailure(error) === 'infrastructure') throw error;
+      this.log.error({ rid: order.rid, err: error }, 'an order could not be closed');
+      return unknown(errorText(error));
+    }
+  }
+
+  private async release(saleId: string, orders: readonly ClosingOrder[]): Promise<CloseResult[]> {
+    const rids = [...new Set(orders.map((order) => order.rid))];
+    await this.database.transaction(async (tx) => {
+      // The reason stored with each row since CLOSING takes precedence over this one.
+      await this.arbiter.closeOrders(tx, saleId, rids, orders[0]!.reason);
+      crashPoint('close.before-commit');
+    });
+    crashPoint('close.after-commit');
+    return orders.map(() => closed);
   }
 }

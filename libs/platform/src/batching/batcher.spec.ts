@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import { InfrastructureError } from '../errors.js';
 import { Batcher } from './batcher.js';
+import { Batchers, type LaneKey } from './batchers.js';
 import { pauseBetweenBatchesMs } from './pause-between-batches.js';
 
 /** Returns a batcher whose work waits for `release`, and the list of batches that it has run. */
@@ -138,4 +139,18 @@ describe('Batcher', () => {
     });
     await expect(batcher.ask(1)).rejects.toThrow('2 answers to 1 questions');
   });
+});
+
+it('Batchers joins only questions with the same key', async () => {
+  const batchers = new Batchers<LaneKey, string, string>(
+    async ([saleId, lane], asks) => asks.map(() => `${saleId} ${lane} ${asks.join('')}`),
+    { sizeMax: 10, batchesInFlightMax: 1, gathers: true },
+  );
+  const answers = await Promise.all([
+    batchers.ask(['s', 1], 'a'),
+    batchers.ask(['s', 11], 'b'),
+    batchers.ask(['s1', 1], 'c'),
+    batchers.ask(['s', 1], 'd'),
+  ]);
+  expect(answers).toEqual(['s 1 ad', 's 11 b', 's1 1 c', 's 1 ad']);
 });

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { drawnNumber, pseudonymOf, type Refusal, type SaleDocument } from '@floodgate/contracts';
-import { Batcher, InfrastructureError } from '@floodgate/platform';
+import { Batchers, InfrastructureError } from '@floodgate/platform';
 import { Backlog } from '../../limits/backlog.js';
 import { TokenBuckets } from '../../limits/token-buckets.js';
 import { Services, isRefusal } from '../../services.js';
@@ -25,7 +25,11 @@ interface Joining {
 @Injectable()
 export class WaitingLineClient {
   private readonly letIn = new TokenBuckets(1_024);
-  private readonly batchers = new Map<string, Batcher<Joining, number>>();
+  private readonly batchers = new Batchers<[saleId: string], Joining, number>((_, all) => this.ask(all), {
+    sizeMax: 500,
+    batchesInFlightMax: 2,
+    paceMs: () => (this.waitingLines.areCalling ? paceMs : 0),
+  });
 
   constructor(
     private readonly services: Services,
@@ -55,7 +59,7 @@ export class WaitingLineClient {
     const draw = waitingLine ? this.waitingLines.drawOf(document, waitingLine) : null;
     const drawn = draw ? drawnNumber(draw.key, pseudonym, draw.joined) : 0;
     try {
-      const number = await this.batcherOf(document.saleId).ask({ document, pseudonym, drawn });
+      const number = await this.batchers.ask([document.saleId], { document, pseudonym, drawn });
       return { number: number || drawn, pseudonym };
     } catch (error) {
       if (!(error instanceof UnansweredError)) throw error;
@@ -65,20 +69,6 @@ export class WaitingLineClient {
 
   drawAtMs(document: SaleDocument): number {
     return this.waitingLines.drawAtMs(document, this.switches.values['line.draw-seconds']);
-  }
-
-  private batcherOf(saleId: string): Batcher<Joining, number> {
-    let batcher = this.batchers.get(saleId);
-    if (!batcher) {
-      if (this.batchers.size >= 1_000) this.batchers.clear(); // Running requests still finish.
-      batcher = new Batcher((all) => this.ask(all), {
-        sizeMax: 500,
-        batchesInFlightMax: 2,
-        paceMs: () => (this.waitingLines.areCalling ? paceMs : 0),
-      });
-      this.batchers.set(saleId, batcher);
-    }
-    return batcher;
   }
 
   private async ask(all: Joining[]): Promise<number[]> {

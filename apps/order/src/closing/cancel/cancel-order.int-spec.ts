@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { eventually } from '@floodgate/platform/testing';
+import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
 
 let harness: OrderHarness;
@@ -142,6 +143,27 @@ describe('cancel-order', () => {
     expect(outcomes.slice(0, 20)).toEqual(Array.from({ length: 20 }, () => cancelled(placed)));
     expect(await harness.state(placed)).toBe('CLOSED cancelled-by-buyer');
     expect(await harness.units(placed)).toEqual({ held: 0, sold: 0, free: 10 });
+  });
+
+  it('leaves connections for other buyers while many cancellations wait for the lane', async () => {
+    const sale = await harness.sale({}, 50);
+    const other = await harness.order();
+    const all = Array.from({ length: 12 }, () => harness.reserved(sale));
+    for (let nth = 0; nth < 12; nth++) all.push(await harness.order(sale));
+    const count = async (from: string) => (await harness.database.query(`SELECT FROM ${from}`)).length;
+    const outcomes = await harness.database.transaction(async (tx) => {
+      await lockStock(tx, sale.saleId, new Map([[0, []]]));
+      const asked = all.map((one) => harness.cancel(one, { reservation: { ...one.reservation, lane: 0 } }));
+      await eventually(async () =>
+        expect(await count(`orders WHERE sale_id = '${sale.saleId}' AND state = 'CLOSING'`)).toBe(12),
+      );
+      expect(await harness.cancel(other)).toEqual(cancelled(other));
+      const pid = (await tx.query<{ pid: number }>('SELECT pg_backend_pid() AS pid'))[0]!.pid;
+      expect(await count(`pg_stat_activity WHERE ${pid} = ANY (pg_blocking_pids(pid))`)).toBeLessThanOrEqual(2);
+      return asked;
+    });
+    expect(await Promise.all(outcomes)).toEqual(all.map((one) => cancelled(one)));
+    expect(await harness.units(sale)).toEqual({ held: 0, sold: 0, free: 50 });
   });
 
   it("answers NOT_FOUND for another account's order and for reservations that Redis does not have", async () => {

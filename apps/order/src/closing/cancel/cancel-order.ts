@@ -6,15 +6,16 @@ import {
   type Outcome,
   type Refusal,
   type ReleaseReason,
+  type Reservation,
 } from '@floodgate/contracts';
-import { crashPoint, Database, type Transaction } from '@floodgate/platform';
+import { Batchers, crashPoint, Database, type LaneKey, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { IdempotencyKeyStore, type KeyScope } from '../../idempotency/idempotency-key.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
-import { OrderCloser } from '../order.closer.js';
+import { oneAfterTheOther, OrderCloser } from '../order.closer.js';
 
 export type Cancelled = { replayed: boolean; cancelled: { id: string; state: string } };
 
@@ -33,6 +34,11 @@ const leaseSeconds = 2;
 /** Cancels an unpaid order for its buyer: before it exists, while it waits for payment, or while it is stuck. */
 @Injectable()
 export class CancelOrder {
+  private readonly unplaced = new Batchers(
+    (lane: LaneKey, all: Reservation[]) => this.tombstone(lane, all),
+    oneAfterTheOther,
+  );
+
   constructor(
     private readonly database: Database,
     private readonly orders: OrderStore,
@@ -117,8 +123,12 @@ export class CancelOrder {
     if (saleId === null || reservation?.rid !== rid || reservation.accountId !== accountId)
       return refuse('NOT_FOUND', 'no such order');
     const { lane, ...reserved } = reservation;
-    await this.commit((tx) => this.arbiter.tombstone(tx, saleId, lane, reserved, reason));
-    return null;
+    return this.unplaced.ask([saleId, lane], reserved);
+  }
+
+  private async tombstone([saleId, lane]: LaneKey, reservations: readonly Reservation[]): Promise<null[]> {
+    await this.commit((tx) => this.arbiter.tombstone(tx, saleId, lane, reservations, reason));
+    return reservations.map(() => null);
   }
 
   private async commit<T>(work: (tx: Transaction) => Promise<T>): Promise<T> {

@@ -1,7 +1,13 @@
 import type { Refusal } from '@floodgate/contracts';
-import { Batcher, Database, pauseBetweenBatchesMs, type BatcherOptions, type Transaction } from '@floodgate/platform';
+import {
+  Batchers,
+  Database,
+  pauseBetweenBatchesMs,
+  type BatcherOptions,
+  type LaneKey,
+  type Transaction,
+} from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import QuickLRU from 'quick-lru';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import type { RefundCall } from '../dialect/dialect.js';
 import { PartnerTaskStore } from '../task/partner-task.store.js';
@@ -21,13 +27,11 @@ const together: BatcherOptions = {
   gathers: true,
   paceMs: (tookMs) => pauseBetweenBatchesMs(50, tookMs),
 };
-/** More than the lanes that get orders at the same time. */
-const lanesMax = 1_000;
 
 /** Makes all changes of partners' orders. Each is decided again under the locks, because the caller's copy of the order may be old. */
 @Injectable()
 export class LaneWriter {
-  private readonly lanes = new QuickLRU<string, Batcher<Write, Refusal | null>>({ maxSize: lanesMax });
+  private readonly lanes = new Batchers((lane: LaneKey, writes: Write[]) => this.commit(lane, writes), together);
 
   constructor(
     private readonly database: Database,
@@ -44,13 +48,10 @@ export class LaneWriter {
       const change = changeOf(order, cause);
       return 'ok' in change ? change : null;
     }
-    const { saleId, lane } = place;
-    const name = `${saleId}/${lane}`;
-    if (!this.lanes.has(name)) this.lanes.set(name, new Batcher((all) => this.commit(saleId, lane, all), together));
-    return this.lanes.get(name)!.ask({ partner, orderId, cause });
+    return this.lanes.ask([place.saleId, place.lane], { partner, orderId, cause });
   }
 
-  private commit(saleId: string, lane: number, writes: readonly Write[]): Promise<(Refusal | null)[]> {
+  private commit([saleId, lane]: LaneKey, writes: readonly Write[]): Promise<(Refusal | null)[]> {
     return this.database.transaction(async (tx) => {
       await lockStock(tx, saleId, new Map([[lane, []]]));
       await this.booking.lock(tx, saleId, await this.orders.lock(tx, writes));

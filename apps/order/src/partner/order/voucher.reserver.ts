@@ -1,7 +1,6 @@
 import { packItems, type Attempt, type AttemptResult, type View } from '@floodgate/contracts';
-import { Batcher, InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
+import { Batchers, InfrastructureError, RequestClient, RequestError, type LaneKey } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import QuickLRU from 'quick-lru';
 import type { Place } from './partner-order.js';
 
 /** `held`: the unit is reserved, and its order is being created. `unknown`: repeat the attempt. */
@@ -10,8 +9,7 @@ export type Reserved = 'held' | 'unknown' | View.PartnerReason;
 const timeoutMs = 2_000;
 /** After this time, seckill ignores the request. A late reservation ends unpaid, or a repeated attempt finds it. */
 const goodForMs = 10_000;
-/** More than the lanes that get orders at the same time. */
-const lanesMax = 1_000;
+const together = { sizeMax: 256, batchesInFlightMax: 2, gathers: true };
 
 const meanings = {
   reserved: 'held',
@@ -32,27 +30,17 @@ const meanings = {
 /** Reserves vouchers through the same request as any buyer, many in one message. */
 @Injectable()
 export class VoucherReserver {
-  private readonly lanes = new QuickLRU<string, Batcher<Attempt, Reserved>>({ maxSize: lanesMax });
+  private readonly lanes = new Batchers((lane: LaneKey, attempts: Attempt[]) => this.send(lane, attempts), together);
 
   constructor(private readonly client: RequestClient) {}
 
   /** @param isPaid the buyer has paid, so the sale's window and a pause do not apply */
   reserve({ saleId, lane, itemId, accountId }: Place, rid: string, isPaid: boolean): Promise<Reserved> {
-    const name = `${saleId}/${lane}`;
-    if (!this.lanes.has(name))
-      this.lanes.set(
-        name,
-        new Batcher((attempts) => this.send(saleId, lane, attempts), {
-          sizeMax: 256,
-          batchesInFlightMax: 2,
-          gathers: true,
-        }),
-      );
     const items = packItems([{ itemId, quantity: 1 }]);
-    return this.lanes.get(name)!.ask({ rid, accountId, ipHash: '', gate: isPaid ? 'readmitted' : 'clear', items });
+    return this.lanes.ask([saleId, lane], { rid, accountId, ipHash: '', gate: isPaid ? 'readmitted' : 'clear', items });
   }
 
-  private async send(saleId: string, lane: number, attempts: Attempt[]): Promise<Reserved[]> {
+  private async send([saleId, lane]: LaneKey, attempts: Attempt[]): Promise<Reserved[]> {
     try {
       const vector = { saleId, lane, deadlineAtMs: Date.now() + goodForMs, attempts };
       return (await this.client.ask('reserve', vector, { timeoutMs })).results.map(({ word }) => meanings[word]);

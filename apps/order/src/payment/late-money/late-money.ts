@@ -87,7 +87,7 @@ export class LateMoney {
       tx,
       late.saleId,
       late.lane,
-      { rid, accountId, ipHash, items, number, reservedAtMs: reservedAt.getTime() },
+      [{ rid, accountId, ipHash, items, number, reservedAtMs: reservedAt.getTime() }],
       'order-rejected',
     );
   }

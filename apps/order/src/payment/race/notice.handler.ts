@@ -1,6 +1,13 @@
-import { Batcher, createLogger, Database, pauseBetweenBatchesMs, type BatcherOptions } from '@floodgate/platform';
+import {
+  Batcher,
+  Batchers,
+  createLogger,
+  Database,
+  pauseBetweenBatchesMs,
+  type BatcherOptions,
+  type LaneKey,
+} from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import QuickLRU from 'quick-lru';
 import { LaneNoticeHandler, type NoticeOutcome, type PaymentNotice } from './lane-notice.handler.js';
 import { PaymentEventStore } from './payment-event.store.js';
 import type { ProviderNotice, ProviderPayment } from '../provider/payment-provider.js';
@@ -19,8 +26,6 @@ const togetherInLane: BatcherOptions = {
   paceMs: (tookMs) => pauseBetweenBatchesMs(50, tookMs),
 };
 const togetherFound: BatcherOptions = { sizeMax: 256, batchesInFlightMax: 2, gathers: true, paceMs: () => 25 };
-/** More than the lanes that get notices at the same time. If one is forgotten too early, its notices only wait longer. */
-const lanesMax = 1_000;
 const isAlarming = (outcome: NoticeOutcome): boolean =>
   outcome === 'report' || (outcome in earlyOutcomes && earlyOutcomes[outcome as EarlyOutcome].action === 'report');
 
@@ -29,7 +34,10 @@ const isAlarming = (outcome: NoticeOutcome): boolean =>
 export class NoticeHandler {
   private readonly log = createLogger('payment');
   private readonly finder: Batcher<string, KnownPayment | null>;
-  private readonly lanes = new QuickLRU<string, Batcher<PaymentNotice, NoticeOutcome>>({ maxSize: lanesMax });
+  private readonly lanes = new Batchers<LaneKey, PaymentNotice, NoticeOutcome>(
+    ([saleId, lane], all) => this.laneHandler.handle(saleId, lane, all),
+    togetherInLane,
+  );
 
   constructor(
     private readonly database: Database,
@@ -49,7 +57,7 @@ export class NoticeHandler {
     const payment = await this.finder.ask(notice.paymentId);
     const outcome =
       payment?.provider === provider
-        ? await this.inLane({ provider, notice, payment })
+        ? await this.lanes.ask([payment.saleId, payment.lane], { provider, notice, payment })
         : await this.noteUnknown(provider, notice);
     const { id, type, paymentId } = notice;
     this.log[isAlarming(outcome) ? 'warn' : 'debug'](
@@ -78,18 +86,6 @@ export class NoticeHandler {
     // Another refund may have been made since the last answer, so the total belongs to the event's id.
     const notice = noticeOf(payment, 'partly-refunded', `${refundId}.${returned}`);
     return this.handle(provider, { ...notice, amount: { ...amount, amount: returned }, refundId });
-  }
-
-  private inLane(received: PaymentNotice): Promise<NoticeOutcome> {
-    const { saleId, lane } = received.payment;
-    const name = `${saleId}/${lane}`;
-    let batcher = this.lanes.get(name);
-    if (!batcher)
-      this.lanes.set(
-        name,
-        (batcher = new Batcher((all) => this.laneHandler.handle(saleId, lane, all), togetherInLane)),
-      );
-    return batcher.ask(received);
   }
 
   private async noteUnknown(provider: string, notice: ProviderNotice): Promise<NoticeOutcome> {

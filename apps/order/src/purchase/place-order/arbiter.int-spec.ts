@@ -135,7 +135,7 @@ describe('the arbiter', () => {
   it('does not create an order for a reservation that was cancelled first', async () => {
     const sale = await at.sale();
     const reservation = at.reservation(sale);
-    const cancel = () => at.tx((tx) => at.arbiter.tombstone(tx, sale, 0, reservation, 'cancelled-by-buyer'));
+    const cancel = () => at.tx((tx) => at.arbiter.tombstone(tx, sale, 0, [reservation], 'cancelled-by-buyer'));
     expect(await cancel()).toBe('written');
     expect(await cancel()).toBe('existed');
     await at.place(sale, [reservation]);

@@ -86,18 +86,18 @@ export class Arbiter {
   }
 
   /**
-   * Writes a CLOSED order for a reservation whose message has not arrived yet, so that this message cannot create an
-   * order later. Returns `existed`, and writes nothing, if the reservation has an order already; the caller then closes
-   * that order.
+   * Writes a CLOSED order for each reservation whose message has not arrived yet, so that this message cannot create an
+   * order later. Skips reservations that have an order already; the caller then closes that order. Returns `existed` if
+   * all have one.
    */
   async tombstone(
     tx: Transaction,
     saleId: string,
     lane: number,
-    reservation: Reservation,
+    reservations: readonly Reservation[],
     reason: ReleaseReason,
   ): Promise<'written' | 'existed'> {
-    const { work, fresh } = await this.lockReservations(tx, saleId, lane, [reservation]);
+    const { work, fresh } = await this.lockReservations(tx, saleId, lane, reservations);
     await this.refuse(work, lane, fresh, reason);
     return fresh.length > 0 ? 'written' : 'existed';
   }

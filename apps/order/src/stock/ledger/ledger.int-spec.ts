@@ -205,7 +205,7 @@ describe('the ledger', () => {
             if (step.do === 'close') await at.close(sale, [target.rid]);
             if (step.do === 'again') await at.place(sale, [target, target]);
             if (step.do === 'tombstone')
-              await at.tx((tx) => at.arbiter.tombstone(tx, sale, 0, target, 'cancelled-by-buyer'));
+              await at.tx((tx) => at.arbiter.tombstone(tx, sale, 0, [target], 'cancelled-by-buyer'));
             if (step.do === 'closing')
               await at.tx((tx) => at.orders.startClosing(tx, sale, [target.rid], 'payment-timeout'));
             if (step.do === 'refund')

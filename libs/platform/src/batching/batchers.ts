@@ -1,0 +1,25 @@
+import QuickLRU from 'quick-lru';
+import { Batcher, type BatcherOptions } from './batcher.js';
+
+/** More than the sales or lanes that are busy at the same time. A batcher that is forgotten still answers the questions that it has. */
+const batchersMax = 1_000;
+
+/** A {@link Batcher} for each key, such as a sale and a lane. */
+export class Batchers<Key extends readonly (string | number)[], A, R> {
+  private readonly all = new QuickLRU<string, Batcher<A, R>>({ maxSize: batchersMax });
+
+  constructor(
+    private readonly run: (key: Key, asks: A[]) => Promise<readonly R[]>,
+    private readonly options: BatcherOptions,
+  ) {}
+
+  ask(key: Key, ask: A): Promise<R> {
+    const name = key.join('/');
+    let batcher = this.all.get(name);
+    if (!batcher) this.all.set(name, (batcher = new Batcher((asks) => this.run(key, asks), this.options)));
+    return batcher.ask(ask);
+  }
+}
+
+/** The key of batches for one lane of a sale. */
+export type LaneKey = readonly [saleId: string, lane: number];
