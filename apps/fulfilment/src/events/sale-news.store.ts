@@ -103,8 +103,8 @@ export class SaleNewsStore {
       `WITH before AS (SELECT merchant_no, sold_out FROM sale_news WHERE sale_id = $1 AND read_at_ms < $3 FOR UPDATE),
          changed AS (UPDATE sale_news s SET sold_out = $2::text[], read_at_ms = $3 FROM before WHERE s.sale_id = $1)
        INSERT INTO new_event (merchant_no, type, subject)
-       SELECT merchant_no, 'item.sold-out', id FROM before, unnest($2::text[]) AS id WHERE id <> ALL (sold_out)
-       UNION ALL SELECT merchant_no, 'item.back', id FROM before, unnest(sold_out) AS id WHERE id <> ALL ($2::text[])`,
+       SELECT merchant_no, 'item.sold-out', id FROM before, LATERAL (SELECT unnest($2::text[]) EXCEPT SELECT unnest(sold_out) ORDER BY 1) AS n (id)
+       UNION ALL SELECT merchant_no, 'item.back', id FROM before, LATERAL (SELECT unnest(sold_out) EXCEPT SELECT unnest($2::text[]) ORDER BY 1) AS n (id)`,
       [saleId, texts(soldOut), readAtMs],
     );
   }
