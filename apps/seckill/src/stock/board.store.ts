@@ -154,9 +154,14 @@ function readItems(stock: string[]): LaneView['items'] {
   const items: LaneView['items'] = [];
   const held = { unsettled: new Map<string, number>(), moving: new Map<string, number>() };
   for (let i = 0; i < stock.length; i += 2) {
-    const [itemId, kind] = (stock[i] as string).split('|') as [string, string | undefined];
-    if (kind === undefined) items.push({ itemId, available: Number(stock[i + 1]), unsettled: 0, moving: 0 });
-    else if (kind === 'unsettled' || kind === 'moving') held[kind].set(itemId, Number(stock[i + 1]));
+    // Without `split`, which took a sixth of seckill's time in a sale with thousands of items.
+    const field = stock[i] as string;
+    const bar = field.indexOf('|');
+    const units = Number(stock[i + 1]);
+    if (bar === -1) items.push({ itemId: field, available: units, unsettled: 0, moving: 0 });
+    else if (units === 0) continue;
+    else if (field.endsWith('|unsettled')) held.unsettled.set(field.slice(0, bar), units);
+    else if (field.endsWith('|moving')) held.moving.set(field.slice(0, bar), units);
   }
   for (const item of items) {
     item.unsettled = held.unsettled.get(item.itemId) ?? 0;
