@@ -30,7 +30,7 @@ export class Stage {
   readonly attempts = new Map<string, Attempt>();
   /** By reservation id. */
   readonly purchases = new Map<string, Purchase>();
-  /** Only for attempts, so that they do not queue behind polls. */
+  /** Only for attempts, so that they do not queue behind polls. Few connections would make them wait here, not at the gateway. */
   readonly rush: HttpClient;
   /** For payments and cancellations, so that they do not queue behind polls. */
   readonly till: HttpClient;
@@ -50,9 +50,9 @@ export class Stage {
     private readonly options: { addressOf?: (buyer: string) => string; onAnswer?: Listener } = {},
   ) {
     const { onAnswer } = options;
-    this.rush = new HttpClient(run.gatewayUrl, 128, onAnswer);
-    this.till = new HttpClient(run.gatewayUrl, 32, onAnswer);
-    this.calm = new HttpClient(run.gatewayUrl, 32, onAnswer);
+    this.rush = new HttpClient(run.gatewayUrl, 512, onAnswer);
+    this.till = new HttpClient(run.gatewayUrl, 128, onAnswer);
+    this.calm = new HttpClient(run.gatewayUrl, 128, onAnswer);
     this.streams = new HttpClient(run.gatewayUrl, streamsMax);
   }
 
