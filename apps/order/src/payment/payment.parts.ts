@@ -37,6 +37,7 @@ import { SettlementController } from './settlement/settlement.controller.js';
 import { SettlementDesk } from './settlement/settlement.desk.js';
 import { SettlementStore } from './settlement/settlement.store.js';
 import { SettlementTimer } from './settlement/settlement.timer.js';
+import { OpenedPayments } from './start/opened-payments.js';
 import { PaymentClaims } from './start/payment.claims.js';
 import { StartPayment } from './start/start-payment.js';
 
@@ -71,6 +72,7 @@ export const paymentParts = {
     LaneNoticeHandler,
     NoticeHandler,
     PurgedPayments,
+    OpenedPayments,
     PaymentClaims,
     StartPayment,
     RefundWorker,

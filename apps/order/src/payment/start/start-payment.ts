@@ -14,6 +14,7 @@ import type { BoundAnswer } from '../../idempotency/idempotency-key.store.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
 import { takersOf } from './amount-fault.js';
+import { OpenedPayments } from './opened-payments.js';
 import { PaymentClaims, scopeOf } from './payment.claims.js';
 import { fingerprintOf } from './start-answer.js';
 import { PaymentRefusedError, ProviderBusyError, ProviderUnavailableError } from '../provider/payment-provider.js';
@@ -32,6 +33,7 @@ export class StartPayment {
 
   constructor(
     private readonly claims: PaymentClaims,
+    private readonly opened: OpenedPayments,
     private readonly orders: OrderStore,
     private readonly providers: PaymentProviders,
     private readonly returnAddresses: ReturnAddresses,
@@ -59,7 +61,7 @@ export class StartPayment {
     const { payment } = claim;
     const redirectUrl = payment.redirectUrl ?? (await this.openAtProvider(payment));
     if (typeof redirectUrl !== 'string') return redirectUrl;
-    const binding = await this.claims.bind({ scope: scopeOf(ask), payment, redirectUrl, fingerprint });
+    const binding = await this.opened.store({ scope: scopeOf(ask), payment, redirectUrl, fingerprint });
     crashPoint('payment.after-commit');
     if (!binding) return this.closedMeanwhile(ask);
     return answerOf(binding.bound, fingerprint, !binding.first);
