@@ -30,6 +30,7 @@ export { channelKinds, channelTopics } from './views/channel.views.js';
 export { eventTypes } from './views/event.views.js';
 export * from './requests/code.requests.js';
 export { maySeeSale, merchantOf, noticesMax, readsMax, seesAllSales, seesRecipients } from './requests/fields.js';
+export { merchantFor } from './requests/merchant-scope.js';
 export type { Actor } from './requests/fields.js';
 export { exportFormats, type ExportFormat } from './requests/order-export.requests.js';
 export { parcelsMax, parcelSteps, type ParcelStep } from './requests/parcel.requests.js';

@@ -1,9 +1,8 @@
-import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, refuse, merchantFor, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { EventDocuments } from './event-documents.js';
 import { EventStore } from './event.store.js';
-import { merchantFor } from './merchant-scope.js';
 
 /** Returns events to merchants' systems that ask for them. */
 @Controller()

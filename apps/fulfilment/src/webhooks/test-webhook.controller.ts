@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, refuse, merchantFor, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Database, isoTime, Outbox } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { merchantFor } from '../events/merchant-scope.js';
 import { WebhookSender } from './webhook.sender.js';
 import { WebhookStore } from './webhook.store.js';
 

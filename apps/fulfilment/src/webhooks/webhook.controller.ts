@@ -1,8 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { accept, refuse, refuseField, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
+import { accept, refuse, refuseField, merchantFor, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
 import { Answers, Database, isoTime, OutboundClient, Outbox, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { merchantFor } from '../events/merchant-scope.js';
 import { WebhookSecrets } from './webhook.secrets.js';
 import { WebhookStore, viewOf, type StoredWebhook } from './webhook.store.js';
 

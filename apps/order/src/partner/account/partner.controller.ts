@@ -1,6 +1,6 @@
 import {
   accept,
-  merchantOf,
+  merchantFor,
   refuse,
   refuseField,
   skuRule,
@@ -33,14 +33,14 @@ export class PartnerController {
 
   @Answers('list-partners')
   async list(ask: Ask<'list-partners'>): Promise<Answer<'list-partners'>> {
-    const owner = ownerOf(ask);
+    const owner = merchantFor(ask.actor, ask.merchantId);
     return typeof owner === 'string' ? accept({ items: await this.partners.list(this.database, owner) }) : owner;
   }
 
   @Answers('save-partner')
   async save(ask: Ask<'save-partner'>): Promise<Answer<'save-partner'>> {
     const { actor, name, dialect, callbackUrl, clientKey, secret } = ask;
-    const merchantId = ownerOf(ask);
+    const merchantId = merchantFor(ask.actor, ask.merchantId);
     if (typeof merchantId !== 'string') return merchantId;
     const refusal = faultOf(ask) ?? (callbackUrl && (await this.outbound.refusalOf(callbackUrl, '/callbackUrl')));
     if (refusal) return refusal;
@@ -95,7 +95,7 @@ export class PartnerController {
   }
 
   private async change<T>(one: One, work: (tx: Transaction, partner: Partner) => Promise<T>): Promise<T | Refusal> {
-    const owner = ownerOf(one);
+    const owner = merchantFor(one.actor, one.merchantId);
     if (typeof owner !== 'string') return owner;
     return this.database.transaction(async (tx) => {
       const partner = await this.partners.lock(tx, owner, one.name);
@@ -110,17 +110,6 @@ export class PartnerController {
 }
 
 const logged = ({ dialect, skuIds, callbackUrl }: Partner) => ({ dialect, skuIds, callbackUrl });
-
-/** The merchant whose partners this person gets: their own, or as an operator the one that the request names. */
-function ownerOf({ actor, merchantId: wanted }: Ask<'list-partners'>): string | Refusal {
-  const own = actor.roles.includes('merchant') ? merchantOf(actor) : null;
-  const merchantId = wanted ?? own;
-  if (merchantId === null)
-    return refuseField('/query/merchantId', 'is needed', 'An operator must name the merchant with merchantId.');
-  return merchantId === own || actor.roles.includes('operator')
-    ? merchantId
-    : refuse('FORBIDDEN', 'Merchants get only their own partners.');
-}
 
 function faultOf({ dialect, clientKey, skuIds }: Ask<'save-partner'>): Refusal | null {
   const known = [...dialects.keys()].join(', ');

@@ -1,6 +1,7 @@
-import { merchantOf, refuse, refuseField, type Actor, type Refusal } from '@floodgate/contracts';
+import { refuse, refuseField, type Refusal } from '../errors.js';
+import { merchantOf, type Actor } from './fields.js';
 
-/** The merchant whose events and webhooks this person gets: their own, or as an operator the one that the request names. */
+/** The merchant whose events, webhooks or partners this person gets: their own, or as an operator the one that the request names. */
 export function merchantFor(actor: Actor, wanted: string | null): string | Refusal {
   const own = actor.roles.includes('merchant') ? merchantOf(actor) : null;
   const merchantId = wanted ?? own;
@@ -8,5 +9,5 @@ export function merchantFor(actor: Actor, wanted: string | null): string | Refus
     return refuseField('/query/merchantId', 'is needed', 'An operator must name the merchant with merchantId.');
   return merchantId === own || actor.roles.includes('operator')
     ? merchantId
-    : refuse('FORBIDDEN', 'Merchants get only their own events.');
+    : refuse('FORBIDDEN', 'Merchants get only their own events, webhooks and partners.');
 }
