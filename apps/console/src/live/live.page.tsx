@@ -13,6 +13,7 @@ import { useLiveSale } from './follow-sale.js';
 import { Items } from './items.js';
 import { Line } from './line.js';
 import './live.css';
+import './wall.css';
 import { useLiveTexts } from './live.texts.js';
 import { Preflight } from './preflight.js';
 import { Refusals } from './refusals.js';

@@ -6,6 +6,7 @@ import { Exports } from './exports.js';
 import { OrderList } from './order-list.js';
 import { OrderPanel } from './order-panel.js';
 import './orders.css';
+import './slips.css';
 import { Slips } from './slips.js';
 
 /** Paid orders: find, pack, ship, refund and export them. */
