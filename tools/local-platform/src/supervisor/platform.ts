@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
-import { loadToolsConfig, repositoryRoot } from '../config.js';
+import { floodgateDir, loadToolsConfig, repositoryRoot } from '../config.js';
 import { PrivateInfra, type InfraUrls } from '../infra/private-infra.js';
 import type { ServerName } from '../infra/server-programs.js';
 import { loadSecrets, loadWallets, type Secrets } from '../infra/secrets.js';
@@ -266,8 +266,8 @@ function appSpec(
     launch: () => {
       if (isSandbox(name)) mkdirSync(path.dirname(bookFile(context.stateDir, name)), { recursive: true, mode: 0o700 });
       const args = [...nodeFlagsOf(name), main];
-      // Node writes compiled code to this folder when a service ends, and reads it at the next start.
-      const compiled = { NODE_COMPILE_CACHE: path.join(context.stateDir, 'compiled') };
+      // Node writes compiled code to this folder when a service ends, and reads it at the next start. All platforms share it.
+      const compiled = { NODE_COMPILE_CACHE: path.join(floodgateDir(), 'compiled') };
       const env = { ...compiled, ...serviceEnvironment(name, context), ...overrides };
       return Promise.resolve({ command: process.execPath, args, env, logFile: path.join(logDir, `${name}.log`) });
     },
