@@ -73,6 +73,7 @@ describe('promise: a process that dies in the middle of a sale causes no loss', 
   it('first-week ends clean although every process was killed once in the middle, one after the other', async () => {
     const { scenario, csv } = loadScenario('first-week');
     const attempts = { ...scenario.attempts, seconds: rushSeconds } as typeof scenario.attempts;
+    const manners = { ...scenario.manners, thinkMs: [200, 2_500] as [number, number] };
     const report = path.join(folder, 'report.json');
     const lines: string[] = [];
     const note = (line: string): void => void lines.push(line);
@@ -81,7 +82,7 @@ describe('promise: a process that dies in the middle of a sale causes no loss', 
     const killing = killEach(abort.signal, note);
     killing.catch(() => abort.abort());
     try {
-      const { verdict } = await play({ scenario: { ...scenario, attempts }, csv }, options);
+      const { verdict } = await play({ scenario: { ...scenario, attempts, manners }, csv }, options);
       await killing;
       expect({ verdict, report: JSON.parse(readFileSync(report, 'utf8')) }).toMatchObject({
         verdict: 'clean',

@@ -22,6 +22,7 @@ function scenarioOf({ scenario }: ReturnType<typeof loadScenario>): Scenario {
   return {
     ...scenario,
     sale: { ...scenario.sale, perAccount: 1 },
+    manners: { ...scenario.manners, thinkMs: [200, 2_500] },
     stock: { rule: 'most-wanted', items: 1, unitsEach: units, perAccount: 1 },
     attempts: { rule: 'everybody', buyers, keysEach: 1, seconds: saleSeconds, sameKeyAgain },
   };

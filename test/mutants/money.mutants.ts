@@ -3,6 +3,14 @@ import type { Mutant } from '../../tools/commands/src/mutants/mutant.js';
 /** Mutants of refunds, and of calls to payment providers. */
 export const moneyMutants: readonly Mutant[] = [
   {
+    name: 'answer-of-another-notice',
+    guard: 'each notice in a shared message gets its own answer',
+    file: 'apps/gateway/src/order/payment-callback.controller.ts',
+    find: ': answer.all;',
+    replace: ': answer.all.toReversed();',
+    test: { path: 'apps/gateway/src/order/order.controller.spec.ts', name: 'shares a message with others' },
+  },
+  {
     name: 'refund-job-reads-all-payments',
     guard: 'no job reads the payments of all paid orders',
     file: 'apps/order/src/payment/refund/refund.store.ts',
