@@ -38,6 +38,7 @@ import { SettlementDesk } from './settlement/settlement.desk.js';
 import { SettlementStore } from './settlement/settlement.store.js';
 import { SettlementTimer } from './settlement/settlement.timer.js';
 import { OpenedPayments } from './start/opened-payments.js';
+import { StartChecks } from './start/start-checks.js';
 import { PaymentClaims } from './start/payment.claims.js';
 import { StartPayment } from './start/start-payment.js';
 
@@ -74,6 +75,7 @@ export const paymentParts = {
     PurgedPayments,
     OpenedPayments,
     PaymentClaims,
+    StartChecks,
     StartPayment,
     RefundWorker,
     PaymentPoller,

@@ -1,28 +1,16 @@
-import {
-  accept,
-  refuse,
-  refuseField,
-  saleOfReservation,
-  type Ask,
-  type Outcome,
-  type Refusal,
-  type View,
-} from '@floodgate/contracts';
+import { accept, refuse, refuseField, type Ask, type Outcome, type Refusal, type View } from '@floodgate/contracts';
 import { crashPoint, createLogger, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { BoundAnswer } from '../../idempotency/idempotency-key.store.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
-import { takersOf } from './amount-fault.js';
 import { OpenedPayments } from './opened-payments.js';
 import { PaymentClaims, scopeOf } from './payment.claims.js';
 import { fingerprintOf } from './start-answer.js';
 import { PaymentRefusedError, ProviderBusyError, ProviderUnavailableError } from '../provider/payment-provider.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { WalletProvider } from '../provider/wallet/wallet.provider.js';
-import { moneyOf, paymentOrderOf, type PaymentRow } from '../payment.store.js';
-import { PickupSales } from '../../sale/pickup-sales.js';
-import { ReturnAddresses } from './return-addresses.js';
+import { paymentOrderOf, type PaymentRow } from '../payment.store.js';
+import { StartChecks } from './start-checks.js';
 
 export type StartedPayment = { status: 200 | 201; replayed: boolean; payment: View.PaymentView };
 
@@ -32,12 +20,11 @@ export class StartPayment {
   private readonly log = createLogger('start-payment');
 
   constructor(
+    private readonly checks: StartChecks,
     private readonly claims: PaymentClaims,
     private readonly opened: OpenedPayments,
     private readonly orders: OrderStore,
     private readonly providers: PaymentProviders,
-    private readonly returnAddresses: ReturnAddresses,
-    private readonly pickups: PickupSales,
   ) {}
 
   /**
@@ -45,17 +32,11 @@ export class StartPayment {
    * with the same key).
    */
   async start(asked: Ask<'start-payment'>): Promise<Outcome<StartedPayment>> {
-    if (await this.pickups.has(saleOfReservation(asked.rid) ?? ''))
-      return refuse('INVALID_TRANSITION', 'This order is paid when it is collected.', { state: 'ORDERED' });
-    const { choices } = this.providers;
-    const ask = { ...asked, provider: asked.provider || (await this.usualProvider(asked.rid)) };
-    const provider = choices.includes(ask.provider) ? this.providers.find(ask.provider) : null;
-    if (!provider) return refuseField('/provider', `must be ${choices.join(' or ')}`, 'no such payment provider');
-    // Checked before anything is written: a payment that no provider can open could not be closed either.
-    const addressFault = ask.returnUrl === null ? null : this.returnAddresses.faultOf(ask.returnUrl);
-    if (addressFault) return refuseField('/returnUrl', addressFault, 'not an address to return to');
+    const start = await this.checks.check(asked);
+    if ('ok' in start) return start;
+    const { ask } = start;
     const fingerprint = fingerprintOf(ask);
-    const claim = await this.claims.claim({ ask, provider, isChosen: asked.provider !== '' });
+    const claim = await this.claims.claim(start);
     if (claim.kind === 'refused') return claim.refusal;
     if (claim.kind === 'bound') return answerOf(claim.bound, fingerprint, true);
     const { payment } = claim;
@@ -89,14 +70,6 @@ export class StartPayment {
       this.log.warn({ paymentId: payment.paymentId, problem: errorText(error) }, 'a payment could not be opened');
       return refuse('UNAVAILABLE', 'the payment provider cannot be reached');
     }
-  }
-
-  /** The first provider. Alipay and WeChat Pay take only yuan, so other orders get the first one that takes their amount. */
-  private async usualProvider(rid: string): Promise<string> {
-    const [first] = this.providers.all;
-    if (!(first instanceof WalletProvider)) return first?.name ?? '';
-    const order = await this.orders.find(rid);
-    return (order && takersOf(this.providers.all, moneyOf(order))[0]) ?? first.name;
   }
 
   private async closedMeanwhile({ rid }: Ask<'start-payment'>): Promise<Outcome<never>> {
