@@ -28,7 +28,7 @@ const shared = {
   testEnvironment: '<rootDir>/jest.shared-environment.mjs',
   runtime: '<rootDir>/jest.runtime.mjs',
 };
-/** Drills that run alone, because they measure CPU time and rates. The others run three at a time. */
+/** Drills that run alone, because they measure CPU time and rates. The others run two at a time. */
 const alone = ['bench', 'line'].map((name) => `**/${name}.drill-spec.ts`);
 const source = ['<rootDir>/apps', '<rootDir>/libs', '<rootDir>/tools', '<rootDir>/test'];
 

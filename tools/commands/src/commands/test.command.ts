@@ -16,8 +16,8 @@ import { serversAtHand, withServers } from './with-servers.js';
  * run alone.
  */
 const workersMax = 4;
-/** Fewer than `workersMax`, because a drill starts many processes, and needs both cores now and then. */
-const drillsAtOnce = 3;
+/** Fewer than `workersMax`, because a drill starts many processes, and needs both cores now and then. With three, drills time out. */
+const drillsAtOnce = 2;
 /** Only test runs, chaos and bench make folders with such names. */
 const testDirPattern = /^test-(\d+)-(?:servers|platforms|chaos|bench|e2e-[0-9a-f]{12})$/;
 const drillKinds: readonly TestKind[] = ['drill-alone', 'drill'];
