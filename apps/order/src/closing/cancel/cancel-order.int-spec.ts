@@ -3,6 +3,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/glob
 import { eventually } from '@floodgate/platform/testing';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
+import { CancelOrder } from './cancel-order.js';
 
 let harness: OrderHarness;
 beforeAll(async () => {
@@ -150,16 +151,24 @@ describe('cancel-order', () => {
     const other = await harness.order();
     const all = Array.from({ length: 12 }, () => harness.reserved(sale));
     for (let nth = 0; nth < 12; nth++) all.push(await harness.order(sale));
-    const count = async (from: string) => (await harness.database.query(`SELECT FROM ${from}`)).length;
+    // Not by a request, whose time limit would run while the lane is locked.
+    const cancel = ({ rid, accountId, reservation }: Placed) =>
+      harness.service
+        .get(CancelOrder)
+        .cancel({ rid, accountId, key: rid, reservation: { ...reservation, lane: 0 } })
+        .catch(String);
     const outcomes = await harness.database.transaction(async (tx) => {
       await lockStock(tx, sale.saleId, new Map([[0, []]]));
-      const asked = all.map((one) => harness.cancel(one, { reservation: { ...one.reservation, lane: 0 } }));
-      await eventually(async () =>
-        expect(await count(`orders WHERE sale_id = '${sale.saleId}' AND state = 'CLOSING'`)).toBe(12),
-      );
-      expect(await harness.cancel(other)).toEqual(cancelled(other));
+      const asked = all.map(cancel);
       const pid = (await tx.query<{ pid: number }>('SELECT pg_backend_pid() AS pid'))[0]!.pid;
-      expect(await count(`pg_stat_activity WHERE ${pid} = ANY (pg_blocking_pids(pid))`)).toBeLessThanOrEqual(2);
+      const blocked = async () => {
+        await tx.query('SELECT pg_stat_clear_snapshot()');
+        return (await tx.query(`SELECT FROM pg_stat_activity WHERE ${pid} = ANY (pg_blocking_pids(pid))`)).length;
+      };
+      await eventually(async () => expect(await blocked()).toBeGreaterThanOrEqual(2));
+      expect(await blocked()).toBeLessThanOrEqual(2);
+      expect(await cancel(other)).toEqual(cancelled(other));
+      expect(await blocked()).toBeLessThanOrEqual(2);
       return asked;
     });
     expect(await Promise.all(outcomes)).toEqual(all.map((one) => cancelled(one)));
