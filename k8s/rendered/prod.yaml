@@ -1,4 +1,4 @@
-# sources 89d54b1bb0b4573e1026a31b024d7b4303acd39213a884c469620461932259aa, rendered 0c4792fd5241c35930d7b27a2fe81dfbafe927f2562b9d6716eaed4524771004, Kustomize v5.5.0
+# sources e147d1e981195fea49a15156a165f762ff97186f300dadbd48aefa4dc149f21f, rendered 981147ffffd0051ef7ccd9b28d4f97ec4301861c959c1c5828fdd0ce6ffdbbbf, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -5338,8 +5338,8 @@ spec:
         summary: the broker confirms to {{ $labels.service }} in {{ $value | humanizeDuration
           }} (p99)
       expr: |
-        histogram_quantile(0.99, sum by (le, service) (rate(floodgate_confirm_seconds_bucket[2m]))) > 0.5
-      for: 1m
+        histogram_quantile(0.99, sum by (le, service) (rate(floodgate_confirm_seconds_bucket[1m]))) > 0.5
+      for: 2m
       labels:
         namespace: floodgate
         role: effect
@@ -5383,8 +5383,8 @@ spec:
         summary: messages of {{ $labels.queue }} are {{ $value | humanizeDuration
           }} old when they are taken up (p99)
       expr: |
-        histogram_quantile(0.99, sum by (le, queue) (rate(floodgate_message_age_seconds_bucket{queue!~"notification.*"}[2m]))) > 30
-      for: 1m
+        histogram_quantile(0.99, sum by (le, queue) (rate(floodgate_message_age_seconds_bucket{queue!~"notification.*"}[1m]))) > 30
+      for: 2m
       labels:
         namespace: floodgate
         role: effect
@@ -5607,7 +5607,7 @@ spec:
         runbook: docs/runbooks/orders-slow.md
         summary: from 202 to the order it takes {{ $value | humanizeDuration }} (p99)
       expr: |
-        histogram_quantile(0.99, sum by (le) (rate(floodgate_accepted_to_decided_seconds_bucket[5m]))) > 5
+        histogram_quantile(0.99, sum by (le) (rate(floodgate_accepted_to_decided_seconds_bucket[1m]))) > 5
           unless on () count(count_over_time(floodgate_repeated_failures{queue="order.place-order"}[10m]))
       for: 2m
       labels:

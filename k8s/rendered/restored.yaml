@@ -1,4 +1,4 @@
-# sources 89d54b1bb0b4573e1026a31b024d7b4303acd39213a884c469620461932259aa, rendered d0acc99acc0cee06d607814cefaeade95b3abf29884b73077f82586501281d0e, Kustomize v5.5.0
+# sources e147d1e981195fea49a15156a165f762ff97186f300dadbd48aefa4dc149f21f, rendered d0acc99acc0cee06d607814cefaeade95b3abf29884b73077f82586501281d0e, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# sources 89d54b1bb0b4573e1026a31b024d7b4303acd39213a884c469620461932259aa, rendered 0c394647bf010f1cee560ce210d740603f6d3b72a04550f8c7cfaf9f1c4bf2e8, Kustomize v5.5.0
+# sources e147d1e981195fea49a15156a165f762ff97186f300dadbd48aefa4dc149f21f, rendered 0c394647bf010f1cee560ce210d740603f6d3b72a04550f8c7cfaf9f1c4bf2e8, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -26,10 +26,11 @@ groups:
         annotations:
           summary: 'the broker is away, and {{ $value | humanizePercentage }} of the calls to {{ $labels.to }} by HTTP fail'
           runbook: docs/runbooks/fallback-fails.md
+      # `for` is longer than the window: a few slow seconds stay in a quantile for the whole window if little follows them, as after an opening.
       - alert: ConfirmSlow
         expr: |
-          histogram_quantile(0.99, sum by (le, service) (rate(floodgate_confirm_seconds_bucket[2m]))) > 0.5
-        for: 1m
+          histogram_quantile(0.99, sum by (le, service) (rate(floodgate_confirm_seconds_bucket[1m]))) > 0.5
+        for: 2m
         labels: { severity: warn, role: effect }
         annotations:
           summary: 'the broker confirms to {{ $labels.service }} in {{ $value | humanizeDuration }} (p99)'
@@ -61,8 +62,8 @@ groups:
           runbook: docs/runbooks/queue-stands-still.md
       - alert: MessagesOld
         expr: |
-          histogram_quantile(0.99, sum by (le, queue) (rate(floodgate_message_age_seconds_bucket{queue!~"notification.*"}[2m]))) > 30
-        for: 1m
+          histogram_quantile(0.99, sum by (le, queue) (rate(floodgate_message_age_seconds_bucket{queue!~"notification.*"}[1m]))) > 30
+        for: 2m
         labels: { severity: warn, role: effect }
         annotations:
           summary: 'messages of {{ $labels.queue }} are {{ $value | humanizeDuration }} old when they are taken up (p99)'

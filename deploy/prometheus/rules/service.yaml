@@ -5,7 +5,7 @@ groups:
       # Orders whose messages failed are late, too. MessagesFail reports them.
       - alert: OrdersSlow
         expr: |
-          histogram_quantile(0.99, sum by (le) (rate(floodgate_accepted_to_decided_seconds_bucket[5m]))) > 5
+          histogram_quantile(0.99, sum by (le) (rate(floodgate_accepted_to_decided_seconds_bucket[1m]))) > 5
             unless on () count(count_over_time(floodgate_repeated_failures{queue="order.place-order"}[10m]))
         for: 2m
         labels: { severity: page, role: effect }

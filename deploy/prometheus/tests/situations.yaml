@@ -126,3 +126,32 @@ tests:
               runbook: docs/runbooks/broker-away.md
       - { alertname: ConsumerDown, eval_time: 20s, exp_alerts: [] }
       - { alertname: BoardStale, eval_time: 20s, exp_alerts: [] }
+
+  # An opening is slow for 30 s, and few buyers come after it. It is over before anybody could act.
+  - interval: 5s
+    input_series:
+      - series: 'floodgate_confirm_seconds_bucket{le="0.25",service="seckill"}'
+        values: '0x6 0+1x80'
+      - series: 'floodgate_confirm_seconds_bucket{le="1",service="seckill"}'
+        values: '0+1000x6 6000+1x80'
+      - series: 'floodgate_confirm_seconds_bucket{le="+Inf",service="seckill"}'
+        values: '0+1000x6 6000+1x80'
+      - series: 'floodgate_message_age_seconds_bucket{le="10",queue="order.place-order"}'
+        values: '0x6 0+1x80'
+      - series: 'floodgate_message_age_seconds_bucket{le="60",queue="order.place-order"}'
+        values: '0+1000x6 6000+1x80'
+      - series: 'floodgate_message_age_seconds_bucket{le="+Inf",queue="order.place-order"}'
+        values: '0+1000x6 6000+1x80'
+      - series: 'floodgate_accepted_to_decided_seconds_bucket{le="1",service="order"}'
+        values: '0x6 0+1x80'
+      - series: 'floodgate_accepted_to_decided_seconds_bucket{le="10",service="order"}'
+        values: '0+1000x6 6000+1x80'
+      - series: 'floodgate_accepted_to_decided_seconds_bucket{le="+Inf",service="order"}'
+        values: '0+1000x6 6000+1x80'
+    promql_expr_test:
+      - expr: count(count by (alertname) (count_over_time(ALERTS{alertstate="pending"}[7m])))
+        eval_time: 7m
+        exp_samples: [{ labels: '{}', value: 3 }]
+      - expr: count_over_time(ALERTS{alertstate="firing"}[7m])
+        eval_time: 7m
+        exp_samples: []

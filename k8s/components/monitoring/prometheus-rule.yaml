@@ -32,8 +32,8 @@ spec:
             runbook: docs/runbooks/fallback-fails.md
         - alert: ConfirmSlow
           expr: |
-            histogram_quantile(0.99, sum by (le, service) (rate(floodgate_confirm_seconds_bucket[2m]))) > 0.5
-          for: 1m
+            histogram_quantile(0.99, sum by (le, service) (rate(floodgate_confirm_seconds_bucket[1m]))) > 0.5
+          for: 2m
           labels:
             namespace: floodgate
             severity: warn
@@ -74,8 +74,8 @@ spec:
             runbook: docs/runbooks/queue-stands-still.md
         - alert: MessagesOld
           expr: |
-            histogram_quantile(0.99, sum by (le, queue) (rate(floodgate_message_age_seconds_bucket{queue!~"notification.*"}[2m]))) > 30
-          for: 1m
+            histogram_quantile(0.99, sum by (le, queue) (rate(floodgate_message_age_seconds_bucket{queue!~"notification.*"}[1m]))) > 30
+          for: 2m
           labels:
             namespace: floodgate
             severity: warn
@@ -292,7 +292,7 @@ spec:
       rules:
         - alert: OrdersSlow
           expr: |
-            histogram_quantile(0.99, sum by (le) (rate(floodgate_accepted_to_decided_seconds_bucket[5m]))) > 5
+            histogram_quantile(0.99, sum by (le) (rate(floodgate_accepted_to_decided_seconds_bucket[1m]))) > 5
               unless on () count(count_over_time(floodgate_repeated_failures{queue="order.place-order"}[10m]))
           for: 2m
           labels:
