@@ -66,10 +66,12 @@ describe("promise: a page shows the buyer's real place in the waiting line, and 
     const buyer = api.buyer();
     const context = await logIn(browser, buyer);
     const first = await open(context, '');
-    const sale = await announce(50, 20_000);
+    // The buyer must join before the draw, and on a busy machine the first sale of a platform can take many seconds to be armed.
+    const sale = await announce(50, 45_000);
     await first.goto(`${platform.run.gatewayUrl}/#/sale/${sale.id}`);
     await shows(first, texts.draw);
     await joinOthers(20, sale);
+    await eventually(() => expect(Date.now()).toBeGreaterThan(sale.opensAtMs - 8_000), { timeoutMs: 45_000 });
     await shows(first, texts.drawn);
     const second = await open(context, `sale/${sale.id}`);
     await Promise.all([first, second].map((page) => shows(page, texts.paused)));
