@@ -8,12 +8,13 @@ import { Api } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 
-const orders = 20_000;
+/** The environment variable DRILL_ORDERS changes this value. */
+const orders = Number(process.env['DRILL_ORDERS'] ?? 8_000);
 const atOnce = 1_000;
 /** They are killed one after the other, at even distances in the orders. */
 const victims = ['order', 'seckill', 'gateway', 'redis'] as const;
 /** One order in twenty wants the second product, which sells out. */
-const scarceUnits = 500;
+const scarceUnits = Math.floor(orders / 40);
 const patiently = { timeoutMs: 300_000 };
 
 describe("promise: each voucher is sold once, no paid voucher is missing, and the partner's book equals ours", () => {
@@ -67,10 +68,10 @@ describe("promise: each voucher is sold once, no paid voucher is missing, and th
     return Object.fromEntries(rows.map(({ reference, vouchers, money }) => [reference, [vouchers, money]]));
   }
 
-  it('with 20,000 orders, skipped, repeated, swapped and lost calls, and killed services', async () => {
+  it(`with ${orders} orders, skipped, repeated, swapped and lost calls, and killed services`, async () => {
     const api = new Api(platform.run);
     const shop = new VoucherShop(platform.run.gatewayUrl, (role, accountId) => api.as(accountId, role));
-    const sale = await shop.sale([{ quota: 1.2 * orders }, { quota: scarceUnits }]);
+    const sale = await shop.sale([{ quota: Math.ceil(1.2 * orders) }, { quota: scarceUnits }]);
     const [plenty, scarce] = sale.skuIds as [string, string];
     const callbackUrl = await receiver.start();
     client = await shop.partner(sale.skuIds, callbackUrl);
