@@ -1,33 +1,26 @@
 import { z } from 'zod';
-import type { Outcome } from '../errors.js';
 import type { ActivityView } from '../views/activity.views.js';
-import { actor, answers, nowMs, saleId } from './fields.js';
+import { actor, nowMs, saleId } from './fields.js';
+import { toPromotion } from './row.js';
 
 const activityId = saleId;
 
 /** Several sales that are made and approved together. */
 export const activityRequests = {
   /** With a key, a repeated request returns the activity of the first one. */
-  'create-activity': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, input: z.unknown(), key: z.string().min(1).max(64).optional(), nowMs }),
-    answer: answers<Outcome<ActivityView & { replayed?: true }>>(),
-  },
-  'get-activity': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, activityId, nowMs }),
-    answer: answers<Outcome<ActivityView>>(),
-  },
+  'create-activity': toPromotion({
+    actor,
+    input: z.unknown(),
+    key: z.string().min(1).max(64).optional(),
+    nowMs,
+  }).outcome<ActivityView & { replayed?: true }>(),
+  'get-activity': toPromotion({ actor, activityId, nowMs }).outcome<ActivityView>(),
   /** Changes the state of all sessions that this action is for, or of none. */
-  'move-activity': {
-    to: 'promotion.requests',
-    ask: z.object({
-      actor,
-      activityId,
-      action: z.enum(['submit', 'approve', 'reject']),
-      reason: z.string().nullable(),
-      nowMs,
-    }),
-    answer: answers<Outcome<ActivityView>>(),
-  },
-} as const;
+  'move-activity': toPromotion({
+    actor,
+    activityId,
+    action: z.enum(['submit', 'approve', 'reject']),
+    reason: z.string().nullable(),
+    nowMs,
+  }).outcome<ActivityView>(),
+};

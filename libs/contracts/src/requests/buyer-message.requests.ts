@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { Outcome } from '../errors.js';
 import { accountSchema } from '../messages.js';
-import { accountId, answers } from './fields.js';
+import { accountId, listOf } from './fields.js';
+import { toNotification } from './row.js';
 
 /** The languages of the messages to buyers. */
 export const messageLanguages = ['en', 'zh-CN'] as const;
@@ -17,25 +17,14 @@ export const addressesMax = 500;
 
 /** How buyers get the messages about their orders. */
 export const buyerMessageRequests = {
-  'get-message-settings': {
-    to: 'notification.requests',
-    ask: z.object({ accountId }),
-    answer: answers<Outcome<MessageSettingsView>>(),
-  },
-  'set-message-settings': {
-    to: 'notification.requests',
-    ask: z.object({ accountId, language: z.enum(messageLanguages), timeZone: z.string().max(64).optional() }),
-    answer: answers<Outcome<MessageSettingsView>>(),
-  },
+  'get-message-settings': toNotification({ accountId }).outcome<MessageSettingsView>(),
+  'set-message-settings': toNotification({
+    accountId,
+    language: z.enum(messageLanguages),
+    timeZone: z.string().max(64).optional(),
+  }).outcome<MessageSettingsView>(),
   /** The mail addresses in the tokens of buyers who have an order. */
-  'note-addresses': {
-    to: 'notification.requests',
-    ask: z.object({
-      addresses: z
-        .array(z.object({ accountId: accountSchema, mail: z.email().max(254) }))
-        .min(1)
-        .max(addressesMax),
-    }),
-    answer: z.object({ noted: z.boolean() }),
-  },
-} as const;
+  'note-addresses': toNotification({
+    addresses: listOf(z.object({ accountId: accountSchema, mail: z.email().max(254) }), addressesMax),
+  }).checkedAnswer({ noted: z.boolean() }),
+};

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { Outcome } from '../errors.js';
 import { itemQuantitySchema } from '../messages.js';
 import type * as View from '../views.js';
-import { accountId, actor, answers, itemId, rid, saleId } from './fields.js';
+import { accountId, actor, itemId, listOf, rid, saleId } from './fields.js';
+import { toOrder, toSeckill } from './row.js';
 
 const codeIds = z.array(z.int().min(1));
 
@@ -24,115 +24,77 @@ export const codeRequests = {
    * The same chunk sent again gets the same answer, so a lost answer does not change the counts. Duplicates are codes that the
    * merchant has already, for any item of any sale. `merchantId`: the order service does not know the merchant of a draft.
    */
-  'import-codes': {
-    to: 'order.requests',
-    ask: z.object({
-      importId: z.uuid(),
-      chunk: z.int().min(0),
-      actor,
-      saleId,
-      itemId,
-      merchantId: accountId.optional(),
-      codes: z.array(importedCode).min(1).max(importChunkMax),
-    }),
-    answer: answers<{ added: number; duplicates: number; places?: CodePlace[] }>(),
-  },
+  'import-codes': toOrder({
+    importId: z.uuid(),
+    chunk: z.int().min(0),
+    actor,
+    saleId,
+    itemId,
+    merchantId: accountId.optional(),
+    codes: listOf(importedCode, importChunkMax),
+  }).answer<{ added: number; duplicates: number; places?: CodePlace[] }>(),
   /**
    * Deletes the item's codes that no buyer has and that no reservation can still need. If `isDone` is false, there may be more such codes:
    * send the same request with the next `part`.
    */
-  'remove-codes': {
-    to: 'order.requests',
-    ask: z.object({ actor, saleId, itemId, part: z.int().min(0) }),
-    answer: answers<{ removed: number; isDone: boolean }>(),
-  },
+  'remove-codes': toOrder({ actor, saleId, itemId, part: z.int().min(0) }).answer<{
+    removed: number;
+    isDone: boolean;
+  }>(),
   /** Moves the codes that `remove-codes` would delete to an item of another sale of the same merchant, also part by part. */
-  'move-codes': {
-    to: 'order.requests',
-    ask: z.object({
-      actor,
-      from: z.object({ saleId, itemId }),
-      to: z.object({ saleId, itemId }),
-      part: z.int().min(0),
-    }),
-    answer: answers<{ moved: number; isDone: boolean }>(),
-  },
-  'get-code-pool': { to: 'order.requests', ask: z.object({ saleId, itemId }), answer: answers<View.CodePoolView>() },
-  'set-code-policy': {
-    to: 'order.requests',
-    ask: z.object({ actor, saleId, itemId, onRefund: z.enum(['burn', 'return']) }),
-    answer: answers<View.CodePoolView>(),
-  },
-  'reissue-codes': {
-    to: 'order.requests',
-    ask: z.object({
-      actor,
-      rid,
-      key: z.string(),
-      codes: z.array(codeSchema).min(1).max(100),
-      reason: z.string().min(1).max(500),
-    }),
-    answer: answers<Outcome<{ replayed: boolean; reissued: View.ReissueView }>>(),
-  },
-  'redeem-codes': {
-    to: 'order.requests',
-    ask: z.object({ actor, rid, codes: z.array(codeSchema).min(1).max(100) }),
-    answer: answers<Outcome<View.RedemptionView>>(),
-  },
+  'move-codes': toOrder({
+    actor,
+    from: z.object({ saleId, itemId }),
+    to: z.object({ saleId, itemId }),
+    part: z.int().min(0),
+  }).answer<{ moved: number; isDone: boolean }>(),
+  'get-code-pool': toOrder({ saleId, itemId }).answer<View.CodePoolView>(),
+  'set-code-policy': toOrder({
+    actor,
+    saleId,
+    itemId,
+    onRefund: z.enum(['burn', 'return']),
+  }).answer<View.CodePoolView>(),
+  'reissue-codes': toOrder({
+    actor,
+    rid,
+    key: z.string(),
+    codes: listOf(codeSchema, 100),
+    reason: z.string().min(1).max(500),
+  }).outcome<{ replayed: boolean; reissued: View.ReissueView }>(),
+  'redeem-codes': toOrder({ actor, rid, codes: listOf(codeSchema, 100) }).outcome<View.RedemptionView>(),
   /** The same for a till that does not know the orders of the codes. All codes are the merchant's. */
-  'redeem-at-till': {
-    to: 'order.requests',
-    ask: z.object({ actor, codes: z.array(codeSchema).min(1).max(100) }),
-    answer: answers<Outcome<View.TillRedemptionView>>(),
-  },
+  'redeem-at-till': toOrder({ actor, codes: listOf(codeSchema, 100) }).outcome<View.TillRedemptionView>(),
   /**
    * Takes ids of free codes for paid orders from Redis: all that an order needs, or none. A repetition returns the same ids.
    * `short`: Redis has too few codes of `itemId`; `pool` says up to which id it was loaded, for `load-codes`.
    */
-  'issue-codes': {
-    to: 'seckill.requests',
-    ask: z.object({
-      saleId,
-      orders: z
-        .array(z.object({ rid, items: z.array(itemQuantitySchema).min(1) }))
-        .min(1)
-        .max(256),
-    }),
-    answer: answers<Outcome<DispensedCodes[]>>(),
-  },
+  'issue-codes': toSeckill({
+    saleId,
+    orders: listOf(z.object({ rid, items: z.array(itemQuantitySchema).min(1) }), 256),
+  }).outcome<DispensedCodes[]>(),
   /**
    * Adds free ids to the pool in Redis: those after `after`, up to and including `upTo`. `stale`: the pool was loaded up to another
    * id than `after`, so nothing was added. Mode `anew` empties the pool first.
    */
-  'load-codes': {
-    to: 'seckill.requests',
-    ask: z.object({
-      saleId,
-      itemId,
-      mode: z.enum(['append', 'anew']),
-      load: z.string().max(64),
-      after: z.int().min(0),
-      upTo: z.int().min(0),
-      codeIds: codeIds.max(5_000),
-    }),
-    answer: answers<Outcome<'loaded' | 'stale'>>(),
-  },
+  'load-codes': toSeckill({
+    saleId,
+    itemId,
+    mode: z.enum(['append', 'anew']),
+    load: z.string().max(64),
+    after: z.int().min(0),
+    upTo: z.int().min(0),
+    codeIds: codeIds.max(5_000),
+  }).outcome<'loaded' | 'stale'>(),
   /**
    * Tells Redis what became of the ids that it has issued. `forget`: Postgres has recorded their owner. `return`: they were not used, and
    * are free again.
    */
-  'settle-codes': {
-    to: 'seckill.requests',
-    ask: z.object({
-      saleId,
-      orders: z
-        .array(z.object({ rid, what: z.enum(['forget', 'return']), itemIds: z.array(itemId) }))
-        .min(1)
-        .max(256),
-    }),
-    answer: answers<Outcome<'settled'>>(),
-  },
-} as const;
+  'settle-codes': toSeckill({
+    saleId,
+    orders: listOf(z.object({ rid, what: z.enum(['forget', 'return']), itemIds: z.array(itemId) }), 256),
+  }).outcome<'settled'>(),
+};
 
 /** An item that already has some of the repeated codes. */
 export interface CodePlace {

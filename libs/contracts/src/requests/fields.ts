@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { accountSchema, idSchema } from '../messages.js';
 
-/** The type of an answer. Only the answering service checks it, by its return type. */
-export const answers = <T>() => z.custom<T>((value) => value !== undefined);
+/** A list of at least one item. */
+export const listOf = <T extends z.ZodType>(item: T, lengthMax: number) => z.array(item).min(1).max(lengthMax);
 
 /** The person on whose behalf a request is made. */
 export const actor = z.object({
@@ -41,3 +41,7 @@ export const itemId = idSchema;
 export const accountId = accountSchema;
 /** A reservation, and its order. */
 export const rid = idSchema;
+/** Of a channel, a webhook or a partner. */
+export const name = z.string().regex(/^[a-z0-9][a-z0-9-]{0,39}$/);
+/** Operators name the merchant. Merchants need not, because they get only their own events, webhooks and partners. */
+export const ofMerchant = { actor, merchantId: accountSchema.nullable() };

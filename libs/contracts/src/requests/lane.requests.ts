@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import type { Outcome } from '../errors.js';
 import {
   accountSchema,
   idSchema,
@@ -9,7 +8,8 @@ import {
   type Reservation,
 } from '../messages.js';
 import { skuSchema } from '../sku.js';
-import { answers, readsMax, rid, saleId } from './fields.js';
+import { listOf, readsMax, rid, saleId } from './fields.js';
+import { toOrder, toSeckill } from './row.js';
 
 /** The most reservations in one `recall-reservations` or `republish-reservations` request. */
 export const recallMax = 256;
@@ -22,88 +22,58 @@ export interface FoundReservation {
 /** Requests about lanes: what seckill loads into Redis, and what Redis then contains. */
 export const laneRequests = {
   /** How Redis is configured, and its clock. Refused while Redis is away. */
-  'check-redis': { to: 'seckill.requests', ask: z.object({}), answer: answers<Outcome<RedisCheck>>() },
+  'check-redis': toSeckill({}).outcome<RedisCheck>(),
   /**
    * The stock in Postgres for a sale that is to be armed, and Postgres's clock. Without `merchantId`, in a request of an older instance,
    * `inventory` is empty. `copy` is null if the order service does not have the sale yet.
    */
-  'check-stock': {
-    to: 'order.requests',
-    ask: z.object({
-      saleId,
-      merchantId: accountSchema.optional(),
-      skuIds: z.array(skuSchema).max(5_000),
-      currency: z.string().optional(),
-    }),
-    answer: answers<StockCheck>(),
-  },
-  'list-lanes': {
-    to: 'order.requests',
-    ask: z.object({}),
-    answer: z.object({ lanes: z.array(laneLoadSchema.extend({ loadedEpoch: z.int().min(0) })) }),
-  },
-  'read-rows': {
-    to: 'order.requests',
-    ask: z.object({ saleId, lane: z.int(), after: z.string().nullable(), limit: z.int().max(2000) }),
-    answer: z.object({ rows: z.array(syncRowSchema), next: z.string().nullable() }),
-  },
+  'check-stock': toOrder({
+    saleId,
+    merchantId: accountSchema.optional(),
+    skuIds: z.array(skuSchema).max(5_000),
+    currency: z.string().optional(),
+  }).answer<StockCheck>(),
+  'list-lanes': toOrder({}).checkedAnswer({ lanes: z.array(laneLoadSchema.extend({ loadedEpoch: z.int().min(0) })) }),
+  'read-rows': toOrder({ saleId, lane: z.int(), after: z.string().nullable(), limit: z.int().max(2000) }).checkedAnswer(
+    { rows: z.array(syncRowSchema), next: z.string().nullable() },
+  ),
   /**
    * `place-order` messages in the queue and in this instance. Each instance counts only its own messages: the count is complete when as
    * many instances with `consumes: true` have answered as `instances` says. If `instances` is 0, nothing is known.
    */
-  'count-unjudged': {
-    to: 'order.requests',
-    ask: z.object({}),
-    answer: z.object({ placeOrderMessages: z.int(), instances: z.int(), consumes: z.boolean() }),
-  },
-  'find-reservation': { to: 'seckill.requests', ask: z.object({ rid }), answer: answers<FoundReservation>() },
+  'count-unjudged': toOrder({}).checkedAnswer({
+    placeOrderMessages: z.int(),
+    instances: z.int(),
+    consumes: z.boolean(),
+  }),
+  'find-reservation': toSeckill({ rid }).answer<FoundReservation>(),
   /** The same for many reservations. The answers are in the order of the ids. */
-  'find-reservations': {
-    to: 'seckill.requests',
-    ask: z.object({ rids: z.array(rid).min(1).max(readsMax) }),
-    answer: answers<{ all: FoundReservation[] }>(),
-  },
-  'audit-lane': {
-    to: 'seckill.requests',
-    ask: z.object({ saleId, lane: z.int() }),
-    answer: answers<Outcome<LaneRecord>>(),
-  },
+  'find-reservations': toSeckill({ rids: listOf(rid, readsMax) }).answer<{ all: FoundReservation[] }>(),
+  'audit-lane': toSeckill({ saleId, lane: z.int() }).outcome<LaneRecord>(),
   /** The free units in Redis. Sales without all of their lanes in Redis are left out. Refused while Redis is away. */
-  'count-free-units': {
-    to: 'seckill.requests',
-    ask: z.object({ saleIds: z.array(saleId).max(1_000) }),
-    answer: answers<Outcome<{ saleId: string; units: number }[]>>(),
-  },
-  'list-holds': {
-    to: 'seckill.requests',
-    ask: z.object({ saleId, lane: z.int(), cursor: z.string() }),
-    answer: answers<Outcome<{ rows: RedisRow[]; cursor: string | null }>>(),
-  },
+  'count-free-units': toSeckill({ saleIds: z.array(saleId).max(1_000) }).outcome<{ saleId: string; units: number }[]>(),
+  'list-holds': toSeckill({ saleId, lane: z.int(), cursor: z.string() }).outcome<{
+    rows: RedisRow[];
+    cursor: string | null;
+  }>(),
   /**
    * Deletes all keys of an archived sale: those of each lane in one step, and the pools of its codes. A repetition is harmless.
    * Refused while Redis is away.
    */
-  'remove-sale': {
-    to: 'seckill.requests',
-    ask: z.object({ saleId, lanes: z.int().min(1), voucherIds: z.array(idSchema).max(5_000) }),
-    answer: answers<Outcome<null>>(),
-  },
+  'remove-sale': toSeckill({ saleId, lanes: z.int().min(1), voucherIds: z.array(idSchema).max(5_000) }).outcome<null>(),
   /**
    * The records of these reservations in Redis, and the allotment of each item of the lane there. Reservations without a record are left
    * out.
    */
-  'recall-reservations': {
-    to: 'seckill.requests',
-    ask: z.object({ saleId, lane: z.int().min(0), rids: z.array(rid).max(recallMax) }),
-    answer: answers<Outcome<{ rows: RecalledRow[]; allotments: Allotment[] }>>(),
-  },
+  'recall-reservations': toSeckill({ saleId, lane: z.int().min(0), rids: z.array(rid).max(recallMax) }).outcome<{
+    rows: RecalledRow[];
+    allotments: Allotment[];
+  }>(),
   /** Publishes those of these reservations again that are overdue. `republished` has the reservations that the broker has confirmed. */
-  'republish-reservations': {
-    to: 'seckill.requests',
-    ask: z.object({ saleId, lane: z.int().min(0), rids: z.array(rid).max(recallMax) }),
-    answer: answers<Outcome<{ republished: string[] }>>(),
-  },
-} as const;
+  'republish-reservations': toSeckill({ saleId, lane: z.int().min(0), rids: z.array(rid).max(recallMax) }).outcome<{
+    republished: string[];
+  }>(),
+};
 
 /** The stock in Postgres for a sale. */
 export interface StockCheck {

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { Outcome } from '../errors.js';
 import { idSchema } from '../messages.js';
 import type * as View from '../views.js';
-import { actor, answers, page } from './fields.js';
+import { actor, page } from './fields.js';
+import { toFulfilment } from './row.js';
 import { soldOrderFilters } from './sold-order.requests.js';
 
 export const exportFormats = ['csv', 'xlsx'] as const;
@@ -14,26 +14,20 @@ export const orderExportRequests = {
    * `since`: an earlier export, whose orders are left out unless they have changed. If the same person has already asked for the same file,
    * and it is not complete, the answer is that export.
    */
-  'start-order-export': {
-    to: 'fulfilment.requests',
-    ask: z.object({ actor, format: z.enum(exportFormats), since: idSchema.nullish(), ...soldOrderFilters }),
-    answer: answers<Outcome<View.OrderExportView>>(),
-  },
-  'get-order-export': {
-    to: 'fulfilment.requests',
-    ask: z.object({ actor, id: idSchema }),
-    answer: answers<Outcome<View.OrderExportView>>(),
-  },
+  'start-order-export': toFulfilment({
+    actor,
+    format: z.enum(exportFormats),
+    since: idSchema.nullish(),
+    ...soldOrderFilters,
+  }).outcome<View.OrderExportView>(),
+  'get-order-export': toFulfilment({ actor, id: idSchema }).outcome<View.OrderExportView>(),
   /** Newest first. */
-  'list-order-exports': {
-    to: 'fulfilment.requests',
-    ask: z.object({ actor, ...page }),
-    answer: answers<Outcome<View.Page<View.OrderExportView>>>(),
-  },
+  'list-order-exports': toFulfilment({ actor, ...page }).outcome<View.Page<View.OrderExportView>>(),
   /** A part of a complete file, from a position that the previous answer gave. CSV is compressed with deflate, without a header. */
-  'read-order-export': {
-    to: 'fulfilment.requests',
-    ask: z.object({ actor, id: idSchema, from: z.int().min(0) }),
-    answer: answers<Outcome<{ format: ExportFormat; createdAt: string; base64: string; next: number | null }>>(),
-  },
-} as const;
+  'read-order-export': toFulfilment({ actor, id: idSchema, from: z.int().min(0) }).outcome<{
+    format: ExportFormat;
+    createdAt: string;
+    base64: string;
+    next: number | null;
+  }>(),
+};

@@ -1,46 +1,29 @@
 import { z } from 'zod';
-import type { Outcome } from '../errors.js';
 import { idSchema } from '../messages.js';
 import type * as View from '../views.js';
-import { actor, answers, page } from './fields.js';
+import { actor, page } from './fields.js';
+import { toOrder } from './row.js';
 
 /** The waiting dead letters of one queue with the same cause. `error`: the cause, or the complete error of one of the letters. */
 const group = { queue: idSchema, error: z.string().min(1).max(1_000) };
 
 /** What operators ask about queues, and about dead letters that have the same cause. The order service keeps the dead letters of all queues. */
 export const queueRequests = {
-  'list-queues': {
-    to: 'order.requests',
-    ask: z.object({}),
-    answer: answers<Outcome<{ items: View.QueueView[] }>>(),
-  },
+  'list-queues': toOrder({}).outcome<{ items: View.QueueView[] }>(),
   /** The group whose first letter is the oldest comes first. */
-  'list-dead-letter-groups': {
-    to: 'order.requests',
-    ask: z.object(page),
-    answer: answers<Outcome<View.Page<View.DeadLetterGroupView>>>(),
-  },
+  'list-dead-letter-groups': toOrder(page).outcome<View.Page<View.DeadLetterGroupView>>(),
   /** Returns at once. A repetition returns the replay that is under way. INVALID_TRANSITION: the group is being discarded. */
-  'replay-dead-letter-group': {
-    to: 'order.requests',
-    ask: z.object({ actor, ...group }),
-    answer: answers<Outcome<View.DeadLetterRunView>>(),
-  },
+  'replay-dead-letter-group': toOrder({ actor, ...group }).outcome<View.DeadLetterRunView>(),
   /** As `replay-dead-letter-group`. */
-  'discard-dead-letter-group': {
-    to: 'order.requests',
-    ask: z.object({ actor, ...group, reason: z.string().min(1).max(500) }),
-    answer: answers<Outcome<View.DeadLetterRunView>>(),
-  },
-  'get-dead-letter-run': {
-    to: 'order.requests',
-    ask: z.object({ id: idSchema }),
-    answer: answers<Outcome<View.DeadLetterRunView>>(),
-  },
+  'discard-dead-letter-group': toOrder({
+    actor,
+    ...group,
+    reason: z.string().min(1).max(500),
+  }).outcome<View.DeadLetterRunView>(),
+  'get-dead-letter-run': toOrder({ id: idSchema }).outcome<View.DeadLetterRunView>(),
   /** Closes the orders of the group `minutes` from now, or later if that is planned already. INVALID_TRANSITION: no order waits for these letters. */
-  'prolong-dead-letter-group': {
-    to: 'order.requests',
-    ask: z.object({ actor, ...group, minutes: z.int().min(1).max(1_440) }),
-    answer: answers<Outcome<{ closesAt: string; letters: number }>>(),
-  },
-} as const;
+  'prolong-dead-letter-group': toOrder({ actor, ...group, minutes: z.int().min(1).max(1_440) }).outcome<{
+    closesAt: string;
+    letters: number;
+  }>(),
+};

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { Outcome } from '../errors.js';
 import { boardLaneSchema, waitingLineSchema } from '../board.js';
 import { accountSchema, idSchema } from '../messages.js';
-import { answers, nowMs, rid, saleId } from './fields.js';
+import { listOf, nowMs, rid, saleId } from './fields.js';
+import { toReserver, toSeckill } from './row.js';
 
 /**
  * Why the gateway would refuse an attempt. The reserve script applies it only after replay and the sale's state, and a rate limit only
@@ -82,127 +82,92 @@ export type SaleAttempts = z.infer<typeof saleAttemptsSchema>;
 /** Only a gateway that decides this many reservations a second shows what the platform can process. */
 export const busyFrom = 100;
 
+const pseudonym = z.string().regex(/^[0-9a-f]{32}$/);
+
 /** The requests of a buyer who reserves, from the solved challenge to the reservation. */
 export const reserveRequests = {
   /** Marks solved challenges as used until they expire. `fresh` says of each, in the same order, whether this was its first use. */
-  'use-challenges': {
-    to: 'seckill.requests',
-    ask: z.object({
-      challenges: z
-        .array(z.object({ saleId, id: z.string().regex(/^[0-9a-f]{16,64}$/), expiresMs: z.int().min(1) }))
-        .min(1)
-        .max(256),
-    }),
-    answer: answers<Outcome<{ fresh: boolean[] }>>(),
-  },
+  'use-challenges': toSeckill({
+    challenges: listOf(z.object({ saleId, id: z.string().regex(/^[0-9a-f]{16,64}$/), expiresMs: z.int().min(1) }), 256),
+  }).outcome<{ fresh: boolean[] }>(),
   /**
    * Adds accounts to the waiting line of a sale. The answer has a number for each, in the same order; 0 takes part in the draw. `drawn` is
    * the account's number in the draw as the gateway has computed it; 0 before the draw. `joined` and `last` are the values that the gateway
    * knows. They are used if Redis has lost the line.
    */
-  'join-line': {
-    to: 'seckill.requests',
-    ask: z.object({
-      saleId,
-      drawAtMs: nowMs,
-      opensAtMs: nowMs,
-      closesAtMs: nowMs,
-      joined: z.int().min(0),
-      last: z.int().min(0),
-      accounts: z
-        .array(z.object({ pseudonym: z.string().regex(/^[0-9a-f]{32}$/), drawn: z.int().min(0) }))
-        .min(1)
-        .max(1_000),
-    }),
-    answer: answers<Outcome<{ numbers: number[] }>>(),
-  },
+  'join-line': toSeckill({
+    saleId,
+    drawAtMs: nowMs,
+    opensAtMs: nowMs,
+    closesAtMs: nowMs,
+    joined: z.int().min(0),
+    last: z.int().min(0),
+    accounts: listOf(z.object({ pseudonym, drawn: z.int().min(0) }), 1_000),
+  }).outcome<{ numbers: number[] }>(),
   /** Which of these pseudonyms are in the waiting line of the sale. Null if it has none. */
-  'find-line-places': {
-    to: 'seckill.requests',
-    ask: z.object({
-      saleId,
-      pseudonyms: z
-        .array(z.string().regex(/^[0-9a-f]{32}$/))
-        .min(1)
-        .max(1_000),
-    }),
-    answer: answers<Outcome<{ pseudonyms: string[] | null }>>(),
-  },
+  'find-line-places': toSeckill({
+    saleId,
+    pseudonyms: listOf(pseudonym, 1_000),
+  }).outcome<{ pseudonyms: string[] | null }>(),
   /**
    * What a gateway has measured since its last report. The pace of the waiting lines depends on it. The answer has the attempts at all
    * gateways in the sales of `watched`.
    */
-  'report-line': {
-    to: 'seckill.requests',
-    ask: z.object({
-      gateway: z.string().max(64),
-      /** Reservations that Postgres decided per second, and how long they waited on average. */
-      judged: z.number().min(0),
-      waitedMs: z.number().min(0),
-      /**
-       * `waiting`: buyers whose request waits, or who will repeat it in a moment, which are `soon`. `away`: buyers who will repeat it later.
-       */
-      waiting: z.int().min(0),
-      soon: z.int().min(0).default(0),
-      away: z.int().min(0).default(0),
-      /** The operator's switches. */
-      calling: z.boolean(),
-      pace: z.int().min(0),
-      /**
-       * For each line: the called buyers who tried to reserve for the first time since the last report, their units, and the highest number
-       * served. `known` is the line as the gateway knows it. It is used if Redis has lost the line.
-       */
-      lines: z.array(
-        z.object({
-          saleId,
-          came: z.int().min(0),
-          units: z.int().min(0),
-          servedTo: z.int().min(0),
-          known: waitingLineSchema,
-        }),
-      ),
-      sales: z.array(saleAttemptsSchema).max(1_000).optional(),
-      watched: z.array(saleId).max(1_000).optional(),
-    }),
-    answer: answers<Outcome<SaleAttempts[] | null>>(),
-  },
+  'report-line': toSeckill({
+    gateway: z.string().max(64),
+    /** Reservations that Postgres decided per second, and how long they waited on average. */
+    judged: z.number().min(0),
+    waitedMs: z.number().min(0),
+    /**
+     * `waiting`: buyers whose request waits, or who will repeat it in a moment, which are `soon`. `away`: buyers who will repeat it later.
+     */
+    waiting: z.int().min(0),
+    soon: z.int().min(0).default(0),
+    away: z.int().min(0).default(0),
+    /** The operator's switches. */
+    calling: z.boolean(),
+    pace: z.int().min(0),
+    /**
+     * For each line: the called buyers who tried to reserve for the first time since the last report, their units, and the highest number
+     * served. `known` is the line as the gateway knows it. It is used if Redis has lost the line.
+     */
+    lines: z.array(
+      z.object({
+        saleId,
+        came: z.int().min(0),
+        units: z.int().min(0),
+        servedTo: z.int().min(0),
+        known: waitingLineSchema,
+      }),
+    ),
+    sales: z.array(saleAttemptsSchema).max(1_000).optional(),
+    watched: z.array(saleId).max(1_000).optional(),
+  }).outcome<SaleAttempts[] | null>(),
   /** The complete board of these sales, or with null of all sales. Only the board of all sales has the waiting lines. */
-  'get-board': {
-    to: 'seckill.requests',
-    ask: z.object({
-      saleIds: z.array(saleId).nullable(),
-      /** Admissions that the answer leaves out, because the asker has this many of a load, or needs none. */
-      known: z
-        .union([
-          z.literal('all'),
-          z.array(z.object({ saleId, lane: z.int().min(0), load: z.string(), admitted: z.int().min(0) })),
-        ])
-        .optional(),
-    }),
-    answer: z.object({ atMs: nowMs, lanes: z.array(boardLaneSchema), lines: z.array(waitingLineSchema).optional() }),
-  },
+  'get-board': toSeckill({
+    saleIds: z.array(saleId).nullable(),
+    /** Admissions that the answer leaves out, because the asker has this many of a load, or needs none. */
+    known: z
+      .union([
+        z.literal('all'),
+        z.array(z.object({ saleId, lane: z.int().min(0), load: z.string(), admitted: z.int().min(0) })),
+      ])
+      .optional(),
+  }).checkedAnswer({ atMs: nowMs, lanes: z.array(boardLaneSchema), lines: z.array(waitingLineSchema).optional() }),
   /** The hot path: a vector of attempts of one lane, with the results in the same order. Not executed after `deadlineAtMs` by Redis's clock. */
-  reserve: {
-    to: 'seckill.reserve',
-    ask: z.object({
-      saleId,
-      lane: z.int().min(0),
-      deadlineAtMs: nowMs,
-      attempts: z.array(attemptSchema).min(1).max(256),
-    }),
-    answer: z.object({ results: z.array(attemptResultSchema) }),
-  },
+  reserve: toReserver({
+    saleId,
+    lane: z.int().min(0),
+    deadlineAtMs: nowMs,
+    attempts: listOf(attemptSchema, 256),
+  }).checkedAnswer({ results: z.array(attemptResultSchema) }),
   /** An operator takes free units out of sale, all or none. `rid` makes a repetition harmless. */
-  'hold-take-back': {
-    to: 'seckill.requests',
-    ask: z.object({
-      saleId,
-      lane: z.int().min(0),
-      rid,
-      itemId: idSchema,
-      quantity: z.int().min(1),
-      deadlineAtMs: nowMs,
-    }),
-    answer: z.object({ result: attemptResultSchema }),
-  },
-} as const;
+  'hold-take-back': toSeckill({
+    saleId,
+    lane: z.int().min(0),
+    rid,
+    itemId: idSchema,
+    quantity: z.int().min(1),
+    deadlineAtMs: nowMs,
+  }).checkedAnswer({ result: attemptResultSchema }),
+};

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import type { Outcome } from '../errors.js';
 import { saleDocumentSchema } from '../messages.js';
 import { saleStates, saleTransitions, type SaleAction } from '../sale-state.js';
 import type { Shop } from '../shop.js';
 import type * as View from '../views.js';
-import { accountId, actor, answers, nowMs, page, saleId } from './fields.js';
+import { accountId, actor, listOf, nowMs, page, saleId } from './fields.js';
+import { toPromotion } from './row.js';
 
 export const saleActions = Object.keys(saleTransitions) as [SaleAction, ...SaleAction[]];
 /** The most accounts in one `add-audience` request. */
@@ -22,141 +22,96 @@ export type CreatedSale = View.SaleView & { replayed?: true };
 /** Sales and their audiences, from the draft to the published sale. */
 export const saleRequests = {
   /** The profile of the actor's shop. */
-  'get-shop': { to: 'promotion.requests', ask: z.object({ actor }), answer: answers<Outcome<Shop>>() },
-  'save-shop': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, input: z.unknown() }),
-    answer: answers<Outcome<Shop>>(),
-  },
-  'create-sale': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, input: z.unknown(), key: idempotencyKey }),
-    answer: answers<Outcome<CreatedSale>>(),
-  },
+  'get-shop': toPromotion({ actor }).outcome<Shop>(),
+  'save-shop': toPromotion({ actor, input: z.unknown() }).outcome<Shop>(),
+  'create-sale': toPromotion({ actor, input: z.unknown(), key: idempotencyKey }).outcome<CreatedSale>(),
   /** Makes a draft that differs from a sale only in its times. */
-  'copy-sale': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, saleId, opensAt: z.string(), closesAt: z.string(), key: idempotencyKey }),
-    answer: answers<Outcome<CreatedSale>>(),
-  },
-  'update-sale': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, saleId, patch: z.unknown(), seenVersion, nowMs }),
-    answer: answers<Outcome<View.SaleView>>(),
-  },
+  'copy-sale': toPromotion({
+    actor,
+    saleId,
+    opensAt: z.string(),
+    closesAt: z.string(),
+    key: idempotencyKey,
+  }).outcome<CreatedSale>(),
+  'update-sale': toPromotion({ actor, saleId, patch: z.unknown(), seenVersion, nowMs }).outcome<View.SaleView>(),
   /**
    * Returns what `update-sale` would answer. It is not an option of `update-sale`, because an older instance would ignore the option and
    * change the sale.
    */
-  'preview-sale-update': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, saleId, patch: z.unknown(), seenVersion, nowMs }),
-    answer: answers<Outcome<View.SaleView>>(),
-  },
+  'preview-sale-update': toPromotion({
+    actor,
+    saleId,
+    patch: z.unknown(),
+    seenVersion,
+    nowMs,
+  }).outcome<View.SaleView>(),
   /** Applies or discards the change of an approved sale that waits for a second person. `approves`: the change that this person has seen; null discards any. */
-  'judge-proposal': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, saleId, approves: z.object({ proposedAtMs: z.int() }).nullable(), nowMs }),
-    answer: answers<Outcome<View.SaleView>>(),
-  },
+  'judge-proposal': toPromotion({
+    actor,
+    saleId,
+    approves: z.object({ proposedAtMs: z.int() }).nullable(),
+    nowMs,
+  }).outcome<View.SaleView>(),
   /** Deletes a sale that was never approved, with its audience. */
-  'delete-sale': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, saleId, nowMs }),
-    answer: answers<Outcome<null>>(),
-  },
-  'get-sale': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, saleId, nowMs }),
-    answer: answers<Outcome<View.SaleView>>(),
-  },
+  'delete-sale': toPromotion({ actor, saleId, nowMs }).outcome<null>(),
+  'get-sale': toPromotion({ actor, saleId, nowMs }).outcome<View.SaleView>(),
   /** Which of these accounts are in the waiting line of the sale. Null if it has none. Only promotion can compute the line's pseudonyms. */
-  'find-in-line': {
-    to: 'promotion.requests',
-    ask: z.object({ saleId, accountIds: z.array(accountId).min(1).max(1_000) }),
-    answer: answers<Outcome<{ accountIds: string[] | null }>>(),
-  },
-  'list-sales': {
-    to: 'promotion.requests',
-    ask: z.object({
-      actor,
-      nowMs,
-      state: z.enum(saleStates).nullish(),
-      merchantId: accountId.nullish(),
-      opensFromMs: z.int().nullish(),
-      opensUntilMs: z.int().nullish(),
-      brief: z.boolean().optional(),
-      ...page,
-    }),
-    answer: answers<Outcome<View.Page<View.SaleSummaryView>>>(),
-  },
-  'preflight-sale': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, saleId, nowMs }),
-    answer: answers<Outcome<View.PreflightView>>(),
-  },
-  'move-sale': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, saleId, action: z.enum(saleActions), reason: z.string().nullable(), seenVersion, nowMs }),
-    answer: answers<Outcome<View.SaleView>>(),
-  },
+  'find-in-line': toPromotion({ saleId, accountIds: listOf(accountId, 1_000) }).outcome<{
+    accountIds: string[] | null;
+  }>(),
+  'list-sales': toPromotion({
+    actor,
+    nowMs,
+    state: z.enum(saleStates).nullish(),
+    merchantId: accountId.nullish(),
+    opensFromMs: z.int().nullish(),
+    opensUntilMs: z.int().nullish(),
+    brief: z.boolean().optional(),
+    ...page,
+  }).outcome<View.Page<View.SaleSummaryView>>(),
+  'preflight-sale': toPromotion({ actor, saleId, nowMs }).outcome<View.PreflightView>(),
+  'move-sale': toPromotion({
+    actor,
+    saleId,
+    action: z.enum(saleActions),
+    reason: z.string().nullable(),
+    seenVersion,
+    nowMs,
+  }).outcome<View.SaleView>(),
   /** What differs from the version that an approver has rejected, or from the sale that was copied. */
-  'compare-sale': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, saleId }),
-    answer: answers<Outcome<View.SaleChangesView>>(),
-  },
+  'compare-sale': toPromotion({ actor, saleId }).outcome<View.SaleChangesView>(),
   /** The sales that the public may see. With `since`, the `mark` of an earlier listing's first page, only those changed since then. */
-  'list-published': {
-    to: 'promotion.requests',
-    ask: z.object({
-      cursor: z.string().nullable(),
-      since: z
-        .string()
-        .regex(/^\d{1,20}$/)
-        .optional(),
-    }),
-    answer: z.object({ sales: z.array(saleDocumentSchema), next: z.string().nullable(), mark: z.string().optional() }),
-  },
+  'list-published': toPromotion({
+    cursor: z.string().nullable(),
+    since: z
+      .string()
+      .regex(/^\d{1,20}$/)
+      .optional(),
+  }).checkedAnswer({ sales: z.array(saleDocumentSchema), next: z.string().nullable(), mark: z.string().optional() }),
   /** Ids of at most {@link foundMax} public sales that have all these words in their texts or SKUs, by opening time. */
-  'search-sales': {
-    to: 'promotion.requests',
-    ask: z.object({ text: z.string().max(200), merchantId: accountId.nullable() }),
-    answer: z.object({ saleIds: z.array(z.string()) }),
-  },
+  'search-sales': toPromotion({ text: z.string().max(200), merchantId: accountId.nullable() }).checkedAnswer({
+    saleIds: z.array(z.string()),
+  }),
   /** Adds accounts to the audience of a draft. Those already in it count as duplicates, so a repetition is harmless. */
-  'add-audience': {
-    to: 'promotion.requests',
-    ask: z.object({ actor, saleId, accounts: z.array(accountId).min(1).max(audienceChunkMax) }),
-    answer: answers<Outcome<{ added: number; duplicates: number }>>(),
-  },
-  'add-audience-codes': {
-    to: 'promotion.requests',
-    ask: z.object({
-      actor,
-      saleId,
-      codes: z
-        .array(z.object({ code: z.string().min(1).max(100), uses: z.int().min(1) }))
-        .min(1)
-        .max(1_000),
-    }),
-    answer: answers<Outcome<{ added: number; duplicates: number }>>(),
-  },
-  'join-audience': {
-    to: 'promotion.requests',
-    ask: z.object({ accountId, saleId, code: z.string().max(100) }),
-    answer: answers<Outcome<{ saleId: string }>>(),
-  },
+  'add-audience': toPromotion({ actor, saleId, accounts: listOf(accountId, audienceChunkMax) }).outcome<{
+    added: number;
+    duplicates: number;
+  }>(),
+  'add-audience-codes': toPromotion({
+    actor,
+    saleId,
+    codes: listOf(z.object({ code: z.string().min(1).max(100), uses: z.int().min(1) }), 1_000),
+  }).outcome<{ added: number; duplicates: number }>(),
+  'join-audience': toPromotion({ accountId, saleId, code: z.string().max(100) }).outcome<{ saleId: string }>(),
   /** The audience as submitted: hashes (`audienceHash`) in rising order, packed by `packHashes`. */
-  'list-audience': {
-    to: 'promotion.requests',
-    ask: z.object({ saleId, after: z.int().min(-1) }),
-    answer: z.object({ hashes: z.string(), next: z.int().nullable() }),
-  },
+  'list-audience': toPromotion({ saleId, after: z.int().min(-1) }).checkedAnswer({
+    hashes: z.string(),
+    next: z.int().nullable(),
+  }),
   /** Accounts that joined the audience with a code after `after`, oldest first. */
-  'list-guests': {
-    to: 'promotion.requests',
-    ask: z.object({ saleId, after: z.int().min(0) }),
-    answer: z.object({ hashes: z.array(z.int().min(0)), last: z.int().min(0), more: z.boolean() }),
-  },
-} as const;
+  'list-guests': toPromotion({ saleId, after: z.int().min(0) }).checkedAnswer({
+    hashes: z.array(z.int().min(0)),
+    last: z.int().min(0),
+    more: z.boolean(),
+  }),
+};

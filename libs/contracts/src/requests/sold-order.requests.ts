@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import type { Outcome } from '../errors.js';
 import { itemQuantitySchema } from '../messages.js';
 import { deliveryStates, soldStates } from '../sold-order.js';
 import type * as View from '../views.js';
-import { actor, answers, itemId, page, rid, saleId } from './fields.js';
+import { actor, itemId, listOf, page, rid, saleId } from './fields.js';
+import { toFulfilment, toOrder } from './row.js';
 
 const timeMs = z.int().min(0);
 
@@ -51,55 +51,32 @@ export const soldOrderRequests = {
    * The documents of these orders, in the same sequence. Orders that do not exist are left out, and with `actor` also those that this
    * person may not see. `purged`: those whose sale's records were deleted.
    */
-  'describe-orders': {
-    to: 'order.requests',
-    ask: z.object({ rids: z.array(rid).min(1).max(200), actor: actor.nullable() }),
-    answer: answers<{ orders: View.OrderDocumentView[]; purged: string[] }>(),
-  },
+  'describe-orders': toOrder({ rids: listOf(rid, 200), actor: actor.nullable() }).answer<{
+    orders: View.OrderDocumentView[];
+    purged: string[];
+  }>(),
   /** Paid orders by the id of a payment, or the newest thousand of an account. */
-  'find-paid-orders': {
-    to: 'order.requests',
-    ask: z.object({ text: z.string() }),
-    answer: z.object({ rids: z.array(rid) }),
-  },
+  'find-paid-orders': toOrder({ text: z.string() }).checkedAnswer({ rids: z.array(rid) }),
   /** Sales that have opened, by id. `archived`: also those that have left Redis. */
-  'list-sold-sales': {
-    to: 'order.requests',
-    ask: z.object({ archived: z.boolean(), after: z.string() }),
-    answer: answers<{ sales: SoldSale[]; next: string | null }>(),
-  },
+  'list-sold-sales': toOrder({ archived: z.boolean(), after: z.string() }).answer<{
+    sales: SoldSale[];
+    next: string | null;
+  }>(),
   /** These sales, if the order service has them. `purged`: those whose records were deleted. */
-  'find-sold-sales': {
-    to: 'order.requests',
-    ask: z.object({ saleIds: z.array(saleId).min(1).max(1_000) }),
-    answer: answers<{ sales: SoldSale[]; purged: string[] }>(),
-  },
+  'find-sold-sales': toOrder({ saleIds: listOf(saleId, 1_000) }).answer<{ sales: SoldSale[]; purged: string[] }>(),
   /** A summary of the sale's orders that were paid before this time. */
-  'sum-sold-orders': {
-    to: 'order.requests',
-    ask: z.object({ saleId, paidBeforeMs: timeMs }),
-    answer: answers<{ sums: SoldSum[] }>(),
-  },
+  'sum-sold-orders': toOrder({ saleId, paidBeforeMs: timeMs }).answer<{ sums: SoldSum[] }>(),
   /** The paid orders of one part of a sale, by id. */
-  'read-sold-orders': {
-    to: 'order.requests',
-    ask: z.object({ saleId, part: z.string().length(1), after: z.string() }),
-    answer: z.object({ orders: z.array(soldOrderSchema), next: z.string().nullable() }),
-  },
+  'read-sold-orders': toOrder({ saleId, part: z.string().length(1), after: z.string() }).checkedAnswer({
+    orders: z.array(soldOrderSchema),
+    next: z.string().nullable(),
+  }),
   /** Newest payment first. `isCounted`: the answer has the number of all orders that match. */
-  'list-sold-orders': {
-    to: 'fulfilment.requests',
-    ask: z.object({
-      actor,
-      ...soldOrderFilters,
-      isCounted: z.boolean().optional(),
-      ...page,
-    }),
-    answer: answers<Outcome<View.Page<View.OrderDocumentView> & { total?: number }>>(),
-  },
-  'count-sold-items': {
-    to: 'fulfilment.requests',
-    ask: z.object({ actor, saleId }),
-    answer: answers<Outcome<View.SoldItemsView>>(),
-  },
-} as const;
+  'list-sold-orders': toFulfilment({
+    actor,
+    ...soldOrderFilters,
+    isCounted: z.boolean().optional(),
+    ...page,
+  }).outcome<View.Page<View.OrderDocumentView> & { total?: number }>(),
+  'count-sold-items': toFulfilment({ actor, saleId }).outcome<View.SoldItemsView>(),
+};

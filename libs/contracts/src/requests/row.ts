@@ -1,0 +1,29 @@
+import { z } from 'zod';
+import type { Outcome } from '../errors.js';
+import type { RequestQueueName } from '../topology.js';
+
+/** A row of the table of requests names the queue, the fields of the request, and the answer: `toOrder({ rid }).outcome<OrderView>()`. */
+function requestTo(to: RequestQueueName) {
+  return <Fields extends z.ZodRawShape>(fields: Fields) => {
+    const row = <Answer extends z.ZodType>(answer: Answer) => ({ to, ask: z.object(fields), answer });
+    return {
+      /** The answer is a value or a refusal. */
+      outcome: <T>() => row(typed<Outcome<T>>()),
+      /** The answer is always a value. */
+      answer: <T>() => row(typed<T>()),
+      /** The same, and the answering service checks it against these fields before it sends it. */
+      checkedAnswer: <Answer extends z.ZodRawShape>(answer: Answer) => row(z.object(answer)),
+    };
+  };
+}
+
+/** Only the answering service checks this type, by its return type. */
+const typed = <T>() => z.custom<T>((value) => value !== undefined);
+
+export const toPromotion = requestTo('promotion.requests');
+export const toOrder = requestTo('order.requests');
+export const toSeckill = requestTo('seckill.requests');
+/** Seckill's own queue for reservations. */
+export const toReserver = requestTo('seckill.reserve');
+export const toFulfilment = requestTo('fulfilment.requests');
+export const toNotification = requestTo('notification.requests');
