@@ -70,7 +70,6 @@ import { InFlight } from './limits/in-flight.js';
 import { RequestLimits } from './limits/request-limits.js';
 import { OpenApiController } from './openapi/openapi.controller.js';
 import { ServedRoutes } from './openapi/served-routes.js';
-import { MessageSettingsController } from './order/message-settings.controller.js';
 import { OrderController } from './order/order.controller.js';
 import { PaymentCallbackController } from './order/payment-callback.controller.js';
 import { PaymentPageController } from './order/payment-page.controller.js';
@@ -117,7 +116,6 @@ const controllers = [
   MeController,
   StatusController,
   OrderController,
-  MessageSettingsController,
   RecipientController,
   PaymentCallbackController,
   PaymentPageController,

@@ -1,5 +1,5 @@
-import type { Ask, RequestName } from '@floodgate/contracts';
-import { filtersIn, pageQuery } from '../openapi/page-query.js';
+import type { Ask, RequestName, SaleAction } from '@floodgate/contracts';
+import { filtersIn, pageQuery, seenIn } from '../openapi/page-query.js';
 import type { Call } from '../openapi/operation.decorator.js';
 
 /**
@@ -7,6 +7,30 @@ import type { Call } from '../openapi/operation.decorator.js';
  * method of a controller.
  */
 export const forwardedOperations = {
+  getMessageSettings: ask('get-message-settings', ({ actor }) => ({ accountId: actor.accountId })),
+  setMessageSettings: ask('set-message-settings', ({ actor, body }) => ({ accountId: actor.accountId, ...body })),
+  deleteWish: ask('remove-wish', ({ actor, path }) => ({ saleId: path.saleId, accountId: actor.accountId })),
+
+  listAdminSales: ask('list-sales', ({ actor, nowMs, query }) => ({
+    actor,
+    nowMs,
+    ...pageQuery(query),
+    ...filtersIn(query, 'state', 'merchantId', 'brief'),
+    ...(query['opensFrom'] && { opensFromMs: timeIn(query['opensFrom']) }),
+    ...(query['opensUntil'] && { opensUntilMs: timeIn(query['opensUntil']) }),
+  })),
+  getAdminSale: ask('get-sale', saleIn),
+  getPreflight: ask('preflight-sale', saleIn),
+  deleteSale: ask('delete-sale', saleIn),
+  submitSale: moveSale('submit'),
+  rejectSale: moveSale('reject'),
+  pauseSale: moveSale('pause'),
+  resumeSale: moveSale('resume'),
+  closeSale: moveSale('close'),
+  withdrawSale: moveSale('withdraw'),
+  getActivity: ask('get-activity', activityIn),
+  submitActivity: ask('move-activity', (call) => ({ ...activityIn(call), action: 'submit', reason: null })),
+  rejectActivity: ask('move-activity', (call) => ({ ...activityIn(call), action: 'reject', reason: call.body.reason })),
   getSaleChanges: ask('compare-sale', ({ actor, path }) => ({ actor, saleId: path.id })),
   auditSale: ask('audit-sale', ({ path }) => ({ saleId: path.id })),
   getReconciliation: ask('reconcile-sale', ({ path }) => ({ saleId: path.id, fix: null })),
@@ -143,8 +167,25 @@ export const forwardedOperations = {
 
 const timeIn = (text: string | undefined): number | null => (text === undefined ? null : Date.parse(text));
 
-/** A validated call. The OpenAPI document has the types of its query and body. */
-type Validated = Omit<Call<any>, 'query'> & { query: Record<string, any> };
+/** A validated call, and the platform's time. The OpenAPI document has the types of its query and body. */
+type Validated = Omit<Call<any>, 'query'> & { query: Record<string, any>; nowMs: number };
+
+function saleIn({ actor, path, nowMs }: Validated) {
+  return { actor, saleId: path.id, nowMs };
+}
+
+function moveSale(action: SaleAction) {
+  return ask('move-sale', (call) => ({
+    ...saleIn(call),
+    ...seenIn(call.query),
+    action,
+    reason: action === 'reject' ? call.body.reason : null,
+  }));
+}
+
+function activityIn({ actor, path, nowMs }: Validated) {
+  return { actor, activityId: path.id, nowMs };
+}
 
 /** A webhook or a partner of a merchant. */
 function namedIn({ actor, path, query }: Pick<Validated, 'actor' | 'path' | 'query'>) {

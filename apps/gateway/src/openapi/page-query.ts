@@ -8,3 +8,7 @@ export const filtersIn = <N extends string>(query: Record<string, unknown>, ...n
   Object.fromEntries(names.flatMap((name) => (query[name] === undefined ? [] : [[name, query[name]]]))) as Partial<
     Record<N, never>
   >;
+
+/** The version of the sale that the caller has seen. */
+export const seenIn = (query: Record<string, unknown>): { seenVersion?: number } =>
+  query['version'] === undefined ? {} : { seenVersion: Number(query['version']) };

@@ -23,7 +23,7 @@ export class WishController {
   /** The same people may wish as may buy. The order service checks the limits. */
   @Operation('createWish', { rule: itemsOnce })
   async createWish({ path, body, actor, request }: Call<{ items: ItemQuantity[] }>): Promise<Answer> {
-    const document = await this.sales.catalogue.find(path['saleId'] ?? '');
+    const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const refusal = await this.refusal(document, actor.accountId, body.items);
     if (refusal) return refusal;
@@ -35,19 +35,13 @@ export class WishController {
   /** A served wish comes with a receipt, like every other reservation. */
   @Operation('getWish')
   async getWish({ path, actor: { accountId } }: Call): Promise<Answer> {
-    const found = await this.services.ask('get-wish', { saleId: path['saleId'] ?? '', accountId });
+    const found = await this.services.ask('get-wish', { saleId: path.saleId, accountId });
     if (!found.ok) return found;
     const { wish, order } = found.value;
     const rid = wish.reservationId;
     const receipt =
       rid && order ? this.receipts.write({ rid, accountId, items: packItems(wish.items), ...order }) : undefined;
     return { ok: true, value: { ...wish, ...(receipt ? { receipt } : {}) } };
-  }
-
-  @Operation('deleteWish')
-  async deleteWish({ path, actor: { accountId } }: Call): Promise<Answer> {
-    const removed = await this.services.ask('remove-wish', { saleId: path['saleId'] ?? '', accountId });
-    return removed.ok ? { ok: true, value: undefined } : removed;
   }
 
   private async refusal(
