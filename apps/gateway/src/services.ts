@@ -1,6 +1,6 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { refuse, type Answer, type Ask, type Refusal, type RequestName } from '@floodgate/contracts';
-import { RequestClient, RequestError } from '@floodgate/platform';
+import { InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
 
 /** Time-outs of requests that may take longer than the usual three seconds; an audit reads every order of a sale. */
 const timeoutsMs: Partial<Record<RequestName, number>> = {
@@ -63,3 +63,10 @@ export class Services {
 
 /** Whether the answer is a refusal, for answers that are plain values. */
 export const isRefusal = (answer: object): answer is Refusal => 'ok' in answer && answer.ok === false;
+
+/** Thrown by a batch that got no answer. As an InfrastructureError, it keeps the batcher from looking for one faulty item. */
+export class UnansweredError extends InfrastructureError {
+  constructor(readonly refusal: Refusal) {
+    super(refusal.detail);
+  }
+}

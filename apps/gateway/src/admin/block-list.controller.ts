@@ -4,6 +4,8 @@ import { BlockListKeeper } from '../entry/block-list.keeper.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
+type BlockBody = { reason?: string; until?: string | null } | undefined;
+
 @Controller()
 export class BlockListController {
   constructor(
@@ -17,7 +19,7 @@ export class BlockListController {
     actor,
     path,
     body,
-  }: Call<{ reason?: string; until?: string | null } | undefined>): Promise<Answer<BlockView>> {
+  }: Call<BlockBody>): Promise<Answer<BlockView>> {
     const untilMs = body?.until ? Date.parse(body.until) : null;
     const blocked = await this.services.ask('set-block', {
       actor,

@@ -38,8 +38,7 @@ export class RehearsalController {
     path,
     body: { reservationsPerSecond = null },
   }: Call<{ reservationsPerSecond?: number | null }>): Promise<Answer> {
-    const ended = await this.services.ask('end-rehearsal', {
-      actor,
+    const ended = await this.services.ask('end-rehearsal', {      actor,
       saleId: path.id,
       reservationsPerSecond,
     });

@@ -3,7 +3,7 @@ import type { Ask, SaleView } from '@floodgate/contracts';
 import { PlatformClock } from '../board/platform-clock.js';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { seenIn } from '../openapi/page-query.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { oneCurrency } from './one-currency.js';
 
@@ -75,5 +75,5 @@ export const keyIn = (headers: Record<string, string>): { key?: string } => {
 export function created<T extends object>(answer: Answer<T & { replayed?: true }>): Answer {
   if (!answer.ok) return answer;
   const { replayed, ...value } = answer.value;
-  return { ok: true, value, ...(replayed ? { headers: { 'idempotency-replayed': 'true' } } : {}) };
+return withReplayHeader(value, replayed);
 }

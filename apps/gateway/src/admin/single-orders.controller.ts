@@ -1,6 +1,6 @@
 import { refuseField, type ItemQuantity, type Money } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { Switches } from '../switches/switches.js';
 
@@ -26,9 +26,7 @@ export class SingleOrdersController {
       return refuseField('', 'needs one of units, amount and items', 'Say what to refund: units, amount or items.');
     const ask = { actor, rid: path.id, key: headers['idempotency-key'] ?? '', dayMax: this.dayMax, ...body };
     const answer = await this.services.ask('refund-order', ask);
-    if (!answer.ok) return answer;
-    const { replayed, refund } = answer.value;
-    return { ok: true, value: refund, ...(replayed ? { headers: { 'idempotency-replayed': 'true' } } : {}) };
+return answer.ok ? withReplayHeader(answer.value.refund, answer.value.replayed) : answer;
   }
 
   @Operation('cancelBuyersOrder')

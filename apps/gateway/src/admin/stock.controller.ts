@@ -1,9 +1,9 @@
 import { Controller } from '@nestjs/common';
-import { refuse, type Refusal } from '@floodgate/contracts';
+import { refuse, type Actor, type Refusal } from '@floodgate/contracts';
 import { PlatformClock } from '../board/platform-clock.js';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import type { Fault } from '../openapi/fault-messages.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
 const unitsMax = 2 ** 31 - 1;
@@ -25,34 +25,19 @@ export class StockController {
 
   @Operation('changeStock', { rule: checkDelta })
   async changeStock({ actor, path, headers, body }: Call<{ delta: number; reason: string }>): Promise<Answer> {
-    const saleId = path.id;
-    const itemId = path.itemId;
-    const key = headers['idempotency-key'] ?? '';
-    const changed = await this.services.ask('change-stock', {
-      actor,
-      saleId,
-      itemId,
-      key,
-      ...body,
-      nowMs: this.clock.nowOrLocalMs(),
-    });
-    if (!changed.ok)
-      return changed.code === 'NOT_FOUND'
-        ? this.notFound(changed, { actor, saleId, itemId })
-        : withUnknownOutcome(changed);
+const { id: saleId, itemId } = path;
+const ask = { actor, saleId, itemId, key: headers['idempotency-key'] ?? '', nowMs: this.clock.nowOrLocalMs() };
+const changed = await this.services.ask('change-stock', { ...ask, ...body });
+if (!changed.ok) return changed.code === 'NOT_FOUND' ? this.notFound(changed, actor, path) : withUnknownOutcome(changed);
     // This gateway knows the new stock before it answers, so that the caller's next request sees it.
     this.catalogue.stockChanged({ ...changed.value.change, saleId });
-    return {
-      ok: true,
-      value: changed.value.change,
-      ...(changed.value.replayed ? { headers: { 'idempotency-replayed': 'true' } } : {}),
-    };
+return withReplayHeader(changed.value.change, changed.value.replayed);
   }
 
   /** Finds the exact refusal: the order service knows only armed sales, but promotion also knows sales before that. */
   private async notFound(
     refusal: Refusal,
-    { actor, saleId, itemId }: { actor: Call['actor']; saleId: string; itemId: string },
+actor: Actor, { id: saleId, itemId }: Call['path'],
   ): Promise<Refusal> {
     const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
     if (!sale.ok) return sale;

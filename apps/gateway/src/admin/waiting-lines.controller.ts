@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import type { WaitingLinesView, WaitingLineStatusView } from '@floodgate/contracts';
+import { accept, type WaitingLineStatusView, type WaitingLinesView } from '@floodgate/contracts';
 import { Sales } from '../board/sales.js';
 import { waitingLineStatus } from '../entry/waiting-line/waiting-line.view.js';
 import { WaitingLines } from '../entry/waiting-line/waiting-lines.js';
@@ -29,18 +29,15 @@ export class WaitingLinesController {
     const items = waitingLines.flatMap((waitingLine): WaitingLineStatusView[] => {
       const document = this.sales.catalogue.get(waitingLine.saleId);
       if (!document) return [];
-      const lanes = [...(this.sales.board.sale(waitingLine.saleId)?.lanes.values() ?? [])];
+      const lanes = this.sales.board.lanesOf(waitingLine.saleId);
       const draw = this.waitingLines.drawOf(document, waitingLine);
       return [waitingLineStatus({ document, waitingLine, draw, lanes, drawAtMs: waitingLine.drawAtMs, nowMs })];
     });
-    return {
-      ok: true,
-      value: {
+return accept({
         reservationsPerSecond: pace?.perSecond ?? null,
         limitedBy: pace?.limitedBy ?? null,
         calling: this.switches.values['line.calling'],
-        items,
-      },
-    };
+items,
+});
   }
 }

@@ -87,6 +87,11 @@ export class Board {
     return this.sales.get(saleId);
   }
 
+  /** The known lanes of a sale, however old they are. */
+  lanesOf(saleId: string): LaneSnapshot[] {
+    return [...(this.sales.get(saleId)?.lanes.values() ?? [])];
+  }
+
   /**
    * The admissions that this gateway has, so that an answer from seckill can leave them out.
    * @param saleId absent: those of all sales

@@ -27,7 +27,7 @@ export class RecentLanes {
   private known(document: SaleDocument, ageMaxMs: number): LaneSnapshot[] | null {
     const nowMs = this.sales.clock.nowMs();
     if (nowMs === null) return null;
-    const lanes = [...(this.sales.board.sale(document.saleId)?.lanes.values() ?? [])];
+    const lanes = this.sales.board.lanesOf(document.saleId);
     if (lanes.length === 0)
       return document.state === 'APPROVED' || this.sales.board.isCurrent() ? emptyUnlessArmed(document) : null;
     const isRecent = lanes.every((lane) => nowMs - lane.atMs <= ageMaxMs && lane.items.size >= document.items.length);

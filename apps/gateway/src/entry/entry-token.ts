@@ -22,6 +22,8 @@ export interface Entry {
   number?: number | null;
 }
 
+type Payload = [saleId: string, accountId: string, notBeforeMs: number, expiresMs: number, number?: number];
+
 /**
  * Entry tokens allow one account to make attempts in one sale for a limited time. They promise no stock. The form is
  * `et2.<key>.<payload>.<HMAC>`. Nothing is stored, so each gateway can verify the tokens of the others, and using a
@@ -71,13 +73,7 @@ export class EntryTokens {
       return null;
     // The signature covers the encoded text, because base64 can encode the same bytes in several ways.
     if (!this.keys.hasSigned(keyId, `${head}.${keyId}.${payload}`, signature)) return null;
-    const [saleId, accountId, notBeforeMs, expiresMs, number = null] = readPart(payload) as [
-      string,
-      string,
-      number,
-      number,
-      number?,
-    ];
+    const [saleId, accountId, notBeforeMs, expiresMs, number = null] = readPart(payload) as Payload;
     const entry: Entry = { saleId, accountId, notBeforeMs, expiresMs, number };
     this.verified.set(token, entry);
     return entry;

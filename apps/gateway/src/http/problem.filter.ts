@@ -1,5 +1,5 @@
 import { Catch, HttpException, Logger, type ArgumentsHost, type ExceptionFilter } from '@nestjs/common';
-import { refuse, type Refusal } from '@floodgate/contracts';
+import { refuse, refuseField, type Refusal } from '@floodgate/contracts';
 import { partOf, workFor } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { ServedRoutes } from '../openapi/served-routes.js';
@@ -34,9 +34,7 @@ export class ProblemFilter implements ExceptionFilter {
     if (request.is404) return this.unknownRoute(request, reply);
     switch (statusOf(exception)) {
       case 400:
-        return refuse('INVALID_REQUEST', 'The request cannot be read.', {
-          errors: [{ path: '', message: 'cannot be read' }],
-        });
+        return refuseField('', 'cannot be read', 'The request cannot be read.');
       case 404:
       case 414:
         return refuse('NOT_FOUND', 'There is nothing here.');

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
-import { refuse, type Refusal } from '@floodgate/contracts';
+import { refuse, refuseField, type Refusal } from '@floodgate/contracts';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
@@ -45,10 +45,7 @@ export const serverOptions = {
   frameworkErrors: (_error: unknown, request: FastifyRequest, reply: FastifyReply) => {
     // Fastify runs no hooks for these errors.
     reply.headers({ ...fixedHeaders, 'x-request-id': request.id });
-    sendProblem(
-      reply,
-      refuse('INVALID_REQUEST', 'The URL cannot be read.', { errors: [{ path: '/path', message: 'cannot be read' }] }),
-    );
+sendProblem(reply, refuseField('/path', 'cannot be read', 'The URL cannot be read.'));
   },
   clientErrorHandler,
 } as const;
@@ -116,7 +113,7 @@ const unreadableBecause = {
 
 function unreadable(status: keyof typeof unreadableBecause): Refusal {
   const { path, message, detail } = unreadableBecause[status];
-  return refuse('INVALID_REQUEST', detail, { errors: [{ path, message }] });
+  return refuseField(path, message, detail);
 }
 
 /** Accepts JSON bodies, streams and the forms of payment providers, and refuses all other types. Replaces Nest's own parsers. */
@@ -144,8 +141,10 @@ function acceptJsonOnly(app: NestFastifyApplication, server: FastifyInstance): v
 const unsupported = (): Error =>
   Object.assign(new Error('unsupported media type'), { name: 'FastifyError', statusCode: 415 });
 
+type ClientError = Error & { code?: string; rawPacket?: Buffer };
+
 /** Answers bytes that cannot be parsed as HTTP, and closes the connection. */
-function clientErrorHandler(error: Error & { code?: string; rawPacket?: Buffer }, socket: Socket): void {
+function clientErrorHandler(error: ClientError, socket: Socket): void {
   if (error.code === 'ERR_HTTP_REQUEST_TIMEOUT' && mayBeSlow(socket)) return;
   if (error.code === 'ECONNRESET' || !socket.writable) {
     socket.destroy();
@@ -158,13 +157,7 @@ function clientErrorHandler(error: Error & { code?: string; rawPacket?: Buffer }
   socket.end(`${head}content-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`);
 }
 
-function statusOfClientError({
-  code,
-  rawPacket,
-}: {
-  code?: string;
-  rawPacket?: Buffer;
-}): keyof typeof unreadableBecause {
+function statusOfClientError({ code, rawPacket }: ClientError): keyof typeof unreadableBecause {
   if (code === 'ERR_HTTP_REQUEST_TIMEOUT') return 408;
   if (code !== 'HPE_HEADER_OVERFLOW') return 400;
   // Node counts the URL as a header. The URL was too long if the first line alone exceeds the limit.

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import type { Actor } from '@floodgate/contracts';
+import { accept, type Actor } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { issueJwt } from './jwt.js';
 import { gatewayConfigToken, tokenRules, type GatewayConfig } from '../config.js';
@@ -18,12 +18,7 @@ export class DevLoginController {
     const nowMs = Date.now();
     const expiresMs = Math.floor((nowMs + tokenLifeMs) / 1_000) * 1_000;
     const [secret = ''] = this.config.JWT_SECRET;
-    return {
-      ok: true,
-      value: {
-        token: issueJwt(secret, body, nowMs, expiresMs, tokenRules(this.config)),
-        expiresAt: isoTime(expiresMs),
-      },
-    };
+const token = issueJwt(secret, body, nowMs, expiresMs, tokenRules(this.config));
+return accept({ token, expiresAt: isoTime(expiresMs) });
   }
 }

@@ -40,43 +40,29 @@ function memberOf(error: ErrorObject): string {
   return typeof name === 'string' ? `/${name.replaceAll('~', '~0').replaceAll('/', '~1')}` : '';
 }
 
-function messageOf(error: ErrorObject): string {
-  const schema = (error.parentSchema ?? {}) as Record<string, unknown>;
-  switch (error.keyword) {
-    case 'required':
-      return 'is missing';
-    case 'additionalProperties':
-      return 'is not a known field';
-    case 'type':
-      return typeMessage(schema);
-    case 'minimum':
-    case 'maximum':
-      return numberMessage(schema);
-    case 'minLength':
-    case 'maxLength':
-      return lengthMessage(schema, 'character');
-    case 'minItems':
-    case 'maxItems':
-      return lengthMessage(schema, 'item');
-    case 'enum':
-      return `must be one of ${(schema['enum'] as unknown[]).join(', ')}`;
-    case 'x-utc':
-      return timeMessage;
-    case 'format':
-      return 'x-utc' in schema ? timeMessage : `must be a valid ${String(schema['format'])}`;
-    case 'pattern':
-      return patternMessage(schema);
-    case 'x-sku':
-      return skuRule;
-    case 'x-text':
-      return textRules[schema['x-text'] as TextRule].message;
-    case 'oneOf':
-    case 'anyOf':
-      return 'fits none of the allowed forms';
-    default:
-      return error.message ?? 'is not valid';
-  }
-}
+/** The message for each keyword of a schema that a value can violate. */
+const messages: Partial<Record<string, (schema: Record<string, unknown>) => string>> = {
+  required: () => 'is missing',
+  additionalProperties: () => 'is not a known field',
+  type: typeMessage,
+  minimum: numberMessage,
+  maximum: numberMessage,
+  minLength: (schema) => lengthMessage(schema, 'character'),
+  maxLength: (schema) => lengthMessage(schema, 'character'),
+  minItems: (schema) => lengthMessage(schema, 'item'),
+  maxItems: (schema) => lengthMessage(schema, 'item'),
+  enum: (schema) => `must be one of ${(schema['enum'] as unknown[]).join(', ')}`,
+  format: (schema) => ('x-utc' in schema ? timeMessage : `must be a valid ${String(schema['format'])}`),
+  pattern: patternMessage,
+  oneOf: () => 'fits none of the allowed forms',
+  anyOf: () => 'fits none of the allowed forms',
+  'x-utc': () => timeMessage,
+  'x-sku': () => skuRule,
+  'x-text': (schema) => textRules[schema['x-text'] as TextRule].message,
+};
+
+const messageOf = ({ keyword, parentSchema, message }: ErrorObject): string =>
+  messages[keyword]?.(parentSchema ?? {}) ?? message ?? 'is not valid';
 
 function typeMessage(schema: Record<string, unknown>): string {
   const types = [schema['type']].flat().map(String);

@@ -19,6 +19,10 @@ export interface Call<Body = unknown, Request extends Incoming = FastifyRequest>
 /** The result of a controller method: a refusal, or a value. Without a `status`, the status is the one in the document. */
 export type Answer<T = unknown> = { ok: true; value: T; status?: number; headers?: Record<string, string> } | Refusal;
 
+/** Says in a header, not in the body, whether this is the answer to an earlier request with the same idempotency key. */
+export const withReplayHeader = <T>(value: T, isReplay: boolean | undefined): Answer<T> & { ok: true } =>
+  isReplay ? { ok: true, value, headers: { 'idempotency-replayed': 'true' } } : { ok: true, value };
+
 /** Returned by a method that writes the response itself. */
 export const writtenByHandler = Symbol('written by the handler');
 

@@ -1,12 +1,10 @@
 import { Controller } from '@nestjs/common';
 import { accept, refuse, saleOfReservation, type Answer as AnswerOf } from '@floodgate/contracts';
 import type { Fault } from '../openapi/fault-messages.js';
-import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { Parcels } from './parcels.js';
-import { ReservationReader } from '../status/reservation-reader.js';
-
-const replayed = { 'idempotency-replayed': 'true' };
+import { ReservationReader, type Held } from '../status/reservation-reader.js';
 
 /**
  * Checks the address. The schema's format `uri` cannot do that, because it refuses the placeholders of payment
@@ -50,8 +48,8 @@ export class OrderController {
       returnUrl: body.returnUrl ?? null,
     });
     if (!started.ok) return started.code === 'NOT_FOUND' ? this.notPayableYet(rid, actor.accountId) : started;
-    const { status, payment } = started.value;
-    return { ok: true, value: payment, status, ...(started.value.replayed ? { headers: replayed } : {}) };
+    const { status, payment, replayed } = started.value;
+    return { ...withReplayHeader(payment, replayed), status };
   }
 
   @Operation('checkPayment')
@@ -73,7 +71,7 @@ export class OrderController {
     if (!isOrderId(rid)) return notFound();
     const cancelled = await this.cancel(rid, actor.accountId, headers['idempotency-key'] ?? '');
     return cancelled.ok
-      ? { ok: true, value: cancelled.value.cancelled, ...(cancelled.value.replayed ? { headers: replayed } : {}) }
+      ? withReplayHeader(cancelled.value.cancelled, cancelled.value.replayed)
       : cancelled;
   }
 
@@ -86,24 +84,12 @@ export class OrderController {
     if (known.ok || known.code !== 'NOT_FOUND') return known;
     const held = await this.reader.findHeld(rid, accountId);
     if (!held.ok && held.code !== 'NOT_FOUND') return held;
-    const reservation = held.ok ? { rid, accountId, ...pick(held.value) } : null;
+    const reservation = held.ok ? { rid, accountId, ...recordOf(held.value) } : null;
     return this.services.ask('cancel-order', { rid, accountId, key, reservation });
   }
 }
 
-function pick({
-  ipHash,
-  items,
-  number,
-  reservedAtMs,
-  lane,
-}: {
-  ipHash: string;
-  items: { itemId: string; quantity: number }[];
-  number: number;
-  reservedAtMs: number;
-  lane: number;
-}) {
+function recordOf({ ipHash, items, number, reservedAtMs, lane }: Held) {
   return { ipHash, items, number, reservedAtMs, lane };
 }
 

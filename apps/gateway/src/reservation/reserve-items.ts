@@ -1,17 +1,6 @@
 import type { KeyObject } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import {
-  hash32,
-  laneOf,
-  packItems,
-  refuse,
-  reservationId,
-  type AttemptResult,
-  type BuyerAttempt,
-  type ItemQuantity,
-  type Refusal,
-  type SaleDocument,
-} from '@floodgate/contracts';
+import { hash32, laneOf, packItems, refuse, refuseField, reservationId, type AttemptResult, type BuyerAttempt, type ItemQuantity, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { currentSpan, isoTime } from '@floodgate/platform';
 import QuickLRU from 'quick-lru';
 import { ClientAddresses } from '../limits/client-address.js';
@@ -20,7 +9,7 @@ import type { Incoming } from '../http/incoming.js';
 import { sign, signingKey, writePart } from '../identity/signature.js';
 import { nextUnitsOf, soldOut } from '../board/next-units.js';
 import { Sales } from '../board/sales.js';
-import type { Answer, Call } from '../openapi/operation.decorator.js';
+import { withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
 import { SeckillClient } from './seckill.client.js';
 
@@ -88,9 +77,7 @@ export class ReserveItems {
   async reserve(call: ReservationCall): Promise<Answer> {
     // The request timed out before its last byte and was answered 408, or the client has disconnected.
     if (call.request.socket.writable === false)
-      return refuse('INVALID_REQUEST', 'The request did not come in time.', {
-        errors: [{ path: '', message: 'did not come in time' }],
-      });
+      return refuseField('', 'did not come in time', 'The request did not come in time.');
     const saleId = call.path.saleId;
     const document = this.sales.catalogue.get(saleId) ?? (await this.sales.catalogue.find(saleId));
     if (isRefusal(document)) return document;
@@ -178,7 +165,7 @@ export class ReserveItems {
       receipt: this.receipts.write({ rid, accountId, items, number, reservedAtMs }),
       judgedAt: isoTime(reservedAtMs),
     };
-    return word === 'replayed' ? { ok: true, value, headers: { 'idempotency-replayed': 'true' } } : { ok: true, value };
+    return withReplayHeader(value, word === 'replayed');
   }
 }
 

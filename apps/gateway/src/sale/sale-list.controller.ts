@@ -1,9 +1,10 @@
 import { Controller } from '@nestjs/common';
-import { refuse, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import { refuse, refuseField, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { Sales } from '../board/sales.js';
 import { Audiences } from '../entry/audience/audiences.js';
 import { sendTagged, tagged, type Tagged } from '../http/tagged-answer.js';
 import { Operation, type Answer, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
+import { pageQuery } from '../openapi/page-query.js';
 import { isRefusal } from '../services.js';
 import { listedSale } from './public-sale.js';
 import { SaleList, type PageRequest } from './sale-list.js';
@@ -36,14 +37,7 @@ export class SaleListController {
     if (found && isRefusal(found)) return found;
     const activityId = (query['activityId'] as string | undefined) ?? null;
     const own = this.ownSales(actor.accountId);
-    const request = {
-      merchantId,
-      activityId,
-      found,
-      own,
-      limit: Number(query['limit'] ?? 20),
-      cursor: (query['cursor'] as string | undefined) ?? null,
-    };
+const request = { merchantId, activityId, found, own, ...pageQuery(query) };
     const answer = own.size > 0 ? this.answerTo(request) : this.sharedAnswer(request, query['q'] ?? null);
     if (isRefusal(answer)) return answer;
     // Short, because a pause must be visible within a second. Private if the list has sales with an audience.
@@ -73,12 +67,9 @@ export class SaleListController {
   private answerTo(request: PageRequest): Tagged | Refusal {
     const nowMs = this.sales.clock.nowMs()!;
     const page = this.list.page(request, nowMs);
-    if (!page)
-      return refuse('INVALID_REQUEST', 'The request has 1 fault.', {
-        errors: [{ path: '/query/cursor', message: 'is not a cursor of this list' }],
-      });
+if (!page) return refuseField('/query/cursor', 'is not a cursor of this list', 'The request has 1 fault.');
     const shown = (document: SaleDocument) =>
-      listedSale(document, [...(this.sales.board.sale(document.saleId)?.lanes.values() ?? [])], nowMs);
+      listedSale(document, this.sales.board.lanesOf(document.saleId), nowMs);
     return tagged({
       items: page.sales.map(shown),
       nextCursor: page.nextCursor,

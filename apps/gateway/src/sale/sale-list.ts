@@ -28,8 +28,8 @@ export interface SalePage {
 @Injectable()
 export class SaleList {
   private sorted: Place[] = [];
-  private ofMerchants = new Map<string, Place[]>();
-  private ofActivities = new Map<string, Place[]>();
+  private ofMerchants = new Map<string | undefined, Place[]>();
+  private ofActivities = new Map<string | undefined, Place[]>();
   private revision = -1;
 
   constructor(private readonly catalogue: SaleCatalogue) {}
@@ -83,8 +83,8 @@ export class SaleList {
         activityId: activity?.id,
       }))
       .sort(compare);
-    this.ofMerchants = groupedBy(this.sorted, 'merchantId');
-    this.ofActivities = groupedBy(this.sorted, 'activityId');
+    this.ofMerchants = Map.groupBy(this.sorted, ({ merchantId }) => merchantId);
+    this.ofActivities = Map.groupBy(this.sorted, ({ activityId }) => activityId);
   }
 }
 
@@ -93,18 +93,6 @@ interface Place {
   saleId: string;
   merchantId?: string;
   activityId?: string | undefined;
-}
-
-function groupedBy(places: readonly Place[], field: 'merchantId' | 'activityId'): Map<string, Place[]> {
-  const groups = new Map<string, Place[]>();
-  for (const place of places) {
-    const name = place[field];
-    if (name === undefined) continue;
-    const group = groups.get(name);
-    if (group) group.push(place);
-    else groups.set(name, [place]);
-  }
-  return groups;
 }
 
 const compare = (a: Place, b: Place): number =>

@@ -1,16 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import {
-  refuse,
-  readsMax,
-  saleOfReservation,
-  type Answer,
-  type Ask,
-  type Outcome,
-  type Refusal,
-  type Reservation,
-  type ReservationView,
-  type SaleDocument,
-} from '@floodgate/contracts';
+import { accept, readsMax, refuse, saleOfReservation, type Answer, type Ask, type Outcome, type Refusal, type Reservation, type ReservationView, type SaleDocument } from '@floodgate/contracts';
 import { Batcher, isoTime } from '@floodgate/platform';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
@@ -21,7 +10,7 @@ import { OrderNotices } from './order-notices.js';
 const queuedPollAfterMs = 500;
 
 /** A reservation in seckill that Postgres may not have yet. */
-export type Held = NonNullable<Answer<'find-reservation'> extends { found: infer F } ? F : never>;
+export type Held = NonNullable<Answer<'find-reservation'>['found']>;
 
 /**
  * After the opening, thousands of pages read their reservations every second. One message then reads many of them. A
@@ -63,7 +52,7 @@ export class ReservationReader {
   async findHeld(rid: string, accountId: string): Promise<Outcome<Held>> {
     const answer = await this.records.ask(rid);
     if (isRefusal(answer)) return answer;
-    if (answer.found) return answer.found.accountId === accountId ? { ok: true, value: answer.found } : notFound();
+    if (answer.found) return answer.found.accountId === accountId ? accept(answer.found) : notFound();
     return answer.sure ? notFound() : refuse('UNAVAILABLE', 'It cannot be known at the moment.');
   }
 
@@ -86,9 +75,7 @@ export class ReservationReader {
   private async queuedView(held: Reservation): Promise<Outcome<ReservationView>> {
     const saleId = saleOfReservation(held.rid) ?? '';
     const document = await this.catalogue.find(saleId);
-    return {
-      ok: true,
-      value: {
+return accept({
         id: held.rid,
         saleId,
         items: held.items,
@@ -103,9 +90,8 @@ export class ReservationReader {
         version: 0,
         updatedAt: isoTime(held.reservedAtMs),
         pollAfterMs: queuedPollAfterMs,
-        reference: null,
-      },
-    };
+reference: null,
+});
   }
 }
 

@@ -134,3 +134,16 @@ export interface PreflightView {
   ok: boolean;
   rows: { check: string; ok: boolean; detail: string }[];
 }
+
+/** The results of an upload. A line is counted once, as added, duplicate or invalid. */
+export interface UploadView {
+  received: number;
+  added: number;
+  duplicates: number;
+  invalid: number;
+  errors: { line: number; message: string }[];
+  /** The columns that were not used. Absent if there are none. */
+  ignored?: string[];
+  /** What the merchant should check, although the values were accepted. Absent if there is nothing. */
+  warnings?: string[];
+}

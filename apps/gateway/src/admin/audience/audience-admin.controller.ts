@@ -1,10 +1,10 @@
 import { Controller } from '@nestjs/common';
-import type { Outcome } from '@floodgate/contracts';
+import { accept, type Outcome, type UploadView } from '@floodgate/contracts';
 import { PlatformClock } from '../../board/platform-clock.js';
 import { streamedBody, type StreamedBody } from '../../http/streamed-body.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../../services.js';
-import type { UploadedList, UploadView } from '../uploads/upload.js';
+import { storeAll, type UploadedList } from '../uploads/upload.js';
 import { Uploads } from '../uploads/uploads.js';
 import { AccountList, EntryCodeList, type Added } from './audience-lists.js';
 
@@ -22,15 +22,10 @@ export class AudienceAdminController {
     const list = new AccountList(this.services, targetOf(call), columnIn(call));
     const file = streamedBody(call.request);
     if (file) return this.upload(call, list, file);
-    const { accounts } = call.body;
-    const total = { received: accounts.length, added: 0, duplicates: 0 };
-    for (let at = 0; at < accounts.length; at += list.chunkMax) {
-      const stored = await list.store({ items: accounts.slice(at, at + list.chunkMax) });
-      if (isRefusal(stored)) return stored;
-      total.added += stored.added;
-      total.duplicates += stored.duplicates;
-    }
-    return { ok: true, value: total };
+const stored = await storeAll(list, call.body.accounts);
+if (!stored.ok) return stored;
+const { received, added, duplicates } = stored.value;
+return accept({ received, added, duplicates });
   }
 
   @Operation('addAudienceCodes')

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { merchantOf, refuse, type Outcome, type SaleItemView } from '@floodgate/contracts';
+import { accept, merchantOf, refuse, refuseField, type Outcome, type SaleItemView } from '@floodgate/contracts';
 import { PlatformClock } from '../../board/platform-clock.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { streamedBody } from '../../http/streamed-body.js';
@@ -60,8 +60,7 @@ export class CodeImportController {
    * because open orders can still be paid.
    */
   private async voucherItem({ actor, path }: Call<any>): Promise<Outcome<SaleItemView>> {
-    const sale = await this.services.ask('get-sale', {
-      actor,
+    const sale = await this.services.ask('get-sale', {      actor,
       saleId: path.id,
       nowMs: this.clock.nowOrLocalMs(),
     });
@@ -72,14 +71,9 @@ export class CodeImportController {
         ? sale.value.items.find(({ id }) => id === path['itemId'])
         : undefined;
     if (!item) return refuse('NOT_FOUND', 'There is no such item.');
-    const reason =
-      item.kind !== 'voucher'
-        ? 'is no voucher'
-        : sale.value.state === 'WITHDRAWN'
-          ? `belongs to a sale that is ${sale.value.state}`
-          : null;
-    return reason
-      ? refuse('INVALID_REQUEST', `The item ${reason}.`, { errors: [{ path: '/path/itemId', message: reason }] })
-      : { ok: true, value: item };
+if (item.kind !== 'voucher') return wrongItem('is no voucher');
+return sale.value.state === 'WITHDRAWN' ? wrongItem('belongs to a sale that is WITHDRAWN') : accept(item);
   }
 }
+
+const wrongItem = (fault: string) => refuseField('/path/itemId', fault, `The item ${fault}.`);

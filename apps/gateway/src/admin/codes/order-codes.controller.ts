@@ -1,7 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { codeSchema, codeText, refuse, saleOfReservation } from '@floodgate/contracts';
 import type { Fault } from '../../openapi/fault-messages.js';
-import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Operation, withReplayHeader, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { Services } from '../../services.js';
 
 /** Buyers' codes are typed or copied at a till, so blanks around them are ignored: see {@link codeText}. */
@@ -43,12 +43,7 @@ export class OrderCodesController {
       codes: body.codes.map(codeText),
       reason: body.reason,
     });
-    if (!answer.ok) return answer;
-    return {
-      ok: true,
-      value: answer.value.reissued,
-      ...(answer.value.replayed ? { headers: { 'idempotency-replayed': 'true' } } : {}),
-    };
+return answer.ok ? withReplayHeader(answer.value.reissued, answer.value.replayed) : answer;
   }
 }
 

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { merchantOf, refuse, type Outcome, type Refusal, type SaleView } from '@floodgate/contracts';
+import { merchantOf, refuse, refuseField, type Outcome, type Refusal, type SaleView } from '@floodgate/contracts';
 import { PlatformClock } from '../../board/platform-clock.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../../services.js';
@@ -45,18 +45,9 @@ export class UnsoldCodesController {
     if (!next.ok && next.code !== 'NOT_FOUND') return next;
     const item = next.ok ? next.value.items.find(({ id }) => id === to.itemId) : undefined;
     if (!next.ok || !item) return refuse('NOT_FOUND', 'The sale to move the codes to has no such item.');
-    const fault =
-      item.kind !== 'voucher'
-        ? 'is no voucher'
-        : overStates.has(next.value.state)
-          ? `belongs to a sale that is ${next.value.state}`
-          : to.itemId === from.itemId
-            ? 'has these codes already'
-            : null;
-    if (fault)
-      return refuse('INVALID_REQUEST', `The item to move the codes to ${fault}.`, {
-        errors: [{ path: '/to/itemId', message: fault }],
-      });
+if (item.kind !== 'voucher') return wrongItem('is no voucher');
+if (overStates.has(next.value.state)) return wrongItem(`belongs to a sale that is ${next.value.state}`);
+if (to.itemId === from.itemId) return wrongItem('has these codes already');
     return repeat('moved', (part) => this.services.ask('move-codes', { actor: call.actor, from, to, part }));
   }
 
@@ -72,6 +63,7 @@ export class UnsoldCodesController {
   }
 }
 
+const wrongItem = (fault: string) => refuseField('/to/itemId', fault, `The item to move the codes to ${fault}.`);
 const itemOf = ({ path }: Call<any>): Item => ({ saleId: path.id, itemId: path.itemId });
 
 /** Requests one part after the other, and adds up their counts. If a part is refused, the earlier parts stay done. */

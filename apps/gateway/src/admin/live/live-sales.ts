@@ -39,7 +39,7 @@ export class LiveSales {
   look(document: SaleDocument): LiveSaleView {
     const { saleId, title, opensAtMs, closesAtMs } = document;
     const nowMs = this.sales.clock.nowOrLocalMs();
-    const lanes = document.archived ? [] : [...(this.sales.board.sale(saleId)?.lanes.values() ?? [])];
+    const lanes = document.archived ? [] : this.sales.board.lanesOf(saleId);
     const state = publicState(document, lanes, nowMs);
     const isOver = state === 'ENDED' || state === 'WITHDRAWN';
     const items = document.items.map((item): LiveItemView => {

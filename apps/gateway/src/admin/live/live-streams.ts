@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
 import { maySeeSale, refuse, type LiveItemView, type LiveSaleView, type Refusal } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
@@ -61,7 +62,7 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy {
     this.open++;
     const stream = new LiveStream();
     stream.onEnd = () => this.forget(document.saleId, stream);
-    await Promise.race([this.sales.figures.totals.ready(document.saleId), pause(countedWithinMs)]);
+    await Promise.race([this.sales.figures.totals.ready(document.saleId), wait(countedWithinMs, null, { ref: false })]);
     if (this.stopped) {
       stream.end();
       return refuse('UNAVAILABLE', 'This gateway is stopping.');
@@ -124,8 +125,3 @@ const isSame = (item: LiveItemView, before: LiveItemView | undefined): boolean =
   item.unpaid === before.unpaid &&
   item.quota === before.quota &&
   item.title === before.title;
-
-const pause = (ms: number): Promise<void> =>
-  new Promise((resolve) => {
-    setTimeout(resolve, ms).unref();
-  });

@@ -1,5 +1,4 @@
-import type { Outcome, Refusal } from '@floodgate/contracts';
-import { refuse } from '@floodgate/contracts';
+import { accept, refuseField, type Outcome, type Refusal, type UploadView } from '@floodgate/contracts';
 import { isRefusal } from '../../services.js';
 import type { StreamedBody } from '../../http/streamed-body.js';
 import type { Column, Read } from '@floodgate/contracts/tables';
@@ -8,19 +7,6 @@ import type { ListReader } from './list-reader.js';
 import { TableReader } from './table-reader.js';
 import { UploadedText } from './uploaded-text.js';
 import { ValueReader, type ReadEntry } from './value-reader.js';
-
-/** The results of an upload. A line is counted once, as added, duplicate or invalid. */
-export interface UploadView {
-  received: number;
-  added: number;
-  duplicates: number;
-  invalid: number;
-  errors: { line: number; message: string }[];
-  /** The columns that were not used. Absent if there are none. */
-  ignored?: string[];
-  /** What the merchant should check, although the values were accepted. Absent if there is nothing. */
-  warnings?: string[];
-}
 
 export interface Chunk<Item> {
   /** Counts from 0. */
@@ -49,7 +35,7 @@ export interface UploadedList<Item> {
 }
 
 /** The most faults that an answer lists. */
-export const errorsMax = 100;
+const errorsMax = 100;
 /** The most ignored columns that are named, and the most characters of each name. */
 const ignoredMax = 100;
 
@@ -89,12 +75,8 @@ export class Upload<Item> {
     const ignored = [...this.reader.ignored].slice(0, ignoredMax).map((name) => name.slice(0, ignoredMax));
     const { warnings } = this.values;
     this.view.errors.sort((a, b) => a.line - b.line);
-    return (
-      this.failure ?? {
-        ok: true,
-        value: { ...this.view, ...(ignored.length > 0 && { ignored }), ...(warnings.length > 0 && { warnings }) },
-      }
-    );
+if (this.failure) return this.failure;
+return accept({ ...this.view, ...(ignored.length > 0 && { ignored }), ...(warnings.length > 0 && { warnings }) });
   }
 
   private async take(text: string, isLast: boolean): Promise<void> {
@@ -106,7 +88,7 @@ export class Upload<Item> {
     }
     const fault = this.text.fault ?? this.reader.fault;
     if (fault !== null)
-      this.failure = refuse('INVALID_REQUEST', `The file ${fault}.`, { errors: [{ path: '', message: fault }] });
+      this.failure = refuseField('', fault, `The file ${fault}.`);
   }
 
   private add(entry: ReadEntry): void {
@@ -137,14 +119,26 @@ export class Upload<Item> {
 
   private async storeChunk(chunk: Chunk<Item>): Promise<void> {
     const stored = await this.list.store(chunk);
-    if (isRefusal(stored)) {
-      this.failure ??= stored;
-      return;
-    }
-    this.view.added += stored.added;
-    this.view.duplicates += stored.duplicates;
-    const { errors = [] } = stored;
-    this.view.invalid += errors.length;
-    this.view.errors.push(...errors.slice(0, errorsMax - this.view.errors.length));
+if (isRefusal(stored)) this.failure ??= stored;
+else count(this.view, stored);
   }
+}
+
+/** Stores a list that came as JSON, one chunk after the other. The lines of its items are their positions. */
+export async function storeAll<Item>(list: UploadedList<Item>, all: readonly Item[]): Promise<Outcome<UploadView>> {
+  const view: UploadView = { received: all.length, added: 0, duplicates: 0, invalid: 0, errors: [] };
+  for (let at = 0, number = 0; at < all.length; at += list.chunkMax, number++) {
+    const items = all.slice(at, at + list.chunkMax);
+    const stored = await list.store({ number, items, lines: items.map((_, index) => at + index + 1) });
+    if (isRefusal(stored)) return stored;
+    count(view, stored);
+  }
+  return accept(view);
+}
+
+function count(view: UploadView, { added, duplicates, errors = [] }: Stored): void {
+  view.added += added;
+  view.duplicates += duplicates;
+  view.invalid += errors.length;
+  view.errors.push(...errors.slice(0, errorsMax - view.errors.length));
 }

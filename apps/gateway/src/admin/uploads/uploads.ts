@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
-import { refuse, type Outcome } from '@floodgate/contracts';
+import { refuse, type Outcome, type UploadView } from '@floodgate/contracts';
 import type { StreamedBody } from '../../http/streamed-body.js';
-import { Upload, type UploadedList, type UploadView } from './upload.js';
+import { Upload, type UploadedList } from './upload.js';
 
 /** Concurrent uploads per process. Each keeps a few chunks in memory, and loads the service that stores them. */
 const uploadsMax = 4;

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { refuse, type Refusal } from '@floodgate/contracts';
-import { Batcher, InfrastructureError } from '@floodgate/platform';
-import { Services, isRefusal } from '../../services.js';
+import { Batcher } from '@floodgate/platform';
+import { isRefusal, Services, UnansweredError } from '../../services.js';
 import { ChallengeDifficulty } from './challenge-difficulty.js';
 import { Challenges, type Solved } from './challenge.js';
 
@@ -56,12 +56,5 @@ export class SolutionCheck {
     const answer = await this.services.ask('use-challenges', { challenges }, 1_000);
     if (isRefusal(answer)) throw new UnansweredError(answer);
     return answer.value.fresh;
-  }
-}
-
-/** Thrown if seckill does not answer. As an InfrastructureError, it keeps the batcher from looking for one faulty item. */
-class UnansweredError extends InfrastructureError {
-  constructor(readonly refusal: Refusal) {
-    super(refusal.detail);
   }
 }

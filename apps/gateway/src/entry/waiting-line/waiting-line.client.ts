@@ -1,9 +1,9 @@
 import { Injectable } from '@nestjs/common';
 import { drawnNumber, pseudonymOf, type Refusal, type SaleDocument } from '@floodgate/contracts';
-import { Batchers, InfrastructureError } from '@floodgate/platform';
+import { Batchers } from '@floodgate/platform';
 import { Backlog } from '../../limits/backlog.js';
 import { TokenBuckets } from '../../limits/token-buckets.js';
-import { Services, isRefusal } from '../../services.js';
+import { isRefusal, Services, UnansweredError } from '../../services.js';
 import { Switches } from '../../switches/switches.js';
 import { WaitingLines } from './waiting-lines.js';
 
@@ -90,15 +90,5 @@ export class WaitingLineClient {
     );
     if (isRefusal(answer)) throw new UnansweredError(answer);
     return answer.value.numbers;
-  }
-}
-
-/**
- * Thrown if seckill does not answer. As an InfrastructureError, it keeps the batcher from looking for one faulty
- * account.
- */
-class UnansweredError extends InfrastructureError {
-  constructor(readonly refusal: Refusal) {
-    super(refusal.detail);
   }
 }
