@@ -1,6 +1,8 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Shutdown } from '@floodgate/platform';
 import { WaitingLines } from '../entry/waiting-line/waiting-lines.js';
+import { repeat } from '../repeat.js';
 import { Services, isRefusal } from '../services.js';
 import { Board } from './board.js';
 import { SaleCatalogue } from './sale-catalogue.js';
@@ -18,7 +20,6 @@ const pollMs = 500;
 /** Keeps board and catalogue complete: requests everything at the start, and again after missed messages. */
 @Injectable()
 export class BoardKeeper implements OnApplicationBootstrap {
-  private readonly timers = new Set<NodeJS.Timeout>();
   private asking: Promise<void> | null = null;
   private readonly refreshing = new Map<string, Promise<boolean>>();
   private stopped = false;
@@ -32,10 +33,12 @@ export class BoardKeeper implements OnApplicationBootstrap {
   ) {}
 
   onApplicationBootstrap(): void {
-    this.shutdown.onDrain('board', () => this.stop());
+    this.shutdown.onDrain('board', () => {
+this.stopped = true;
+});
     void this.closeGap();
-    void this.keepListing();
-    void this.pollWhileSilent();
+    repeat(this.shutdown, 'listing', () => this.list());
+repeat(this.shutdown, 'silent board', () => this.askIfSilent());
   }
 
   /** Requests the whole board, one request at a time, until no broadcast is missing. */
@@ -70,18 +73,16 @@ export class BoardKeeper implements OnApplicationBootstrap {
 
   private async askUntilWhole(): Promise<void> {
     while (this.board.hasGap && !this.stopped) {
-      if (!(await this.askForAll())) await this.pause(retryMs);
+      if (!(await this.askForAll())) await wait(retryMs, null, { ref: false });
     }
   }
 
   /** Only the broker carries broadcasts. Without it, board, clock and waiting lines come from these requests. */
-  private async pollWhileSilent(): Promise<void> {
-    while (!this.stopped) {
-      await this.pause(pollMs);
-      const isSilent = performance.now() - this.board.heardAtMs > silentMs;
-      if (isSilent && !this.asking && this.services.hasFallback) await this.askForAll();
-    }
-  }
+  private async askIfSilent(): Promise<{ pauseMs: number }> {
+const isSilent = performance.now() - this.board.heardAtMs > silentMs;
+if (isSilent && !this.asking && this.services.hasFallback) await this.askForAll();
+return { pauseMs: pollMs };
+}
 
   /** @returns whether seckill answered */
   private async askForAll(): Promise<boolean> {
@@ -95,31 +96,13 @@ export class BoardKeeper implements OnApplicationBootstrap {
     return true;
   }
 
-  private async keepListing(): Promise<void> {
-    while (!this.stopped) {
-      const listed = await this.catalogue.refresh();
-      this.catalogue.forgetPast();
-      this.board.forgetOld();
-      this.waitingLines.forgetOld(Date.now());
-      await this.pause(listed ? listingMs : retryMs);
-    }
-  }
-
-  private stop(): void {
-    this.stopped = true;
-    for (const timer of this.timers) clearTimeout(timer);
-  }
-
-  private pause(ms: number): Promise<void> {
-    return new Promise((resolve) => {
-      const timer = setTimeout(() => {
-        this.timers.delete(timer);
-        resolve();
-      }, ms);
-      timer.unref();
-      this.timers.add(timer);
-    });
-  }
+  private async list(): Promise<{ pauseMs: number }> {
+const listed = await this.catalogue.refresh();
+this.catalogue.forgetPast();
+this.board.forgetOld();
+this.waitingLines.forgetOld(Date.now());
+return { pauseMs: listed ? listingMs : retryMs };
+}
 }
 
 /** Before seckill has reached Redis, it sends time 0 and an empty board. */

@@ -1,6 +1,7 @@
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Shutdown } from '@floodgate/platform';
 import { PlatformClock } from '../board/platform-clock.js';
+import { repeat } from '../repeat.js';
 import { Services, isRefusal } from '../services.js';
 import { BlockList } from './block-list.js';
 
@@ -15,8 +16,6 @@ const forgetEveryMs = 60_000;
 /** Keeps the block list complete: loads all of it at the start, then the changes. */
 @Injectable()
 export class BlockListKeeper implements OnApplicationBootstrap {
-  private timer: NodeJS.Timeout | null = null;
-  private stopped = false;
   private forgottenMs = 0;
 
   constructor(
@@ -27,11 +26,7 @@ export class BlockListKeeper implements OnApplicationBootstrap {
   ) {}
 
   onApplicationBootstrap(): void {
-    this.shutdown.onDrain('block list', () => {
-      this.stopped = true;
-      if (this.timer) clearTimeout(this.timer);
-    });
-    void this.follow();
+repeat(this.shutdown, 'block list', () => this.follow());
   }
 
   /** Loads all changes since the last known one. @returns whether promotion answered */
@@ -48,15 +43,13 @@ export class BlockListKeeper implements OnApplicationBootstrap {
     }
   }
 
-  private async follow(): Promise<void> {
+  private async follow(): Promise<{ pauseMs: number }> {
     const isCurrent = await this.catchUp();
     const nowMs = this.clock.localMs();
     if (nowMs - this.forgottenMs > forgetEveryMs) {
       this.forgottenMs = nowMs;
       this.list.forgetPast(this.clock.nowOrLocalMs());
     }
-    if (this.stopped) return;
-    this.timer = setTimeout(() => void this.follow(), isCurrent ? catchUpMs : retryMs);
-    this.timer.unref();
+return { pauseMs: isCurrent ? catchUpMs : retryMs };
   }
 }

@@ -28,7 +28,6 @@ export class RefusalReport implements OnApplicationBootstrap {
   private readonly forbidden = new Map<string, { attempts: Forbidden | null; reportedMs: number }>();
   private readonly abuses = new Map<string, Abuse>();
   private unanswered: Report | null = null;
-  private timer: NodeJS.Timeout | null = null;
 
   constructor(
     private readonly services: Services,
@@ -36,10 +35,9 @@ export class RefusalReport implements OnApplicationBootstrap {
   ) {}
 
   onApplicationBootstrap(): void {
-    this.timer = setInterval(() => void this.send(), reportMs);
-    this.timer.unref();
+    const timer = setInterval(() => void this.send(), reportMs).unref();
     this.shutdown.onDrain('refusal report', async () => {
-      if (this.timer) clearInterval(this.timer);
+      clearInterval(timer);
       await this.send(-Infinity);
     });
   }

@@ -21,7 +21,6 @@ export class MailAddresses implements OnApplicationBootstrap {
   private readonly sent = new QuickLRU<string, string>({ maxSize: accountsMax, maxAge: sentForMs });
   private readonly waiting = new Map<string, string>();
   private sending: Promise<void> | null = null;
-  private timer: NodeJS.Timeout | null = null;
 
   constructor(
     private readonly services: Services,
@@ -29,9 +28,9 @@ export class MailAddresses implements OnApplicationBootstrap {
   ) {}
 
   onApplicationBootstrap(): void {
-    this.timer = setInterval(() => void this.send(), everyMs).unref();
+    const timer = setInterval(() => void this.send(), everyMs).unref();
     this.shutdown.onDrain('mail addresses', async () => {
-      if (this.timer) clearInterval(this.timer);
+      clearInterval(timer);
       await this.sending;
       await this.send();
     });

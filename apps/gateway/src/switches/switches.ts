@@ -2,6 +2,7 @@ import { Inject, Injectable, type OnApplicationBootstrap } from '@nestjs/common'
 import { switchValues, type SwitchState, type SwitchValues } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
+import { repeat } from '../repeat.js';
 import { Services, isRefusal } from '../services.js';
 
 /**
@@ -21,7 +22,6 @@ export class Switches implements OnApplicationBootstrap {
   values: SwitchValues;
   private state: SwitchState = { version: 0, values: {} };
   private readonly production: boolean;
-  private timer: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly services: Services,
@@ -33,20 +33,11 @@ export class Switches implements OnApplicationBootstrap {
   }
 
   onApplicationBootstrap(): void {
-    let asking = false;
-    const ask = (): void => {
-      if (asking) return;
-      asking = true;
-      void this.refresh().finally(() => {
-        asking = false;
-      });
-    };
-    this.timer = setInterval(ask, askEveryMs);
-    this.timer.unref();
-    this.shutdown.onDrain('switches', () => {
-      clearInterval(this.timer);
-    });
-    ask();
+repeat(this.shutdown, 'switches', async () => {
+const nextAtMs = performance.now() + askEveryMs;
+await this.refresh();
+return { pauseMs: Math.max(0, nextAtMs - performance.now()) };
+});
   }
 
   /** Applies a state, unless a newer one is known. */

@@ -10,6 +10,7 @@ import {
 import { Shutdown } from '@floodgate/platform';
 import { PlatformClock } from '../../board/platform-clock.js';
 import { SaleCatalogue } from '../../board/sale-catalogue.js';
+import { repeat } from '../../repeat.js';
 import { Services, isRefusal } from '../../services.js';
 import { Audience } from './audience.js';
 
@@ -20,8 +21,6 @@ export class Audiences implements OnApplicationBootstrap {
   private readonly loaded = new Map<string, Audience>();
   private readonly loading = new Map<string, Promise<boolean>>();
   private readonly guests = new Map<string, { current: Promise<boolean> | null; next: Promise<boolean> | null }>();
-  private timer: NodeJS.Timeout | null = null;
-  private stopped = false;
 
   constructor(
     private readonly services: Services,
@@ -31,11 +30,10 @@ export class Audiences implements OnApplicationBootstrap {
   ) {}
 
   onApplicationBootstrap(): void {
-    this.shutdown.onDrain('audiences', () => {
-      this.stopped = true;
-      if (this.timer) clearTimeout(this.timer);
-    });
-    void this.keepFollowing();
+repeat(this.shutdown, 'audiences', async () => {
+await this.followAll();
+return { pauseMs: followMs };
+});
   }
 
   /** Whether the account may buy. Null while the audience is not loaded. */
@@ -67,7 +65,7 @@ export class Audiences implements OnApplicationBootstrap {
     for (const known of [this.loaded, this.guests])
       for (const saleId of known.keys()) if (!current.has(saleId)) known.delete(saleId);
     for (const document of sales) {
-      if (this.stopped) return;
+      if (this.shutdown.stopping.aborted) return;
       await this.follow(document);
     }
   }
@@ -128,13 +126,6 @@ export class Audiences implements OnApplicationBootstrap {
       audience.addGuests(page.hashes, page.last);
       if (!page.more) return true;
     }
-  }
-
-  private async keepFollowing(): Promise<void> {
-    await this.followAll();
-    if (this.stopped) return;
-    this.timer = setTimeout(() => void this.keepFollowing(), followMs);
-    this.timer.unref();
   }
 }
 
