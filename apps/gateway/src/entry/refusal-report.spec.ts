@@ -1,14 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { operations } from '../openapi/openapi.document.js';
-import { pendingOperations } from '../openapi/pending-operations.js';
 import { callOperation } from '../testing/contract.js';
 import { bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { StandInClient } from '../testing/stand-in.client.js';
 import { RefusalReport } from './refusal-report.js';
 
-const pending = new Set<string>(pendingOperations);
 const adminOperations = [...operations.values()]
-  .filter(({ id, path }) => path.startsWith('/v1/admin/') && !pending.has(id))
+  .filter(({ path }) => path.startsWith('/v1/admin/'))
   .map(({ id }) => id);
 
 describe('forbidden attempts at admin operations', () => {

@@ -2,7 +2,6 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { startGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { document, operations } from './openapi.document.js';
-import { pendingOperations } from './pending-operations.js';
 import { ServedRoutes } from './served-routes.js';
 
 const allRoles = ['buyer', 'merchant', 'approver', 'operator', 'auditor', 'support'];
@@ -18,9 +17,7 @@ describe('the OpenAPI document and the routes', () => {
 
   it('agree: each route is an operation, or a page listed in x-outside', () => {
     const outside = ['GET /docs', 'GET /docs/scalar.js', 'GET /openapi.json'];
-    const pending = new Set<string>(pendingOperations);
     const served = [...operations.values()]
-      .filter(({ id }) => !pending.has(id))
       .map(({ method, url }) => `${method} ${url}`);
     expect(registered).toEqual([...served, ...outside].sort());
     expect(outside.every((route) => route.slice('GET '.length) in document['x-outside'])).toBe(true);
@@ -40,14 +37,6 @@ describe('the OpenAPI document and the routes', () => {
     expect(methods.filter((method) => method !== 'HEAD')).toHaveLength(registered.length);
     const readable = registered.filter((route) => route.startsWith('GET '));
     expect(methods.filter((method) => method === 'HEAD')).toHaveLength(readable.length);
-  });
-
-  it('have a list of pending operations, which are in the document but not served', () => {
-    for (const id of pendingOperations) {
-      const operation = operations.get(id);
-      expect(operation).toBeDefined();
-      expect(registered).not.toContain(`${operation?.method} ${operation?.url}`);
-    }
   });
 
   it('deny by default: all operations need a role, except the public ones', () => {
@@ -79,10 +68,9 @@ describe('the OpenAPI document and the routes', () => {
 
   it('let each role use its own operations, and refuse all others to it and to callers without a token', async () => {
     const { bearer } = await import('../testing/gateway.fixture.js');
-    const pending = new Set<string>(pendingOperations);
     const allowed: Promise<void>[] = [];
     for (const { id, method, path, roles, authentication } of operations.values()) {
-      if (pending.has(id) || authentication !== 'required') continue;
+      if (authentication !== 'required') continue;
       const url = path.replaceAll(/\{\w+\}/g, 'x');
       const anonymous = await gateway.app.inject({ method, url });
       expect([id, anonymous.statusCode, anonymous.json().code]).toEqual([id, 401, 'UNAUTHENTICATED']);
@@ -123,7 +111,7 @@ describe('the OpenAPI document and the routes', () => {
     const ids = Object.values(served.paths)
       .flatMap((item) => Object.values(item as object).map((node) => String(node.operationId)))
       .sort();
-    expect(ids).toEqual([...operations.keys()].filter((id) => !pendingOperations.includes(id)).sort());
+    expect(ids).toEqual([...operations.keys()].sort());
     for (const [path, item] of Object.entries(served.paths)) {
       for (const [method, node] of Object.entries(item as object)) expect(node).toEqual(document.paths[path]?.[method]);
     }
