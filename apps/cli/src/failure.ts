@@ -23,3 +23,7 @@ export class Failure extends Error {
 }
 
 export const usageFailure = (message: string): Failure => new Failure('usage', message);
+
+/** Names the system's error code, and never quotes the file's content, which may be secret. */
+export const fileFailure = (file: string, action: 'read' | 'written', error: unknown): Failure =>
+  usageFailure(`${file} cannot be ${action} (${(error as NodeJS.ErrnoException).code ?? 'unknown error'})`);

@@ -2,7 +2,7 @@ import type { AuditView } from '@floodgate/contracts';
 import type { Call, Command, Result } from '../command/command.js';
 import { saleId } from '../command/options.js';
 import type { Ending } from '../exit-codes.js';
-import { segment } from '../gateway/gateway.client.js';
+import { salePath } from '../gateway/gateway.client.js';
 import { pairs, table } from '../output/table.js';
 
 export const auditCommands: readonly Command[] = [
@@ -20,7 +20,7 @@ export const verdictEnding = (verdict: string): Ending =>
   verdict === 'clean' ? 'done' : verdict === 'broken' ? 'refused' : 'unknown';
 
 async function audit({ gateway, args: [id = ''] }: Call): Promise<Result> {
-  const found = await gateway.get<AuditView>(`/v1/admin/sales/${segment(id)}/audit`);
+  const found = await gateway.get<AuditView>(`${salePath(id)}/audit`);
   return { value: found, lines: auditLines(found), ending: verdictEnding(found.verdict) };
 }
 

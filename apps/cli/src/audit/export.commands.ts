@@ -6,7 +6,7 @@ import type { Call, Command, Result } from '../command/command.js';
 import { saleId } from '../command/options.js';
 import type { Ending } from '../exit-codes.js';
 import { usageFailure } from '../failure.js';
-import { segment } from '../gateway/gateway.client.js';
+import { salePath } from '../gateway/gateway.client.js';
 import { exportSale, prepareFolder } from './export-sale.js';
 
 export const exportCommands: readonly Command[] = [
@@ -31,7 +31,7 @@ export const exportCommands: readonly Command[] = [
 
 async function writeExport({ gateway, args: [id = ''], options }: Call): Promise<Result> {
   const dir = path.resolve((options['out'] as string | undefined) ?? `audit-${id}`);
-  const address = `/v1/admin/sales/${segment(id)}/export`;
+  const address = `${salePath(id)}/export`;
   try {
     prepareFolder(dir);
   } catch (error) {

@@ -5,7 +5,7 @@ import type { SaleProof, SalePurgeView } from '@floodgate/contracts';
 import type { Call, Command, Result } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
 import { Failure, usageFailure } from '../failure.js';
-import { segment } from '../gateway/gateway.client.js';
+import { salePath } from '../gateway/gateway.client.js';
 
 const pollMs = 500;
 
@@ -33,7 +33,7 @@ async function purge({ gateway, args: [id = ''], options, stop }: Call): Promise
   const file = options['certificate'] as string | undefined;
   const proof = file === undefined ? undefined : readCertificate(path.resolve(file), id);
   const deadline = Date.now() + (options['wait'] as number) * 1_000;
-  const ask = () => gateway.post<SalePurgeView>(`/v1/admin/sales/${segment(id)}/purge`, proof);
+  const ask = () => gateway.post<SalePurgeView>(`${salePath(id)}/purge`, proof);
   let found = await ask();
   while (found.state === 'purging' && Date.now() < deadline) {
     await pause(pollMs, undefined, { signal: stop }).catch(() => {

@@ -1,10 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { channelKinds, channelTopics, type ChannelTestView, type ChannelView } from '@floodgate/contracts';
 import type { Call, Command, Parameter, Result } from '../command/command.js';
-import { limitOption, moreLines } from '../command/options.js';
-import { usageFailure } from '../failure.js';
+import { limitOption } from '../command/options.js';
+import { readFile } from '../command/read-file.js';
 import { segment } from '../gateway/gateway.client.js';
-import { table } from '../output/table.js';
+import { pagedTable } from '../output/list.js';
 
 const channelName: Parameter = { name: 'name', about: 'the channel' };
 const channelPath = (name: string): string => `/v1/admin/channels/${segment(name)}`;
@@ -50,29 +49,24 @@ export const channelCommands: readonly Command[] = [
   },
 ];
 
-async function list({ gateway, options }: Call): Promise<Result> {
-  const channels = await gateway.list<ChannelView>('/v1/admin/channels', { limit: options['limit'] as number });
-  const lines = table(
-    [
-      { head: 'channel', cell: (one) => one.name },
-      { head: 'kind', cell: (one) => one.kind },
-      { head: 'leads to', cell: (one) => one.leadsTo, widthMax: 40 },
-      { head: 'hears', cell: (one) => one.hears.join(', ') },
-      { head: 'last sent', cell: (one) => one.lastSentAt },
-      { head: 'waiting', cell: (one) => one.waiting },
-      { head: 'last error', cell: (one) => one.lastError, widthMax: 60 },
-    ],
-    channels.items,
-  );
-  return { value: channels, lines: [...lines, ...moreLines(channels.more)] };
+function list(call: Call): Promise<Result> {
+  return pagedTable<ChannelView>(call, '/v1/admin/channels', [
+    { head: 'channel', cell: (one) => one.name },
+    { head: 'kind', cell: (one) => one.kind },
+    { head: 'leads to', cell: (one) => one.leadsTo, widthMax: 40 },
+    { head: 'hears', cell: (one) => one.hears.join(', ') },
+    { head: 'last sent', cell: (one) => one.lastSentAt },
+    { head: 'waiting', cell: (one) => one.waiting },
+    { head: 'last error', cell: (one) => one.lastError, widthMax: 60 },
+  ]);
 }
 
 async function add({ gateway, args: [name = '', kind = ''], options }: Call): Promise<Result> {
   const secretFile = options['secretFile'] as string | undefined;
   const channel = await gateway.put<ChannelView>(channelPath(name), {
     kind,
-    url: read(options['urlFile'] as string),
-    secret: secretFile === undefined ? null : read(secretFile),
+    url: readFile(options['urlFile'] as string).trim(),
+    secret: secretFile === undefined ? null : readFile(secretFile).trim(),
     hears: (options['hears'] as string).split(','),
   });
   return {
@@ -98,13 +92,4 @@ async function test({ gateway, args: [name = ''] }: Call): Promise<Result> {
 async function remove({ gateway, args: [name = ''] }: Call): Promise<Result> {
   await gateway.delete(channelPath(name));
   return { value: { name, removed: true }, lines: [`${name} is removed`] };
-}
-
-/** @throws Failure usage; the message never quotes the file */
-function read(file: string): string {
-  try {
-    return readFileSync(file, 'utf8').trim();
-  } catch (error) {
-    throw usageFailure(`${file} cannot be read (${(error as NodeJS.ErrnoException).code ?? 'unknown error'})`);
-  }
 }

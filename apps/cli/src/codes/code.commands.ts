@@ -1,7 +1,7 @@
 import type { CodePoolView } from '@floodgate/contracts';
 import type { Call, Command, Parameter, Result } from '../command/command.js';
 import { saleId } from '../command/options.js';
-import { segment } from '../gateway/gateway.client.js';
+import { salePath, segment } from '../gateway/gateway.client.js';
 import { pairs } from '../output/table.js';
 import { importCodes } from './import-codes.js';
 
@@ -42,7 +42,7 @@ async function setPolicy({ gateway, args }: Call): Promise<Result> {
 }
 
 const poolPath = ([sale = '', item = '']: readonly string[]): string =>
-  `/v1/admin/sales/${segment(sale)}/items/${segment(item)}/code-pool`;
+  `${salePath(sale)}/items/${segment(item)}/code-pool`;
 
 const shown = (pool: CodePoolView): Result => ({
   value: pool,

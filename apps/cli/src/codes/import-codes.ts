@@ -1,9 +1,10 @@
+import type { UploadView } from '@floodgate/contracts';
 import type { Call, Result } from '../command/command.js';
-import { segment } from '../gateway/gateway.client.js';
-import { fileBody, type Progress, type ReadList } from '../gateway/upload.js';
+import { salePath, segment } from '../gateway/gateway.client.js';
+import { fileBody, type Progress } from '../gateway/upload.js';
 
 /** The gateway's answer to an import. */
-interface Imported extends ReadList {
+interface Imported extends UploadView {
   places?: { saleId: string; itemId: string; codes: number; line: number }[];
 }
 
@@ -18,7 +19,7 @@ export async function importCodes({ gateway, args, options, json, screen }: Call
     charset: options['charset'] as string | undefined,
     ...(json ? {} : { progress: progressLines(startedAt, (line) => screen.print(`${line}\n`)) }),
   });
-  const path = `/v1/admin/sales/${segment(saleId)}/items/${segment(itemId)}/codes`;
+  const path = `${salePath(saleId)}/items/${segment(itemId)}/codes`;
   const imported = await gateway.upload<Imported>(path, body, { ...(column && { column }), ...(pin && { pin }) });
   return {
     value: imported,

@@ -1,10 +1,9 @@
 import type { Call, Command, Parameter, Result } from '../command/command.js';
 import { saleId } from '../command/options.js';
-import { segment } from '../gateway/gateway.client.js';
+import { salePath, segment } from '../gateway/gateway.client.js';
 
 const itemId: Parameter = { name: 'item-id', about: 'its voucher' };
-const codesPath = (sale: string, item: string): string =>
-  `/v1/admin/sales/${segment(sale)}/items/${segment(item)}/codes`;
+const codesPath = (sale: string, item: string): string => `${salePath(sale)}/items/${segment(item)}/codes`;
 
 /** The gateway's answer to both commands. If `isDone` is false, there are more codes, and the same request continues with them. */
 interface Part {

@@ -20,4 +20,3 @@ export const limitOption: Option = {
 export const repeatedLines = (isRepeated: boolean): string[] =>
   isRepeated ? ['(this was done before, and not again: to repeat it, give another reason)'] : [];
 export const saleId: Parameter = { name: 'sale-id', about: 'the sale' };
-export const moreLines = (more: boolean): string[] => (more ? ['(there is more: raise --limit)'] : []);

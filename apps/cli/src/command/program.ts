@@ -19,6 +19,11 @@ interface Writers {
 
 /** The usual time-out of an answer. It is long because the audit of a large sale reads all its orders. */
 const answerSeconds = 60;
+const helpFooter = [
+  '\nOn this machine: start (a demo), up, down. Their options: docs/commands.md',
+  '\nExit codes:',
+  ...Object.values(exitCodes).map(({ code, meaning }) => `  ${String(code).padStart(3)}  ${meaning}`),
+].join('\n');
 
 /**
  * Parses a command line. Returns null after help or version was printed.
@@ -64,28 +69,18 @@ export function makeProgram(writers: Writers, found: (invocation: Invocation) =>
     )
     .option('--json', 'print JSON for programs')
     .option('-y, --yes', 'do what cannot be taken back without asking')
-    .addHelpText(
-      'after',
-      `\nOn this machine: start (a demo), up, down. Their options: docs/commands.md\n\nExit codes:\n${Object.values(
-        exitCodes,
-      )
-        .map(({ code, meaning }) => `  ${String(code).padStart(3)}  ${meaning}`)
-        .join('\n')}`,
-    );
-  const parents = new Map<string, Commander>();
+    .addHelpText('after', helpFooter);
   for (const row of commands) {
-    const [group = '', name] = row.name.split(' ');
-    if (name !== undefined && !parents.has(group))
-      parents.set(
-        group,
-        program
-          .command(group)
-          .description(groups[group] ?? '')
-          .helpCommand(false),
-      );
-    add(name === undefined ? program : parents.get(group)!, name ?? group, row, found);
+    const [first = '', second] = row.name.split(' ');
+    add(second === undefined ? program : groupOf(program, first), second ?? first, row, found);
   }
   return program;
+}
+
+function groupOf(program: Commander, name: string): Commander {
+  const known = program.commands.find((group) => group.name() === name);
+  const about = groups[name] ?? '';
+  return known ?? program.command(name).description(about).helpCommand(false);
 }
 
 function add(parent: Commander, name: string, row: Command, found: (invocation: Invocation) => void): void {

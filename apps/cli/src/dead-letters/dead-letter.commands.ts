@@ -1,10 +1,11 @@
-import type { DeadLetterView } from '@floodgate/contracts';
+import type { DeadLetterGroupView, DeadLetterView } from '@floodgate/contracts';
 import type { Call, Command, Parameter, Result } from '../command/command.js';
-import { integer, limitOption, moreLines } from '../command/options.js';
+import { integer, limitOption } from '../command/options.js';
 import type { Ending } from '../exit-codes.js';
 import { segment } from '../gateway/gateway.client.js';
-import { pairs, table } from '../output/table.js';
-import { allGroups, groupOf, groupOptions, groupsPath, runGroup } from './letter-group.js';
+import { pagedTable } from '../output/list.js';
+import { pairs } from '../output/table.js';
+import { groupOf, groupOptions, groupsPath, runGroup } from './letter-group.js';
 
 /** The gateway's answer to a replay. The first word of `outcome` is the result. */
 interface Replay {
@@ -16,7 +17,7 @@ interface Replay {
 const letterId: Parameter = { name: 'letter-id', about: 'the dead letter, or a message that is tried again later' };
 const replayId: Parameter = { ...letterId, about: `${letterId.about}; "retrying" for all of these`, optional: true };
 const states: readonly DeadLetterView['state'][] = ['waiting', 'replayed', 'discarded', 'retrying'];
-const letterPath = (id: string): string => `/v1/admin/dead-letters/${segment(id)}`;
+const letterPath = (id = ''): string => `/v1/admin/dead-letters/${segment(id)}`;
 
 export const deadLetterCommands: readonly Command[] = [
   {
@@ -85,28 +86,18 @@ export const deadLetterCommands: readonly Command[] = [
   },
 ];
 
-async function list({ gateway, options }: Call): Promise<Result> {
-  const state = options['state'] as DeadLetterView['state'] | undefined;
-  const letters = await gateway.list<DeadLetterView>(
-    `/v1/admin/dead-letters${state === undefined ? '' : `?state=${state}`}`,
-    {
-      limit: options['limit'] as number,
-    },
-  );
-  const lines = table(
-    [
-      { head: 'id', cell: (one) => one.id },
-      { head: 'state', cell: (one) => one.state },
-      { head: 'queue', cell: (one) => one.queue },
-      { head: 'message', cell: (one) => one.message, widthMax: 24 },
-      { head: 'attempts', cell: (one) => one.attempts },
-      { head: 'orders', cell: (one) => one.reservationIds.length },
-      { head: 'sent', cell: (one) => one.occurredAt },
-      { head: 'last error', cell: (one) => one.lastError, widthMax: 80 },
-    ],
-    letters.items,
-  );
-  return { value: letters, lines: [...lines, ...moreLines(letters.more)] };
+function list(call: Call): Promise<Result> {
+  const state = call.options['state'] as DeadLetterView['state'] | undefined;
+  return pagedTable<DeadLetterView>(call, `/v1/admin/dead-letters${state === undefined ? '' : `?state=${state}`}`, [
+    { head: 'id', cell: (one) => one.id },
+    { head: 'state', cell: (one) => one.state },
+    { head: 'queue', cell: (one) => one.queue },
+    { head: 'message', cell: (one) => one.message, widthMax: 24 },
+    { head: 'attempts', cell: (one) => one.attempts },
+    { head: 'orders', cell: (one) => one.reservationIds.length },
+    { head: 'sent', cell: (one) => one.occurredAt },
+    { head: 'last error', cell: (one) => one.lastError, widthMax: 80 },
+  ]);
 }
 
 async function show({ gateway, args: [id = ''] }: Call): Promise<Result> {
@@ -130,29 +121,20 @@ async function show({ gateway, args: [id = ''] }: Call): Promise<Result> {
   };
 }
 
-async function listGroups({ gateway, options }: Call): Promise<Result> {
-  const groups = await allGroups(gateway, options['limit'] as number);
-  const lines = table(
-    [
-      { head: 'queue', cell: (one) => one.queue },
-      { head: 'letters', cell: (one) => one.letters },
-      { head: 'orders', cell: (one) => one.orders },
-      { head: 'since', cell: (one) => one.since },
-      { head: 'orders close', cell: (one) => one.closesAt },
-      { head: 'a replay', cell: (one) => one.replay?.split(':')[0] },
-      { head: 'error', cell: (one) => one.error, widthMax: 200 },
-    ],
-    groups.items,
-  );
-  return { value: groups, lines: [...lines, ...moreLines(groups.more)] };
+function listGroups(call: Call): Promise<Result> {
+  return pagedTable<DeadLetterGroupView>(call, groupsPath, [
+    { head: 'queue', cell: (one) => one.queue },
+    { head: 'letters', cell: (one) => one.letters },
+    { head: 'orders', cell: (one) => one.orders },
+    { head: 'since', cell: (one) => one.since },
+    { head: 'orders close', cell: (one) => one.closesAt },
+    { head: 'a replay', cell: (one) => one.replay?.split(':')[0] },
+    { head: 'error', cell: (one) => one.error, widthMax: 200 },
+  ]);
 }
 
 async function replay(call: Call): Promise<Result> {
-  const {
-    gateway,
-    args: [id = ''],
-    options,
-  } = call;
+  const { gateway, args, options } = call;
   const dryRun = options['dryRun'] === true;
   const group = await groupOf(call);
   if (group && !dryRun) return runGroup(call, 'replay', group);
@@ -161,7 +143,7 @@ async function replay(call: Call): Promise<Result> {
     const lines = [`${group.letters} dead letters, ${group.orders} orders; the first: ${outcome}`];
     return { value: group, lines, ending: replayEnding(outcome) };
   }
-  const answer = await gateway.post<Replay>(`${letterPath(id)}/replay`, undefined, dryRun ? { dryRun } : {});
+  const answer = await gateway.post<Replay>(`${letterPath(args[0])}/replay`, undefined, dryRun ? { dryRun } : {});
   return { value: answer, lines: [`${answer.id}: ${answer.outcome}`], ending: replayEnding(answer.outcome) };
 }
 
@@ -175,14 +157,10 @@ export function replayEnding(outcome: string): Ending {
 }
 
 async function discard(call: Call): Promise<Result> {
-  const {
-    gateway,
-    args: [id = ''],
-    options,
-  } = call;
+  const { gateway, args, options } = call;
   const group = await groupOf(call);
   if (group) return runGroup(call, 'discard', group, { reason: options['reason'] });
-  const letter = await gateway.post<DeadLetterView>(`${letterPath(id)}/discard`, { reason: options['reason'] });
+  const letter = await gateway.post<DeadLetterView>(`${letterPath(args[0])}/discard`, { reason: options['reason'] });
   return {
     value: letter,
     lines: [`${letter.id} is ${letter.state}`],

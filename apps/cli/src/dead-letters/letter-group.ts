@@ -1,10 +1,10 @@
 import type { DeadLetterGroupView, DeadLetterRunView } from '@floodgate/contracts';
 import type { Call, Option, Result } from '../command/command.js';
 import { Failure, usageFailure } from '../failure.js';
-import type { Gateway } from '../gateway/gateway.client.js';
 import { watch } from '../output/watch.js';
 
 export const groupsPath = '/v1/admin/dead-letter-groups';
+const groupsMax = 10_000;
 
 /** Select the dead letters of a queue with the same cause. */
 export const groupOptions: readonly Option[] = [
@@ -25,10 +25,8 @@ export async function groupOf({ gateway, args, options }: Call): Promise<DeadLet
     return null;
   }
   if (args[0] !== undefined) throw usageFailure('name either a letter or a queue');
-  return chooseGroup((await allGroups(gateway)).items, queue, error ?? '');
+  return chooseGroup((await gateway.list<DeadLetterGroupView>(groupsPath, groupsMax)).items, queue, error ?? '');
 }
-
-export const allGroups = (gateway: Gateway, limit = 10_000) => gateway.list<DeadLetterGroupView>(groupsPath, { limit });
 
 /** @throws Failure refused if no group matches, usage if several do */
 export function chooseGroup(groups: readonly DeadLetterGroupView[], queue: string, error: string): DeadLetterGroupView {

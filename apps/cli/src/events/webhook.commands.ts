@@ -3,7 +3,7 @@ import type { Call, Command, Parameter, Result } from '../command/command.js';
 import { integer } from '../command/options.js';
 import { usageFailure } from '../failure.js';
 import { segment } from '../gateway/gateway.client.js';
-import { table } from '../output/table.js';
+import { wholeTable } from '../output/list.js';
 import { ofMerchant } from './event.commands.js';
 
 const role = 'merchant (own webhooks) or operator';
@@ -77,24 +77,17 @@ function pathOf({ args: [name = ''], options }: Call, action = ''): string {
   return `/v1/admin/webhooks/${segment(name)}${action}${merchant === undefined ? '' : `?merchantId=${segment(merchant)}`}`;
 }
 
-async function list({ gateway, options }: Call): Promise<Result> {
-  const merchant = options['merchant'] as string | undefined;
-  const found = await gateway.get<{ items: WebhookView[] }>(
-    '/v1/admin/webhooks',
-    merchant === undefined ? {} : { merchantId: merchant },
-  );
-  const lines = table(
-    [
-      { head: 'merchant', cell: (one) => one.merchantId },
-      { head: 'webhook', cell: (one) => one.name },
-      { head: 'url', cell: (one) => one.url, widthMax: 50 },
-      { head: 'accepted', cell: (one) => one.accepted },
-      { head: 'refused', cell: (one) => one.refused },
-      { head: 'last error', cell: (one) => one.lastError, widthMax: 50 },
-    ],
-    found.items,
-  );
-  return { value: found, lines };
+function list(call: Call): Promise<Result> {
+  const merchant = call.options['merchant'] as string | undefined;
+  const query = merchant === undefined ? '' : `?merchantId=${encodeURIComponent(merchant)}`;
+  return wholeTable<WebhookView>(call, `/v1/admin/webhooks${query}`, [
+    { head: 'merchant', cell: (one) => one.merchantId },
+    { head: 'webhook', cell: (one) => one.name },
+    { head: 'url', cell: (one) => one.url, widthMax: 50 },
+    { head: 'accepted', cell: (one) => one.accepted },
+    { head: 'refused', cell: (one) => one.refused },
+    { head: 'last error', cell: (one) => one.lastError, widthMax: 50 },
+  ]);
 }
 
 async function add(call: Call): Promise<Result> {
@@ -114,20 +107,15 @@ async function test(call: Call): Promise<Result> {
   };
 }
 
-async function failures(call: Call): Promise<Result> {
-  const found = await call.gateway.get<{ items: WebhookFailureView[] }>(pathOf(call, '/failures'));
-  const lines = table(
-    [
-      { head: 'event', cell: (one) => one.number },
-      { head: 'state', cell: (one) => one.state },
-      { head: 'attempts', cell: (one) => one.attempts },
-      { head: 'last', cell: (one) => one.failedAt },
-      { head: 'next', cell: (one) => one.nextAttemptAt },
-      { head: 'answer', cell: (one) => `${one.status ?? ''} ${one.answer}`, widthMax: 60 },
-    ],
-    found.items,
-  );
-  return { value: found, lines };
+function failures(call: Call): Promise<Result> {
+  return wholeTable<WebhookFailureView>(call, pathOf(call, '/failures'), [
+    { head: 'event', cell: (one) => one.number },
+    { head: 'state', cell: (one) => one.state },
+    { head: 'attempts', cell: (one) => one.attempts },
+    { head: 'last', cell: (one) => one.failedAt },
+    { head: 'next', cell: (one) => one.nextAttemptAt },
+    { head: 'answer', cell: (one) => `${one.status ?? ''} ${one.answer}`, widthMax: 60 },
+  ]);
 }
 
 async function again(call: Call): Promise<Result> {

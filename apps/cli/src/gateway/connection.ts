@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { CliConfig } from '../config.js';
-import { usageFailure } from '../failure.js';
+import { fileFailure, usageFailure } from '../failure.js';
 
 export interface Connection {
   readonly url: URL;
@@ -72,8 +72,6 @@ function readTokenFile(file: string): string {
   try {
     return readFileSync(file === '-' ? 0 : file, 'utf8');
   } catch (error) {
-    throw usageFailure(
-      `the token's file ${file} cannot be read (${(error as NodeJS.ErrnoException).code ?? 'unknown error'})`,
-    );
+    throw fileFailure(`the token's file ${file}`, 'read', error);
   }
 }

@@ -18,6 +18,15 @@ export interface AnsweredOnce<T> {
   isRepeated: boolean;
 }
 type Query = Readonly<Record<string, string | number | boolean>>;
+interface Sending {
+  body?: unknown;
+  headers?: Record<string, string>;
+  /** Absent: the time-out, or the interruption of the command. */
+  signal?: AbortSignal;
+  /** Reads the body of a successful answer. Absent: all of it, as text. */
+  read?: (body: Body) => Promise<string>;
+}
+type Body = NonNullable<Response['body']>;
 
 /** The largest page that the gateway returns. */
 const pageMax = 100;
@@ -61,7 +70,7 @@ export class Gateway {
    */
   async asMerchantOf(saleId: string): Promise<Gateway> {
     if (!this.connection.tokenOf) return this;
-    const { merchantId } = await this.get<{ merchantId: string }>(`/v1/admin/sales/${segment(saleId)}`);
+    const { merchantId } = await this.get<{ merchantId: string }>(salePath(saleId));
     return this.asAccount(merchantId);
   }
 
@@ -78,22 +87,7 @@ export class Gateway {
   /** Returns the first event of a stream, and closes the stream. */
   async firstEvent<T>(path: string, query: Query): Promise<T> {
     const url = this.urlOf(path, query);
-    const answer = await this.answerTo('GET', url, async () => {
-      const response = await fetch(url, {
-        headers: { ...this.headers(), accept: 'text/event-stream' },
-        redirect: 'manual',
-        signal: AbortSignal.any([AbortSignal.timeout(this.timeoutMs), this.stop]),
-      });
-      const answered = { status: response.status, retryAfter: response.headers.get('retry-after') };
-      if (!response.ok || !response.body) return { ...answered, text: await response.text() };
-      let text = '';
-      for await (const chunk of response.body.pipeThrough(new TextDecoderStream())) {
-        text += chunk;
-        const event = /^data: (.+)\n\n/m.exec(text);
-        if (event) return { ...answered, text: event[1]! };
-      }
-      return { ...answered, text };
-    });
+    const answer = await this.send('GET', url, { headers: { accept: 'text/event-stream' }, read: firstEventIn });
     return valueOf('GET', url, answer) as T;
   }
 
@@ -105,7 +99,7 @@ export class Gateway {
   async postOnce<T>(path: string, body: unknown): Promise<AnsweredOnce<T>> {
     const key = createHash('sha256').update(JSON.stringify(body)).digest('base64url');
     const url = this.urlOf(path);
-    const answer = await this.send('POST', url, body, { 'idempotency-key': key });
+    const answer = await this.send('POST', url, { body, headers: { 'idempotency-key': key } });
     return { value: valueOf('POST', url, answer) as T, isRepeated: answer.isRepeated ?? false };
   }
 
@@ -121,8 +115,8 @@ export class Gateway {
     return this.call('DELETE', path, {});
   }
 
-  /** The first `limit` items that `keep` accepts, from as many pages as needed. `more`: there may be further ones. */
-  async list<T>(path: string, { limit }: { limit: number }): Promise<Listed<T>> {
+  /** The first `limit` items, from as many pages as needed. `more`: there may be further ones. */
+  async list<T>(path: string, limit: number): Promise<Listed<T>> {
     const items: T[] = [];
     let cursor: string | null = null;
     do {
@@ -146,40 +140,32 @@ export class Gateway {
   /** Writes an answer of any length into a new file. An incomplete answer leaves no file. */
   async download(path: string, file: string): Promise<void> {
     const url = this.urlOf(path);
-    const answer = await this.answerTo('GET', url, async () => {
-      const response = await fetch(url, { headers: this.headers(), redirect: 'manual', signal: this.stop });
-      const answered = { status: response.status, retryAfter: response.headers.get('retry-after') };
-      if (!response.ok || !response.body) return { ...answered, text: await response.text() };
-      try {
-        await pipeline(Readable.fromWeb(response.body), createWriteStream(file, { flags: 'wx' }));
-      } catch (error) {
-        if ((error as NodeJS.ErrnoException).code !== 'EEXIST') rmSync(file, { force: true });
-        throw error;
-      }
-      return { ...answered, text: '' };
-    });
-    valueOf('GET', url, answer);
+    valueOf('GET', url, await this.send('GET', url, { signal: this.stop, read: (body) => writeNewFile(file, body) }));
   }
 
   private async call<T>(method: string, path: string, query: Query, body?: unknown): Promise<T> {
     const url = this.urlOf(path, query);
-    return valueOf(method, url, await this.send(method, url, body)) as T;
+    return valueOf(method, url, await this.send(method, url, { body })) as T;
   }
 
-  private send(method: string, url: URL, body: unknown, more: Record<string, string> = {}): Promise<Answer> {
+  private send(method: string, url: URL, { body, headers, signal, read }: Sending): Promise<Answer> {
     return this.answerTo(method, url, async () => {
       // The gateway sends no redirects, and one could send the token to another host.
       const response = await fetch(url, {
         method,
-        headers: { ...this.headers(), ...more, ...(body === undefined ? {} : { 'content-type': 'application/json' }) },
+        headers: {
+          ...this.headers(),
+          ...headers,
+          ...(body === undefined ? {} : { 'content-type': 'application/json' }),
+        },
         redirect: 'manual',
-        signal: AbortSignal.any([AbortSignal.timeout(this.timeoutMs), this.stop]),
+        signal: signal ?? AbortSignal.any([AbortSignal.timeout(this.timeoutMs), this.stop]),
         ...(body === undefined ? {} : { body: JSON.stringify(body) }),
       });
       return {
         status: response.status,
         retryAfter: response.headers.get('retry-after'),
-        text: await response.text(),
+        text: read && response.ok && response.body ? await read(response.body) : await response.text(),
         isRepeated: response.headers.get('idempotency-replayed') === 'true',
       };
     });
@@ -209,6 +195,26 @@ export class Gateway {
   }
 }
 
+async function firstEventIn(body: Body): Promise<string> {
+  let text = '';
+  for await (const chunk of body.pipeThrough(new TextDecoderStream())) {
+    text += chunk;
+    const event = /^data: (.+)\n\n/m.exec(text);
+    if (event) return event[1]!;
+  }
+  return text;
+}
+
+async function writeNewFile(file: string, body: Body): Promise<''> {
+  try {
+    await pipeline(Readable.fromWeb(body), createWriteStream(file, { flags: 'wx' }));
+    return '';
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') rmSync(file, { force: true });
+    throw error;
+  }
+}
+
 /** @throws Failure unless the request succeeded */
 function valueOf(method: string, url: URL, { status, retryAfter, text }: Answer): unknown {
   const value = parse(text);
@@ -222,6 +228,8 @@ export function segment(text: string): string {
   if (/^[\w.~-]{1,128}$/.test(text) && !/^\.{1,2}$/.test(text)) return text;
   throw usageFailure(`${JSON.stringify(text)} is no id: letters, digits and . _ ~ - only`);
 }
+
+export const salePath = (saleId = ''): string => `/v1/admin/sales/${segment(saleId)}`;
 
 /** Encodes a SKU, which may have any visible characters, for a path. */
 export function skuSegment(text: string): string {

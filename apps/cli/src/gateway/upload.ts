@@ -3,7 +3,7 @@ import http from 'node:http';
 import https from 'node:https';
 import { Transform } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { usageFailure } from '../failure.js';
+import { fileFailure, usageFailure } from '../failure.js';
 
 /** Called with the share of the file that was sent, 0 to 1, and its bytes. */
 export type Progress = (share: number, bytes: number) => void;
@@ -12,17 +12,6 @@ export type Progress = (share: number, bytes: number) => void;
 export interface FileBody {
   readonly type: string;
   readonly stream: Transform;
-}
-
-/** The gateway's answer to a list: how many of its entries count, and what is wrong with the others. */
-export interface ReadList {
-  received: number;
-  added: number;
-  duplicates: number;
-  invalid: number;
-  errors: { line: number; message: string }[];
-  ignored?: string[];
-  warnings?: string[];
 }
 
 /** What the gateway answered. */
@@ -86,7 +75,7 @@ function sizeOf(file: string): number {
     const found = statSync(file);
     if (found.isFile()) return found.size;
   } catch (error) {
-    throw usageFailure(`${file} cannot be read (${(error as NodeJS.ErrnoException).code ?? 'unknown error'})`);
+    throw fileFailure(file, 'read', error);
   }
   throw usageFailure(`${file} is no file`);
 }

@@ -33,12 +33,8 @@ export const lineCommands: readonly Command[] = [
     ],
     run: async ({ gateway, args: [text = ''] }) => {
       const value = pace(text);
-      return set(
-        gateway,
-        'line.reservations-per-second',
-        value,
-        value === 0 ? 'the pace is measured' : `the pace is ${value} reservations a second`,
-      );
+      const done = value === 0 ? 'the pace is measured' : `the pace is ${value} reservations a second`;
+      return set(gateway, 'line.reservations-per-second', value, done);
     },
   },
   {

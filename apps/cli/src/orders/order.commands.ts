@@ -4,15 +4,17 @@ import {
   type ItemQuantity,
   type Money,
   type OrderDocumentView,
+  type OrderRefundView,
   type OrderView,
   type RefundedOrderView,
   type StoryView,
 } from '@floodgate/contracts';
 import { usageFailure } from '../failure.js';
 import type { Call, Command, Option, Parameter, Result } from '../command/command.js';
-import { limitOption, moreLines, repeatedLines } from '../command/options.js';
+import { limitOption, repeatedLines } from '../command/options.js';
 import { segment } from '../gateway/gateway.client.js';
-import { pairs, table } from '../output/table.js';
+import { pagedTable } from '../output/list.js';
+import { pairs } from '../output/table.js';
 import { storyLines } from '../persons/story.lines.js';
 import { filterOptions, filtersIn } from './order-filters.js';
 
@@ -67,54 +69,36 @@ export const orderCommands: readonly Command[] = [
   },
 ];
 
-async function list({ gateway, options }: Call): Promise<Result> {
-  const query = new URLSearchParams(filtersIn(options));
-  const orders = await gateway.list<OrderDocumentView>(`/v1/admin/orders?${query.toString()}`, {
-    limit: options['limit'] as number,
-  });
-  const lines = table(
-    [
-      { head: 'order', cell: (order) => order.id },
-      { head: 'paid', cell: (order) => order.paidAt },
-      {
-        head: 'state',
-        cell: ({ state, refunding }) => (refunding ? 'REFUNDING' : state),
-      },
-      { head: 'amount', cell: (order) => moneyText(order.amount) },
-      { head: 'items', cell: ({ items }) => items.map(({ quantity, title }) => `${quantity} x ${title}`).join(', ') },
-      { head: 'buyer', cell: (order) => order.accountId, widthMax: 40 },
-      { head: 'reference', cell: (order) => order.reference, widthMax: 30 },
-    ],
-    orders.items,
-  );
-  return { value: orders, lines: [...lines, ...moreLines(orders.more)] };
+function list(call: Call): Promise<Result> {
+  const query = new URLSearchParams(filtersIn(call.options));
+  return pagedTable<OrderDocumentView>(call, `/v1/admin/orders?${query.toString()}`, [
+    { head: 'order', cell: (order) => order.id },
+    { head: 'paid', cell: (order) => order.paidAt },
+    { head: 'state', cell: ({ state, refunding }) => (refunding ? 'REFUNDING' : state) },
+    { head: 'amount', cell: (order) => moneyText(order.amount) },
+    { head: 'items', cell: ({ items }) => items.map(({ quantity, title }) => `${quantity} x ${title}`).join(', ') },
+    { head: 'buyer', cell: (order) => order.accountId, widthMax: 40 },
+    { head: 'reference', cell: (order) => order.reference, widthMax: 30 },
+  ]);
 }
 
 async function show({ gateway, args }: Call): Promise<Result> {
   const order = await gateway.get<OrderView>(pathOf(args));
-  const { refund: returned } = order;
   const lines = pairs([
     ['order', order.id],
     ['sale', order.saleId],
     ['buyer', order.accountId ?? ''],
     ['state', order.reason === null ? order.state : `${order.state} (${order.reason})`],
     ['amount', moneyText(order.amount)],
-    ...order.items.map(({ itemId, quantity, title }): [string, string] => [
-      'item',
-      `${quantity} x ${title} (${itemId})`,
-    ]),
+    ...order.items.map(({ itemId, quantity, title }) => ['item', `${quantity} x ${title} (${itemId})`] as const),
     ['ordered', order.createdAt],
-    ...(returned
-      ? [
-          [
-            returned.isPart ? 'partial refund' : 'refund',
-            `${moneyText(returned.amount)}, ${returned.madeAt ?? 'not made yet'}`,
-          ] as [string, string],
-        ]
-      : []),
+    ...(order.refund ? [refundPair(order.refund)] : []),
   ]);
   return { value: order, lines };
 }
+
+const refundPair = ({ isPart, amount, madeAt }: OrderRefundView) =>
+  [isPart ? 'partial refund' : 'refund', `${moneyText(amount)}, ${madeAt ?? 'not made yet'}`] as const;
 
 async function explain({ gateway, args: [id = ''] }: Call): Promise<Result> {
   const story = await gateway.get<StoryView>(`/v1/reservations/${segment(id)}/explain`);
@@ -133,11 +117,9 @@ async function refund(call: Call): Promise<Result> {
 }
 
 /** What to refund: the whole order, an amount in its currency, or some of its units. */
-async function wishOf({
-  gateway,
-  args,
-  options,
-}: Call): Promise<{ units: 'sell' | 'missing' } | { amount: Money } | { items: ItemQuantity[] }> {
+type Wish = { units: 'sell' | 'missing' } | { amount: Money } | { items: ItemQuantity[] };
+
+async function wishOf({ gateway, args, options }: Call): Promise<Wish> {
   const { missing, amount, items } = options as { missing?: true; amount?: string; items?: string };
   if ([missing, amount, items].filter((one) => one !== undefined).length > 1)
     throw usageFailure('--missing, --amount and --items exclude each other');

@@ -1,14 +1,13 @@
-import { parcelSteps } from '@floodgate/contracts';
+import { parcelSteps, type UploadView } from '@floodgate/contracts';
 import type { Call, Command, Result } from '../command/command.js';
 import { usageFailure } from '../failure.js';
-import { fileBody, type ReadList } from '../gateway/upload.js';
+import { fileBody } from '../gateway/upload.js';
 
 export const shipCommands: readonly Command[] = [
   {
     name: 'orders ship',
     about: "marks orders as shipped, from a courier's file or by their numbers; exit 1 if one is refused",
     role: 'merchant (own sales) or operator',
-    parameters: [],
     options: [
       { flags: '--file <file>', about: 'a table with the columns order, tracking number and carrier' },
       { flags: '--order <order-ids>', about: 'or the numbers of orders, with commas between them' },
@@ -40,8 +39,8 @@ async function ship({ gateway, options }: Call): Promise<Result> {
   const parcels = orders.map((one) => ({ ...one, ...(number && { trackingNumber: number }) }));
   const moved =
     file === undefined
-      ? await gateway.post<ReadList>('/v1/admin/parcels', { parcels }, query)
-      : await gateway.upload<ReadList>('/v1/admin/parcels', fileBody(file, { charset }), query);
+      ? await gateway.post<UploadView>('/v1/admin/parcels', { parcels }, query)
+      : await gateway.upload<UploadView>('/v1/admin/parcels', fileBody(file, { charset }), query);
   const { added, duplicates, invalid, errors, ignored = [], warnings = [] } = moved;
   return {
     value: moved,

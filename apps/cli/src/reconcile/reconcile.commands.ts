@@ -2,7 +2,7 @@ import type { DifferenceView, ReconciliationView } from '@floodgate/contracts';
 import type { Call, Command, Result } from '../command/command.js';
 import { saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
-import { segment } from '../gateway/gateway.client.js';
+import { salePath } from '../gateway/gateway.client.js';
 import { table } from '../output/table.js';
 
 export const reconcileCommands: readonly Command[] = [
@@ -22,7 +22,7 @@ export const reconcileCommands: readonly Command[] = [
 
 async function reconcile({ gateway, args: [id = ''], options: { fix, reason } }: Call): Promise<Result> {
   if (reason !== undefined && fix !== true) throw usageFailure('--reason belongs to --fix');
-  const path = `/v1/admin/sales/${segment(id)}/reconciliation`;
+  const path = `${salePath(id)}/reconciliation`;
   const found =
     fix === true
       ? await gateway.post<ReconciliationView>(path, { reason: reason ?? 'floodgate reconcile --fix' })

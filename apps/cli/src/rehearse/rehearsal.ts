@@ -7,7 +7,7 @@ import {
   type ReportView,
   type SaleView,
 } from '@floodgate/contracts';
-import { Crowd, type CrowdResult } from '@floodgate/platform/load';
+import { Crowd } from '@floodgate/platform/load';
 import type { Call } from '../command/command.js';
 import { Failure } from '../failure.js';
 import type { Gateway } from '../gateway/gateway.client.js';
@@ -31,7 +31,7 @@ const rateSeconds = 5;
 const spread = (buyer: number): number => (buyer * 0.618_033_988_75) % 1;
 
 /** Lets the virtual buyers join, wait and reserve, then reads from the platform how many orders there are and how fast they came. */
-export async function play(call: Pick<Call, 'gateway' | 'stop'>, rehearsal: Rehearsal): Promise<Figures> {
+export async function play(call: Call, rehearsal: Rehearsal): Promise<Figures> {
   const { gateway, stop } = call;
   const { sale, copy, buyers, seconds, print } = rehearsal;
   await untilArmed(call, copy);
@@ -40,7 +40,7 @@ export async function play(call: Pick<Call, 'gateway' | 'stop'>, rehearsal: Rehe
       ...copy,
       ...(await localTimes(gateway, copy)),
       origin: gateway.url,
-      tokenOf: tokenOf(copy),
+      tokenOf: (buyer) => virtualBuyerToken(copy.id, copy.buyerKey, buyer),
       itemOf: itemOf(copy),
     },
     buyers,
@@ -58,15 +58,19 @@ export async function play(call: Pick<Call, 'gateway' | 'stop'>, rehearsal: Rehe
   try {
     await crowd.join();
     const busy = performance.eventLoopUtilization();
-    const result = await crowd.play();
+    const { answers, errors, answerMs } = await crowd.play();
     const { utilization } = performance.eventLoopUtilization(busy);
     if (stop.aborted) throw new Failure('interrupted', 'stopped; the platform removes the copy of the sale');
+    const reserved = answers.get(202) ?? 0;
     return {
       units: copy.items.reduce((sum, { quota }) => sum + quota, 0),
       saleSeconds: Math.round((Date.parse(sale.closesAt) - Date.parse(sale.opensAt)) / 1_000),
       joined: crowd.progress.joined,
-      ...answered(result),
-      ...(await recorded(call, copy.id, result.answers.get(202) ?? 0)),
+      reserved,
+      requests: [...answers.values()].reduce((sum, count) => sum + count, 0),
+      errors: Object.fromEntries(errors),
+      answerMs: { p50: answerMs.p50, p99: answerMs.p99 },
+      ...(await recorded(call, copy.id, reserved)),
       pace: pace.seen,
       commandBusy: utilization,
     };
@@ -78,10 +82,7 @@ export async function play(call: Pick<Call, 'gateway' | 'stop'>, rehearsal: Rehe
 }
 
 /** @throws Failure if the copy cannot be sold */
-async function untilArmed(
-  { gateway, stop }: Pick<Call, 'gateway' | 'stop'>,
-  { id, opensAt }: RehearsalView,
-): Promise<void> {
+async function untilArmed({ gateway, stop }: Call, { id, opensAt }: RehearsalView): Promise<void> {
   for (;;) {
     const { state, armError } = await gateway.get<SaleView>(`/v1/admin/sales/${id}`);
     if (state !== 'APPROVED') return;
@@ -99,11 +100,6 @@ async function localTimes(gateway: Gateway, { opensAt, drawAt }: RehearsalView) 
   const aheadMs = Date.parse(now) - (sentAtMs + Date.now()) / 2;
   return { opensAtMs: Date.parse(opensAt) - aheadMs, drawAtMs: Date.parse(drawAt) - aheadMs };
 }
-
-const tokenOf =
-  ({ id, buyerKey }: RehearsalView) =>
-  (buyer: number): string =>
-    virtualBuyerToken(id, buyerKey, buyer);
 
 /** Chooses an item for each buyer. An item with more units is chosen more often. */
 function itemOf({ items }: RehearsalView): (buyer: number) => string {
@@ -128,22 +124,9 @@ function watchPace(gateway: Gateway): { seen: Figures['pace']; stop: () => void 
   return { seen, stop: () => clearInterval(timer) };
 }
 
-function answered({
-  answers,
-  errors,
-  answerMs,
-}: CrowdResult): Pick<Figures, 'reserved' | 'requests' | 'errors' | 'answerMs'> {
-  return {
-    reserved: answers.get(202) ?? 0,
-    requests: [...answers.values()].reduce((sum, count) => sum + count, 0),
-    errors: Object.fromEntries(errors),
-    answerMs: { p50: answerMs.p50, p99: answerMs.p99 },
-  };
-}
-
 /** Waits until all orders are in Postgres, but not longer than `settleMs`, and returns the records. */
 async function recorded(
-  { gateway, stop }: Pick<Call, 'gateway' | 'stop'>,
+  { gateway, stop }: Call,
   id: string,
   reserved: number,
 ): Promise<Pick<Figures, 'ordered' | 'sellingSeconds' | 'ordersPerSecond' | 'differences'>> {

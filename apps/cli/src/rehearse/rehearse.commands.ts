@@ -2,7 +2,7 @@ import type { RehearsalView, SaleView } from '@floodgate/contracts';
 import type { Call, Command, Result } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
 import type { Ending } from '../exit-codes.js';
-import { segment } from '../gateway/gateway.client.js';
+import { salePath } from '../gateway/gateway.client.js';
 import { pairs } from '../output/table.js';
 import { play } from './rehearsal.js';
 import { judge, type Figures, type Judgement } from './verdict.js';
@@ -41,14 +41,11 @@ const endings: Record<Judgement['verdict'], Ending> = { go: 'done', 'no go': 're
 
 async function rehearse(call: Call): Promise<Result> {
   const { gateway, args, options, json, screen } = call;
-  const path = `/v1/admin/sales/${segment(args[0] ?? '')}`;
+  const path = salePath(args[0]);
   const sale = await gateway.get<SaleView>(path);
   const units = sale.items.reduce((sum, { quota }) => sum + quota, 0);
-  const { buyers = Math.min(buyersDefaultMax, Math.max(buyersDefaultMin, buyersPerUnit * units)), seconds } =
-    options as {
-      buyers?: number;
-      seconds: number;
-    };
+  const usualBuyers = Math.min(buyersDefaultMax, Math.max(buyersDefaultMin, buyersPerUnit * units));
+  const { buyers = usualBuyers, seconds } = options as { buyers?: number; seconds: number };
   const print = (text: string): void => {
     if (!json) screen.print(`${text}\n`);
   };

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFile } from '../command/read-file.js';
 import { usageFailure } from '../failure.js';
 
 /**
@@ -17,18 +17,10 @@ export interface BuyerAnswers {
  * @throws Failure usage if it is another file, or for another sale
  */
 export function readBuyerAnswers(file: string, saleId: string): BuyerAnswers {
-  const answers = parsed(read(file));
+  const answers = parsed(readFile(file));
   if (answers === null) throw usageFailure(`${file} is no report of a scenario's run`);
   if (answers.sale !== saleId) throw usageFailure(`${file} is of the sale ${answers.sale}`);
   return answers;
-}
-
-function read(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch (error) {
-    throw usageFailure(`${file} cannot be read (${(error as NodeJS.ErrnoException).code ?? 'unknown error'})`);
-  }
 }
 
 function parsed(text: string): BuyerAnswers | null {

@@ -3,8 +3,8 @@ import { moneyText, type AuditView, type ReportView, type SaleView } from '@floo
 import { verdictEnding } from '../audit/audit.commands.js';
 import type { Call, Command, Result } from '../command/command.js';
 import { saleId } from '../command/options.js';
-import { usageFailure } from '../failure.js';
-import { segment } from '../gateway/gateway.client.js';
+import { fileFailure } from '../failure.js';
+import { salePath } from '../gateway/gateway.client.js';
 import { pairs } from '../output/table.js';
 import { reportPage, type ReportParts } from './report-page.js';
 import { readBuyerAnswers } from './buyer-answers.js';
@@ -29,7 +29,7 @@ export const reportCommands: readonly Command[] = [
 /** Writes the report. Its exit code is that of the audit, so that scripts notice a sale with errors. */
 async function report({ gateway, args: [id = ''], options }: Call): Promise<Result> {
   const answers = options['told'] === undefined ? null : readBuyerAnswers(options['told'] as string, id);
-  const path = `/v1/admin/sales/${segment(id)}`;
+  const path = salePath(id);
   const [sale, figures, audit] = await Promise.all([
     gateway.get<SaleView>(path),
     gateway.get<ReportView>(`${path}/report`),
@@ -70,6 +70,6 @@ function write(file: string, text: string): void {
   try {
     writeFileSync(file, text);
   } catch (error) {
-    throw usageFailure(`${file} cannot be written (${(error as NodeJS.ErrnoException).code ?? 'unknown error'})`);
+    throw fileFailure(file, 'written', error);
   }
 }

@@ -1,7 +1,7 @@
 import type { StuckSagaView } from '@floodgate/contracts';
 import type { Call, Command, Result } from '../command/command.js';
-import { limitOption, moreLines } from '../command/options.js';
-import { table } from '../output/table.js';
+import { limitOption } from '../command/options.js';
+import { pagedTable } from '../output/list.js';
 
 export const sagaCommands: readonly Command[] = [
   {
@@ -13,20 +13,15 @@ export const sagaCommands: readonly Command[] = [
   },
 ];
 
-async function stuck({ gateway, options }: Call): Promise<Result> {
-  const sagas = await gateway.list<StuckSagaView>('/v1/admin/sagas', { limit: options['limit'] as number });
-  const lines = table(
-    [
-      { head: 'order', cell: (one) => one.orderId },
-      { head: 'waits', cell: (one) => one.kind },
-      { head: 'since', cell: (one) => one.since },
-      { head: 'attempts', cell: (one) => one.attempts },
-      { head: 'next', cell: (one) => one.nextAttemptAt },
-      { head: 'reason', cell: (one) => one.reason },
-      { head: 'payment', cell: (one) => one.refundId ?? one.paymentId },
-      { head: 'last error', cell: (one) => one.lastError, widthMax: 80 },
-    ],
-    sagas.items,
-  );
-  return { value: sagas, lines: [...lines, ...moreLines(sagas.more)] };
+function stuck(call: Call): Promise<Result> {
+  return pagedTable<StuckSagaView>(call, '/v1/admin/sagas', [
+    { head: 'order', cell: (one) => one.orderId },
+    { head: 'waits', cell: (one) => one.kind },
+    { head: 'since', cell: (one) => one.since },
+    { head: 'attempts', cell: (one) => one.attempts },
+    { head: 'next', cell: (one) => one.nextAttemptAt },
+    { head: 'reason', cell: (one) => one.reason },
+    { head: 'payment', cell: (one) => one.refundId ?? one.paymentId },
+    { head: 'last error', cell: (one) => one.lastError, widthMax: 80 },
+  ]);
 }

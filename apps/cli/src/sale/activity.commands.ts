@@ -2,7 +2,7 @@ import type { ActivityView, SaleView } from '@floodgate/contracts';
 import type { Call, Command, Parameter, Result } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
-import { segment } from '../gateway/gateway.client.js';
+import { salePath, segment } from '../gateway/gateway.client.js';
 import { table } from '../output/table.js';
 
 const activityId: Parameter = { name: 'activity-id', about: 'the activity' };
@@ -72,7 +72,7 @@ export const activityCommands: readonly Command[] = [
 
 async function create({ gateway, options, args: [id = '', openings = ''] }: Call): Promise<Result> {
   const opensAtMs = series(openings.split(',').map(timeOf), options);
-  const sale = await gateway.get<SaleView>(`/v1/admin/sales/${segment(id)}`);
+  const sale = await gateway.get<SaleView>(salePath(id));
   const minutes = options['minutes'] as number | undefined;
   const lengthMs = minutes === undefined ? Date.parse(sale.closesAt) - Date.parse(sale.opensAt) : minutes * minuteMs;
   const iso = (ms: number): string => new Date(ms).toISOString();
@@ -82,7 +82,7 @@ async function create({ gateway, options, args: [id = '', openings = ''] }: Call
 }
 
 async function group({ gateway, options, args: [id = '', others = ''] }: Call): Promise<Result> {
-  const sale = await gateway.get<SaleView>(`/v1/admin/sales/${segment(id)}`);
+  const sale = await gateway.get<SaleView>(salePath(id));
   const body = { ...settingsOf(sale, options), saleIds: [id, ...others.split(',')] };
   return shown(gateway, (await gateway.postOnce<ActivityView>('/v1/admin/activities', body)).value);
 }

@@ -2,6 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { PreflightView, SaleView } from '@floodgate/contracts';
 import type { Call, Option, Result } from '../command/command.js';
 import { integer } from '../command/options.js';
+import type { Ending } from '../exit-codes.js';
 import { Failure } from '../failure.js';
 
 export const armSeconds: Option = {
@@ -35,40 +36,23 @@ export async function armSale({ gateway, options, stop }: Call, path: string): P
 /** The present results of the checks. The platform repeats them ten minutes before the opening, and only then they decide. */
 function forecast(sale: SaleView, { rows }: PreflightView): Result {
   const failing = rows.filter(({ ok }) => !ok);
-  if (failing.length === 0)
-    return {
-      value: sale,
-      lines: [`${sale.id} is approved; it will be armed by itself ten minutes before it opens at ${sale.opensAt}`],
-    };
-  return {
-    value: sale,
-    lines: [
-      `${sale.id} is approved, but as it is now it will not be armed ten minutes before it opens at ${sale.opensAt}:`,
-      ...failing.map(({ check, detail }) => `${check}: ${detail}`),
-    ],
-    ending: 'refused',
-  };
+  const when = `ten minutes before it opens at ${sale.opensAt}`;
+  if (failing.length === 0) return told(sale, 'done', `is approved; it will be armed by itself ${when}`);
+  const reasons = failing.map(({ check, detail }) => `${check}: ${detail}`);
+  return told(sale, 'refused', `is approved, but as it is now it will not be armed ${when}:`, reasons);
 }
 
 function resultOf(sale: SaleView): Result {
-  if (armed.includes(sale.state)) return { value: sale, lines: [`${sale.id} is ${sale.state}`] };
-  if (sale.state !== 'APPROVED')
-    return {
-      value: sale,
-      lines: [`${sale.id} is ${sale.state}: only a submitted or approved sale can be armed`],
-      ending: 'refused',
-    };
-  if (sale.armError !== null)
-    return {
-      value: sale,
-      lines: [`${sale.id} is not armed: ${sale.armError}`, 'It is tried again by itself once that is mended.'],
-      ending: 'refused',
-    };
-  return {
-    value: sale,
-    lines: [`${sale.id} is approved and not armed yet: ask again, or give --wait more seconds`],
-    ending: 'unknown',
-  };
+  const { state, armError } = sale;
+  if (armed.includes(state)) return told(sale, 'done', `is ${state}`);
+  if (state !== 'APPROVED') return told(sale, 'refused', `is ${state}: only a submitted or approved sale can be armed`);
+  if (armError === null)
+    return told(sale, 'unknown', 'is approved and not armed yet: ask again, or give --wait more seconds');
+  return told(sale, 'refused', `is not armed: ${armError}`, ['It is tried again by itself once that is mended.']);
+}
+
+function told(sale: SaleView, ending: Ending, news: string, more: readonly string[] = []): Result {
+  return { value: sale, lines: [`${sale.id} ${news}`, ...more], ending };
 }
 
 const isWaiting = (sale: SaleView): boolean => sale.state === 'APPROVED' && sale.armError === null;

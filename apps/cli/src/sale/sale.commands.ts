@@ -1,13 +1,13 @@
 import { moneyText, type PreflightView, type SaleAction, type SaleItemView, type SaleView } from '@floodgate/contracts';
 import type { Call, Command, Result } from '../command/command.js';
-import { limitOption, moreLines, saleId } from '../command/options.js';
+import { limitOption, saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
-import { segment } from '../gateway/gateway.client.js';
+import { salePath } from '../gateway/gateway.client.js';
+import { pagedTable } from '../output/list.js';
 import { pairs, table } from '../output/table.js';
 import { armSale, armSeconds } from './arm-sale.js';
 
 const staff = 'merchant (own sales), approver, operator or auditor';
-const salePath = (id: string): string => `/v1/admin/sales/${segment(id)}`;
 
 export const saleCommands: readonly Command[] = [
   { name: 'sale list', about: 'sales, newest first', role: staff, options: [limitOption], run: list },
@@ -46,7 +46,7 @@ export const saleCommands: readonly Command[] = [
     role: 'approver (to approve), operator (to wait)',
     parameters: [saleId],
     options: [armSeconds],
-    run: (call) => armSale(call, salePath(call.args[0]!)),
+    run: (call) => armSale(call, salePath(call.args[0])),
   },
   {
     name: 'sale pause',
@@ -72,21 +72,16 @@ export const saleCommands: readonly Command[] = [
   },
 ];
 
-async function list({ gateway, options }: Call): Promise<Result> {
-  const sales = await gateway.list<Omit<SaleView, 'items'>>('/v1/admin/sales', { limit: options['limit'] as number });
-  const lines = table(
-    [
-      { head: 'id', cell: (sale) => sale.id },
-      { head: 'state', cell: (sale) => sale.state },
-      { head: 'title', cell: (sale) => sale.title, widthMax: 40 },
-      { head: 'merchant', cell: (sale) => sale.merchantId, widthMax: 24 },
-      { head: 'opens', cell: (sale) => sale.opensAt },
-      { head: 'closes', cell: (sale) => sale.closesAt },
-      { head: 'not armed because', cell: (sale) => sale.armError },
-    ],
-    sales.items,
-  );
-  return { value: sales, lines: [...lines, ...moreLines(sales.more)] };
+function list(call: Call): Promise<Result> {
+  return pagedTable<Omit<SaleView, 'items'>>(call, '/v1/admin/sales', [
+    { head: 'id', cell: (sale) => sale.id },
+    { head: 'state', cell: (sale) => sale.state },
+    { head: 'title', cell: (sale) => sale.title, widthMax: 40 },
+    { head: 'merchant', cell: (sale) => sale.merchantId, widthMax: 24 },
+    { head: 'opens', cell: (sale) => sale.opensAt },
+    { head: 'closes', cell: (sale) => sale.closesAt },
+    { head: 'not armed because', cell: (sale) => sale.armError },
+  ]);
 }
 
 async function show({ gateway, args: [id = ''] }: Call): Promise<Result> {

@@ -4,11 +4,10 @@ import type { SaleView, StockChangeView, WithdrawalView } from '@floodgate/contr
 import type { Call, Command, Option, Parameter, Result } from '../command/command.js';
 import { repeatedLines, saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
-import { segment } from '../gateway/gateway.client.js';
+import { salePath, segment } from '../gateway/gateway.client.js';
 
 const reason: Option = { flags: '--reason <text>', about: 'the reason', required: true };
 const units: Parameter = { name: 'units', about: 'units to add, such as 20; to take back unsold ones, -20' };
-const salePath = ([id = '']: readonly string[]): string => `/v1/admin/sales/${segment(id)}`;
 
 /** From the draft of a sale to its withdrawal. */
 export const steerCommands: readonly Command[] = [
@@ -24,7 +23,7 @@ export const steerCommands: readonly Command[] = [
     about: 'ask for the approval of a draft',
     role: 'merchant',
     parameters: [saleId],
-    run: async ({ gateway, args }) => changed(await gateway.post<SaleView>(`${salePath(args)}/submit`)),
+    run: async ({ gateway, args }) => changed(await gateway.post<SaleView>(`${salePath(args[0])}/submit`)),
   },
   {
     name: 'sale reject',
@@ -33,7 +32,7 @@ export const steerCommands: readonly Command[] = [
     parameters: [saleId],
     options: [reason],
     run: async ({ gateway, args, options }) =>
-      changed(await gateway.post<SaleView>(`${salePath(args)}/reject`, { reason: options['reason'] })),
+      changed(await gateway.post<SaleView>(`${salePath(args[0])}/reject`, { reason: options['reason'] })),
   },
   {
     name: 'sale withdraw',
@@ -72,7 +71,7 @@ async function contentOf(file: string): Promise<unknown> {
 
 /** Shows the progress of a sale that is withdrawn already. */
 async function withdraw({ gateway, args }: Call): Promise<Result> {
-  const path = salePath(args);
+  const path = salePath(args[0]);
   const before = await gateway.get<SaleView>(path);
   const sale = before.state === 'WITHDRAWN' ? before : await gateway.post<SaleView>(`${path}/withdraw`);
   const progress = await gateway.get<WithdrawalView>(`${path}/withdrawal`).catch(() => null);
@@ -87,11 +86,11 @@ async function withdraw({ gateway, args }: Call): Promise<Result> {
 async function changeStock({ gateway, args, options }: Call): Promise<Result> {
   const [, sku = '', wanted = ''] = args;
   if (!/^[+-]?[1-9]\d{0,8}$/.test(wanted)) throw usageFailure(`${JSON.stringify(wanted)} is no number of units`);
-  const { items } = await gateway.get<SaleView>(salePath(args));
+  const { items } = await gateway.get<SaleView>(salePath(args[0]));
   const item = items.find(({ skuId }) => skuId === sku);
   if (!item) throw usageFailure(`the sale has no item with the SKU ${sku}`);
   const { value, isRepeated } = await gateway.postOnce<StockChangeView>(
-    `${salePath(args)}/items/${segment(item.id)}/stock`,
+    `${salePath(args[0])}/items/${segment(item.id)}/stock`,
     { delta: Number(wanted), reason: options['reason'] },
   );
   const line = `${value.itemId} has a quota of ${value.quota}, ${value.available} are free`;

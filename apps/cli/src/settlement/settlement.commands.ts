@@ -3,7 +3,7 @@ import type { View } from '@floodgate/contracts';
 import type { Call, Command, Result } from '../command/command.js';
 import type { Ending } from '../exit-codes.js';
 import { Failure, usageFailure } from '../failure.js';
-import { segment, type Gateway } from '../gateway/gateway.client.js';
+import { segment } from '../gateway/gateway.client.js';
 
 type Settlement = View.SettlementView;
 
@@ -28,20 +28,14 @@ const pageSize = 100;
 export const settlementEnding = (state: Settlement['state']): Ending =>
   state === 'equal' ? 'done' : state === 'different' ? 'refused' : 'unknown';
 
-async function compareBooks({ gateway, options: { provider, day }, stop }: Call): Promise<Result> {
-  const settlement = await compare(gateway, `/v1/admin/settlements/${segment(provider as string)}`, {
-    ...(day === undefined ? {} : { day: day as string }),
-    stop,
-  });
+async function compareBooks(call: Call): Promise<Result> {
+  const { provider, day } = call.options as { provider: string; day?: string };
+  const settlement = await compare(call, `/v1/admin/settlements/${segment(provider)}`, day);
   return { value: settlement, lines: settlementLines(settlement), ending: settlementEnding(settlement.state) };
 }
 
-async function compare(
-  gateway: Gateway,
-  base: string,
-  { stop, ...query }: { day?: string; stop: AbortSignal },
-): Promise<Settlement> {
-  let settlement = await gateway.get<Settlement>(base, query);
+async function compare({ gateway, stop }: Call, base: string, day: string | undefined): Promise<Settlement> {
+  let settlement = await gateway.get<Settlement>(base, day === undefined ? {} : { day });
   while (settlement.state === 'running') {
     await delay(pollMs, undefined, { signal: stop }).catch(() => {
       throw new Failure('interrupted', 'stopped before the comparison had ended');
@@ -58,29 +52,16 @@ async function compare(
 }
 
 /** A line for each difference, their counts, and the verdict last. */
-export function settlementLines({
-  id,
-  provider,
-  day,
-  state,
-  problem,
-  payments,
-  counts,
-  ...rest
-}: Settlement): string[] {
+export function settlementLines(settlement: Settlement): string[] {
+  const { id, provider, day, state, problem, payments, counts, differences } = settlement;
+  const kinds = Object.entries(counts).map(([kind, count]) => `${kind} ${count}`);
   return [
     `${provider}, ${day ?? 'all time'}: ${payments.there} payments in the provider's book, ${payments.here} in ours (comparison ${id})`,
-    ...rest.differences.map(
+    ...differences.map(
       (one) =>
         `${one.kind}: payment ${one.paymentId ?? '-'}, order ${one.orderId}: here ${one.here}; there ${one.there}`,
     ),
-    ...(rest.differences.length === 0
-      ? []
-      : [
-          Object.entries(counts)
-            .map(([kind, count]) => `${kind} ${count}`)
-            .join(', '),
-        ]),
+    ...(differences.length === 0 ? [] : [kinds.join(', ')]),
     `verdict: ${state}${problem === null ? '' : `, ${problem}`}`,
   ];
 }

@@ -28,7 +28,7 @@ export const switchCommands: readonly Command[] = [
 ];
 
 async function list({ gateway }: Call): Promise<Result> {
-  const switches = await gateway.list<SwitchView>('/v1/admin/switches', { limit: switchCount });
+  const switches = await gateway.list<SwitchView>('/v1/admin/switches', switchCount);
   return { value: switches, lines: table(columns, switches.items) };
 }
 
