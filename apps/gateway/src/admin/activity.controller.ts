@@ -24,7 +24,7 @@ export class ActivityController {
   @Operation('approveActivity')
   async approveActivity({ actor, path }: Call): Promise<Answer> {
     const ask = { actor, activityId: path.id, reason: null, nowMs: this.clock.nowOrLocalMs() };
-const approved = await this.services.ask('move-activity', { ...ask, action: 'approve' });
+    const approved = await this.services.ask('move-activity', { ...ask, action: 'approve' });
     if (approved.ok) await this.catalogue.refresh();
     return approved;
   }

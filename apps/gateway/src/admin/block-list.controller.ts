@@ -15,11 +15,7 @@ export class BlockListController {
 
   /** Answers after this gateway has applied the block, so that the caller's next request sees it. */
   @Operation('blockAccount')
-  async blockAccount({
-    actor,
-    path,
-    body,
-  }: Call<BlockBody>): Promise<Answer<BlockView>> {
+  async blockAccount({ actor, path, body }: Call<BlockBody>): Promise<Answer<BlockView>> {
     const untilMs = body?.until ? Date.parse(body.until) : null;
     const blocked = await this.services.ask('set-block', {
       actor,

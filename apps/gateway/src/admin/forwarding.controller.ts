@@ -8,9 +8,9 @@ import { forwardedOperations } from './forwarded-operations.js';
 @Controller()
 export class ForwardingController {
   constructor(
- readonly services: Services,
- readonly clock: PlatformClock,
-) {}
+    readonly services: Services,
+    readonly clock: PlatformClock,
+  ) {}
 }
 
 for (const [id, { name, bodyOf }] of Object.entries(forwardedOperations)) {

@@ -38,10 +38,7 @@ export class RehearsalController {
     path,
     body: { reservationsPerSecond = null },
   }: Call<{ reservationsPerSecond?: number | null }>): Promise<Answer> {
-    const ended = await this.services.ask('end-rehearsal', {      actor,
-      saleId: path.id,
-      reservationsPerSecond,
-    });
+    const ended = await this.services.ask('end-rehearsal', { actor, saleId: path.id, reservationsPerSecond });
     if (!ended.ok) return ended;
     return reservationsPerSecond === null ? ended : this.services.ask('set-line-pace', { reservationsPerSecond });
   }

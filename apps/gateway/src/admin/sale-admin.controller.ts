@@ -48,7 +48,7 @@ export class SaleAdminController {
   @Operation('approveSale')
   async approveSale({ actor, path, query }: Call): Promise<Answer> {
     const ask = { actor, saleId: path.id, reason: null, nowMs: this.clock.nowOrLocalMs(), ...seenIn(query) };
-const approved = await this.services.ask('move-sale', { ...ask, action: 'approve' });
+    const approved = await this.services.ask('move-sale', { ...ask, action: 'approve' });
     if (approved.ok) await this.catalogue.refresh();
     return approved;
   }
@@ -75,5 +75,5 @@ export const keyIn = (headers: Record<string, string>): { key?: string } => {
 export function created<T extends object>(answer: Answer<T & { replayed?: true }>): Answer {
   if (!answer.ok) return answer;
   const { replayed, ...value } = answer.value;
-return withReplayHeader(value, replayed);
+  return withReplayHeader(value, replayed);
 }

@@ -26,7 +26,7 @@ export class SingleOrdersController {
       return refuseField('', 'needs one of units, amount and items', 'Say what to refund: units, amount or items.');
     const ask = { actor, rid: path.id, key: headers['idempotency-key'] ?? '', dayMax: this.dayMax, ...body };
     const answer = await this.services.ask('refund-order', ask);
-return answer.ok ? withReplayHeader(answer.value.refund, answer.value.replayed) : answer;
+    return answer.ok ? withReplayHeader(answer.value.refund, answer.value.replayed) : answer;
   }
 
   @Operation('cancelBuyersOrder')

@@ -25,20 +25,18 @@ export class StockController {
 
   @Operation('changeStock', { rule: checkDelta })
   async changeStock({ actor, path, headers, body }: Call<{ delta: number; reason: string }>): Promise<Answer> {
-const { id: saleId, itemId } = path;
-const ask = { actor, saleId, itemId, key: headers['idempotency-key'] ?? '', nowMs: this.clock.nowOrLocalMs() };
-const changed = await this.services.ask('change-stock', { ...ask, ...body });
-if (!changed.ok) return changed.code === 'NOT_FOUND' ? this.notFound(changed, actor, path) : withUnknownOutcome(changed);
+    const { id: saleId, itemId } = path;
+    const ask = { actor, saleId, itemId, key: headers['idempotency-key'] ?? '', nowMs: this.clock.nowOrLocalMs() };
+    const changed = await this.services.ask('change-stock', { ...ask, ...body });
+    if (!changed.ok)
+      return changed.code === 'NOT_FOUND' ? this.notFound(changed, actor, path) : withUnknownOutcome(changed);
     // This gateway knows the new stock before it answers, so that the caller's next request sees it.
     this.catalogue.stockChanged({ ...changed.value.change, saleId });
-return withReplayHeader(changed.value.change, changed.value.replayed);
+    return withReplayHeader(changed.value.change, changed.value.replayed);
   }
 
   /** Finds the exact refusal: the order service knows only armed sales, but promotion also knows sales before that. */
-  private async notFound(
-    refusal: Refusal,
-actor: Actor, { id: saleId, itemId }: Call['path'],
-  ): Promise<Refusal> {
+  private async notFound(refusal: Refusal, actor: Actor, { id: saleId, itemId }: Call['path']): Promise<Refusal> {
     const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
     if (!sale.ok) return sale;
     if (!sale.value.items.some(({ id }) => id === itemId)) return refusal;

@@ -33,11 +33,11 @@ export class WaitingLinesController {
       const draw = this.waitingLines.drawOf(document, waitingLine);
       return [waitingLineStatus({ document, waitingLine, draw, lanes, drawAtMs: waitingLine.drawAtMs, nowMs })];
     });
-return accept({
-        reservationsPerSecond: pace?.perSecond ?? null,
-        limitedBy: pace?.limitedBy ?? null,
-        calling: this.switches.values['line.calling'],
-items,
-});
+    return accept({
+      reservationsPerSecond: pace?.perSecond ?? null,
+      limitedBy: pace?.limitedBy ?? null,
+      calling: this.switches.values['line.calling'],
+      items,
+    });
   }
 }

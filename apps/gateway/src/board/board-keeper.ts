@@ -34,11 +34,11 @@ export class BoardKeeper implements OnApplicationBootstrap {
 
   onApplicationBootstrap(): void {
     this.shutdown.onDrain('board', () => {
-this.stopped = true;
-});
+      this.stopped = true;
+    });
     void this.closeGap();
     repeat(this.shutdown, 'listing', () => this.list());
-repeat(this.shutdown, 'silent board', () => this.askIfSilent());
+    repeat(this.shutdown, 'silent board', () => this.askIfSilent());
   }
 
   /** Requests the whole board, one request at a time, until no broadcast is missing. */
@@ -79,10 +79,10 @@ repeat(this.shutdown, 'silent board', () => this.askIfSilent());
 
   /** Only the broker carries broadcasts. Without it, board, clock and waiting lines come from these requests. */
   private async askIfSilent(): Promise<{ pauseMs: number }> {
-const isSilent = performance.now() - this.board.heardAtMs > silentMs;
-if (isSilent && !this.asking && this.services.hasFallback) await this.askForAll();
-return { pauseMs: pollMs };
-}
+    const isSilent = performance.now() - this.board.heardAtMs > silentMs;
+    if (isSilent && !this.asking && this.services.hasFallback) await this.askForAll();
+    return { pauseMs: pollMs };
+  }
 
   /** @returns whether seckill answered */
   private async askForAll(): Promise<boolean> {
@@ -97,12 +97,12 @@ return { pauseMs: pollMs };
   }
 
   private async list(): Promise<{ pauseMs: number }> {
-const listed = await this.catalogue.refresh();
-this.catalogue.forgetPast();
-this.board.forgetOld();
-this.waitingLines.forgetOld(Date.now());
-return { pauseMs: listed ? listingMs : retryMs };
-}
+    const listed = await this.catalogue.refresh();
+    this.catalogue.forgetPast();
+    this.board.forgetOld();
+    this.waitingLines.forgetOld(Date.now());
+    return { pauseMs: listed ? listingMs : retryMs };
+  }
 }
 
 /** Before seckill has reached Redis, it sends time 0 and an empty board. */

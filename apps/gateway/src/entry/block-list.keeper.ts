@@ -26,7 +26,7 @@ export class BlockListKeeper implements OnApplicationBootstrap {
   ) {}
 
   onApplicationBootstrap(): void {
-repeat(this.shutdown, 'block list', () => this.follow());
+    repeat(this.shutdown, 'block list', () => this.follow());
   }
 
   /** Loads all changes since the last known one. @returns whether promotion answered */
@@ -50,6 +50,6 @@ repeat(this.shutdown, 'block list', () => this.follow());
       this.forgottenMs = nowMs;
       this.list.forgetPast(this.clock.nowOrLocalMs());
     }
-return { pauseMs: isCurrent ? catchUpMs : retryMs };
+    return { pauseMs: isCurrent ? catchUpMs : retryMs };
   }
 }

@@ -45,7 +45,7 @@ export const serverOptions = {
   frameworkErrors: (_error: unknown, request: FastifyRequest, reply: FastifyReply) => {
     // Fastify runs no hooks for these errors.
     reply.headers({ ...fixedHeaders, 'x-request-id': request.id });
-sendProblem(reply, refuseField('/path', 'cannot be read', 'The URL cannot be read.'));
+    sendProblem(reply, refuseField('/path', 'cannot be read', 'The URL cannot be read.'));
   },
   clientErrorHandler,
 } as const;

@@ -18,7 +18,7 @@ export class DevLoginController {
     const nowMs = Date.now();
     const expiresMs = Math.floor((nowMs + tokenLifeMs) / 1_000) * 1_000;
     const [secret = ''] = this.config.JWT_SECRET;
-const token = issueJwt(secret, body, nowMs, expiresMs, tokenRules(this.config));
-return accept({ token, expiresAt: isoTime(expiresMs) });
+    const token = issueJwt(secret, body, nowMs, expiresMs, tokenRules(this.config));
+    return accept({ token, expiresAt: isoTime(expiresMs) });
   }
 }

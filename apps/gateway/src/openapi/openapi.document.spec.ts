@@ -17,8 +17,7 @@ describe('the OpenAPI document and the routes', () => {
 
   it('agree: each route is an operation, or a page listed in x-outside', () => {
     const outside = ['GET /docs', 'GET /docs/scalar.js', 'GET /openapi.json'];
-    const served = [...operations.values()]
-      .map(({ method, url }) => `${method} ${url}`);
+    const served = [...operations.values()].map(({ method, url }) => `${method} ${url}`);
     expect(registered).toEqual([...served, ...outside].sort());
     expect(outside.every((route) => route.slice('GET '.length) in document['x-outside'])).toBe(true);
   });

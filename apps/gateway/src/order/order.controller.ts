@@ -70,9 +70,7 @@ export class OrderController {
     const rid = path.id;
     if (!isOrderId(rid)) return notFound();
     const cancelled = await this.cancel(rid, actor.accountId, headers['idempotency-key'] ?? '');
-    return cancelled.ok
-      ? withReplayHeader(cancelled.value.cancelled, cancelled.value.replayed)
-      : cancelled;
+    return cancelled.ok ? withReplayHeader(cancelled.value.cancelled, cancelled.value.replayed) : cancelled;
   }
 
   /**

@@ -1,6 +1,18 @@
 import type { KeyObject } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { hash32, laneOf, packItems, refuse, refuseField, reservationId, type AttemptResult, type BuyerAttempt, type ItemQuantity, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import {
+  hash32,
+  laneOf,
+  packItems,
+  refuse,
+  refuseField,
+  reservationId,
+  type AttemptResult,
+  type BuyerAttempt,
+  type ItemQuantity,
+  type Refusal,
+  type SaleDocument,
+} from '@floodgate/contracts';
 import { currentSpan, isoTime } from '@floodgate/platform';
 import QuickLRU from 'quick-lru';
 import { ClientAddresses } from '../limits/client-address.js';

@@ -37,7 +37,7 @@ export class SaleListController {
     if (found && isRefusal(found)) return found;
     const activityId = (query['activityId'] as string | undefined) ?? null;
     const own = this.ownSales(actor.accountId);
-const request = { merchantId, activityId, found, own, ...pageQuery(query) };
+    const request = { merchantId, activityId, found, own, ...pageQuery(query) };
     const answer = own.size > 0 ? this.answerTo(request) : this.sharedAnswer(request, query['q'] ?? null);
     if (isRefusal(answer)) return answer;
     // Short, because a pause must be visible within a second. Private if the list has sales with an audience.
@@ -67,9 +67,8 @@ const request = { merchantId, activityId, found, own, ...pageQuery(query) };
   private answerTo(request: PageRequest): Tagged | Refusal {
     const nowMs = this.sales.clock.nowMs()!;
     const page = this.list.page(request, nowMs);
-if (!page) return refuseField('/query/cursor', 'is not a cursor of this list', 'The request has 1 fault.');
-    const shown = (document: SaleDocument) =>
-      listedSale(document, this.sales.board.lanesOf(document.saleId), nowMs);
+    if (!page) return refuseField('/query/cursor', 'is not a cursor of this list', 'The request has 1 fault.');
+    const shown = (document: SaleDocument) => listedSale(document, this.sales.board.lanesOf(document.saleId), nowMs);
     return tagged({
       items: page.sales.map(shown),
       nextCursor: page.nextCursor,

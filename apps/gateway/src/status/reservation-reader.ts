@@ -1,5 +1,17 @@
 import { Injectable } from '@nestjs/common';
-import { accept, readsMax, refuse, saleOfReservation, type Answer, type Ask, type Outcome, type Refusal, type Reservation, type ReservationView, type SaleDocument } from '@floodgate/contracts';
+import {
+  accept,
+  readsMax,
+  refuse,
+  saleOfReservation,
+  type Answer,
+  type Ask,
+  type Outcome,
+  type Refusal,
+  type Reservation,
+  type ReservationView,
+  type SaleDocument,
+} from '@floodgate/contracts';
 import { Batcher, isoTime } from '@floodgate/platform';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
@@ -75,23 +87,23 @@ export class ReservationReader {
   private async queuedView(held: Reservation): Promise<Outcome<ReservationView>> {
     const saleId = saleOfReservation(held.rid) ?? '';
     const document = await this.catalogue.find(saleId);
-return accept({
-        id: held.rid,
-        saleId,
-        items: held.items,
-        state: 'QUEUED',
-        terminal: false,
-        reason: null,
-        orderId: null,
-        amount: isRefusal(document) ? null : amountOf(document, held),
-        payBy: null,
-        number: held.number,
-        ahead: this.notices.ahead(saleId, held.number),
-        version: 0,
-        updatedAt: isoTime(held.reservedAtMs),
-        pollAfterMs: queuedPollAfterMs,
-reference: null,
-});
+    return accept({
+      id: held.rid,
+      saleId,
+      items: held.items,
+      state: 'QUEUED',
+      terminal: false,
+      reason: null,
+      orderId: null,
+      amount: isRefusal(document) ? null : amountOf(document, held),
+      payBy: null,
+      number: held.number,
+      ahead: this.notices.ahead(saleId, held.number),
+      version: 0,
+      updatedAt: isoTime(held.reservedAtMs),
+      pollAfterMs: queuedPollAfterMs,
+      reference: null,
+    });
   }
 }
 

@@ -33,11 +33,11 @@ export class Switches implements OnApplicationBootstrap {
   }
 
   onApplicationBootstrap(): void {
-repeat(this.shutdown, 'switches', async () => {
-const nextAtMs = performance.now() + askEveryMs;
-await this.refresh();
-return { pauseMs: Math.max(0, nextAtMs - performance.now()) };
-});
+    repeat(this.shutdown, 'switches', async () => {
+      const nextAtMs = performance.now() + askEveryMs;
+      await this.refresh();
+      return { pauseMs: Math.max(0, nextAtMs - performance.now()) };
+    });
   }
 
   /** Applies a state, unless a newer one is known. */

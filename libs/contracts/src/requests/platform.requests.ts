@@ -40,9 +40,10 @@ export const platformRequests = {
     abuses: z.array(z.object({ accountId: accountSchema, saleId, count: z.int().min(1) })).max(500),
   }).checkedAnswer({ noted: z.boolean() }),
   'list-audit-log': toPromotion({
-accountId: accountId.nullish(), subject: z.string().nullish(), ...page }).outcome<
-    View.Page<View.AuditLogEntryView>
-  >(),
+    accountId: accountId.nullish(),
+    subject: z.string().nullish(),
+    ...page,
+  }).outcome<View.Page<View.AuditLogEntryView>>(),
   'list-switches': toPromotion(page).outcome<View.Page<View.SwitchView>>(),
   'get-switch': toPromotion({ name: z.string() }).outcome<View.SwitchView>(),
   'set-switch': toPromotion({ actor, name: z.string(), value: z.unknown() }).outcome<View.SwitchView>(),

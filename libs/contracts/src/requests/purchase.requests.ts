@@ -15,9 +15,10 @@ export const purchaseRequests = {
     all: Outcome<View.ReservationView>[];
   }>(),
   'list-reservations': toOrder({
-accountId, saleId: saleId.nullable(), ...page }).outcome<
-    View.Page<View.ReservationView>
-  >(),
+    accountId,
+    saleId: saleId.nullable(),
+    ...page,
+  }).outcome<View.Page<View.ReservationView>>(),
   'get-order': toOrder({ rid, accountId }).outcome<View.OrderView>(),
   'list-orders': toOrder({ accountId, ...page }).outcome<View.Page<View.OrderView>>(),
   'explain-reservation': toOrder({ rid, accountId }).outcome<View.ExplanationView>(),

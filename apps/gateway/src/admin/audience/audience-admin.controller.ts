@@ -22,10 +22,10 @@ export class AudienceAdminController {
     const list = new AccountList(this.services, targetOf(call), columnIn(call));
     const file = streamedBody(call.request);
     if (file) return this.upload(call, list, file);
-const stored = await storeAll(list, call.body.accounts);
-if (!stored.ok) return stored;
-const { received, added, duplicates } = stored.value;
-return accept({ received, added, duplicates });
+    const stored = await storeAll(list, call.body.accounts);
+    if (!stored.ok) return stored;
+    const { received, added, duplicates } = stored.value;
+    return accept({ received, added, duplicates });
   }
 
   @Operation('addAudienceCodes')

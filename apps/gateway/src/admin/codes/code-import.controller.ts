@@ -60,10 +60,7 @@ export class CodeImportController {
    * because open orders can still be paid.
    */
   private async voucherItem({ actor, path }: Call<any>): Promise<Outcome<SaleItemView>> {
-    const sale = await this.services.ask('get-sale', {      actor,
-      saleId: path.id,
-      nowMs: this.clock.nowOrLocalMs(),
-    });
+    const sale = await this.services.ask('get-sale', { actor, saleId: path.id, nowMs: this.clock.nowOrLocalMs() });
     if (!sale.ok) return sale;
     // A merchant with a staff role may read this sale, but may not add codes to it.
     const item =
@@ -71,8 +68,8 @@ export class CodeImportController {
         ? sale.value.items.find(({ id }) => id === path['itemId'])
         : undefined;
     if (!item) return refuse('NOT_FOUND', 'There is no such item.');
-if (item.kind !== 'voucher') return wrongItem('is no voucher');
-return sale.value.state === 'WITHDRAWN' ? wrongItem('belongs to a sale that is WITHDRAWN') : accept(item);
+    if (item.kind !== 'voucher') return wrongItem('is no voucher');
+    return sale.value.state === 'WITHDRAWN' ? wrongItem('belongs to a sale that is WITHDRAWN') : accept(item);
   }
 }
 

@@ -43,7 +43,7 @@ export class OrderCodesController {
       codes: body.codes.map(codeText),
       reason: body.reason,
     });
-return answer.ok ? withReplayHeader(answer.value.reissued, answer.value.replayed) : answer;
+    return answer.ok ? withReplayHeader(answer.value.reissued, answer.value.replayed) : answer;
   }
 }
 

@@ -45,9 +45,9 @@ export class UnsoldCodesController {
     if (!next.ok && next.code !== 'NOT_FOUND') return next;
     const item = next.ok ? next.value.items.find(({ id }) => id === to.itemId) : undefined;
     if (!next.ok || !item) return refuse('NOT_FOUND', 'The sale to move the codes to has no such item.');
-if (item.kind !== 'voucher') return wrongItem('is no voucher');
-if (overStates.has(next.value.state)) return wrongItem(`belongs to a sale that is ${next.value.state}`);
-if (to.itemId === from.itemId) return wrongItem('has these codes already');
+    if (item.kind !== 'voucher') return wrongItem('is no voucher');
+    if (overStates.has(next.value.state)) return wrongItem(`belongs to a sale that is ${next.value.state}`);
+    if (to.itemId === from.itemId) return wrongItem('has these codes already');
     return repeat('moved', (part) => this.services.ask('move-codes', { actor: call.actor, from, to, part }));
   }
 

@@ -23,8 +23,10 @@ export class ParcelController {
     const options = query as unknown as ParcelOptions;
     const list = new ParcelList(this.services, actor, options);
     const file = streamedBody(request);
-const withCarrier = (parcel: ParcelInput) => ({ carrier: options.carrier, ...parcel });
-const moved = file ? withoutGuesses(await this.uploads.run(list, file)) : await storeAll(list, body.parcels.map(withCarrier));
+    const withCarrier = (parcel: ParcelInput) => ({ carrier: options.carrier, ...parcel });
+    const moved = file
+      ? withoutGuesses(await this.uploads.run(list, file))
+      : await storeAll(list, body.parcels.map(withCarrier));
     return moved.ok && options.rows ? accept({ ...moved.value, rows: list.rows }) : moved;
   }
 }

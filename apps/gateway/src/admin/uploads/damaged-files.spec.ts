@@ -1,9 +1,10 @@
 import { Readable } from 'node:stream';
+import type { UploadView } from '@floodgate/contracts';
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { protectText } from '@floodgate/contracts/tables';
 import type { ListType } from './list-reader.js';
-import { Upload, type Chunk, type UploadView } from './upload.js';
+import { Upload, type Chunk } from './upload.js';
 
 async function upload(
   file: string | Buffer,

@@ -75,8 +75,8 @@ export class Upload<Item> {
     const ignored = [...this.reader.ignored].slice(0, ignoredMax).map((name) => name.slice(0, ignoredMax));
     const { warnings } = this.values;
     this.view.errors.sort((a, b) => a.line - b.line);
-if (this.failure) return this.failure;
-return accept({ ...this.view, ...(ignored.length > 0 && { ignored }), ...(warnings.length > 0 && { warnings }) });
+    if (this.failure) return this.failure;
+    return accept({ ...this.view, ...(ignored.length > 0 && { ignored }), ...(warnings.length > 0 && { warnings }) });
   }
 
   private async take(text: string, isLast: boolean): Promise<void> {
@@ -87,8 +87,7 @@ return accept({ ...this.view, ...(ignored.length > 0 && { ignored }), ...(warnin
       if (this.failure) return;
     }
     const fault = this.text.fault ?? this.reader.fault;
-    if (fault !== null)
-      this.failure = refuseField('', fault, `The file ${fault}.`);
+    if (fault !== null) this.failure = refuseField('', fault, `The file ${fault}.`);
   }
 
   private add(entry: ReadEntry): void {
@@ -119,8 +118,8 @@ return accept({ ...this.view, ...(ignored.length > 0 && { ignored }), ...(warnin
 
   private async storeChunk(chunk: Chunk<Item>): Promise<void> {
     const stored = await this.list.store(chunk);
-if (isRefusal(stored)) this.failure ??= stored;
-else count(this.view, stored);
+    if (isRefusal(stored)) this.failure ??= stored;
+    else count(this.view, stored);
   }
 }
 

@@ -30,10 +30,10 @@ export class Audiences implements OnApplicationBootstrap {
   ) {}
 
   onApplicationBootstrap(): void {
-repeat(this.shutdown, 'audiences', async () => {
-await this.followAll();
-return { pauseMs: followMs };
-});
+    repeat(this.shutdown, 'audiences', async () => {
+      await this.followAll();
+      return { pauseMs: followMs };
+    });
   }
 
   /** Whether the account may buy. Null while the audience is not loaded. */
