@@ -24,19 +24,7 @@ import { WechatPayController } from './wallets/wechat-pay.controller.js';
 
 @Module({})
 export class AppModule {
-  static forRoot(
-    config: Pick<
-      Config,
-      | 'HOST'
-      | 'PORT'
-      | 'BOOK_FILE'
-      | 'SANDBOX_API_KEY'
-      | 'SANDBOX_WEBHOOK_SECRET'
-      | 'PUBLIC_URL'
-      | 'SANDBOX_MISBEHAVIOUR'
-      | 'SANDBOX_WALLETS'
-    >,
-  ): DynamicModule {
+  static forRoot(config: Config): DynamicModule {
     return {
       module: AppModule,
       controllers: [

@@ -3,6 +3,15 @@ import { z } from 'zod';
 import { misbehaviourSchema } from './misbehaviour/misbehaviour.js';
 import { walletsSchema } from './wallets/wallets.js';
 
+function fromJson(text: string, context: z.RefinementCtx): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    context.addIssue({ code: 'custom', message: 'must be JSON' });
+    return z.NEVER;
+  }
+}
+
 export const configSchema = z.object({
   ...commonConfig,
   PORT: z.coerce.number().int().min(1).max(65_535),
@@ -18,31 +27,9 @@ export const configSchema = z.object({
    */
   PUBLIC_URL: z.url().optional(),
   /** Pretends to be Alipay and WeChat Pay as well, with these identities and keys (JSON). */
-  SANDBOX_WALLETS: z
-    .string()
-    .transform((text, context): unknown => {
-      try {
-        return JSON.parse(text);
-      } catch {
-        context.addIssue({ code: 'custom', message: 'must be JSON' });
-        return z.NEVER;
-      }
-    })
-    .pipe(walletsSchema)
-    .optional(),
+  SANDBOX_WALLETS: z.string().transform(fromJson).pipe(walletsSchema).optional(),
   /** The faults to simulate from the start, as the JSON body of `PUT /v1/misbehaviour`. */
-  SANDBOX_MISBEHAVIOUR: z
-    .string()
-    .default('{}')
-    .transform((text, context): unknown => {
-      try {
-        return JSON.parse(text);
-      } catch {
-        context.addIssue({ code: 'custom', message: 'must be JSON' });
-        return z.NEVER;
-      }
-    })
-    .pipe(misbehaviourSchema),
+  SANDBOX_MISBEHAVIOUR: z.string().default('{}').transform(fromJson).pipe(misbehaviourSchema),
 });
 
 export type Config = z.infer<typeof configSchema>;

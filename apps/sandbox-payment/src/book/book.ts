@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { DatabaseSync, type StatementSync } from 'node:sqlite';
+import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlite';
 import { Injectable, type OnApplicationShutdown } from '@nestjs/common';
 
 const schema = readFileSync(new URL('./book.sql', import.meta.url), 'utf8');
@@ -26,6 +26,7 @@ interface Waiting {
 @Injectable()
 export class Book implements OnApplicationShutdown {
   private readonly db: DatabaseSync;
+  private readonly statements = new Map<string, StatementSync>();
   private waiting: Waiting[] = [];
 
   constructor(file: string) {
@@ -40,8 +41,13 @@ export class Book implements OnApplicationShutdown {
     );
   }
 
-  prepare(sql: string): StatementSync {
-    return this.db.prepare(sql);
+  /** Runs a statement that writes. Returns the number of changed rows. */
+  run(sql: string, ...values: SQLInputValue[]): number {
+    return Number(this.prepared(sql).run(...values).changes);
+  }
+
+  all<Row>(sql: string, ...values: SQLInputValue[]): Row[] {
+    return this.prepared(sql).all(...values) as Row[];
   }
 
   /**
@@ -57,7 +63,7 @@ export class Book implements OnApplicationShutdown {
 
   /** Whether the file can be read. */
   readable(): boolean {
-    return this.db.isOpen && this.db.prepare('SELECT 1 AS one').get() !== undefined;
+    return this.db.isOpen && this.all('SELECT 1 AS one').length > 0;
   }
 
   onApplicationShutdown(): void {
@@ -65,8 +71,13 @@ export class Book implements OnApplicationShutdown {
     if (this.db.isOpen) this.db.close();
   }
 
+  private prepared(sql: string): StatementSync {
+    if (!this.statements.has(sql)) this.statements.set(sql, this.db.prepare(sql));
+    return this.statements.get(sql)!;
+  }
+
   private addColumn(table: string, column: string, type: string): void {
-    const columns = this.db.prepare(`SELECT name FROM pragma_table_info('${table}')`).all() as { name: string }[];
+    const columns = this.all<{ name: string }>(`SELECT name FROM pragma_table_info('${table}')`);
     if (!columns.some(({ name }) => name === column)) this.db.exec(`ALTER TABLE ${table} ADD COLUMN ${column} ${type}`);
   }
 

@@ -1,4 +1,3 @@
-import type { StatementSync } from 'node:sqlite';
 import { Injectable } from '@nestjs/common';
 import { Book } from './book.js';
 
@@ -15,75 +14,50 @@ export interface Notice {
   falseNotices: string;
 }
 
-export interface NewNotice {
-  id: string;
+export interface NewNotice extends Omit<Notice, 'failures'> {
   paymentId: string;
-  callbackUrl: string;
-  body: string;
-  owed: number;
   nextAtMs: number;
-  concurrent: boolean;
-  falseNotices: string;
 }
 
 /** Stores the notices that are not completely delivered yet. Methods that write must be called inside `Book.write`. */
 @Injectable()
 export class NoticeStore {
-  private readonly selectDue: StatementSync;
-  private readonly selectNext: StatementSync;
-  private readonly take: StatementSync;
-  private readonly remove: StatementSync;
-  private readonly putOff: StatementSync;
-  private readonly insert: StatementSync;
-  private readonly release: StatementSync;
-  private readonly selectOf: StatementSync;
-
-  constructor(book: Book) {
-    this.selectDue = book.prepare(
-      'SELECT id, callback_url AS callbackUrl, body, owed, failures, concurrent, lies AS falseNotices FROM notice WHERE next_at_ms <= ? ORDER BY next_at_ms LIMIT ?',
-    );
-    this.selectNext = book.prepare('SELECT min(next_at_ms) AS nextAtMs FROM notice WHERE next_at_ms > ?');
-    this.take = book.prepare(
-      `UPDATE notice SET owed = owed - ?, failures = 0, lies = '', next_at_ms = ? WHERE id = ? AND owed > ?`,
-    );
-    this.remove = book.prepare('DELETE FROM notice WHERE id = ?');
-    this.putOff = book.prepare(`UPDATE notice SET failures = failures + 1, lies = '', next_at_ms = ? WHERE id = ?`);
-    this.insert = book.prepare(
-      'INSERT INTO notice (id, payment_id, callback_url, body, owed, next_at_ms, concurrent, lies) VALUES (?, ?, ?, ?, ?, ?, ?, ?)',
-    );
-    this.release = book.prepare(
-      'UPDATE notice SET next_at_ms = min(next_at_ms, ?) WHERE payment_id = (SELECT payment_id FROM notice WHERE id = ?)',
-    );
-    this.selectOf = book.prepare('SELECT id FROM notice WHERE payment_id = ?');
-  }
+  constructor(private readonly book: Book) {}
 
   /** Adds a notice to deliver. */
-  owe(notice: NewNotice): void {
-    const { id, paymentId, callbackUrl, body, owed, nextAtMs, concurrent, falseNotices } = notice;
-    this.insert.run(id, paymentId, callbackUrl, body, owed, nextAtMs, concurrent ? 1 : 0, falseNotices);
+  owe({ id, paymentId, callbackUrl, body, owed, nextAtMs, concurrent, falseNotices }: NewNotice): void {
+    const sql = `INSERT INTO notice (id, payment_id, callback_url, body, owed, next_at_ms, concurrent, lies)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?)`;
+    this.book.run(sql, id, paymentId, callbackUrl, body, owed, nextAtMs, concurrent, falseNotices);
   }
 
   /** The ids of a payment's undelivered notices. */
   idsOf(paymentId: string): string[] {
-    return this.selectOf.all(paymentId).map(({ id }) => String(id));
+    return this.book.all<{ id: string }>('SELECT id FROM notice WHERE payment_id = ?', paymentId).map(({ id }) => id);
   }
 
   due(nowMs: number, limit: number): Notice[] {
-    return this.selectDue.all(nowMs, limit) as unknown as Notice[];
+    const sql = `SELECT id, callback_url AS callbackUrl, body, owed, failures, concurrent, lies AS falseNotices
+      FROM notice WHERE next_at_ms <= ? ORDER BY next_at_ms LIMIT ?`;
+    return this.book.all<Notice>(sql, nowMs, limit);
   }
 
   /** When the next notice becomes due after this time, or null if there is none. */
   nextAfterMs(nowMs: number): number | null {
-    return (this.selectNext.get(nowMs) as { nextAtMs: number | null } | undefined)?.nextAtMs ?? null;
+    const sql = 'SELECT min(next_at_ms) AS atMs FROM notice WHERE next_at_ms > ?';
+    return this.book.all<{ atMs: number | null }>(sql, nowMs)[0]?.atMs ?? null;
   }
 
   /** Records deliveries that the shop answered with 200. Other notices of the same payment that waited for this notice become due. */
   delivered(id: string, count: number, nowMs: number): void {
-    this.release.run(nowMs, id);
-    if (this.take.run(count, nowMs, id, count).changes === 0) this.remove.run(id);
+    const release = `UPDATE notice SET next_at_ms = min(next_at_ms, ?)
+      WHERE payment_id = (SELECT payment_id FROM notice WHERE id = ?)`;
+    this.book.run(release, nowMs, id);
+    const take = `UPDATE notice SET owed = owed - ?, failures = 0, lies = '', next_at_ms = ? WHERE id = ? AND owed > ?`;
+    if (this.book.run(take, count, nowMs, id, count) === 0) this.book.run('DELETE FROM notice WHERE id = ?', id);
   }
 
   failed(id: string, nextAtMs: number): void {
-    this.putOff.run(nextAtMs, id);
+    this.book.run(`UPDATE notice SET failures = failures + 1, lies = '', next_at_ms = ? WHERE id = ?`, nextAtMs, id);
   }
 }

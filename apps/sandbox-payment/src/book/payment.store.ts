@@ -1,12 +1,18 @@
 import { randomUUID } from 'node:crypto';
-import type { StatementSync } from 'node:sqlite';
 import { Injectable } from '@nestjs/common';
 import type { Money } from '@floodgate/contracts';
 import { drawFalseNotices } from '../callback/false-notices.js';
 import { Misbehaviour } from '../misbehaviour/misbehaviour.js';
 import { Book } from './book.js';
 import { NoticeStore } from './notice.store.js';
-import { dueAction, nextState, noticeOf, type PaymentAction, type PaymentState } from './payment.transitions.js';
+import {
+  dueAction,
+  nextState,
+  noticeOf,
+  type Decision,
+  type PaymentAction,
+  type PaymentState,
+} from './payment.transitions.js';
 
 export interface Payment {
   paymentId: string;
@@ -18,7 +24,7 @@ export interface Payment {
   state: PaymentState;
   createdAtMs: number;
   expiresAtMs: number;
-  outcome: 'capture' | 'decline' | null;
+  outcome: Decision | null;
   settleAtMs: number | null;
   repeat: number;
   settledAtMs: number | null;
@@ -49,8 +55,8 @@ export interface MovedWithin {
   untilMs: number;
 }
 
+type MadeRefund = { amount: number; madeAtMs: number };
 type Row = Omit<Payment, 'amount'> & { amount: number; currency: string };
-const toPayment = ({ currency, ...row }: Row): Payment => ({ ...row, amount: { amount: row.amount, currency } });
 
 /**
  * Stores the payments. Methods that write must be called inside `Book.write`, so that a payment's new state and the notice about it are in
@@ -58,92 +64,41 @@ const toPayment = ({ currency, ...row }: Row): Payment => ({ ...row, amount: { a
  */
 @Injectable()
 export class PaymentStore {
-  private readonly insert: StatementSync;
-  private readonly select: StatementSync;
-  private readonly selectDue: StatementSync;
-  private readonly selectNextDue: StatementSync;
-  private readonly selectPage: StatementSync;
-  private readonly update: StatementSync;
-  private readonly selectMoved: StatementSync;
-  private readonly selectLate: StatementSync;
-  private readonly selectNextLate: StatementSync;
-  private readonly insertRefund: StatementSync;
-  private readonly selectRefund: StatementSync;
-  private readonly selectRefunded: StatementSync;
-
   constructor(
-    book: Book,
+    private readonly book: Book,
     private readonly notices: NoticeStore,
     private readonly misbehaviour: Misbehaviour,
-  ) {
-    this.insert =
-      book.prepare(`INSERT INTO payment (payment_id, order_id, amount, currency, callback_url, return_url, secret, state, created_at_ms, expires_at_ms)
-      VALUES (?, ?, ?, ?, ?, ?, ?, 'open', ?, ?) ON CONFLICT DO NOTHING`);
-    this.select = book.prepare(`SELECT ${columns} FROM payment WHERE payment_id = ?`);
-    this.selectDue = book.prepare(
-      `SELECT ${columns} FROM payment WHERE state = 'open' AND ${dueAt} <= ? ORDER BY ${dueAt} LIMIT ?`,
-    );
-    this.selectNextDue = book.prepare(`SELECT min(${dueAt}) AS dueAtMs FROM payment WHERE state = 'open'`);
-    this.selectPage =
-      book.prepare(`SELECT ${columns} FROM payment WHERE order_id >= ? AND order_id < ? AND (order_id, payment_id) > (?, ?)
-      ORDER BY order_id, payment_id LIMIT ?`);
-    this.update =
-      book.prepare(`UPDATE payment SET state = ?, outcome = ?, settle_at_ms = ?, repeat = ?, settled_at_ms = ?, refund_id = ?, refunded_at_ms = ?,
-      late_capture_at_ms = ?, refund_failures = ?, returned = ? WHERE payment_id = ?`);
-    const within = (column: string) => `(${column} >= ? AND ${column} < ?)`;
-    this.selectMoved =
-      book.prepare(`SELECT ${columns} FROM payment WHERE payment_id > ? AND (${within('refunded_at_ms')}
-      OR (state IN ('captured', 'refunded') AND ${within('settled_at_ms')})) ORDER BY payment_id LIMIT ?`);
-    this.selectLate = book.prepare(
-      `SELECT ${columns} FROM payment WHERE late_capture_at_ms <= ? AND state = 'closed' ORDER BY late_capture_at_ms LIMIT ?`,
-    );
-    this.selectNextLate = book.prepare(
-      `SELECT min(late_capture_at_ms) AS dueAtMs FROM payment WHERE late_capture_at_ms IS NOT NULL AND state = 'closed'`,
-    );
-    this.insertRefund = book.prepare(
-      'INSERT INTO refund (payment_id, refund_id, amount, made_at_ms) VALUES (?, ?, ?, ?)',
-    );
-    this.selectRefunded = book.prepare('SELECT payment_id FROM refund WHERE refund_id = ?');
-    this.selectRefund = book.prepare('SELECT amount, made_at_ms FROM refund WHERE payment_id = ? AND refund_id = ?');
-  }
+  ) {}
 
   /** Opens a payment, unless there is one with the same id. Returns the stored payment. */
   open(payment: NewPayment): Payment {
+    const { paymentId, orderId, callbackUrl, returnUrl, secret, createdAtMs, expiresAtMs } = payment;
     const { amount, currency } = payment.amount;
-    this.insert.run(
-      payment.paymentId,
-      payment.orderId,
-      amount,
-      currency,
-      payment.callbackUrl,
-      payment.returnUrl,
-      payment.secret,
-      payment.createdAtMs,
-      payment.expiresAtMs,
-    );
-    const found = this.find(payment.paymentId);
-    if (!found) throw new Error(`payment ${payment.paymentId} is neither new nor known`);
+    const sql = `INSERT INTO payment (payment_id, order_id, amount, currency, callback_url, return_url, secret, state, created_at_ms, expires_at_ms)
+      VALUES (?, ?, ?, ?, ?, ?, ?, 'open', ?, ?) ON CONFLICT DO NOTHING`;
+    this.book.run(sql, paymentId, orderId, amount, currency, callbackUrl, returnUrl, secret, createdAtMs, expiresAtMs);
+    const found = this.find(paymentId);
+    if (!found) throw new Error(`payment ${paymentId} is neither new nor known`);
     return found;
   }
 
   find(paymentId: string): Payment | null {
-    const row = this.select.get(paymentId);
-    return row ? toPayment(row as unknown as Row) : null;
+    return this.where('payment_id = ?', paymentId)[0] ?? null;
   }
 
   /** Payments whose decision, expiry or late capture is due, oldest first. */
   due(nowMs: number, limit: number): Payment[] {
-    return [...this.selectDue.all(nowMs, limit), ...this.selectLate.all(nowMs, limit)].map((row) =>
-      toPayment(row as unknown as Row),
-    );
+    return [
+      ...this.where(`state = 'open' AND ${dueAt} <= ? ORDER BY ${dueAt} LIMIT ?`, nowMs, limit),
+      ...this.where(`late_capture_at_ms <= ? AND state = 'closed' ORDER BY late_capture_at_ms LIMIT ?`, nowMs, limit),
+    ];
   }
 
   /** When the next decision, expiry or late capture is due, or null if there is none. */
   nextDueMs(): number | null {
-    const times = [this.selectNextDue, this.selectNextLate].flatMap(
-      (next) => (next.get() as { dueAtMs: number | null } | undefined)?.dueAtMs ?? [],
-    );
-    return times.length === 0 ? null : Math.min(...times);
+    const sql = `SELECT min(atMs) AS atMs FROM (SELECT min(${dueAt}) AS atMs FROM payment WHERE state = 'open'
+      UNION ALL SELECT min(late_capture_at_ms) FROM payment WHERE late_capture_at_ms IS NOT NULL AND state = 'closed')`;
+    return this.book.all<{ atMs: number | null }>(sql)[0]?.atMs ?? null;
   }
 
   /**
@@ -151,16 +106,15 @@ export class PaymentStore {
    * `after`.
    */
   page(orderPrefix: string, after: { orderId: string; paymentId: string }, limit: number): Payment[] {
-    return this.selectPage
-      .all(orderPrefix, `${orderPrefix}\u{10ffff}`, after.orderId, after.paymentId, limit)
-      .map((row) => toPayment(row as unknown as Row));
+    const sql = `order_id >= ? AND order_id < ? AND (order_id, payment_id) > (?, ?) ORDER BY order_id, payment_id LIMIT ?`;
+    return this.where(sql, orderPrefix, `${orderPrefix}\u{10ffff}`, after.orderId, after.paymentId, limit);
   }
 
   /** A page of the payments that were captured or refunded in this period, sorted by payment id. It begins after the payment `afterId`. */
   moved({ fromMs, untilMs }: MovedWithin, afterId: string, limit: number): Payment[] {
-    return this.selectMoved
-      .all(afterId, fromMs, untilMs, fromMs, untilMs, limit)
-      .map((row) => toPayment(row as unknown as Row));
+    const sql = `payment_id > ? AND (refunded_at_ms >= ? AND refunded_at_ms < ?
+      OR state IN ('captured', 'refunded') AND settled_at_ms >= ? AND settled_at_ms < ?) ORDER BY payment_id LIMIT ?`;
+    return this.where(sql, afterId, fromMs, untilMs, fromMs, untilMs, limit);
   }
 
   /** Applies a decision, an expiry or a late capture if it is due, and returns the payment in its current state. */
@@ -170,7 +124,7 @@ export class PaymentStore {
   }
 
   /** Stores the buyer's decision, which takes effect when it is due. Later decisions are ignored. */
-  decide(payment: Payment, outcome: 'capture' | 'decline', settleAtMs: number, repeat: number): Payment {
+  decide(payment: Payment, outcome: Decision, settleAtMs: number, repeat: number): Payment {
     if (payment.state !== 'open' || payment.outcome !== null) return payment;
     const declined = outcome === 'capture' && this.misbehaviour.happens('decline');
     return this.save({ ...payment, outcome: declined ? 'decline' : outcome, settleAtMs, repeat });
@@ -202,7 +156,8 @@ export class PaymentStore {
     if (payment.state !== 'captured' || this.hasRefund(payment, refundId)) return payment;
     const left = payment.amount.amount - payment.returned;
     const given = Math.min(amount ?? left, left);
-    this.insertRefund.run(payment.paymentId, refundId, given, atMs);
+    const sql = 'INSERT INTO refund (payment_id, refund_id, amount, made_at_ms) VALUES (?, ?, ?, ?)';
+    this.book.run(sql, payment.paymentId, refundId, given, atMs);
     const returned = payment.returned + given;
     if (given === left) return this.apply({ ...payment, returned }, 'refund', atMs, refundId);
     const moved = this.save({ ...payment, returned, refundId, refundedAtMs: atMs });
@@ -212,18 +167,19 @@ export class PaymentStore {
 
   /** Whether the refund with this id was made. */
   hasRefund({ paymentId, refundId: last }: Payment, refundId: string): boolean {
-    return last === refundId || this.selectRefund.get(paymentId, refundId) !== undefined;
+    return last === refundId || this.refundOf(paymentId, refundId) !== null;
   }
 
   /** A refund of the payment, and when it was made. */
-  refundOf(paymentId: string, refundId: string): { amount: number; madeAtMs: number } | null {
-    const row = this.selectRefund.get(paymentId, refundId) as { amount: number; made_at_ms: number } | undefined;
-    return row ? { amount: row.amount, madeAtMs: row.made_at_ms } : null;
+  refundOf(paymentId: string, refundId: string): MadeRefund | null {
+    const sql = 'SELECT amount, made_at_ms AS madeAtMs FROM refund WHERE payment_id = ? AND refund_id = ?';
+    return this.book.all<MadeRefund>(sql, paymentId, refundId)[0] ?? null;
   }
 
-  /** The payment with this refund, or null. */
-  paymentOfRefund(refundId: string): string | null {
-    return (this.selectRefunded.get(refundId) as { payment_id: string } | undefined)?.payment_id ?? null;
+  /** The refund with this id, of any payment. WeChat Pay finds refunds by their own id alone. */
+  findRefund(refundId: string): MadeRefund | null {
+    const sql = 'SELECT amount, made_at_ms AS madeAtMs FROM refund WHERE refund_id = ?';
+    return this.book.all<MadeRefund>(sql, refundId)[0] ?? null;
   }
 
   private lastRefund({ paymentId, refundId }: Payment): { id: string; amount: number } | null {
@@ -267,14 +223,21 @@ export class PaymentStore {
       callbackUrl: payment.callbackUrl,
       body: JSON.stringify(body),
       owed: misbehaviour.happens('repeatCallback') ? Math.max(owed, settings.repeatTimes) : owed,
-      concurrent: misbehaviour.happens('concurrentCallback'),
+      concurrent: misbehaviour.happens('concurrentCallback') ? 1 : 0,
       nextAtMs: atMs + Math.max(delayMs, heldMs),
       falseNotices: drawFalseNotices(misbehaviour).join(','),
     });
   }
 
+  private where(condition: string, ...values: (string | number)[]): Payment[] {
+    const rows = this.book.all<Row>(`SELECT ${columns} FROM payment WHERE ${condition}`, ...values);
+    return rows.map(({ currency, ...row }) => ({ ...row, amount: { amount: row.amount, currency } }));
+  }
+
   private save(payment: Payment): Payment {
-    this.update.run(
+    this.book.run(
+      `UPDATE payment SET state = ?, outcome = ?, settle_at_ms = ?, repeat = ?, settled_at_ms = ?, refund_id = ?, refunded_at_ms = ?,
+        late_capture_at_ms = ?, refund_failures = ?, returned = ? WHERE payment_id = ?`,
       payment.state,
       payment.outcome,
       payment.settleAtMs,
@@ -292,4 +255,4 @@ export class PaymentStore {
 }
 
 /** Whether the payment was opened at the pretended Alipay or WeChat Pay. */
-const isPretended = ({ callbackUrl }: Payment): boolean => /\/(?:alipay|wechat-pay)$/.test(callbackUrl);
+export const isPretended = ({ callbackUrl }: Payment): boolean => /\/(?:alipay|wechat-pay)$/.test(callbackUrl);

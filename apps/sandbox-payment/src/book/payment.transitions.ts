@@ -1,7 +1,9 @@
 /** States of a payment. `captured`: the buyer's money was taken. */
 export const paymentStates = ['open', 'captured', 'declined', 'closed', 'expired', 'refunded'] as const;
 export type PaymentState = (typeof paymentStates)[number];
-export type PaymentAction = 'capture' | 'decline' | 'expire' | 'close' | 'refund' | 'capture-late';
+/** What the buyer has chosen. */
+export type Decision = 'capture' | 'decline';
+export type PaymentAction = Decision | 'expire' | 'close' | 'refund' | 'capture-late';
 
 /**
  * For each state, the next state after an action. Actions that are missing change nothing. An open payment gets a final state exactly once.
@@ -42,13 +44,13 @@ export const noticeOf = {
 export function dueAction(
   payment: {
     state: PaymentState;
-    outcome: 'capture' | 'decline' | null;
+    outcome: Decision | null;
     settleAtMs: number | null;
     expiresAtMs: number;
     lateCaptureAtMs: number | null;
   },
   nowMs: number,
-): { action: 'capture' | 'decline' | 'expire' | 'capture-late'; atMs: number } | null {
+): { action: Decision | 'expire' | 'capture-late'; atMs: number } | null {
   const { state, outcome, settleAtMs, expiresAtMs, lateCaptureAtMs } = payment;
   if (state === 'closed' && lateCaptureAtMs !== null)
     return lateCaptureAtMs <= nowMs ? { action: 'capture-late', atMs: lateCaptureAtMs } : null;

@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { createLogger } from '@floodgate/platform';
 import { Agent, request } from 'undici';
@@ -64,12 +65,7 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
   async firstDelivery(paymentId: string): Promise<void> {
     this.pump();
     const deliveries = this.notices.idsOf(paymentId).map((id) => this.inFlight.get(id) ?? Promise.resolve());
-    await Promise.race([
-      Promise.all(deliveries),
-      new Promise((resolve) => {
-        setTimeout(resolve, earlyMaxMs).unref();
-      }),
-    ]);
+    await Promise.race([Promise.all(deliveries), wait(earlyMaxMs, undefined, { ref: false })]);
   }
 
   async beforeApplicationShutdown(): Promise<void> {
@@ -126,11 +122,7 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
   private async send(callbackUrl: string, delivery: Delivery | null): Promise<string | null> {
     if (delivery === null) return null;
     try {
-      const answer = await request(callbackUrl, {
-        method: 'POST',
-        dispatcher: this.agent,
-        ...delivery,
-      });
+      const answer = await request(callbackUrl, { method: 'POST', dispatcher: this.agent, ...delivery });
       const text = await answer.body.text();
       return this.deliveries.isTaken(callbackUrl, answer.statusCode, text) ? null : `answered ${answer.statusCode}`;
     } catch (error) {

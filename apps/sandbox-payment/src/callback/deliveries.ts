@@ -4,7 +4,7 @@ import { chinaTime, formText, Wallets, yuanOf } from '../wallets/wallets.js';
 import { signature } from './signature.js';
 
 /** A notice as it is stored. `refund` is set if it is about a refund at a pretended provider. */
-interface StoredNotice {
+export interface StoredNotice {
   id: string;
   type: string;
   paymentId: string;

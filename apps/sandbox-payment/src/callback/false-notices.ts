@@ -1,15 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import type { Misbehaviour } from '../misbehaviour/misbehaviour.js';
+import type { StoredNotice } from './deliveries.js';
 
 /** Kinds of false notices that the provider can send before the true one, as simulated faults. The shop must ignore all of them. */
 export const falseNotices = ['wrongAmount', 'unknownType', 'staleTimestamp', 'forgedSignature'] as const;
 export type FalseNotice = (typeof falseNotices)[number];
-
-interface NoticeBody {
-  id: string;
-  type: string;
-  amount: { amount: number; currency: string };
-}
 
 /** How old the signature of a stale notice is. Receivers must refuse signatures older than 300 s. */
 const staleMs = 600_000;
@@ -23,23 +18,20 @@ export function falseNotice(
   trueBody: string,
   nowMs: number,
 ): { body: string; atMs: number; isForged: boolean } {
-  const notice = JSON.parse(trueBody) as NoticeBody;
-  const changed = (changes: object) => JSON.stringify({ ...notice, id: `ev-${randomUUID()}`, ...changes });
+  const notice = JSON.parse(trueBody) as StoredNotice;
+  const changed = (changes: Partial<StoredNotice>, isForged = false) => {
+    const body = JSON.stringify({ ...notice, id: `ev-${randomUUID()}`, ...changes });
+    return { body, atMs: nowMs, isForged };
+  };
   switch (kind) {
-    case 'wrongAmount': {
-      const body = changed({ amount: { ...notice.amount, amount: notice.amount.amount + 1 } });
-      return { body, atMs: nowMs, isForged: false };
-    }
-    case 'unknownType': {
-      const body = changed({ type: 'payment.dreamt' });
-      return { body, atMs: nowMs, isForged: false };
-    }
+    case 'wrongAmount':
+      return changed({ amount: { ...notice.amount, amount: notice.amount.amount + 1 } });
+    case 'unknownType':
+      return changed({ type: 'payment.dreamt' });
     case 'staleTimestamp':
       return { body: trueBody, atMs: nowMs - staleMs, isForged: false };
-    case 'forgedSignature': {
+    case 'forgedSignature':
       // Reports the opposite result, so that a receiver that accepts the notice ends in a wrong state.
-      const body = changed({ type: notice.type === 'payment.captured' ? 'payment.declined' : 'payment.captured' });
-      return { body, atMs: nowMs, isForged: true };
-    }
+      return changed({ type: notice.type === 'payment.captured' ? 'payment.declined' : 'payment.captured' }, true);
   }
 }

@@ -18,7 +18,6 @@ import type { Payment } from '../book/payment.store.js';
 import { PaymentActions } from '../settlement/payment.actions.js';
 import { checkoutPage } from './checkout-page.js';
 import { ProblemPageFilter, wantsPage } from './problem-page.filter.js';
-import { parseCheckout } from './checkout-urls.js';
 
 const checkoutSchema = z.strictObject({
   outcome: z.enum(['capture', 'decline']),
@@ -69,10 +68,12 @@ export class CheckoutController {
     return checkoutPage(payment, isTooLate);
   }
 
+  /** `checkout` is `<payment id>.<secret>`. Payment ids may contain dots, but secrets do not. */
   private async find(checkout: string): Promise<Payment> {
-    const named = parseCheckout(checkout);
-    const payment = named && (await this.actions.find(named.paymentId));
-    if (!named || !payment || !sameSecret(named.secret, payment.secret)) throw new NotFoundException('no such payment');
+    const at = checkout.lastIndexOf('.');
+    const payment = at > 0 ? await this.actions.find(checkout.slice(0, at)) : null;
+    const secret = checkout.slice(at + 1);
+    if (!payment || !sameSecret(secret, payment.secret)) throw new NotFoundException('no such payment');
     return payment;
   }
 }

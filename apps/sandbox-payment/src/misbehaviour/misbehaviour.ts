@@ -93,11 +93,8 @@ export class Misbehaviour {
   }
 
   private draw(name: string): number {
-    const known = this.dice.get(name);
-    if (known) return known();
-    const fresh = seededDice(this.current.seed, name);
-    this.dice.set(name, fresh);
-    return fresh();
+    if (!this.dice.has(name)) this.dice.set(name, seededDice(this.current.seed, name));
+    return this.dice.get(name)!();
   }
 }
 

@@ -13,10 +13,9 @@ import {
   Res,
   UseGuards,
 } from '@nestjs/common';
-import { idSchema, type Money } from '@floodgate/contracts';
+import { idSchema, type Page } from '@floodgate/contracts';
 import { z } from 'zod';
-import { PaymentStore, type Payment } from '../book/payment.store.js';
-import type { PaymentState } from '../book/payment.transitions.js';
+import { isPretended, PaymentStore, type Payment } from '../book/payment.store.js';
 import { CheckoutUrls } from '../checkout/checkout-urls.js';
 import { PaymentActions } from '../settlement/payment.actions.js';
 import { ApiKeyGuard } from './api-key.guard.js';
@@ -49,19 +48,11 @@ const bookQuerySchema = z.strictObject({
 });
 
 /** A payment as the API returns it. */
-export interface PaymentRecord {
-  paymentId: string;
-  orderId: string;
-  state: PaymentState;
-  amount: Money;
+interface PaymentRecord extends Pick<Payment, 'paymentId' | 'orderId' | 'state' | 'amount' | 'refundId' | 'returned'> {
   redirectUrl: string;
   expiresAt: string;
   settledAt: string | null;
-  /** The last refund. */
-  refundId: string | null;
   refundedAt: string | null;
-  /** The money returned so far, in minor units. */
-  returned: number;
   /** Whether the buyer has decided, and the decision has no effect yet. */
   isConfirming: boolean;
 }
@@ -135,25 +126,19 @@ export class PaymentController {
 
   /** Lists all payments, sorted by order id, so that the shop can compare them with its own records. */
   @Get('book')
-  book(@Query({ schema: bookQuerySchema }) query: z.infer<typeof bookQuerySchema>): {
-    items: PaymentRecord[];
-    nextCursor: string | null;
-  } {
+  book(@Query({ schema: bookQuerySchema }) query: z.infer<typeof bookQuerySchema>): Page<PaymentRecord> {
     const { orderPrefix, cursor, movedFrom, movedUntil } = query;
+    const period = {
+      fromMs: movedFrom === undefined ? 0 : Date.parse(movedFrom),
+      untilMs: movedUntil === undefined ? Number.MAX_SAFE_INTEGER : Date.parse(movedUntil),
+    };
     const after = decodeCursor(cursor);
     const page =
       movedFrom === undefined && movedUntil === undefined
         ? this.payments.page(orderPrefix, after, pageSize)
-        : this.payments.moved(
-            {
-              fromMs: movedFrom === undefined ? 0 : Date.parse(movedFrom),
-              untilMs: movedUntil === undefined ? Number.MAX_SAFE_INTEGER : Date.parse(movedUntil),
-            },
-            after.paymentId,
-            pageSize,
-          );
+        : this.payments.moved(period, after.paymentId, pageSize);
     const last = page.length === pageSize ? page.at(-1) : undefined;
-    const listed = page.filter(({ callbackUrl }) => query.wallets || !/\/(?:alipay|wechat-pay)$/.test(callbackUrl));
+    const listed = page.filter((payment) => query.wallets || !isPretended(payment));
     return { items: listed.map((payment) => this.record(payment)), nextCursor: last ? encodeCursor(last) : null };
   }
 

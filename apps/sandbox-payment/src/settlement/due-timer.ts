@@ -3,7 +3,7 @@ const sleepMaxMs = 60_000;
 
 /** Runs `task` at the earliest of the requested times. The task must request its next run itself. */
 export class DueTimer {
-  private timer: NodeJS.Timeout | null = null;
+  private timer: NodeJS.Timeout | undefined;
   private dueAtMs = Number.POSITIVE_INFINITY;
   private stopped = false;
 
@@ -13,19 +13,18 @@ export class DueTimer {
   wakeAt(atMs: number | null): void {
     if (this.stopped || atMs === null || atMs >= this.dueAtMs) return;
     this.dueAtMs = atMs;
-    if (this.timer) clearTimeout(this.timer);
+    clearTimeout(this.timer);
     const delayMs = Math.min(Math.max(0, atMs - Date.now()), sleepMaxMs);
     this.timer = setTimeout(() => this.fire(), delayMs);
   }
 
   stop(): void {
     this.stopped = true;
-    if (this.timer) clearTimeout(this.timer);
+    clearTimeout(this.timer);
   }
 
   private fire(): void {
     const dueAtMs = this.dueAtMs;
-    this.timer = null;
     this.dueAtMs = Number.POSITIVE_INFINITY;
     if (dueAtMs > Date.now()) this.wakeAt(dueAtMs);
     else this.task();

@@ -1,6 +1,7 @@
 import { Injectable, InternalServerErrorException, UnprocessableEntityException } from '@nestjs/common';
 import { Book } from '../book/book.js';
 import { PaymentStore, type NewPayment, type Payment } from '../book/payment.store.js';
+import type { Decision } from '../book/payment.transitions.js';
 import { CallbackRelay } from '../callback/callback.relay.js';
 import { Misbehaviour } from '../misbehaviour/misbehaviour.js';
 import { SettlementTimer } from './settlement.timer.js';
@@ -66,12 +67,7 @@ export class PaymentActions {
    * Stores the buyer's decision. Only the first decision counts. It takes effect after `delayMs` if the payment is still open. `repeat` is
    * the number of extra notices about it.
    */
-  async decide(
-    paymentId: string,
-    outcome: 'capture' | 'decline',
-    delayMs: number,
-    repeat: number,
-  ): Promise<Payment | null> {
+  async decide(paymentId: string, outcome: Decision, delayMs: number, repeat: number): Promise<Payment | null> {
     const decided = await this.change(paymentId, (payment, nowMs) => {
       const settleAtMs = Math.min(nowMs + delayMs, Number.MAX_SAFE_INTEGER);
       return this.payments.advance(this.payments.decide(payment, outcome, settleAtMs, repeat), nowMs);

@@ -1,6 +1,7 @@
 import { Body, Controller, Get, Post, Query, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
-import type { Payment } from '../book/payment.store.js';
+import { PaymentStore, type Payment } from '../book/payment.store.js';
+import { PaymentActions } from '../settlement/payment.actions.js';
 import { chinaTime, fenOf, formText, fromChinaTime, Wallets, yuanOf } from './wallets.js';
 import { WalletTrades } from './wallet-trades.js';
 
@@ -15,6 +16,8 @@ export class AlipayController {
   constructor(
     private readonly wallets: Wallets,
     private readonly trades: WalletTrades,
+    private readonly actions: PaymentActions,
+    private readonly payments: PaymentStore,
   ) {}
 
   /** The buyer's browser comes with an address that the shop has signed. */
@@ -58,17 +61,17 @@ export class AlipayController {
     if (method === 'alipay.data.bill.sell.query') return this.list(content);
     const tradeNo = content['out_trade_no'] ?? '';
     const refundNo = content['out_request_no'] ?? '';
-    const trade = await this.trades.find(tradeNo);
+    const trade = await this.actions.find(tradeNo);
     if (!trade) return refusal('ACQ.TRADE_NOT_EXIST');
     switch (method) {
       case 'alipay.trade.query':
         return { ...success, ...tradeOf(trade) };
       case 'alipay.trade.close': {
-        const closed = await this.trades.close(tradeNo);
+        const closed = await this.actions.close(tradeNo);
         return trade.state === 'open' && closed?.state === 'closed' ? success : refusal('ACQ.TRADE_STATUS_ERROR');
       }
       case 'alipay.trade.fastpay.refund.query': {
-        const made = this.trades.refundOf(tradeNo, refundNo);
+        const made = this.payments.refundOf(tradeNo, refundNo);
         return made ? { ...success, refund_status: 'REFUND_SUCCESS', refund_amount: yuanOf(made.amount) } : success;
       }
       case 'alipay.trade.refund':
@@ -79,11 +82,11 @@ export class AlipayController {
   }
 
   private async refund(trade: Payment, refundNo: string, fen: number): Promise<object> {
-    const earlier = this.trades.refundOf(trade.paymentId, refundNo);
+    const earlier = this.payments.refundOf(trade.paymentId, refundNo);
     if (earlier && earlier.amount !== fen) return refusal('ACQ.DISCORDANT_REPEAT_REQUEST');
     if (!earlier && trade.state !== 'captured') return refusal('ACQ.TRADE_STATUS_ERROR');
     if (!earlier && fen > trade.amount.amount - trade.returned) return refusal('ACQ.REFUND_AMT_NOT_EQUAL_TOTAL');
-    const now = await this.trades.refund(trade.paymentId, refundNo, fen);
+    const now = await this.actions.refund(trade.paymentId, refundNo, fen);
     return { ...success, fund_change: earlier ? 'N' : 'Y', refund_fee: yuanOf(now?.returned ?? 0) };
   }
 

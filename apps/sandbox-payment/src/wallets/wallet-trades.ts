@@ -43,29 +43,6 @@ export class WalletTrades {
     }
   }
 
-  find(tradeNo: string): Promise<Payment | null> {
-    return this.actions.find(tradeNo);
-  }
-
-  /** Throws if the fault `failClose` happens. */
-  close(tradeNo: string): Promise<Payment | null> {
-    return this.actions.close(tradeNo);
-  }
-
-  /** Throws if the fault `failRefunds` happens. */
-  refund(tradeNo: string, refundNo: string, fen: number): Promise<Payment | null> {
-    return this.actions.refund(tradeNo, refundNo, fen);
-  }
-
-  refundOf(tradeNo: string, refundNo: string): { amount: number; madeAtMs: number } | null {
-    return this.payments.refundOf(tradeNo, refundNo);
-  }
-
-  /** The trade of a refund. WeChat Pay finds refunds by their own id alone. */
-  tradeOfRefund(refundNo: string): string | null {
-    return this.payments.paymentOfRefund(refundNo);
-  }
-
   /** All trades of one of the pretended providers. */
   *all(provider: 'alipay' | 'wechat-pay'): Iterable<Payment> {
     for (let after = { orderId: '', paymentId: '' }; ;) {

@@ -1,7 +1,8 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { All, Body, Controller, Req, Res } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import type { Payment } from '../book/payment.store.js';
+import { PaymentStore, type Payment } from '../book/payment.store.js';
+import { PaymentActions } from '../settlement/payment.actions.js';
 import { chinaTime, Wallets, yuanOf } from './wallets.js';
 import { WalletTrades } from './wallet-trades.js';
 
@@ -28,6 +29,8 @@ export class WechatPayController {
   constructor(
     private readonly wallets: Wallets,
     private readonly trades: WalletTrades,
+    private readonly actions: PaymentActions,
+    private readonly payments: PaymentStore,
   ) {}
 
   @All('*')
@@ -65,10 +68,10 @@ export class WechatPayController {
     if (kind === 'refund') return method === 'POST' ? this.refund(body) : this.readRefund(rest[2] ?? '');
     if (rest[1] !== 'out-trade-no') return this.open(rest[1] ?? '', body);
     const [, , tradeNo = '', action] = rest;
-    const trade = await this.trades.find(tradeNo);
+    const trade = await this.actions.find(tradeNo);
     if (!trade) return refusal(404, 'ORDER_NOT_EXIST');
     if (action !== 'close') return { status: 200, content: tradeOf(trade) };
-    const closed = await this.trades.close(tradeNo);
+    const closed = await this.actions.close(tradeNo);
     return closed?.state === 'closed' ? { status: 204 } : refusal(400, 'ORDERPAID');
   }
 
@@ -96,20 +99,19 @@ export class WechatPayController {
 
   private async refund(body: any): Promise<Answer> {
     const { out_trade_no: tradeNo, out_refund_no: refundNo, amount } = body;
-    const trade = await this.trades.find(tradeNo);
+    const trade = await this.actions.find(tradeNo);
     if (!trade) return refusal(404, 'RESOURCE_NOT_EXISTS');
-    const earlier = this.trades.refundOf(tradeNo, refundNo);
+    const earlier = this.payments.refundOf(tradeNo, refundNo);
     const isRight = earlier
       ? earlier.amount === amount.refund
       : trade.state === 'captured' && amount.refund <= trade.amount.amount - trade.returned;
     if (!isRight || amount.total !== trade.amount.amount) return refusal(400, 'INVALID_REQUEST');
-    if (!earlier) await this.trades.refund(tradeNo, refundNo, amount.refund);
+    if (!earlier) await this.actions.refund(tradeNo, refundNo, amount.refund);
     return this.readRefund(refundNo);
   }
 
   private readRefund(refundNo: string): Answer {
-    const tradeNo = this.trades.tradeOfRefund(refundNo);
-    const made = tradeNo === null ? null : this.trades.refundOf(tradeNo, refundNo);
+    const made = this.payments.findRefund(refundNo);
     if (!made) return refusal(404, 'RESOURCE_NOT_EXISTS');
     const status = Date.now() < made.madeAtMs + refundTakesMs ? 'PROCESSING' : 'SUCCESS';
     return { status: 200, content: { out_refund_no: refundNo, status, amount: { refund: made.amount } } };
@@ -148,7 +150,7 @@ export class WechatPayController {
   }
 
   private refundLine({ paymentId, refundId, refundedAtMs }: Payment): Record<string, string> {
-    const amount = this.trades.refundOf(paymentId, refundId ?? '')?.amount ?? 0;
+    const amount = this.payments.refundOf(paymentId, refundId ?? '')?.amount ?? 0;
     return {
       交易时间: chinaTime(refundedAtMs ?? 0),
       交易状态: 'REFUND',
