@@ -1,6 +1,7 @@
 import { refuse, type Money, type Outcome, type Refusal, type View } from '@floodgate/contracts';
 import type { OutboundClient } from '@floodgate/platform';
 import { z } from 'zod';
+import { parseJson } from '../../payment/provider/parse-json.js';
 
 /** A partner's HTTP request. `call` and `orderId` are from its route, `url` has the path and the query. */
 export interface PartnerRequest {
@@ -72,22 +73,13 @@ export function readBody<T>(
   schema: z.ZodType<T>,
   translate: (value: T) => PartnerCall,
 ): PartnerCall | Refusal {
-  const read = schema.safeParse(parseJson(body));
+  const read = schema.safeParse(parseJson(body.toString('utf8')));
   if (read.success) return translate(read.data);
   const errors = read.error.issues.map(({ path, message }) => ({
     path: path.map((part) => `/${String(part)}`).join(''),
     message,
   }));
   return refuse('INVALID_REQUEST', `${errors[0]!.path || 'The body'}: ${errors[0]!.message}`, { errors });
-}
-
-/** Undefined if the bytes are not JSON. */
-export function parseJson(bytes: Buffer): unknown {
-  try {
-    return JSON.parse(bytes.toString('utf8'));
-  } catch {
-    return undefined;
-  }
 }
 
 export const noSuchCall = (): Refusal => refuse('NOT_FOUND', "This partner's dialect has no such call.");

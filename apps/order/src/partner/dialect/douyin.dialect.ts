@@ -4,11 +4,11 @@ import type { OutboundClient } from '@floodgate/platform';
 import QuickLRU from 'quick-lru';
 import { z } from 'zod';
 import { signatureAgeMaxSeconds } from '../../payment/provider/notice-signature.js';
+import { parseJson } from '../../payment/provider/parse-json.js';
 import {
   noSuchCall,
   orderIdSchema,
   orderIdsSchema,
-  parseJson,
   quantitySchema,
   readBody,
   type Callback,
@@ -194,7 +194,7 @@ async function post(outbound: OutboundClient, origin: string, path: string, body
     headers: { 'content-type': 'application/json', ...headers },
     body: JSON.stringify(body),
   });
-  const data = answerSchema.safeParse(parseJson(answer.body)).data?.data;
+  const data = answerSchema.safeParse(parseJson(answer.body.toString('utf8'))).data?.data;
   if (data?.error_code === 0) return data;
   throw new Error(`Douyin has answered ${path} with ${data ? `error ${data.error_code}` : `status ${answer.status}`}`);
 }

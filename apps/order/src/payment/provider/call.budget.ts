@@ -32,8 +32,8 @@ const callsCounter = new Counter({
 interface Waiting {
   endpoint: string;
   untilMs: number;
-  go: () => void;
-  giveUp: (error: ProviderBusyError) => void;
+  resolve: () => void;
+  reject: (error: ProviderBusyError) => void;
 }
 
 /**
@@ -71,18 +71,7 @@ export class CallBudget {
   /** Resolves when the call may be made. Throws {@link ProviderBusyError} if that takes too long. */
   take(purpose: CallPurpose, endpoint: string): Promise<void> {
     return new Promise((resolve, reject) => {
-      this.waiting[purpose].push({
-        endpoint,
-        untilMs: performance.now() + waitMaxMs[purpose],
-        go: () => {
-          callsCounter.inc({ purpose, outcome: 'made' });
-          resolve();
-        },
-        giveUp: (error) => {
-          callsCounter.inc({ purpose, outcome: 'busy' });
-          reject(error);
-        },
-      });
+      this.waiting[purpose].push({ endpoint, untilMs: performance.now() + waitMaxMs[purpose], resolve, reject });
       this.serve();
     });
   }
@@ -103,9 +92,11 @@ export class CallBudget {
     const nowMs = performance.now();
     for (const purpose of callPurposes) {
       this.waiting[purpose] = this.waiting[purpose].filter((one) => {
-        if (this.spend(purpose, one.endpoint, nowMs)) one.go();
-        else if (nowMs < one.untilMs) return true;
-        else one.giveUp(new ProviderBusyError('the calls allowed by the payment provider are used up', pauseMs));
+        const isMade = this.spend(purpose, one.endpoint, nowMs);
+        if (!isMade && nowMs < one.untilMs) return true;
+        callsCounter.inc({ purpose, outcome: isMade ? 'made' : 'busy' });
+        if (isMade) one.resolve();
+        else one.reject(new ProviderBusyError('the calls allowed by the payment provider are used up', pauseMs));
         return false;
       });
     }

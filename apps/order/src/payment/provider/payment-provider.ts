@@ -34,19 +34,13 @@ export interface MovedMoney {
 }
 
 /** A payment is captured as a whole, but may be returned in parts. */
-export function moneyOf({
-  paymentId,
-  orderId,
-  state,
-  amount: { amount, currency },
-  returned,
-}: ProviderPayment): MovedMoney {
+export function moneyOf({ paymentId, orderId, state, amount, returned }: ProviderPayment): MovedMoney {
   return {
     paymentId,
     orderId,
-    currency,
-    captured: state === 'captured' || state === 'refunded' ? amount : 0,
-    refunded: returned ?? (state === 'refunded' ? amount : 0),
+    currency: amount.currency,
+    captured: state === 'captured' || state === 'refunded' ? amount.amount : 0,
+    refunded: returned ?? (state === 'refunded' ? amount.amount : 0),
   };
 }
 
@@ -180,6 +174,6 @@ export abstract class PaymentProvider {
   /** Sets how many instances of this service call the provider. Together they must stay within its limits. */
   divide(_instances: number): void {}
 
-  /** Closes the connections, at shutdown. */
-  abstract disconnect(): Promise<void>;
+  /** Closes the connections, at shutdown. Those of Node's own agent, which Stripe's library uses, do not keep the process alive. */
+  async disconnect(): Promise<void> {}
 }

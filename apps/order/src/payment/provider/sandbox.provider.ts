@@ -4,6 +4,7 @@ import { Pool } from 'undici';
 import { z } from 'zod';
 import { isBrokenConnection } from './broken-connection.js';
 import { signatureIsGood } from './notice-signature.js';
+import { parseJson } from './parse-json.js';
 import {
   moneyOf,
   PaymentProvider,
@@ -33,8 +34,6 @@ const answerTimeoutMs = 2_000;
 
 /** The latest time that RFC 3339 can express. */
 const timeMaxMs = Date.UTC(9999, 11, 31);
-
-const utf8 = new TextDecoder('utf-8', { fatal: true });
 
 const moneySchema = z.strictObject({ amount: z.int().min(0), currency: z.string().regex(/^[A-Z]{3}$/) });
 const paymentSchema = z.object({
@@ -88,18 +87,18 @@ export class SandboxProvider extends PaymentProvider {
     const answer = await this.call('POST', '/v1/payments', body);
     const refusal = answer.status === 422 ? refusalSchema.safeParse(answer.body) : null;
     if (refusal?.success) throw new PaymentRefusedError(refusal.data.message);
-    return this.payment(answer);
+    return checked(paymentSchema, answer);
   }
 
   override async read(paymentId: string): Promise<ProviderPayment | null> {
     const answer = await this.call('GET', `/v1/payments/${paymentId}`);
-    return answer.status === 404 ? null : this.payment(answer);
+    return answer.status === 404 ? null : checked(paymentSchema, answer);
   }
 
   override async close(payment: PaymentOrder): Promise<ProviderPayment> {
     const path = `/v1/payments/${payment.paymentId}/close`;
     const answer = await this.call('POST', path);
-    if (answer.status !== 404) return this.payment(answer);
+    if (answer.status !== 404) return checked(paymentSchema, answer);
     // No buyer returns from a payment that is opened only to be closed, so it needs no return address.
     try {
       await this.open({ ...payment, returnUrl: null });
@@ -108,7 +107,7 @@ export class SandboxProvider extends PaymentProvider {
       const { paymentId, orderId, amount } = payment;
       return { paymentId, orderId, amount, state: 'closed' };
     }
-    return this.payment(await this.call('POST', path));
+    return checked(paymentSchema, await this.call('POST', path));
   }
 
   override async refund(paymentId: string, refundId: string, amount?: Money): Promise<ProviderPayment> {
@@ -116,7 +115,7 @@ export class SandboxProvider extends PaymentProvider {
     const answer = await this.call('POST', `/v1/payments/${paymentId}/refund`, body);
     // Nothing is left, so other refunds have returned everything.
     const found = answer.status === 409 ? await this.read(paymentId) : null;
-    return found?.state === 'refunded' ? found : this.payment(answer);
+    return found?.state === 'refunded' ? found : checked(paymentSchema, answer);
   }
 
   override async *book(orderPrefix: string): AsyncIterable<ProviderPayment> {
@@ -132,8 +131,7 @@ export class SandboxProvider extends PaymentProvider {
   override readNotice(headers: Record<string, string>, body: Buffer): NoticeReading {
     if (!signatureIsGood(this.settings.webhookSecrets, headers['x-signature'], body, Date.now()))
       return 'bad-signature';
-    const parsed = noticeSchema.safeParse(parseJson(body));
-    return parsed.success ? parsed.data : 'malformed';
+    return noticeSchema.safeParse(parseJson(body)).data ?? 'malformed';
   }
 
   override async disconnect(): Promise<void> {
@@ -143,54 +141,30 @@ export class SandboxProvider extends PaymentProvider {
   private async *pages(filter: Record<string, string>): AsyncIterable<ProviderPayment> {
     for (let cursor: string | null = ''; cursor !== null;) {
       const query = new URLSearchParams({ ...filter, ...(cursor === '' ? {} : { cursor }) });
-      const page: z.infer<typeof pageSchema> = this.checked(
-        pageSchema,
-        await this.call('GET', `/v1/book?${query.toString()}`),
-      );
+      const answer = await this.call('GET', `/v1/book?${query.toString()}`);
+      const page: z.infer<typeof pageSchema> = checked(pageSchema, answer);
       yield* page.items;
       cursor = page.nextCursor;
     }
   }
 
-  private payment(answer: Answer): z.infer<typeof paymentSchema> {
-    return this.checked(paymentSchema, answer);
-  }
-
-  private checked<T>(schema: z.ZodType<T>, answer: Answer): T {
-    const parsed = schema.safeParse(answer.body);
-    const good = answer.status === 200 || answer.status === 201;
-    if (good && parsed.success) return parsed.data;
-    throw new ProviderUnavailableError(
-      `the sandbox provider answered ${answer.status}${good ? " with a body that is not its contract's" : ''}`,
-    );
-  }
-
   /** Retries once, at once, if the connection broke. */
-  private async call(method: 'GET' | 'POST', path: string, body?: unknown): Promise<Answer> {
+  private async call(method: 'GET' | 'POST', path: string, content?: object, isRetry = false): Promise<Answer> {
+    const body = content ? JSON.stringify(content) : null;
+    const headers = {
+      authorization: `Bearer ${this.settings.apiKey}`,
+      ...(content ? { 'content-type': 'application/json' } : {}),
+    };
     try {
-      return await this.callOnce(method, path, body);
+      return await withTimeLimit(answerTimeoutMs, async (signal) => {
+        const answer = await this.pool.request({ method, path, headers, body, signal });
+        return { status: answer.statusCode, body: parseJson(await answer.body.bytes()) };
+      });
     } catch (error) {
-      if (!isBrokenConnection(error)) throw unavailable(error);
-      return this.callOnce(method, path, body).catch((again: unknown) => {
-        throw unavailable(again);
-      });
+      if (isBrokenConnection(error) && !isRetry) return this.call(method, path, content, true);
+      const problem = error instanceof Error ? error.message : String(error);
+      throw new ProviderUnavailableError(`the sandbox provider cannot be reached: ${problem}`, { cause: error });
     }
-  }
-
-  private callOnce(method: 'GET' | 'POST', path: string, body?: unknown): Promise<Answer> {
-    return withTimeLimit(answerTimeoutMs, async (signal) => {
-      const answer = await this.pool.request({
-        method,
-        path,
-        headers: {
-          authorization: `Bearer ${this.settings.apiKey}`,
-          ...(body === undefined ? {} : { 'content-type': 'application/json' }),
-        },
-        body: body === undefined ? null : JSON.stringify(body),
-        signal,
-      });
-      return { status: answer.statusCode, body: parseJson(await answer.body.bytes()) };
-    });
   }
 }
 
@@ -199,17 +173,11 @@ interface Answer {
   body: unknown;
 }
 
-const unavailable = (error: unknown): ProviderUnavailableError =>
-  new ProviderUnavailableError(
-    `the sandbox provider cannot be reached: ${error instanceof Error ? error.message : String(error)}`,
-    { cause: error },
+function checked<T>(schema: z.ZodType<T>, answer: Answer): T {
+  const parsed = schema.safeParse(answer.body);
+  const good = answer.status === 200 || answer.status === 201;
+  if (good && parsed.success) return parsed.data;
+  throw new ProviderUnavailableError(
+    `the sandbox provider answered ${answer.status}${good ? " with a body that is not its contract's" : ''}`,
   );
-
-/** Undefined if the body is not JSON in UTF-8. */
-function parseJson(body: Uint8Array): unknown {
-  try {
-    return JSON.parse(utf8.decode(body));
-  } catch {
-    return undefined; // Every schema refuses undefined.
-  }
 }

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { CallPurpose } from '../call.budget.js';
 import { ProviderBusyError, ProviderUnavailableError } from '../payment-provider.js';
 import { isSignedBy, signed } from '../wallet/rsa-keys.js';
-import type { WalletHttp } from '../wallet/wallet.http.js';
+import { WalletRefusal, type WalletHttp } from '../wallet/wallet.http.js';
 import { chinaTime } from '../wallet/yuan.js';
 
 export interface AlipayKeys {
@@ -12,16 +12,6 @@ export interface AlipayKeys {
   privateKey: KeyObject;
   /** Alipay's public keys: two while Alipay changes its key. */
   publicKeys: readonly KeyObject[];
-}
-
-/** Alipay refused the request, so it had no effect. */
-export class AlipayRefusal extends ProviderUnavailableError {
-  constructor(
-    readonly code: string,
-    method: string,
-  ) {
-    super(`alipay refuses ${method}: ${code}`);
-  }
 }
 
 const headSchema = z.looseObject({ code: z.string(), sub_code: z.string().optional() });
@@ -43,7 +33,7 @@ export class AlipayClient {
     return `${this.url.origin}${this.url.pathname}?${this.form(method, content, more).toString()}`;
   }
 
-  /** @throws AlipayRefusal, {@link ProviderBusyError}, {@link ProviderUnavailableError} */
+  /** @throws {@link WalletRefusal}, {@link ProviderBusyError}, {@link ProviderUnavailableError} */
   async call<T>(purpose: CallPurpose, method: string, content: object, schema: z.ZodType<T>): Promise<T> {
     const answer = await this.http.call({
       method: 'POST',
@@ -63,7 +53,8 @@ export class AlipayClient {
     const subCode = head.sub_code ?? head.code;
     if (head.code === '20000' || subCode === 'ACQ.SYSTEM_ERROR')
       throw new ProviderUnavailableError(`alipay failed to answer ${method}: ${subCode}`);
-    if (head.code !== '10000') throw new AlipayRefusal(subCode, method);
+    if (head.code !== '10000')
+      throw new WalletRefusal(`alipay refuses ${method}`, subCode, subCode === 'ACQ.TRADE_NOT_EXIST');
     const parsed = schema.safeParse(head);
     if (!parsed.success) throw new ProviderUnavailableError(`alipay answered ${method} in an unknown form`);
     return parsed.data;

@@ -8,11 +8,11 @@ import {
   type ProviderPayment,
   type Span,
 } from '../payment-provider.js';
-import { WalletHttp } from '../wallet/wallet.http.js';
+import { unlessMissing, WalletHttp, WalletRefusal } from '../wallet/wallet.http.js';
 import type { WalletTradeStore } from '../wallet/wallet-trade.store.js';
 import { WalletProvider, type FoundTrade, type MadeRefund, type Payer } from '../wallet/wallet.provider.js';
 import { chinaTime, fenOf, fromChinaTime, yuanOf } from '../wallet/yuan.js';
-import { AlipayClient, AlipayRefusal, type AlipayKeys } from './alipay.client.js';
+import { AlipayClient, type AlipayKeys } from './alipay.client.js';
 import { paymentOfTrade, toAlipayId, tradeNoOf } from './alipay.ids.js';
 import { readAlipayNotice } from './alipay.notices.js';
 
@@ -60,6 +60,7 @@ export class AlipayProvider extends WalletProvider {
   readonly name = 'alipay';
   /** https://opendocs.alipay.com/open/028r8t: 0.01 to 100,000,000 yuan. */
   protected readonly amountMax = 10_000_000_000;
+  protected readonly tradeNo = tradeNoOf;
   protected readonly http: WalletHttp;
   private readonly client: AlipayClient;
 
@@ -107,10 +108,6 @@ export class AlipayProvider extends WalletProvider {
     return device === 'computer' ? 'page' : 'wap';
   }
 
-  protected tradeNo(paymentId: string, number: number): string {
-    return tradeNoOf(paymentId, number);
-  }
-
   protected async begin(payment: PaymentOrder, tradeNo: string, payer: Payer): Promise<PaymentWay> {
     const way = this.wayOf(payer);
     const content = {
@@ -123,7 +120,7 @@ export class AlipayProvider extends WalletProvider {
     };
     const url = this.client.pageAddress(`alipay.trade.${way}.pay`, content, {
       notify_url: this.noticeUrl,
-      return_url: `${this.publicUrl}/?pay=${payment.paymentId}`,
+      return_url: this.pageOf(payment),
     });
     return { kind: 'address', url };
   }
@@ -138,25 +135,14 @@ export class AlipayProvider extends WalletProvider {
     if (status === 'WAIT_BUYER_PAY') return { ...base, state: 'open' };
     // A trade is closed if it was never paid, or if all of its money was returned.
     if (status === 'TRADE_CLOSED') return { ...base, state: paidAt ? 'refunded' : 'closed' };
-    const listed = await this.client.call(
-      'later',
-      'alipay.data.bill.sell.query',
-      { merchant_order_no: tradeNo, page_no: '1', page_size: String(pageSize) },
-      listSchema,
-    );
-    const returned = listed.detail_list?.find((item) => item.merchant_order_no === tradeNo)?.refund_amount ?? 0;
+    const items = await this.page({ merchant_order_no: tradeNo }, 1);
+    const returned = items.find((item) => item.merchant_order_no === tradeNo)?.refund_amount ?? 0;
     return { ...base, state: 'captured', ...(returned > 0 ? { returned } : {}) };
   }
 
   /** Alipay makes a trade only when the buyer logs in on its page. Money that comes after the close is handled as late money. */
-  protected async closeTrade(tradeNo: string): Promise<'closed' | 'read'> {
-    try {
-      await this.client.call('close', 'alipay.trade.close', { out_trade_no: tradeNo }, anything);
-      return 'closed';
-    } catch (error) {
-      if (!(error instanceof AlipayRefusal)) throw error;
-      return error.code === 'ACQ.TRADE_NOT_EXIST' ? 'closed' : 'read';
-    }
+  protected async closeTrade(tradeNo: string): Promise<void> {
+    await this.client.call('close', 'alipay.trade.close', { out_trade_no: tradeNo }, anything);
   }
 
   protected async findRefund(tradeNo: string, refundId: string): Promise<MadeRefund | null> {
@@ -176,7 +162,7 @@ export class AlipayProvider extends WalletProvider {
       const made = await this.client.call('later', 'alipay.trade.refund', content, schema);
       return { state: made.fund_change === 'Y' ? 'done' : 'waiting', amount };
     } catch (error) {
-      if (!(error instanceof AlipayRefusal) || !refusedForGood.has(error.code)) throw error;
+      if (!(error instanceof WalletRefusal) || !refusedForGood.has(error.code)) throw error;
       return { state: 'failed', amount };
     }
   }
@@ -194,9 +180,7 @@ export class AlipayProvider extends WalletProvider {
     for (let atMs = fromMs; atMs < untilMs; atMs += listMaxMs) {
       const times = { start_time: chinaTime(atMs), end_time: chinaTime(Math.min(atMs + listMaxMs, untilMs)) };
       for (let page = 1; ; page++) {
-        const content = { ...times, page_no: String(page), page_size: String(pageSize) };
-        const items =
-          (await this.client.call('later', 'alipay.data.bill.sell.query', content, listSchema)).detail_list ?? [];
+        const items = await this.page(times, page);
         // The account may also be used for other sales.
         yield* items.filter(
           (item) => orderOf(item) !== '' && paymentOfTrade(item.merchant_order_no).startsWith('pay-'),
@@ -204,6 +188,11 @@ export class AlipayProvider extends WalletProvider {
         if (items.length < pageSize) break;
       }
     }
+  }
+
+  private async page(filter: Record<string, string>, number: number): Promise<Item[]> {
+    const content = { ...filter, page_no: String(number), page_size: String(pageSize) };
+    return (await this.client.call('later', 'alipay.data.bill.sell.query', content, listSchema)).detail_list ?? [];
   }
 }
 
@@ -221,9 +210,4 @@ function paymentOf(item: Item): ProviderPayment {
     amount: { amount: total, currency: 'CNY' },
     ...(returned > 0 ? { returned } : {}),
   };
-}
-
-function unlessMissing(error: unknown): null {
-  if (error instanceof AlipayRefusal && error.code === 'ACQ.TRADE_NOT_EXIST') return null;
-  throw error;
 }

@@ -62,20 +62,10 @@ export class OutsideProvider extends PaymentProvider {
   override async *moved({ fromMs, untilMs }: Span): AsyncIterable<MovedMoney> {
     for await (const money of this.records.moved(new Date(fromMs), new Date(untilMs))) yield moneyOf(paymentOf(money));
   }
-
-  override async disconnect(): Promise<void> {}
 }
 
-export const paymentOf = ({
-  paymentId,
-  orderId,
-  amount,
-  currency,
-  returned,
-}: Omit<OutsideMoney, 'refunds' | 'paid'>): ProviderPayment => ({
-  paymentId,
-  orderId,
-  state: returned === amount ? 'refunded' : 'captured',
-  amount: { amount, currency },
-  ...(returned > 0 ? { returned } : {}),
-});
+export function paymentOf(money: Omit<OutsideMoney, 'refunds' | 'paid'>): ProviderPayment {
+  const { paymentId, orderId, amount, currency, returned } = money;
+  const state = returned === amount ? 'refunded' : 'captured';
+  return { paymentId, orderId, state, amount: { amount, currency }, ...(returned > 0 ? { returned } : {}) };
+}

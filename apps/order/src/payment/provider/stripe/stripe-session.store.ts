@@ -1,5 +1,6 @@
 import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { columnsOf } from '../../columns-of.js';
 import type { OurIds } from './stripe.events.js';
 
 /** What is known about the checkout session of a payment. Times in epoch milliseconds. */
@@ -50,11 +51,7 @@ export class StripeSessionStore {
       text: `INSERT INTO stripe_session (payment_id, order_id, turn_at, asks)
         SELECT n.payment_id, n.order_id, to_timestamp(n.turn_at_ms / 1000), 0
         FROM unnest($1::text[], $2::text[], $3::float8[]) AS n (payment_id, order_id, turn_at_ms) ON CONFLICT DO NOTHING`,
-      values: [
-        texts(sessions.map((one) => one.paymentId)),
-        texts(sessions.map((one) => one.orderId)),
-        texts(sessions.map((one) => (one.turnAtMs === null ? null : String(one.turnAtMs)))),
-      ],
+      values: columnsOf(sessions, 'paymentId', 'orderId', 'turnAtMs'),
     });
   }
 

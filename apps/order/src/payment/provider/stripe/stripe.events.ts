@@ -114,10 +114,14 @@ export function noticeOf(
   };
 }
 
-const ofIntentId = (intent: string | { id: string } | null): { intent: string } | null => {
-  const id = typeof intent === 'string' ? intent : intent?.id;
+/** Stripe sends an object or only its id. */
+export const idOf = (object: string | { id: string } | null): string | undefined =>
+  typeof object === 'string' ? object : object?.id;
+
+function ofIntentId(intent: string | { id: string } | null): { intent: string } | null {
+  const id = idOf(intent);
   return id === undefined ? null : { intent: id };
-};
+}
 
 const ofSession = (
   { metadata, amount_total: total, currency }: Stripe.Checkout.Session,

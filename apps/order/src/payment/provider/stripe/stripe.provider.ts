@@ -1,5 +1,6 @@
-import type { Money } from '@floodgate/contracts';
+import { idSchema, type Money } from '@floodgate/contracts';
 import { Stripe } from 'stripe';
+import { z } from 'zod';
 import {
   moneyOf,
   PaymentProvider,
@@ -18,7 +19,7 @@ import { OpeningLine } from './opening.line.js';
 import { fromStripe, stripeAmounts } from './stripe.amounts.js';
 import { createdIn, StripeCharges } from './stripe.charges.js';
 import { asked, stripeClients, type StripeClients } from './stripe.clients.js';
-import { idsIn, noticeOf, readEvent, wholeOrPart } from './stripe.events.js';
+import { idOf, idsIn, noticeOf, readEvent, wholeOrPart } from './stripe.events.js';
 import { StripeRefunds } from './stripe.refunds.js';
 import type { StripeSessionStore } from './stripe-session.store.js';
 
@@ -36,6 +37,8 @@ export interface StripeSettings {
 const signatureAgeMaxSeconds = 300;
 /** A session expires a day after its creation, and we may have retried its creation during that whole day. */
 const sessionLifeMs = 86_400_000;
+/** The signature proves that Stripe sent the event, but the fields depend on the API version. */
+const eventSchema = z.object({ id: idSchema, type: z.string(), created: z.number(), data: z.unknown().nonoptional() });
 
 /** The payment provider Stripe. All calls share one budget, and calls that close payments are made first. */
 export class StripeProvider extends PaymentProvider {
@@ -94,15 +97,13 @@ export class StripeProvider extends PaymentProvider {
     if (!session || !intent) throw new ProviderUnavailableError(`stripe has no money of the payment ${paymentId}`);
     const payment = await this.paymentOf(session);
     const refund = { payment_intent: intent, metadata: { ...idsIn(session.metadata), refundId } };
-    if (payment.state !== 'refunded' && amount) {
+    const readAgain = async () => this.paymentOf(await this.sessions.retrieve(session.id, 'later'));
+    if (payment.state === 'refunded') return payment;
+    if (amount) {
       await this.refunds.givePart(refund, { ...amount, amount: Math.min(amount.amount, leftOf(payment)) });
-      return this.paymentOf(await this.sessions.retrieve(session.id, 'later'));
+      return readAgain();
     }
-    if (payment.state !== 'refunded')
-      await this.refunds.giveRest(refund, async () => {
-        const now = await this.paymentOf(await this.sessions.retrieve(session.id, 'later'));
-        return now.state === 'refunded';
-      });
+    await this.refunds.giveRest(refund, async () => (await readAgain()).state === 'refunded');
     return { ...payment, state: 'refunded' };
   }
 
@@ -143,15 +144,11 @@ export class StripeProvider extends PaymentProvider {
     } catch (error) {
       return error instanceof Stripe.errors.StripeSignatureVerificationError ? 'bad-signature' : 'malformed';
     }
-    if (!isEvent(event)) return 'malformed';
+    if (!eventSchema.safeParse(event).success) return 'malformed';
     const reading = readEvent(event);
     if (reading.of === null || !('intent' in reading.of)) return noticeOf(event, reading, reading.of);
     const intent = await asked(this.clients.later.paymentIntents.retrieve(reading.of.intent));
     return noticeOf(event, wholeOrPart(reading, intent), idsIn(intent.metadata));
-  }
-
-  override async disconnect(): Promise<void> {
-    // The library uses Node's own agent, whose connections do not keep the process alive.
   }
 
   private async paymentOf(session: Session): Promise<ProviderPayment> {
@@ -184,22 +181,6 @@ export class StripeProvider extends PaymentProvider {
 }
 
 const leftOf = ({ amount, returned = 0 }: ProviderPayment): number => amount.amount - returned;
-
-/** The signature proves that Stripe sent the event, but the fields depend on the API version. */
-const isEvent = (value: unknown): boolean =>
-  typeof value === 'object' &&
-  value !== null &&
-  'id' in value &&
-  typeof value.id === 'string' &&
-  /^[A-Za-z0-9._~-]{1,64}$/.test(value.id) &&
-  'type' in value &&
-  typeof value.type === 'string' &&
-  'created' in value &&
-  typeof value.created === 'number' &&
-  'data' in value;
-
-const idOf = (object: string | { id: string } | null): string | null =>
-  typeof object === 'string' ? object : (object?.id ?? null);
 
 function chargeOf({ payment_intent: intent }: Session): Stripe.Charge | null {
   const charge = typeof intent === 'object' ? intent?.latest_charge : null;

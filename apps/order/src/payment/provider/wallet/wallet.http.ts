@@ -27,6 +27,22 @@ export interface HttpAnswer {
   text: string;
 }
 
+/** The provider refused the request, so it had no effect. `isMissing`: it has no such trade or refund. */
+export class WalletRefusal extends ProviderUnavailableError {
+  constructor(
+    message: string,
+    readonly code: string,
+    readonly isMissing: boolean,
+  ) {
+    super(`${message}: ${code}`);
+  }
+}
+
+export function unlessMissing(error: unknown): null {
+  if (error instanceof WalletRefusal && error.isMissing) return null;
+  throw error;
+}
+
 /** Calls a provider within its limits. */
 export class WalletHttp {
   readonly budget: CallBudget;

@@ -8,8 +8,8 @@ import {
   type PaymentOrder,
   type ProviderPayment,
 } from '../payment-provider.js';
-import type { WalletHttp } from './wallet.http.js';
-import type { WalletTrade, WalletTradeStore } from './wallet-trade.store.js';
+import { unlessMissing, WalletRefusal, type WalletHttp } from './wallet.http.js';
+import type { WalletPayment, WalletTradeStore } from './wallet-trade.store.js';
 
 /** Where the buyer pays. `code`: what WeChat added to the page's address after it has identified the buyer. */
 export interface Payer {
@@ -36,10 +36,12 @@ const graceMs = 60_000;
  */
 export abstract class WalletProvider extends PaymentProvider {
   protected abstract readonly http: WalletHttp;
+  protected abstract readonly amountMax: number;
+  protected abstract readonly tradeNo: (paymentId: string, number: number) => string;
 
   constructor(
     /** The gateway's public address, which serves the payment page and receives the notices. */
-    protected readonly publicUrl: string,
+    private readonly publicUrl: string,
     protected readonly trades: WalletTradeStore,
   ) {
     super();
@@ -47,21 +49,20 @@ export abstract class WalletProvider extends PaymentProvider {
 
   /** Names the way and the data that it needs of the payer: with other data, the providers demand another trade. */
   protected abstract wayOf(payer: Payer): string;
-  protected abstract tradeNo(paymentId: string, number: number): string;
   /** Begins the trade, or repeats its beginning with the same data. */
   protected abstract begin(payment: PaymentOrder, tradeNo: string, payer: Payer): Promise<PaymentWay>;
   /** Null: there is no such trade. */
   protected abstract findTrade(tradeNo: string): Promise<FoundTrade | null>;
-  /** Closes the trade if it can be closed. The caller then reads it. */
-  protected abstract closeTrade(tradeNo: string): Promise<'closed' | 'read'>;
+  /** Throws {@link WalletRefusal} if the trade cannot be closed. */
+  protected abstract closeTrade(tradeNo: string): Promise<void>;
   /** Null: the provider has no refund with this id. */
   protected abstract findRefund(tradeNo: string, refundId: string): Promise<MadeRefund | null>;
-  protected abstract makeRefund(
-    tradeNo: string,
-    refundId: string,
-    amount: number,
-    payment: ProviderPayment,
-  ): Promise<MadeRefund>;
+  protected abstract makeRefund(tradeNo: string, refundId: string, amount: number, total: number): Promise<MadeRefund>;
+  protected abstract afterRefund(payment: ProviderPayment, refundId: string, amount: number): Promise<ProviderPayment>;
+
+  protected pageOf({ paymentId }: PaymentOrder): string {
+    return `${this.publicUrl}/?pay=${paymentId}`;
+  }
 
   protected get noticeUrl(): string {
     return `${this.publicUrl}/v1/payments/callbacks/${this.name}`;
@@ -70,14 +71,13 @@ export abstract class WalletProvider extends PaymentProvider {
   override amounts(currency: string): AmountRange | null {
     return currency === 'CNY' ? { min: 1, max: this.amountMax, step: 1 } : null;
   }
-  protected abstract readonly amountMax: number;
 
   override divide(instances: number): void {
     this.http.budget.divide(instances);
   }
 
-  override async open({ paymentId }: PaymentOrder): Promise<{ redirectUrl: string }> {
-    return { redirectUrl: `${this.publicUrl}/?pay=${paymentId}` };
+  override async open(payment: PaymentOrder): Promise<{ redirectUrl: string }> {
+    return { redirectUrl: this.pageOf(payment) };
   }
 
   /** How the buyer pays on this device. Null: the payment has ended. Throws the same errors as {@link open}. */
@@ -98,40 +98,33 @@ export abstract class WalletProvider extends PaymentProvider {
 
   override async read(paymentId: string): Promise<ProviderPayment | null> {
     const known = await this.trades.find(paymentId);
-    if (known && known.trade.way === undefined)
-      return { ...idsOf(known.order), state: known.trade.isClosed ? 'closed' : 'open' };
-    const found = await this.lastTrade(paymentId, known?.trade);
-    if (!found) return known && { ...idsOf(known.order), state: known.trade.isClosed ? 'closed' : 'open' };
-    return { paymentId, ...found.trade, orderId: known?.order.orderId ?? found.trade.orderId ?? 'none' };
+    const hasNoTrade = known && known.trade.way === undefined;
+    const found = hasNoTrade ? null : await this.lastTrade(paymentId, known);
+    return found?.payment ?? (known && { ...idsOf(known.order), state: known.trade.isClosed ? 'closed' : 'open' });
   }
 
   override async close(payment: PaymentOrder): Promise<ProviderPayment> {
-    const trade = await this.trades.close(payment.paymentId);
-    const ids = idsOf(payment);
-    if (trade?.way === undefined) return { ...ids, state: 'closed' };
-    const state = await this.endTrade(this.tradeNo(payment.paymentId, trade.number ?? 0));
-    return state === 'closed'
-      ? { ...ids, state }
-      : ((await this.read(payment.paymentId)) ?? { ...ids, state: 'closed' });
+    const { paymentId } = payment;
+    const trade = await this.trades.close(paymentId);
+    const state = trade?.way === undefined ? 'closed' : await this.endTrade(this.tradeNo(paymentId, trade.number ?? 0));
+    const found = state === 'closed' ? null : await this.read(paymentId);
+    return found ?? { ...idsOf(payment), state: 'closed' };
   }
 
   override async refund(paymentId: string, refundId: string, amount?: Money): Promise<ProviderPayment> {
-    const known = await this.trades.find(paymentId);
-    const found = await this.lastTrade(paymentId, known?.trade);
-    if (!found || !['captured', 'refunded'].includes(found.trade.state))
+    const found = await this.lastTrade(paymentId, await this.trades.find(paymentId));
+    if (!found || !['captured', 'refunded'].includes(found.payment.state))
       throw new ProviderUnavailableError(`${this.name} has no money of the payment ${paymentId}`);
-    const payment = { paymentId, ...found.trade, orderId: known?.order.orderId ?? found.trade.orderId ?? 'none' };
+    const { tradeNo, payment } = found;
     if (payment.state === 'refunded') return payment;
     const left = payment.amount.amount - (payment.returned ?? 0);
     const made =
-      (await this.findRefund(found.tradeNo, refundId)) ??
-      (await this.makeRefund(found.tradeNo, refundId, Math.min(amount?.amount ?? left, left), payment));
+      (await this.findRefund(tradeNo, refundId)) ??
+      (await this.makeRefund(tradeNo, refundId, Math.min(amount?.amount ?? left, left), payment.amount.amount));
     if (made.state === 'waiting') throw new ProviderUnavailableError(`${this.name} is still returning the money`);
     if (made.state === 'failed') throw new RefundFailedError(`${this.name} could not return the money to the buyer`);
     return this.afterRefund(payment, refundId, made.amount);
   }
-
-  protected abstract afterRefund(payment: ProviderPayment, refundId: string, amount: number): Promise<ProviderPayment>;
 
   override disconnect(): Promise<void> {
     return this.http.close();
@@ -139,7 +132,12 @@ export abstract class WalletProvider extends PaymentProvider {
 
   /** Closes a trade for good. A trade that does not exist counts as closed. */
   private async endTrade(tradeNo: string): Promise<ProviderPayment['state']> {
-    if ((await this.closeTrade(tradeNo)) === 'closed') return 'closed';
+    try {
+      await this.closeTrade(tradeNo).catch(unlessMissing);
+      return 'closed';
+    } catch (error) {
+      if (!(error instanceof WalletRefusal)) throw error;
+    }
     const state = (await this.findTrade(tradeNo))?.state ?? 'closed';
     if (state === 'open') throw new ProviderUnavailableError(`${this.name} does not close the trade ${tradeNo} yet`);
     return state;
@@ -148,21 +146,16 @@ export abstract class WalletProvider extends PaymentProvider {
   /** The records of a purged sale have no number, so each one is tried. */
   private async lastTrade(
     paymentId: string,
-    trade: WalletTrade | undefined,
-  ): Promise<{ tradeNo: string; trade: FoundTrade } | null> {
-    for (const number of trade ? [trade.number ?? 0] : [0, 1, 2]) {
+    known: WalletPayment | null,
+  ): Promise<{ tradeNo: string; payment: ProviderPayment } | null> {
+    for (const number of known ? [known.trade.number ?? 0] : [0, 1, 2]) {
       const tradeNo = this.tradeNo(paymentId, number);
       const found = await this.findTrade(tradeNo);
-      if (found && (trade || found.state !== 'closed')) return { tradeNo, trade: found };
+      if (found && (known || found.state !== 'closed'))
+        return { tradeNo, payment: { paymentId, ...found, orderId: known?.order.orderId ?? found.orderId ?? 'none' } };
     }
     return null;
   }
 }
 
 const idsOf = ({ paymentId, orderId, amount }: PaymentOrder) => ({ paymentId, orderId, amount });
-
-/** Reads several payments at the same time, but not so many that buyers have to wait. */
-export async function* inTurn<T>(ids: readonly string[], read: (id: string) => Promise<T | null>): AsyncIterable<T> {
-  for (let at = 0; at < ids.length; at += 16)
-    for (const one of await Promise.all(ids.slice(at, at + 16).map(read))) if (one !== null) yield one;
-}

@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { parseJson } from '../parse-json.js';
 import { ProviderUnavailableError } from '../payment-provider.js';
 import { WalletHttp } from '../wallet/wallet.http.js';
-import { parseJson } from './wechat-pay.client.js';
 
 /** The browser inside WeChat can pay only for an identified buyer: https://developers.weixin.qq.com/doc/service/guide/h5/auth.html */
 export class WechatLogin {

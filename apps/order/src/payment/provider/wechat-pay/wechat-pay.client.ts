@@ -1,9 +1,10 @@
 import { createDecipheriv, hash, randomBytes, type KeyObject } from 'node:crypto';
 import { z } from 'zod';
 import type { CallPurpose } from '../call.budget.js';
+import { parseJson } from '../parse-json.js';
 import { ProviderBusyError, ProviderUnavailableError } from '../payment-provider.js';
 import { isSignedBy, signed } from '../wallet/rsa-keys.js';
-import type { WalletHttp } from '../wallet/wallet.http.js';
+import { WalletRefusal, type WalletHttp } from '../wallet/wallet.http.js';
 
 export interface WechatPayKeys {
   merchantId: string;
@@ -15,19 +16,10 @@ export interface WechatPayKeys {
   noticeKeys: readonly string[];
 }
 
-/** WeChat Pay refused the request, so it had no effect. */
-export class WechatPayRefusal extends ProviderUnavailableError {
-  constructor(
-    readonly code: string,
-    path: string,
-  ) {
-    super(`wechat-pay refuses ${path}: ${code}`);
-  }
-}
-
 /** The highest age of a signature: https://pay.weixin.qq.com/doc/v3/merchant/4012365342 */
 const signatureAgeMaxSeconds = 300;
 const problemSchema = z.object({ code: z.string() });
+const missing = new Set(['ORDER_NOT_EXIST', 'RESOURCE_NOT_EXISTS', 'ORDERNOTEXIST']);
 
 /**
  * Signed requests to WeChat Pay's API v3, and the signatures and the encryption of its notices. Without a package: the kept ones have an HTTP
@@ -39,7 +31,7 @@ export class WechatPayClient {
     private readonly keys: WechatPayKeys,
   ) {}
 
-  /** @throws WechatPayRefusal, {@link ProviderBusyError}, {@link ProviderUnavailableError} */
+  /** @throws {@link WalletRefusal}, {@link ProviderBusyError}, {@link ProviderUnavailableError} */
   async call<T>(purpose: CallPurpose, path: string, schema: z.ZodType<T>, content?: object): Promise<T> {
     const { status, headers, text } = await this.send(purpose, path, content);
     const isSigned = this.isSigned(headers, text);
@@ -55,7 +47,7 @@ export class WechatPayClient {
       throw new ProviderBusyError('wechat-pay takes no more calls', 1_000);
     }
     if (status >= 500) throw new ProviderUnavailableError(`wechat-pay failed to answer ${nameOf(path)}: ${code}`);
-    throw new WechatPayRefusal(code, nameOf(path));
+    throw new WalletRefusal(`wechat-pay refuses ${nameOf(path)}`, code, missing.has(code));
   }
 
   /** Downloads a file whose SHA-1 hash WeChat Pay has told before. */
@@ -133,11 +125,3 @@ export interface Encrypted {
 /** The path without ids, which would give each payment a limit of its own. */
 const nameOf = (path: string): string =>
   path.split('?')[0]!.replace(/(out-trade-no|domestic\/refunds)\/[^/]+/, '$1/{id}');
-
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined; // Every schema refuses undefined.
-  }
-}

@@ -1,8 +1,9 @@
 import { idSchema } from '@floodgate/contracts';
 import { z } from 'zod';
+import { parseJson } from '../parse-json.js';
 import type { NoticeReading, ProviderNotice } from '../payment-provider.js';
 import type { WalletTradeStore } from '../wallet/wallet-trade.store.js';
-import { parseJson, type WechatPayClient } from './wechat-pay.client.js';
+import type { WechatPayClient } from './wechat-pay.client.js';
 import { paymentOfTrade, refundOf } from './wechat-pay.ids.js';
 
 const noticeSchema = z.object({

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import type { PaymentWay } from '@floodgate/contracts';
 import { z } from 'zod';
+import { inTurn } from '../in-turn.js';
 import {
   moneyOf,
   PaymentRefusedError,
@@ -10,13 +11,13 @@ import {
   type ProviderPayment,
   type Span,
 } from '../payment-provider.js';
-import { WalletHttp } from '../wallet/wallet.http.js';
+import { unlessMissing, WalletHttp, WalletRefusal } from '../wallet/wallet.http.js';
 import { returnedBy, type WalletTradeStore } from '../wallet/wallet-trade.store.js';
-import { inTurn, WalletProvider, type FoundTrade, type MadeRefund, type Payer } from '../wallet/wallet.provider.js';
+import { WalletProvider, type FoundTrade, type MadeRefund, type Payer } from '../wallet/wallet.provider.js';
 import { chinaDay, chinaTime, fromChinaTime } from '../wallet/yuan.js';
 import { WechatLogin } from './wechat-login.js';
 import { readBill, type BillLine } from './wechat-pay.bill.js';
-import { WechatPayClient, WechatPayRefusal, type WechatPayKeys } from './wechat-pay.client.js';
+import { WechatPayClient, type WechatPayKeys } from './wechat-pay.client.js';
 import { paymentOfTrade, refundNoOf, tradeNoOf } from './wechat-pay.ids.js';
 import { WechatPayNotices } from './wechat-pay.notices.js';
 
@@ -59,6 +60,7 @@ export class WechatPayProvider extends WalletProvider {
   readonly name = 'wechat-pay';
   /** No page names a limit for one payment. For a part of a combined one it is 10 million yuan. */
   protected readonly amountMax = 1_000_000_000;
+  protected readonly tradeNo = tradeNoOf;
   protected readonly http: WalletHttp;
   private readonly client: WechatPayClient;
   private readonly login: WechatLogin;
@@ -135,10 +137,6 @@ export class WechatPayProvider extends WalletProvider {
     return `${way} ${hash('sha256', data).slice(0, 8)}`;
   }
 
-  protected tradeNo(paymentId: string, number: number): string {
-    return tradeNoOf(paymentId, number);
-  }
-
   protected async begin(payment: PaymentOrder, tradeNo: string, payer: Payer): Promise<PaymentWay> {
     const { appId, merchantId } = this.settings;
     const { orderId, amount, expiresAtMs } = payment;
@@ -156,7 +154,7 @@ export class WechatPayProvider extends WalletProvider {
       try {
         return await this.client.call('open', `/v3/pay/transactions/${way}`, schema, { ...content, ...more });
       } catch (error) {
-        throw error instanceof WechatPayRefusal ? new PaymentRefusedError(error.message, { cause: error }) : error;
+        throw error instanceof WalletRefusal ? new PaymentRefusedError(error.message, { cause: error }) : error;
       }
     };
     if (payer.device === 'computer')
@@ -192,15 +190,9 @@ export class WechatPayProvider extends WalletProvider {
   }
 
   /** In the first minutes of a trade a close may fail, and is then repeated: https://pay.weixin.qq.com/wiki/doc/apiv3/apis/chapter3_1_3.shtml */
-  protected async closeTrade(tradeNo: string): Promise<'closed' | 'read'> {
+  protected async closeTrade(tradeNo: string): Promise<void> {
     const path = `/v3/pay/transactions/out-trade-no/${encodeURIComponent(tradeNo)}/close`;
-    try {
-      await this.client.call('close', path, anything, { mchid: this.settings.merchantId });
-      return 'closed';
-    } catch (error) {
-      if (!(error instanceof WechatPayRefusal)) throw error;
-      return missing.has(error.code) ? 'closed' : 'read';
-    }
+    await this.client.call('close', path, anything, { mchid: this.settings.merchantId });
   }
 
   protected async findRefund(_tradeNo: string, refundId: string): Promise<MadeRefund | null> {
@@ -209,20 +201,14 @@ export class WechatPayProvider extends WalletProvider {
     return found && madeRefund(found);
   }
 
-  protected async makeRefund(
-    tradeNo: string,
-    refundId: string,
-    amount: number,
-    payment: ProviderPayment,
-  ): Promise<MadeRefund> {
-    return madeRefund(
-      await this.client.call('later', '/v3/refund/domestic/refunds', refundSchema, {
-        out_trade_no: tradeNo,
-        out_refund_no: refundNoOf(refundId),
-        notify_url: this.noticeUrl,
-        amount: { refund: amount, total: payment.amount.amount, currency: 'CNY' },
-      }),
-    );
+  protected async makeRefund(tradeNo: string, refundId: string, amount: number, total: number): Promise<MadeRefund> {
+    const made = await this.client.call('later', '/v3/refund/domestic/refunds', refundSchema, {
+      out_trade_no: tradeNo,
+      out_refund_no: refundNoOf(refundId),
+      notify_url: this.noticeUrl,
+      amount: { refund: amount, total, currency: 'CNY' },
+    });
+    return madeRefund(made);
   }
 
   protected async afterRefund(payment: ProviderPayment, refundId: string, amount: number): Promise<ProviderPayment> {
@@ -230,10 +216,6 @@ export class WechatPayProvider extends WalletProvider {
     const known = await this.trades.find(payment.paymentId);
     const returned = known ? returnedBy(known.trade.refunds) : (payment.returned ?? 0) + amount;
     return { ...payment, returned, state: returned >= payment.amount.amount ? 'refunded' : 'captured' };
-  }
-
-  private pageOf({ paymentId }: PaymentOrder): string {
-    return `${this.publicUrl}/?pay=${paymentId}`;
   }
 
   /** Null: the bill is not ready. */
@@ -244,7 +226,7 @@ export class WechatPayProvider extends WalletProvider {
       const { hash_value: sha1, download_url: address } = await this.client.call('later', path, schema);
       return readBill(await this.client.file(address, sha1));
     } catch (error) {
-      if (!(error instanceof WechatPayRefusal)) throw error;
+      if (!(error instanceof WalletRefusal)) throw error;
       if (error.code === 'NO_STATEMENT_EXIST') return [];
       if (error.code === 'STATEMENT_CREATING') return null;
       throw error;
@@ -260,13 +242,6 @@ export class WechatPayProvider extends WalletProvider {
         yield { paymentId, orderId, currency: 'CNY', captured, refunded: 0 };
     for await (const payment of inTurn([...refunded], (id) => this.read(id))) yield moneyOf(payment);
   }
-}
-
-const missing = new Set(['ORDER_NOT_EXIST', 'RESOURCE_NOT_EXISTS', 'ORDERNOTEXIST']);
-
-function unlessMissing(error: unknown): null {
-  if (error instanceof WechatPayRefusal && missing.has(error.code)) return null;
-  throw error;
 }
 
 const madeRefund = ({ status, amount }: z.infer<typeof refundSchema>): MadeRefund => ({
