@@ -36,7 +36,6 @@ import { SettlementComparison } from './settlement/settlement.comparison.js';
 import { SettlementController } from './settlement/settlement.controller.js';
 import { SettlementDesk } from './settlement/settlement.desk.js';
 import { SettlementStore } from './settlement/settlement.store.js';
-import { SettlementTimer } from './settlement/settlement.timer.js';
 import { OpenedPayments } from './start/opened-payments.js';
 import { StartChecks } from './start/start-checks.js';
 import { PaymentClaims } from './start/payment.claims.js';
@@ -90,6 +89,5 @@ export const paymentParts = {
     SettlementRecordsStore,
     SettlementComparison,
     SettlementDesk,
-    SettlementTimer,
   ],
 };

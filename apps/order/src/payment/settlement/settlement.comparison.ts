@@ -1,14 +1,13 @@
 import type { SettlementDifferenceKind, SettlementDifferenceView } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { NoticeHandler } from '../race/notice.handler.js';
+import { inTurn } from '../provider/in-turn.js';
 import type { MovedMoney, PaymentProvider, Span } from '../provider/payment-provider.js';
 import { differencesOf, type OurPayment } from './settlement.differences.js';
 import { SettlementRecordsStore, type OrderWithoutMoney, type Pair } from './settlement-records.store.js';
 import { SettlementStore } from './settlement.store.js';
 
 const pageSize = 500;
-/** How many payments are read again at the same time. */
-const lookingMax = 16;
 /** Kinds of differences that a lost notice can cause. */
 const newsKinds: readonly SettlementDifferenceKind[] = ['state', 'refund-unasked', 'paid-and-refunded'];
 
@@ -32,33 +31,23 @@ export class SettlementComparison {
     for await (const pairs of this.records.staged(id, provider.name)) {
       counts.there += pairs.length;
       counts.here += pairs.filter(({ ours }) => ours !== null).length;
-      await this.settlements.record(id, await this.confirmed(id, provider, pairs));
-      await this.settlements.touch(id);
+      await this.compare(id, provider, pairs);
     }
     for await (const pairs of this.records.unlisted(id, provider.name, span)) {
       counts.here += pairs.length;
-      await this.settlements.record(id, await this.confirmed(id, provider, pairs));
-      await this.settlements.touch(id);
+      await this.compare(id, provider, pairs);
     }
     for await (const orders of this.records.withoutMoney(span))
       await this.settlements.record(id, orders.map(withoutMoney));
     return counts;
   }
 
-  private async confirmed(
-    id: string,
-    provider: PaymentProvider,
-    pairs: readonly Pair[],
-  ): Promise<SettlementDifferenceView[]> {
+  private async compare(id: string, provider: PaymentProvider, pairs: readonly Pair[]): Promise<void> {
     const suspects = pairs.filter(({ ours, theirs }) => differencesOf(ours, theirs).length > 0);
     const found: SettlementDifferenceView[] = [];
-    for (let at = 0; at < suspects.length; at += lookingMax) {
-      const looked = await Promise.all(
-        suspects.slice(at, at + lookingMax).map((pair) => this.lookAgain(id, provider, pair)),
-      );
-      found.push(...looked.flat());
-    }
-    return found;
+    for await (const ofOne of inTurn(suspects, (pair) => this.lookAgain(id, provider, pair))) found.push(...ofOne);
+    await this.settlements.record(id, found);
+    await this.settlements.touch(id);
   }
 
   private async lookAgain(id: string, provider: PaymentProvider, pair: Pair): Promise<SettlementDifferenceView[]> {

@@ -1,9 +1,11 @@
 import { accept, refuse, refuseField, type Answer, type Ask } from '@floodgate/contracts';
-import { Answers } from '@floodgate/platform';
+import { Answers, packCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { z } from 'zod';
+import { parseJson } from '../provider/parse-json.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { SettlementDesk } from './settlement.desk.js';
-import type { DifferencePlace } from './settlement.store.js';
+import { SettlementStore, type DifferencePlace } from './settlement.store.js';
 
 /**
  * How long a request waits for its comparison. This is shorter than the request's time-out. The auditor reads a longer
@@ -11,6 +13,7 @@ import type { DifferencePlace } from './settlement.store.js';
  */
 const waitMs = 5_000;
 const firstPage = 100;
+const placeSchema = z.tuple([z.string(), z.string(), z.string()]);
 
 /** Comparisons of a provider's records with ours, for auditors. */
 @Controller()
@@ -18,14 +21,14 @@ export class SettlementController {
   constructor(
     private readonly providers: PaymentProviders,
     private readonly desk: SettlementDesk,
+    private readonly settlements: SettlementStore,
   ) {}
 
   @Answers('compare-settlement')
   async compare({ provider: name, day }: Ask<'compare-settlement'>): Promise<Answer<'compare-settlement'>> {
     const provider = this.providers.find(name);
     if (!provider) return refuse('NOT_FOUND', 'no such payment provider');
-    const id = await this.desk.ask(provider, day);
-    await this.desk.wait(id, waitMs);
+    const id = await this.desk.ask(provider, day, waitMs);
     return this.read({ provider: name, id, cursor: null, limit: firstPage });
   }
 
@@ -33,23 +36,16 @@ export class SettlementController {
   async read({ provider, id, cursor, limit }: Ask<'get-settlement'>): Promise<Answer<'get-settlement'>> {
     const after = placeOf(cursor);
     if (!after) return refuseField('/cursor', 'must be the nextCursor of the page before', 'not a page');
-    const view = await this.desk.view(provider, id, after, limit);
-    if (!view) return refuse('NOT_FOUND', 'no such comparison');
-    const last = view.differences.length === limit ? view.differences.at(-1) : undefined;
-    return accept({ ...view, nextCursor: last ? cursorOf([last.orderId, last.paymentId ?? '', last.kind]) : null });
+    const found = await this.settlements.find(provider, id);
+    if (!found) return refuse('NOT_FOUND', 'no such comparison');
+    const counts = await this.settlements.counts(id);
+    const differences = await this.settlements.differences(id, after, limit);
+    const last = differences.length === limit ? differences.at(-1) : undefined;
+    const nextCursor = last ? packCursor([last.orderId, last.paymentId ?? '', last.kind]) : null;
+    return accept({ ...found, counts, differences, nextCursor });
   }
 }
 
-const cursorOf = (place: DifferencePlace): string => Buffer.from(JSON.stringify(place)).toString('base64url');
-
-function placeOf(cursor: string | null): DifferencePlace | null {
-  if (cursor === null) return ['', '', ''];
-  try {
-    const place: unknown = JSON.parse(Buffer.from(cursor, 'base64url').toString());
-    return Array.isArray(place) && place.length === 3 && place.every((part) => typeof part === 'string')
-      ? (place as DifferencePlace)
-      : null;
-  } catch {
-    return null; // Not a cursor of ours.
-  }
-}
+/** Not with `unpackCursor`, which takes only ids like ours: the id of an order may come from the provider. */
+const placeOf = (cursor: string | null): DifferencePlace | undefined =>
+  cursor === null ? ['', '', ''] : placeSchema.safeParse(parseJson(Buffer.from(cursor, 'base64url').toString())).data;

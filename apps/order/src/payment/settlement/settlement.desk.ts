@@ -1,11 +1,13 @@
 import { randomBytes } from 'node:crypto';
-import { View, type SettlementView } from '@floodgate/contracts';
-import { createLogger, errorText, isoTime, metrics, Shutdown } from '@floodgate/platform';
+import { setTimeout as wait } from 'node:timers/promises';
+import { View } from '@floodgate/contracts';
+import { createLogger, errorText, Job, metrics, Shutdown } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Counter, Gauge } from 'prom-client';
 import { ProviderUnavailableError, type PaymentProvider, type Span } from '../provider/payment-provider.js';
+import { PaymentProviders } from '../provider/payment-providers.js';
 import { SettlementComparison } from './settlement.comparison.js';
-import { SettlementStore, type DifferencePlace } from './settlement.store.js';
+import { SettlementStore } from './settlement.store.js';
 
 const differencesGauge = new Gauge({
   name: 'floodgate_settlement_differences',
@@ -20,8 +22,10 @@ const settlementsCounter = new Counter({
   registers: [metrics],
 });
 const dayMs = 86_400_000;
+/** How many past days are compared, to catch up after the service was down over a weekend. */
+const daysMax = 3;
 
-/** Runs comparisons in the background and reports their state. */
+/** Runs comparisons in the background: each day, and when an auditor asks. */
 @Injectable()
 export class SettlementDesk {
   private readonly log = createLogger('settlement');
@@ -30,67 +34,38 @@ export class SettlementDesk {
   constructor(
     private readonly settlements: SettlementStore,
     private readonly comparison: SettlementComparison,
+    private readonly providers: PaymentProviders,
     shutdown: Shutdown,
   ) {
     shutdown.onDrain('settlement', async () => void (await Promise.all(this.running.values())));
   }
 
-  /** Starts a comparison of a day (`YYYY-MM-DD`, UTC), or of all time for null. @returns its id */
-  async ask(provider: PaymentProvider, day: string | null): Promise<string> {
+  /** Compares a day (`YYYY-MM-DD`, UTC), or all time for null. Returns the comparison's id when it has ended, or after `waitMs`. */
+  async ask(provider: PaymentProvider, day: string | null, waitMs: number): Promise<string> {
     const id = newId();
     await this.settlements.begin(id, provider.name, day);
-    this.start(id, provider, day);
+    await Promise.race([this.start(id, provider, day), wait(waitMs, undefined, { ref: false })]);
     return id;
   }
 
-  /** Runs the daily comparison of a day, unless it is finished or running in any instance. */
-  async daily(provider: PaymentProvider, day: string): Promise<void> {
-    const id = newId();
-    if (!(await this.settlements.beginDaily(id, provider.name, day))) return;
-    this.start(id, provider, day);
-    await this.running.get(id);
+  /** Runs the daily comparisons with every provider, except those that are finished or running in any instance. */
+  @Job({ name: 'settlement-timer', everyMs: 300_000 })
+  async daily(): Promise<void> {
+    await this.settlements.dropFailedDaily();
+    for (const day of await this.settlements.finishedDays(daysMax)) {
+      for (const provider of this.providers.all) {
+        const id = newId();
+        if (await this.settlements.beginDaily(id, provider.name, day)) await this.start(id, provider, day);
+      }
+    }
   }
 
-  /** Resolves when the comparison has ended, or after `timeoutMs`. */
-  async wait(id: string, timeoutMs: number): Promise<void> {
-    await Promise.race([
-      this.running.get(id),
-      new Promise((resolve) => {
-        setTimeout(resolve, timeoutMs).unref();
-      }),
-    ]);
-  }
-
-  /** Null: no such comparison. `after`: the last difference of the previous page. */
-  async view(
-    provider: string,
-    id: string,
-    after: DifferencePlace,
-    limit: number,
-  ): Promise<Omit<SettlementView, 'nextCursor'> | null> {
-    const row = await this.settlements.find(provider, id);
-    if (!row) return null;
-    const { day, state, problem, there, here, startedAt, finishedAt } = row;
-    return {
-      id,
-      provider,
-      day,
-      state,
-      problem,
-      startedAt: isoTime(startedAt.getTime()),
-      finishedAt: finishedAt && isoTime(finishedAt.getTime()),
-      payments: { there, here },
-      counts: await this.settlements.counts(id),
-      differences: await this.settlements.differences(id, after, limit),
-    };
-  }
-
-  private start(id: string, provider: PaymentProvider, day: string | null): void {
+  private start(id: string, provider: PaymentProvider, day: string | null): Promise<void> {
     const run = this.run(id, provider, day).catch((error: unknown) =>
       this.log.error({ err: error, id }, 'a settlement comparison could not be finished'),
     );
     this.running.set(id, run);
-    void run.finally(() => this.running.delete(id));
+    return run.finally(() => this.running.delete(id));
   }
 
   private async run(id: string, provider: PaymentProvider, day: string | null): Promise<void> {
@@ -109,7 +84,7 @@ export class SettlementDesk {
       for (const kind of View.settlementDifferenceKinds)
         differencesGauge.set({ provider: provider.name, kind }, counts[kind] ?? 0);
     this.log[state === 'equal' ? 'info' : 'warn'](
-      { id, provider: provider.name, day, state, counts, there: row?.there, here: row?.here, problem: row?.problem },
+      { id, provider: provider.name, day, state, counts, ...row?.payments, problem: row?.problem },
       "the provider's records were compared with ours",
     );
   }

@@ -1,20 +1,12 @@
-import type { SettlementDifferenceKind, SettlementDifferenceView } from '@floodgate/contracts';
-import { Database, numbers, texts } from '@floodgate/platform';
+import type { SettlementDifferenceKind, SettlementDifferenceView, SettlementView } from '@floodgate/contracts';
+import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { columnsOf } from '../columns-of.js';
 import type { MovedMoney } from '../provider/payment-provider.js';
 
-export interface SettlementRow {
-  id: string;
-  provider: string;
-  day: string | null;
-  /** Also `unknown` if the row says `running`, but its process has not updated it for too long. */
-  state: 'running' | 'equal' | 'different' | 'unknown';
-  problem: string | null;
-  there: number;
-  here: number;
-  startedAt: Date;
-  finishedAt: Date | null;
-}
+/** `state` is also `unknown` if the row says `running`, but its process has not updated it for too long. */
+type Settlement = Omit<SettlementView, 'counts' | 'differences' | 'nextCursor'>;
+type Row = Omit<Settlement, 'startedAt' | 'finishedAt'> & { startedAt: Date; finishedAt: Date | null };
 
 /** Position after the last difference of a page: its order, payment and kind. */
 export type DifferencePlace = [orderId: string, paymentId: string, kind: string];
@@ -25,7 +17,8 @@ const silentMaxSeconds = 300;
 const retrySeconds = 900;
 const isSilent = `touched_at < statement_timestamp() - make_interval(secs => ${silentMaxSeconds})`;
 const columns = `id, provider, day::text AS day, CASE WHEN state = 'running' AND ${isSilent} THEN 'unknown' ELSE state END AS state,
-  CASE WHEN state = 'running' AND ${isSilent} THEN 'it did not end' ELSE problem END AS problem, there, here, started_at AS "startedAt", finished_at AS "finishedAt"`;
+  CASE WHEN state = 'running' AND ${isSilent} THEN 'it did not end' ELSE problem END AS problem, started_at AS "startedAt", finished_at AS "finishedAt",
+  json_build_object('there', there, 'here', here) AS payments`;
 
 /** Comparisons, their differences, and the staged records of the provider while one runs. */
 @Injectable()
@@ -79,14 +72,7 @@ export class SettlementStore {
       text: `INSERT INTO settlement_entry (settlement_id, payment_id, order_id, currency, captured, refunded)
         SELECT $1, n.* FROM unnest($2::text[], $3::text[], $4::text[], $5::bigint[], $6::bigint[]) AS n
         ON CONFLICT (settlement_id, payment_id) DO UPDATE SET captured = excluded.captured, refunded = excluded.refunded`,
-      values: [
-        id,
-        texts(last.map((entry) => entry.paymentId)),
-        texts(last.map((entry) => entry.orderId)),
-        texts(last.map((entry) => entry.currency)),
-        numbers(last.map((entry) => entry.captured)),
-        numbers(last.map((entry) => entry.refunded)),
-      ],
+      values: [id, ...columnsOf(last, 'paymentId', 'orderId', 'currency', 'captured', 'refunded')],
     });
     await this.touch(id);
   }
@@ -101,18 +87,12 @@ export class SettlementStore {
 
   async record(id: string, differences: readonly SettlementDifferenceView[]): Promise<void> {
     if (differences.length === 0) return;
+    const rows = differences.map((one) => ({ ...one, paymentId: one.paymentId ?? '' }));
     await this.database.query({
       name: 'settlement-record',
       text: `INSERT INTO settlement_difference (settlement_id, order_id, payment_id, kind, here, there)
         SELECT $1, n.* FROM unnest($2::text[], $3::text[], $4::text[], $5::text[], $6::text[]) AS n ON CONFLICT DO NOTHING`,
-      values: [
-        id,
-        texts(differences.map((one) => one.orderId)),
-        texts(differences.map((one) => one.paymentId ?? '')),
-        texts(differences.map((one) => one.kind)),
-        texts(differences.map((one) => one.here)),
-        texts(differences.map((one) => one.there)),
-      ],
+      values: [id, ...columnsOf(rows, 'orderId', 'paymentId', 'kind', 'here', 'there')],
     });
   }
 
@@ -131,12 +111,11 @@ export class SettlementStore {
     });
   }
 
-  async find(provider: string, id: string): Promise<SettlementRow | null> {
-    const [row] = await this.database.query<SettlementRow>(
-      `SELECT ${columns} FROM settlement WHERE provider = $1 AND id = $2`,
-      [provider, id],
-    );
-    return row ?? null;
+  async find(provider: string, id: string): Promise<Settlement | null> {
+    const sql = `SELECT ${columns} FROM settlement WHERE provider = $1 AND id = $2`;
+    const [row] = await this.database.query<Row>(sql, [provider, id]);
+    if (!row) return null;
+    return { ...row, startedAt: row.startedAt.toISOString(), finishedAt: row.finishedAt?.toISOString() ?? null };
   }
 
   async counts(id: string): Promise<Partial<Record<SettlementDifferenceKind, number>>> {
@@ -148,11 +127,10 @@ export class SettlementStore {
   }
 
   async differences(id: string, after: DifferencePlace, limit: number): Promise<SettlementDifferenceView[]> {
-    const rows = await this.database.query<SettlementDifferenceView & { paymentId: string }>(
-      `SELECT kind, payment_id AS "paymentId", order_id AS "orderId", here, there FROM settlement_difference
+    return this.database.query<SettlementDifferenceView>(
+      `SELECT kind, nullif(payment_id, '') AS "paymentId", order_id AS "orderId", here, there FROM settlement_difference
        WHERE settlement_id = $1 AND (order_id, payment_id, kind) > ($2, $3, $4) ORDER BY order_id, payment_id, kind LIMIT $5`,
       [id, ...after, limit],
     );
-    return rows.map((row) => ({ ...row, paymentId: row.paymentId === '' ? null : row.paymentId }));
   }
 }
