@@ -33,7 +33,7 @@ export const moneyMutants: readonly Mutant[] = [
     name: 'refund-at-provider-keeps-order',
     guard: 'an order ends when its payment was refunded at the provider',
     file: 'apps/order/src/payment/race/payment.effects.ts',
-    find: 'return this.endRefunded(tx, saleId, decisions);',
+    find: 'return this.endRefunded(tx, saleId, payments);',
     replace: 'return;',
     test: {
       path: 'apps/order/src/payment/race/notice.handler.int-spec.ts',

@@ -214,7 +214,7 @@ export const mutants: readonly Mutant[] = [
     name: 'second-capture-kept',
     guard: 'a second capture for a paid order is refunded',
     file: 'apps/order/src/payment/race/payment.effects.ts',
-    find: "      case 'refund':\n        return this.giveBack(tx, saleId, decisions);",
+    find: "      case 'refund':\n        return this.giveBack(tx, saleId, payments);",
     replace: "      case 'refund':\n        return;",
     test: {
       path: 'apps/order/src/payment/race/notice.handler.int-spec.ts',

@@ -1,16 +1,11 @@
 import { createLogger, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { moneyOf, ProviderUnavailableError } from './provider/payment-provider.js';
+import { moneyOf, ProviderUnavailableError, type MovedMoney } from './provider/payment-provider.js';
 import { PaymentProviders } from './provider/payment-providers.js';
 import { PaymentStore } from './payment.store.js';
 
 /** One payment in a provider's own records; amounts in minor units. */
-export interface BookedPayment {
-  paymentId: string;
-  orderId: string;
-  captured: number;
-  refunded: number;
-}
+export type BookedPayment = Omit<MovedMoney, 'currency'>;
 
 /** Reads the providers' records of a sale, for the audit to compare with ours. */
 @Injectable()

@@ -22,7 +22,6 @@ import { PaymentEventStore } from './race/payment-event.store.js';
 import { PaymentEffects } from './race/payment.effects.js';
 import { PurgedPayments } from './race/purged-payments.js';
 import { NoteRefunds } from './refund/note-refunds.js';
-import { RefundNewsStore } from './refund/refund-news.store.js';
 import { RefundStore } from './refund/refund.store.js';
 import { RefundWorker } from './refund/refund.worker.js';
 import { ReturnedParts } from './refund/returned-parts.js';
@@ -63,7 +62,6 @@ export const paymentParts = {
     PaymentBook,
     PaymentEventStore,
     RefundStore,
-    RefundNewsStore,
     NoteRefunds,
     ReturnedParts,
     RequestRefund,

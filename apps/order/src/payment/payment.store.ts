@@ -2,6 +2,7 @@ import type { Money, ReleaseReason, SaleDocument } from '@floodgate/contracts';
 import { Database, stateIs, type Transaction, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { OrderState } from '../purchase/order/order.transitions.js';
+import { columnsOf } from './columns-of.js';
 import { livePaymentStates, type PaymentState } from './race/payment-race.js';
 import type { PaymentOrder } from './provider/payment-provider.js';
 
@@ -27,6 +28,8 @@ export interface PaymentRow {
    */
   startKey: string | null;
 }
+
+export type OrderRef = Pick<PaymentRow, 'saleId' | 'rid'>;
 
 /** A payment with the lane of its order. */
 export type KnownPayment = PaymentRow & { lane: number };
@@ -60,10 +63,7 @@ export const isLive = ({ state }: PaymentRow): boolean =>
 /** The condition of {@link isLive} in SQL, for `payment` with the alias p. */
 export const liveSql = stateIs('p.state', ...livePaymentStates);
 
-export const moneyOf = (row: { amount: number; currency: string }): Money => ({
-  amount: row.amount,
-  currency: row.currency,
-});
+export const moneyOf = ({ amount, currency }: Money): Money => ({ amount, currency });
 
 /** What the provider needs to open this payment. A repeated request gets the same data. */
 export const paymentOrderOf = (row: PaymentRow): PaymentOrder => ({
@@ -99,27 +99,21 @@ export class PaymentStore {
   }
 
   /** Live payments of these orders (of any sale). In a transaction that has locked the orders, they stay live. */
-  async liveOf(
-    from: Database | Transaction,
-    orders: readonly { saleId: string; rid: string }[],
-  ): Promise<PaymentRow[]> {
+  async liveOf(from: Database | Transaction, orders: readonly OrderRef[]): Promise<PaymentRow[]> {
     return from.query<PaymentRow>({
       name: 'payment-live',
       text: `SELECT ${paymentColumns} FROM ${paymentsOfOrders} WHERE ${liveSql}`,
-      values: [texts(orders.map((order) => order.saleId)), texts(orders.map((order) => order.rid))],
+      values: columnsOf(orders, 'saleId', 'rid'),
     });
   }
 
   /** All payments of these orders. */
-  async ofOrders(
-    from: Database | Transaction,
-    orders: readonly { saleId: string; rid: string }[],
-  ): Promise<PaymentRow[]> {
+  async ofOrders(from: Database | Transaction, orders: readonly OrderRef[]): Promise<PaymentRow[]> {
     if (orders.length === 0) return [];
     return from.query<PaymentRow>({
       name: 'payment-of-orders',
       text: `SELECT ${paymentColumns} FROM ${paymentsOfOrders}`,
-      values: [texts(orders.map((order) => order.saleId)), texts(orders.map((order) => order.rid))],
+      values: columnsOf(orders, 'saleId', 'rid'),
     });
   }
 
@@ -137,13 +131,7 @@ export class PaymentStore {
           AS n (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at)
         WHERE clock_timestamp() < n.expires_at RETURNING payment_id AS "paymentId"`,
       values: [
-        texts(rows.map((row) => row.paymentId)),
-        texts(rows.map((row) => row.saleId)),
-        texts(rows.map((row) => row.rid)),
-        texts(rows.map((row) => row.provider)),
-        rows.map((row) => row.amount),
-        texts(rows.map((row) => row.currency)),
-        texts(rows.map((row) => row.returnUrl)),
+        ...columnsOf(rows, 'paymentId', 'saleId', 'rid', 'provider', 'amount', 'currency', 'returnUrl'),
         texts(rows.map((row) => row.expiresAt.toISOString())),
       ],
     });
@@ -160,11 +148,7 @@ export class PaymentStore {
       name: 'payment-opened',
       text: `UPDATE payment p SET state = 'OPEN', redirect_url = n.redirect_url, start_key = n.start_key, updated_at = clock_timestamp()
         FROM unnest($1::text[], $2::text[], $3::text[]) AS n (payment_id, redirect_url, start_key) WHERE p.payment_id = n.payment_id AND ${stateIs('p.state', 'STARTING')} RETURNING p.payment_id AS "paymentId"`,
-      values: [
-        texts(payments.map((payment) => payment.paymentId)),
-        texts(payments.map((payment) => payment.redirectUrl)),
-        texts(payments.map((payment) => payment.startKey)),
-      ],
+      values: columnsOf(payments, 'paymentId', 'redirectUrl', 'startKey'),
     });
     return new Set(rows.map((row) => row.paymentId));
   }
@@ -218,12 +202,7 @@ export class PaymentStore {
       text: `UPDATE payment p SET state = m.next, pays = m.pays::boolean, updated_at = clock_timestamp()
         FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS m (payment_id, seen, next, pays)
         WHERE p.payment_id = m.payment_id AND (p.state = m.seen OR (m.seen = 'STARTING' AND p.state = 'OPEN')) RETURNING p.payment_id`,
-      values: [
-        texts(moves.map((move) => move.paymentId)),
-        texts(moves.map((move) => move.from)),
-        texts(moves.map((move) => move.to)),
-        texts(moves.map((move) => String(move.pays))),
-      ],
+      values: columnsOf(moves, 'paymentId', 'from', 'to', 'pays'),
     });
     if (rows.length < moves.length)
       throw new Error(`${moves.length - rows.length} of ${moves.length} payments have changed state meanwhile`);
@@ -233,11 +212,7 @@ export class PaymentStore {
    * Assigns captured money that pays no order to another order of the same price. False: there is no such money, and
    * nothing was written.
    */
-  async takeOver(
-    tx: Transaction,
-    paymentId: string,
-    order: { rid: string; amount: number; currency: string },
-  ): Promise<boolean> {
+  async takeOver(tx: Transaction, paymentId: string, order: Money & { rid: string }): Promise<boolean> {
     const rows = await tx.query(
       `UPDATE payment SET opened_for = coalesce(opened_for, rid), rid = $2, pays = true, updated_at = clock_timestamp()
        WHERE payment_id = $1 AND state = 'CAPTURED' AND NOT pays AND amount = $3 AND currency = $4
@@ -251,13 +226,13 @@ export class PaymentStore {
    * Closes the live payments of orders that end, in the transaction that closes the orders. Their providers closed them
    * before, while the orders were CLOSING, because no transaction may wait for a provider.
    */
-  async closeLive(tx: Transaction, orders: readonly { saleId: string; rid: string }[]): Promise<void> {
+  async closeLive(tx: Transaction, orders: readonly OrderRef[]): Promise<void> {
     if (orders.length === 0) return;
     await tx.query({
       name: 'payment-close-live',
       text: `UPDATE payment p SET state = 'CLOSED', updated_at = clock_timestamp()
         FROM unnest($1::text[], $2::text[]) AS w (sale_id, rid) WHERE p.sale_id = w.sale_id AND p.rid = w.rid AND ${liveSql}`,
-      values: [texts(orders.map((order) => order.saleId)), texts(orders.map((order) => order.rid))],
+      values: columnsOf(orders, 'saleId', 'rid'),
     });
   }
 

@@ -1,13 +1,7 @@
 import type { Refusal } from '@floodgate/contracts';
-import {
-  Batchers,
-  Database,
-  pauseBetweenBatchesMs,
-  type BatcherOptions,
-  type LaneKey,
-  type Transaction,
-} from '@floodgate/platform';
+import { Batchers, Database, type LaneKey, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { togetherInLane } from '../../payment/race/notice.handler.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import type { RefundCall } from '../dialect/dialect.js';
 import { PartnerTaskStore } from '../task/partner-task.store.js';
@@ -20,18 +14,11 @@ import { VoucherBooking, type OrderChange } from './voucher.booking.js';
 type Cause = RefundCall | RefusedReservation | null;
 type Write = OrderKey & { cause: Cause };
 
-/** As for payment notices: a second transaction would only wait for the lane's lock. */
-const together: BatcherOptions = {
-  sizeMax: 256,
-  batchesInFlightMax: 1,
-  gathers: true,
-  paceMs: (tookMs) => pauseBetweenBatchesMs(50, tookMs),
-};
-
 /** Makes all changes of partners' orders. Each is decided again under the locks, because the caller's copy of the order may be old. */
 @Injectable()
 export class LaneWriter {
-  private readonly lanes = new Batchers((lane: LaneKey, writes: Write[]) => this.commit(lane, writes), together);
+  /** As for payment notices: a second transaction would only wait for the lane's lock. */
+  private readonly lanes = new Batchers((lane: LaneKey, writes: Write[]) => this.commit(lane, writes), togetherInLane);
 
   constructor(
     private readonly database: Database,

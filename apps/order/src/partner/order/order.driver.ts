@@ -30,12 +30,10 @@ export class OrderDriver {
   /** Resolves when the order is done, and at the latest after `maxMs`, even if a step hangs. */
   async drive(order: PartnerOrder, maxMs: number): Promise<Progress> {
     const progress: Progress = { order, isDone: false };
-    let timer: NodeJS.Timeout | undefined;
-    const timeIsUp = new Promise<void>((resolve) => {
-      timer = setTimeout(resolve, maxMs);
-    });
+    const timeIsUp = Promise.withResolvers<void>();
+    const timer = setTimeout(timeIsUp.resolve, maxMs);
     try {
-      await Promise.race([this.takeSteps(progress, performance.now() + maxMs), timeIsUp]);
+      await Promise.race([this.takeSteps(progress, performance.now() + maxMs), timeIsUp.promise]);
     } finally {
       clearTimeout(timer);
     }

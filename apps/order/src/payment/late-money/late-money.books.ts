@@ -55,12 +55,7 @@ export class LateMoneyBooks {
   async giveBack(tx: Transaction, late: Reacquisition, standing: PaymentStanding, reason: string): Promise<'refunded'> {
     await this.rows.finish(tx, late.paymentId, reason);
     if (standing.state === 'CAPTURED')
-      await this.refunds.request(
-        tx,
-        late.saleId,
-        [{ paymentId: late.paymentId, rid: late.rid }],
-        `captured late, not reacquired: ${reason}`,
-      );
+      await this.refunds.request(tx, late.saleId, [late], `captured late, not reacquired: ${reason}`);
     return 'refunded';
   }
 }

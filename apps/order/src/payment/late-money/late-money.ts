@@ -27,20 +27,11 @@ export class LateMoney {
     return this.commit(late, async (tx, standing) => {
       const [order] = await this.orders.read(tx, late.saleId, [late.newRid]);
       if (!order || order.state === 'STUCK') return 'waiting';
+      const refund = (reason: string) => this.books.giveBack(tx, late, standing, reason);
       if (order.state !== 'PENDING' && order.state !== 'CLOSING')
-        return this.books.giveBack(
-          tx,
-          late,
-          standing,
-          `the new order was ${[order.state, order.reason].filter(Boolean).join(' ')}`,
-        );
+        return refund(`the new order was ${[order.state, order.reason].filter(Boolean).join(' ')}`);
       if (!(await this.books.takeOver(tx, late, order)))
-        return this.books.giveBack(
-          tx,
-          late,
-          standing,
-          'the money is not what the new order costs, or not there any more',
-        );
+        return refund('the money is not what the new order costs, or not there any more');
       const paid = await this.arbiter.markPaid(tx, late.saleId, [late.newRid]);
       if (paid.length === 0) throw new Error(`order ${late.newRid} can no longer be paid`);
       // The sale was withdrawn after the units were reserved: the withdrawal may have read the orders before this one
@@ -83,12 +74,7 @@ export class LateMoney {
 
   private bury(tx: Transaction, late: Reacquisition): Promise<'written' | 'existed'> {
     const { newRid: rid, accountId, ipHash, items, number, reservedAt } = late;
-    return this.arbiter.tombstone(
-      tx,
-      late.saleId,
-      late.lane,
-      [{ rid, accountId, ipHash, items, number, reservedAtMs: reservedAt.getTime() }],
-      'order-rejected',
-    );
+    const reservation = { rid, accountId, ipHash, items, number, reservedAtMs: reservedAt.getTime() };
+    return this.arbiter.tombstone(tx, late.saleId, late.lane, [reservation], 'order-rejected');
   }
 }

@@ -1,6 +1,7 @@
 import { reacquiredId, type ItemQuantity } from '@floodgate/contracts';
-import { Database, LeasedRows, stateIs, type Transaction, texts } from '@floodgate/platform';
+import { Database, LeasedRows, stateIs, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { columnsOf } from '../columns-of.js';
 
 /** Late money and the new order that it should pay. The new order's content is read from the old order. */
 export interface Reacquisition {
@@ -58,33 +59,23 @@ export class ReacquisitionStore {
     if (payments.length === 0) return;
     const rows = await tx.query<{ rid: string; accountId: string; secret: string }>(
       `SELECT o.rid, o.account_id AS "accountId", s.rid_secret AS secret FROM orders o JOIN sale s USING (sale_id) WHERE o.sale_id = $1 AND o.rid = ANY($2)`,
-      [saleId, texts(payments.map((payment) => payment.rid))],
+      [saleId, ...columnsOf(payments, 'rid')],
     );
     const newRids = new Map(
       rows.map(({ rid, accountId, secret }) => [rid, reacquiredId(saleId, secret, accountId, rid)]),
     );
+    const late = payments.map(({ paymentId, rid }) => ({ paymentId, rid, newRid: newRids.get(rid)! }));
     await tx.query(
       `INSERT INTO reacquisition (payment_id, sale_id, rid, new_rid, state)
        SELECT n.payment_id, $1, n.rid, n.new_rid, 'WAITING' FROM unnest($2::text[], $3::text[], $4::text[]) AS n (payment_id, rid, new_rid) ON CONFLICT DO NOTHING`,
-      [
-        saleId,
-        texts(payments.map((payment) => payment.paymentId)),
-        texts(payments.map((payment) => payment.rid)),
-        texts(payments.map((payment) => newRids.get(payment.rid)!)),
-      ],
+      [saleId, ...columnsOf(late, 'paymentId', 'rid', 'newRid')],
     );
   }
 
   /** Locks the row until the transaction ends. */
   async isWaiting(tx: Transaction, paymentId: string): Promise<boolean> {
-    return (
-      (
-        await tx.query(
-          `SELECT FROM reacquisition WHERE payment_id = $1 AND ${stateIs('state', 'WAITING')} FOR UPDATE`,
-          [paymentId],
-        )
-      ).length > 0
-    );
+    const sql = `SELECT FROM reacquisition WHERE payment_id = $1 AND ${stateIs('state', 'WAITING')} FOR UPDATE`;
+    return (await tx.query(sql, [paymentId])).length > 0;
   }
 
   /**

@@ -1,4 +1,4 @@
-import { packItems, reserveWords, type AttemptResult } from '@floodgate/contracts';
+import { packItems, type AttemptResult } from '@floodgate/contracts';
 import { InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Reacquisition } from './reacquisition.store.js';
@@ -34,7 +34,7 @@ const meanings = {
   overloaded: 'unknown',
   unavailable: 'unknown',
   'outcome-unknown': 'unknown',
-} as const satisfies Record<(typeof reserveWords)[number], ReserveOutcome['answer']>;
+} as const satisfies Record<AttemptResult['word'], ReserveOutcome['answer']>;
 
 /** Reserves units through the same request as any buyer, for a buyer whose money came late. */
 @Injectable()
@@ -43,20 +43,14 @@ export class ReserveClient {
 
   async reserve({ saleId, lane, newRid, accountId, ipHash, items }: Reacquisition): Promise<ReserveOutcome> {
     const attempt = { rid: newRid, accountId, ipHash, gate: 'readmitted' as const, items: packItems(items) };
-    let result: AttemptResult | undefined;
+    const vector = { saleId, lane, deadlineAtMs: Date.now() + goodForMs, attempts: [attempt] };
     try {
-      result = (
-        await this.client.ask(
-          'reserve',
-          { saleId, lane, deadlineAtMs: Date.now() + goodForMs, attempts: [attempt] },
-          { timeoutMs },
-        )
-      ).results[0];
+      const [result] = (await this.client.ask('reserve', vector, { timeoutMs })).results;
+      return result ? { answer: meanings[result.word], word: result.word } : { answer: 'unknown', word: 'no result' };
     } catch (error) {
       if (error instanceof RequestError || error instanceof InfrastructureError)
         return { answer: 'unknown', word: error.message };
       throw error;
     }
-    return result ? { answer: meanings[result.word], word: result.word } : { answer: 'unknown', word: 'no result' };
   }
 }

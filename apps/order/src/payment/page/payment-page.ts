@@ -33,8 +33,8 @@ export class PaymentPage {
   async use(ask: Ask<'use-payment-page'>): Promise<Answer<'use-payment-page'>> {
     const payment = await this.find(ask.paymentId);
     if (!payment) return refuse('NOT_FOUND', 'There is no such payment.');
-    if (!isOpen(payment)) return accept(await this.view(payment, null));
-    if (ask.provider === null) return accept(await this.view(await this.lookedAt(payment), null));
+    if (!isOpen(payment)) return accept(this.view(payment, null));
+    if (ask.provider === null) return accept(this.view(await this.lookedAt(payment), null));
     this.asked.set(ask.paymentId, true);
     return payment.provider === ask.provider ? this.payHere(payment, ask) : this.change(payment, ask);
   }
@@ -61,9 +61,9 @@ export class PaymentPage {
   ): Promise<Outcome<View.PaymentPageView>> {
     const provider = this.providers.of(payment);
     if (!(provider instanceof WalletProvider))
-      return accept(await this.view(payment, { kind: 'address', url: payment.redirectUrl ?? '' }));
+      return accept(this.view(payment, { kind: 'address', url: payment.redirectUrl ?? '' }));
     try {
-      return accept(await this.view(payment, await provider.wayFor(paymentOrderOf(payment), { device, ip, code })));
+      return accept(this.view(payment, await provider.wayFor(paymentOrderOf(payment), { device, ip, code })));
     } catch (error) {
       if (error instanceof PaymentRefusedError)
         return refuse('INVALID_TRANSITION', `${provider.name} does not take this payment. Choose another way to pay.`);
@@ -90,7 +90,7 @@ export class PaymentPage {
     return (await this.payments.findAll([paymentId]))[0] ?? null;
   }
 
-  private async view(payment: KnownPayment, way: View.PaymentWay | null): Promise<View.PaymentPageView> {
+  private view(payment: KnownPayment, way: View.PaymentWay | null): View.PaymentPageView {
     const amount = moneyOf(payment);
     return {
       paymentId: payment.paymentId,

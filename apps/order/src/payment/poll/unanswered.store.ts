@@ -62,7 +62,6 @@ export class UnansweredStore {
     const rows = await this.database.query<{ provider: string; count: number }>({
       name: 'unanswered-waiting',
       text: `SELECT provider, count(*)::int AS count FROM payment WHERE state = 'OPEN' AND next_ask_at <= statement_timestamp() GROUP BY provider`,
-      values: [],
     });
     return new Map(rows.map(({ provider, count }) => [provider, count]));
   }

@@ -14,8 +14,7 @@ import {
   type RaceAction,
 } from './payment-race.js';
 import { PaymentStore, type KnownPayment, type PaymentMove, type PaymentStanding } from '../payment.store.js';
-import { NoteRefunds } from '../refund/note-refunds.js';
-import type { RefundNews } from '../refund/refund-news.store.js';
+import { NoteRefunds, type RefundNews } from '../refund/note-refunds.js';
 
 /** The outcome of a notice: one that was found without reading the order, or an action of the table in payment-race.ts. */
 export type NoticeOutcome = EarlyOutcome | RaceAction;
@@ -88,7 +87,7 @@ export class LaneNoticeHandler {
       // writes at the same time.
       if (next !== standing.state)
         moves.push({ paymentId, from: standing.state, to: next, pays: standing.pays || action === 'mark-paid' });
-      decisions.push({ action, payment, standing });
+      decisions.push({ action, standing });
     }
     await this.payments.move(tx, moves);
     await this.refunds.whole(tx, refunded);

@@ -12,14 +12,14 @@ import { LaneNoticeHandler, type NoticeOutcome, type PaymentNotice } from './lan
 import { PaymentEventStore } from './payment-event.store.js';
 import type { ProviderNotice, ProviderPayment } from '../provider/payment-provider.js';
 import { earlyOutcomes, type EarlyOutcome } from './payment-race.js';
-import { PaymentStore, type KnownPayment } from '../payment.store.js';
+import { PaymentStore } from '../payment.store.js';
 import { PurgedPayments } from './purged-payments.js';
 
 /**
  * The lane is locked while its notices are handled, so a second transaction would only wait. In a rush, notices that
  * come within 50 ms share one, on a busy machine within 200 ms.
  */
-const togetherInLane: BatcherOptions = {
+export const togetherInLane: BatcherOptions = {
   sizeMax: 256,
   batchesInFlightMax: 1,
   gathers: true,
@@ -33,7 +33,7 @@ const isAlarming = (outcome: NoticeOutcome): boolean =>
 @Injectable()
 export class NoticeHandler {
   private readonly log = createLogger('payment');
-  private readonly finder: Batcher<string, KnownPayment | null>;
+  private readonly finder = new Batcher((paymentIds: string[]) => this.payments.findAll(paymentIds), togetherFound);
   private readonly lanes = new Batchers<LaneKey, PaymentNotice, NoticeOutcome>(
     ([saleId, lane], all) => this.laneHandler.handle(saleId, lane, all),
     togetherInLane,
@@ -44,10 +44,8 @@ export class NoticeHandler {
     private readonly laneHandler: LaneNoticeHandler,
     private readonly events: PaymentEventStore,
     private readonly purged: PurgedPayments,
-    payments: PaymentStore,
-  ) {
-    this.finder = new Batcher((paymentIds) => payments.findAll(paymentIds), togetherFound);
-  }
+    private readonly payments: PaymentStore,
+  ) {}
 
   /**
    * Resolves with the outcome after the commit, also if the notice is refused. Throws only if the database is
@@ -91,10 +89,8 @@ export class NoticeHandler {
   private async noteUnknown(provider: string, notice: ProviderNotice): Promise<NoticeOutcome> {
     const outcome = (await this.purged.settle(provider, notice)) ?? 'unknown-payment';
     return this.database.transaction(async (tx) => {
-      const {
-        fresh: [received],
-        altered,
-      } = await this.events.receive(tx, [{ provider, notice }]);
+      const { fresh, altered } = await this.events.receive(tx, [{ provider, notice }]);
+      const [received] = fresh;
       if (!received) return altered.length > 0 ? 'altered' : 'repeated';
       await this.events.noteOutcomes(tx, new Map([[received, outcome]]));
       return outcome;

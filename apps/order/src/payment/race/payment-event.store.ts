@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { columnsOf } from '../columns-of.js';
 import type { ProviderNotice } from '../provider/payment-provider.js';
 
 /** A notice and the provider that sent it. */
@@ -9,10 +10,9 @@ export interface ReceivedNotice {
   notice: ProviderNotice;
 }
 
-/** Notices, sorted by whether they were recorded before. */
+/** The notices that are not mere repetitions. */
 export interface SortedNotices<T extends ReceivedNotice> {
   fresh: T[];
-  repeated: T[];
   /** The event was recorded before with other content: one of the two is wrong, and the first one counts. */
   altered: T[];
 }
@@ -40,11 +40,11 @@ export class PaymentEventStore {
   async receive<T extends ReceivedNotice>(tx: Transaction, received: readonly T[]): Promise<SortedNotices<T>> {
     const fresh = await this.recordNew(tx, received);
     const known = received.filter((one) => !fresh.includes(one));
-    if (known.length === 0) return { fresh, repeated: [], altered: [] };
+    if (known.length === 0) return { fresh, altered: [] };
     const first = await this.read(tx, known);
     const altered = known.filter((one) => factsOf(one.notice) !== first.get(nameOf(one)));
     await this.noteAltered(tx, altered);
-    return { fresh, repeated: known.filter((one) => !altered.includes(one)), altered };
+    return { fresh, altered };
   }
 
   /** Every notice that {@link receive} returned as fresh needs an outcome. */
@@ -74,9 +74,7 @@ export class PaymentEventStore {
         ON CONFLICT DO NOTHING RETURNING provider, event_id AS "eventId"`,
       values: [
         texts(received.map(({ provider }) => provider)),
-        texts(notices.map((n) => n.id)),
-        texts(notices.map((n) => n.paymentId)),
-        texts(notices.map((n) => n.type)),
+        ...columnsOf(notices, 'id', 'paymentId', 'type'),
         numbers(notices.map((n) => n.amount.amount)),
         texts(notices.map(factsOf)),
       ],

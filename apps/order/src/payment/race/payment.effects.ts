@@ -4,16 +4,17 @@ import { OrderStore } from '../../purchase/order/order.store.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
 import { ReacquisitionStore } from '../late-money/reacquisition.store.js';
 import { raceActions, raceStateOf, type RaceAction } from './payment-race.js';
-import type { PaymentRow, PaymentStanding } from '../payment.store.js';
+import type { PaymentStanding } from '../payment.store.js';
 import { ReplacedPaymentStore } from '../replace/replaced-payment.store.js';
 import { RequestRefund } from '../refund/request-refund.js';
 
 /** One payment's action and the state by which it was decided. */
 export interface Decision {
   action: RaceAction;
-  payment: PaymentRow;
   standing: PaymentStanding;
 }
+
+type Standings = readonly PaymentStanding[];
 
 /** Applies each action of the race table to orders and stock. */
 @Injectable()
@@ -32,18 +33,13 @@ export class PaymentEffects {
    */
   async apply(tx: Transaction, saleId: string, decisions: readonly Decision[]): Promise<void> {
     for (const action of Object.keys(raceActions) as RaceAction[]) {
-      const concerned = decisions.filter((decision) => decision.action === action);
+      const concerned = decisions.filter((one) => one.action === action).map(({ standing }) => standing);
       if (concerned.length > 0) await this.applyOne(tx, saleId, action, concerned);
     }
   }
 
-  private async applyOne(
-    tx: Transaction,
-    saleId: string,
-    action: RaceAction,
-    decisions: readonly Decision[],
-  ): Promise<void> {
-    const rids = decisions.map(({ standing }) => standing.rid);
+  private async applyOne(tx: Transaction, saleId: string, action: RaceAction, payments: Standings): Promise<void> {
+    const rids = ridsOf(payments);
     switch (action) {
       case 'mark-paid': {
         const paid = await this.arbiter.markPaid(tx, saleId, rids);
@@ -52,32 +48,21 @@ export class PaymentEffects {
         await this.replaced.replaceLive(tx, paid);
         // The sale was withdrawn before these payments arrived: their orders were not paid then, so the withdrawal did
         // not refund them.
-        const withdrawn = decisions
-          .filter(({ standing }) => standing.saleWithdrawn)
-          .map(({ standing }) => standing.rid);
-        await this.orders.startRefunding(tx, saleId, withdrawn, 'sale-withdrawn');
+        const withdrawn = payments.filter(({ saleWithdrawn }) => saleWithdrawn);
+        await this.orders.startRefunding(tx, saleId, ridsOf(withdrawn), 'sale-withdrawn');
         return;
       }
       case 'refund':
-        return this.giveBack(tx, saleId, decisions);
+        return this.giveBack(tx, saleId, payments);
       case 'late': {
-        const isReacquired = ({ standing }: Decision) =>
-          standing.latePayment === 'reacquire' && !standing.saleWithdrawn;
-        await this.reacquisitions.decide(
-          tx,
-          saleId,
-          decisions.filter(isReacquired).map(({ standing }) => standing),
-        );
-        return this.giveBack(
-          tx,
-          saleId,
-          decisions.filter((decision) => !isReacquired(decision)),
-        );
+        const reacquired = payments.filter((one) => one.latePayment === 'reacquire' && !one.saleWithdrawn);
+        const refunded = payments.filter((one) => !reacquired.includes(one));
+        await this.reacquisitions.decide(tx, saleId, reacquired);
+        return this.giveBack(tx, saleId, refunded);
       }
       case 'decline': {
-        const released = decisions.filter(({ standing }) => standing.afterDecline === 'release');
-        const releasedRids = released.map(({ standing }) => standing.rid);
-        await this.arbiter.closeOrders(tx, saleId, releasedRids, 'payment-declined');
+        const released = payments.filter(({ afterDecline }) => afterDecline === 'release');
+        await this.arbiter.closeOrders(tx, saleId, ridsOf(released), 'payment-declined');
         return;
       }
       case 'close':
@@ -88,7 +73,7 @@ export class PaymentEffects {
         await this.arbiter.closeOrders(tx, saleId, rids, 'sale-withdrawn');
         return;
       case 'end-refunded':
-        return this.endRefunded(tx, saleId, decisions);
+        return this.endRefunded(tx, saleId, payments);
       case 'note-part':
       case 'reopen-refund':
       case 'report':
@@ -105,23 +90,20 @@ export class PaymentEffects {
    * Closes orders whose payment was refunded without our request. The public API cannot get a new reason for this, and
    * `cancelled-by-buyer` is the nearest one. The buyer's message says that the money was refunded.
    */
-  private async endRefunded(tx: Transaction, saleId: string, decisions: readonly Decision[]): Promise<void> {
-    const rids = decisions.map(({ standing }) => standing.rid);
-    const reason = decisions[0]!.standing.saleWithdrawn ? 'sale-withdrawn' : 'cancelled-by-buyer';
+  private async endRefunded(tx: Transaction, saleId: string, payments: Standings): Promise<void> {
+    const rids = ridsOf(payments);
+    const reason = payments[0]!.saleWithdrawn ? 'sale-withdrawn' : 'cancelled-by-buyer';
     await this.orders.startRefunding(tx, saleId, rids, reason, ['PAID', 'FULFILLED']);
     const closed = await this.arbiter.closeOrders(tx, saleId, rids, reason);
     if (closed.length < rids.length)
       throw new Error(`${rids.length - closed.length} of ${rids.length} refunded orders have changed meanwhile`);
   }
 
-  private async giveBack(tx: Transaction, saleId: string, decisions: readonly Decision[]): Promise<void> {
-    const states = Map.groupBy(decisions, ({ standing }) => raceStateOf(standing.orderState, standing.orderReason));
+  private async giveBack(tx: Transaction, saleId: string, payments: Standings): Promise<void> {
+    const states = Map.groupBy(payments, ({ orderState, orderReason }) => raceStateOf(orderState, orderReason));
     for (const [state, group] of states)
-      await this.refunds.request(
-        tx,
-        saleId,
-        group.map(({ standing }) => standing),
-        `captured while the order was ${state}`,
-      );
+      await this.refunds.request(tx, saleId, group, `captured while the order was ${state}`);
   }
 }
+
+const ridsOf = (payments: Standings): string[] => payments.map(({ rid }) => rid);

@@ -1,6 +1,7 @@
 import type { ItemQuantity, ReleaseReason } from '@floodgate/contracts';
 import { Database, LeasedRows, neverSql, stateIs, type Transaction, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import type { OrderRef } from '../payment.store.js';
 import type { RefundKey } from './refund-id.js';
 
 export interface WaitingRefund extends RefundKey {
@@ -86,7 +87,7 @@ export class RefundStore {
    */
   async partsOf(
     tx: Transaction,
-    order: { saleId: string; rid: string },
+    order: OrderRef,
   ): Promise<{ paymentId: string; provider: string; parts: RefundedPart[] } | null> {
     const rows = await tx.query<{ paymentId: string; provider: string } & RefundedPart>(
       `SELECT p.payment_id AS "paymentId", p.provider, r.amount::float8 AS amount, r.items FROM payment p LEFT JOIN refund r USING (payment_id)
@@ -120,14 +121,12 @@ export class RefundStore {
    * Requests refunds for the payments of all orders in REFUNDING. So code that moves an order to REFUNDING need not
    * handle refunds.
    */
-  async requestForRefundingOrders(): Promise<number> {
+  async requestForRefundingOrders(): Promise<void> {
     const payments = `orders o JOIN ${payingPayment} JOIN ${earlierRefunds} WHERE o.state = 'REFUNDING' AND p.state = 'CAPTURED'`;
-    const rows = await this.database.query({
+    await this.database.query({
       name: 'refund-insert-refunding',
-      text: `${refundRestSql('o.reason', 'WAITING', payments)} LIMIT 500 ON CONFLICT DO NOTHING RETURNING payment_id`,
-      values: [],
+      text: `${refundRestSql('o.reason', 'WAITING', payments)} LIMIT 500 ON CONFLICT DO NOTHING`,
     });
-    return rows.length;
   }
 
   /**
@@ -142,7 +141,6 @@ export class RefundStore {
           SELECT p.payment_id FROM orders o JOIN ${payingPayment}
           WHERE o.state = 'REFUNDING' AND (SELECT count(settled_by) > 0 AND sum(amount) FILTER (WHERE state = 'DONE') >= p.amount
             FROM refund WHERE payment_id = p.payment_id)))`,
-      values: [],
     });
     return this.database.query<{ saleId: string; rid: string; reason: ReleaseReason }>({
       name: 'refund-orders-paid-back',
@@ -185,12 +183,8 @@ export class RefundStore {
   }
 
   /** No job takes this refund any more. Returns its order, or null if the refund is made. */
-  async leaveToShop(
-    tx: Transaction,
-    { paymentId, number }: RefundKey,
-    why: string,
-  ): Promise<{ saleId: string; rid: string } | null> {
-    const [row] = await tx.query<{ saleId: string; rid: string }>({
+  async leaveToShop(tx: Transaction, { paymentId, number }: RefundKey, why: string): Promise<OrderRef | null> {
+    const [row] = await tx.query<OrderRef>({
       name: 'refund-leave-to-shop',
       text: `UPDATE refund SET next_attempt_at = ${neverSql}, last_error = $3, updated_at = clock_timestamp()
         WHERE payment_id = $1 AND number = $2 AND ${stateIs('state', 'WAITING')} RETURNING sale_id AS "saleId", rid`,
@@ -204,7 +198,6 @@ export class RefundStore {
     const rows = await this.database.query<{ count: number }>({
       name: 'refund-failed',
       text: `SELECT count(*)::int AS count FROM refund WHERE state = 'WAITING' AND next_attempt_at = ${neverSql} AND failed_at IS NOT NULL`,
-      values: [],
     });
     return rows[0]?.count ?? 0;
   }

@@ -1,6 +1,7 @@
-import { Database, Jobs, LeasedRows, texts, type Transaction } from '@floodgate/platform';
+import { Database, Jobs, LeasedRows, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { liveSql, paymentColumns, type PaymentRow } from '../payment.store.js';
+import { columnsOf } from '../columns-of.js';
+import { liveSql, paymentColumns, type OrderRef, type PaymentRow } from '../payment.store.js';
 
 export const closeReplacedJob = 'close-replaced-payments';
 
@@ -38,7 +39,7 @@ export class ReplacedPaymentStore {
    * Closes the live payments of these orders, and wakes the job that closes them at their providers. Call it under the
    * lane's lock, which prevents a deadlock: notices lock payments before their orders.
    */
-  async replaceLive(tx: Transaction, orders: readonly { saleId: string; rid: string }[]): Promise<void> {
+  async replaceLive(tx: Transaction, orders: readonly OrderRef[]): Promise<void> {
     if (orders.length === 0) return;
     const replaced = await tx.query({
       name: 'replaced-payment-insert',
@@ -46,7 +47,7 @@ export class ReplacedPaymentStore {
           UPDATE payment p SET state = 'CLOSED', updated_at = clock_timestamp()
           FROM unnest($1::text[], $2::text[]) AS w (sale_id, rid) WHERE p.sale_id = w.sale_id AND p.rid = w.rid AND ${liveSql} RETURNING p.payment_id)
         INSERT INTO replaced_payment (payment_id) SELECT payment_id FROM ended RETURNING payment_id`,
-      values: [texts(orders.map((order) => order.saleId)), texts(orders.map((order) => order.rid))],
+      values: columnsOf(orders, 'saleId', 'rid'),
     });
     if (replaced.length > 0) tx.afterCommit(() => this.jobs.wake(closeReplacedJob));
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { numberOfProviderRefund, providerRefundId, refundIdOf, refundKeyOf } from './refund-id.js';
-import { readTotal, type KnownRefund } from './refund-news.store.js';
+import { readTotal, type KnownRefund } from './note-refunds.js';
 
 const refund = (number: number, amount: number, changes: Partial<KnownRefund> = {}): KnownRefund => ({
   number,
