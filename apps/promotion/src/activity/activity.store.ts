@@ -2,7 +2,7 @@ import { accept, refuse, type Activity, type Outcome, type Refusal } from '@floo
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Sale } from '../sale/sale.entity.js';
-import { saleOf, selectSaleSql, type SaleRow } from '../sale/sale.rows.js';
+import { selectSales } from '../sale/sale.rows.js';
 import { SaleStore, type Change, type KeyedRequest } from '../sale/sale.store.js';
 
 /** The sales of a new activity. */
@@ -22,8 +22,8 @@ export class ActivityStore {
   ) {}
 
   /** The sales of an activity. Empty if there is no such activity. */
-  async find(activityId: string): Promise<Sale[]> {
-    return salesOf(await this.database.query<SaleRow>(`${selectSaleSql} WHERE activity_id = $1`, [activityId]));
+  find(activityId: string): Promise<Sale[]> {
+    return selectSales(this.database, 'activity_id = $1', [activityId]);
   }
 
   /**
@@ -102,7 +102,5 @@ export class ActivityStore {
 }
 
 /** Locks the rows in the order of their ids, so that concurrent changes cannot wait for each other. */
-const locked = async (tx: Transaction, condition: string, value: unknown): Promise<Sale[]> =>
-  salesOf(await tx.query<SaleRow>(`${selectSaleSql} WHERE ${condition} ORDER BY id FOR UPDATE`, [value]));
-
-const salesOf = (rows: readonly SaleRow[]): Sale[] => rows.map(saleOf);
+const locked = (tx: Transaction, condition: string, value: unknown): Promise<Sale[]> =>
+  selectSales(tx, `${condition} ORDER BY id FOR UPDATE`, [value]);

@@ -13,8 +13,8 @@ import {
 import { Database, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import type { Sale } from '../sale/sale.entity.js';
-import { saleOf, selectSaleSql, type SaleRow } from '../sale/sale.rows.js';
-import { isRunningFor, judgeEditor } from '../sale/draft/edit-sale.js';
+import { lockSale, selectSales } from '../sale/sale.rows.js';
+import { isRunningFor, judgeEditor, notFound } from '../sale/draft/edit-sale.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { AudienceMembers } from './audience.members.js';
 
@@ -67,12 +67,8 @@ export class AudienceStore {
    */
   async join(saleId: string, accountId: string, code: string): Promise<Outcome<{ saleId: string }>> {
     return this.database.transaction(async (tx) => {
-      const [row] = await tx.query<SaleRow>(
-        `${selectSaleSql} WHERE id = $1 AND state NOT IN ('DRAFT', 'SUBMITTED', 'REJECTED')`,
-        [saleId],
-      );
-      if (!row) return refuse('SALE_NOT_FOUND', 'There is no such sale.');
-      const sale = saleOf(row);
+      const [sale] = await selectSales(tx, `id = $1 AND state NOT IN ('DRAFT', 'SUBMITTED', 'REJECTED')`, [saleId]);
+      if (!sale) return refuse('SALE_NOT_FOUND', 'There is no such sale.');
       const hash = audienceHash(sale.ridSecret, accountId);
       // Admits one guest of a sale at a time, so that guests are numbered in the order of the commits. Gateways ask for the guests after
       // the last number that they know.
@@ -125,9 +121,8 @@ export class AudienceStore {
     const opened = await this.openToGuests(actor, saleId, action);
     if (!opened.ok) return opened;
     return this.database.transaction(async (tx) => {
-      const [row] = await tx.query<SaleRow>(`${selectSaleSql} WHERE id = $1 FOR UPDATE`, [saleId]);
-      if (!row) return refuse('NOT_FOUND', 'There is no such sale.');
-      const sale = saleOf(row);
+      const sale = await lockSale(tx, saleId);
+      if (!sale) return notFound();
       const isApproved = canGrow(sale, actor);
       const editable = judgeEditor(sale, actor, Date.now());
       if (!isApproved && !editable.ok) return editable;

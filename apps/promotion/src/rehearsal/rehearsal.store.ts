@@ -3,7 +3,7 @@ import { accept, isRehearsal, isRehearsalSql, refuse, saleStateAt, type Outcome 
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import type { Sale } from '../sale/sale.entity.js';
-import { insertSale, saleOf, selectSaleSql, type SaleRow } from '../sale/sale.rows.js';
+import { insertSale, lockSale, selectSales } from '../sale/sale.rows.js';
 
 /** Who ended a rehearsal, and the measured reservations per second, or null if they are unknown. */
 export interface End {
@@ -30,7 +30,7 @@ export class RehearsalStore {
   async start(copy: Sale, of: Sale, { besideSales }: { besideSales: boolean }): Promise<Outcome<null>> {
     return this.database.transaction(async (tx) => {
       await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('rehearsal of ' || current_schema(), 0))");
-      const other = await this.openDuring(tx, copy, besideSales);
+      const [other] = await this.openDuring(tx, copy, besideSales);
       if (other) {
         const detail = isRehearsal(other.id)
           ? `The rehearsal ${other.id} is not over. It ends by itself within minutes.`
@@ -54,12 +54,12 @@ export class RehearsalStore {
   /** Ends the rehearsal. Refuses with `NOT_FOUND` if there is no such rehearsal, and with `INVALID_TRANSITION` if it has already ended. */
   async end(id: string, { accountId, reservationsPerSecond }: End): Promise<Outcome<null>> {
     return this.database.transaction(async (tx) => {
-      const [row] = isRehearsal(id) ? await tx.query<SaleRow>(`${selectSaleSql} WHERE id = $1 FOR UPDATE`, [id]) : [];
-      if (!row) return refuse('NOT_FOUND', 'There is no such rehearsal.');
-      if (row.state === 'ENDED') return refuse('INVALID_TRANSITION', 'The rehearsal has ended.', { state: 'ENDED' });
-      const ended: Sale = { ...saleOf(row), state: 'ENDED', version: row.version + 1 };
+      const sale = isRehearsal(id) ? await lockSale(tx, id) : undefined;
+      if (!sale) return refuse('NOT_FOUND', 'There is no such rehearsal.');
+      if (sale.state === 'ENDED') return refuse('INVALID_TRANSITION', 'The rehearsal has ended.', { state: 'ENDED' });
+      const ended: Sale = { ...sale, state: 'ENDED', version: sale.version + 1 };
       // If the arming was never requested, the order service does not know the copy. Then only the row here has to be deleted.
-      if (row.arm_asks === 0) await tx.query('DELETE FROM sale WHERE id = $1', [id]);
+      if (!sale.isCopied) await tx.query('DELETE FROM sale WHERE id = $1', [id]);
       else await tx.query("UPDATE sale SET state = 'ENDED', version = $2 WHERE id = $1", [id, ended.version]);
       const after = { reservationsPerSecond };
       await this.auditLog.add(tx, {
@@ -70,7 +70,7 @@ export class RehearsalStore {
         before: null,
         after,
       });
-      await this.announce(tx, ended, row.arm_asks === 0);
+      await this.announce(tx, ended, !sale.isCopied);
       return accept(null);
     });
   }
@@ -84,13 +84,13 @@ export class RehearsalStore {
     return rows.map(({ id }) => id);
   }
 
-  private async openDuring(tx: Transaction, copy: Sale, besideSales: boolean): Promise<Sale | null> {
-    const [row] = await tx.query<SaleRow>(
-      `${selectSaleSql} WHERE state IN ('APPROVED', 'ARMED', 'PAUSED') AND opens_at < $2 AND closes_at > $1
+  private openDuring(tx: Transaction, copy: Sale, besideSales: boolean): Promise<Sale[]> {
+    return selectSales(
+      tx,
+      `state IN ('APPROVED', 'ARMED', 'PAUSED') AND opens_at < $2 AND closes_at > $1
          AND (${isRehearsalSql('id')} OR NOT $3) ORDER BY opens_at LIMIT 1`,
       [new Date(copy.createdAtMs), new Date(copy.closesAtMs), besideSales],
     );
-    return row ? saleOf(row) : null;
   }
 
   private async announce(tx: Transaction, { id, version, state }: Sale, beforeArming: boolean): Promise<void> {

@@ -1,5 +1,5 @@
 import type { Activity, Shop, StoredSaleState } from '@floodgate/contracts';
-import { isoTime } from '@floodgate/platform';
+import { isoTime, type Database, type Statement, type Transaction } from '@floodgate/platform';
 import type { Proposal, Sale, SaleContent } from './sale.entity.js';
 
 /** A row of the table `sale`, as the Postgres driver returns it. */
@@ -93,11 +93,6 @@ const changing = {
   updated_at: (sale: Sale) => new Date(sale.updatedAtMs),
 };
 
-interface Statement {
-  text: string;
-  values: unknown[];
-}
-
 export const selectSaleSql = `SELECT position, arm_asks, archived, purged_at, ${Object.keys({ ...bornWith, ...changing }).join(', ')},
   (SELECT profile FROM shop WHERE shop.merchant_id = sale.merchant_id) AS shop,
   (SELECT json_strip_nulls(json_build_object('id', a.id, 'title', a.title, 'oneSessionPerBuyer', nullif(a.one_session_per_buyer, false)))
@@ -112,6 +107,16 @@ export const briefSaleSql = selectSaleSql.replace(
 export const publishedSql = `${selectSaleSql}
 WHERE state NOT IN ('DRAFT', 'SUBMITTED', 'REJECTED') AND id > $1 AND closes_at > $2 AND changed_in >= $4::text::xid8
 ORDER BY id LIMIT $3`;
+
+/** The sales that a `WHERE` clause selects. It may go on with `ORDER BY`, `LIMIT` and `FOR UPDATE`. */
+export async function selectSales(from: Database | Transaction, where: string, values?: unknown[]): Promise<Sale[]> {
+  const rows = await from.query<SaleRow>(`${selectSaleSql} WHERE ${where}`, values);
+  return rows.map(saleOf);
+}
+
+/** Reads a sale, and locks its row until the transaction ends. */
+export const lockSale = async (tx: Transaction, id: string): Promise<Sale | undefined> =>
+  (await selectSales(tx, 'id = $1 FOR UPDATE', [id]))[0];
 
 export function insertSale(sale: Sale): Statement {
   const columns = { ...bornWith, ...changing };

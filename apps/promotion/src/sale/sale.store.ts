@@ -12,6 +12,7 @@ import {
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { AudienceMembers } from '../audience/audience.members.js';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
+import { notFound } from './draft/edit-sale.js';
 import { hasSameWords, SaleWords } from './search/sale-words.store.js';
 import { idOfItem, type Sale } from './sale.entity.js';
 import { saleDocument } from './sale.view.js';
@@ -19,8 +20,10 @@ import {
   auditedPart,
   briefSaleSql,
   insertSale,
+  lockSale,
   publishedSql,
   saleOf,
+  selectSales,
   selectSaleSql,
   updateSale,
   type SaleRow,
@@ -123,8 +126,8 @@ export class SaleStore {
   }
 
   async find(id: string): Promise<Sale | null> {
-    const [row] = await this.database.query<SaleRow>(`${selectSaleSql} WHERE id = $1`, [id]);
-    return row ? saleOf(row) : null;
+    const [sale] = await selectSales(this.database, 'id = $1', [id]);
+    return sale ?? null;
   }
 
   /**
@@ -176,9 +179,8 @@ export class SaleStore {
    */
   async change(id: string, change: Change, decide: (sale: Sale) => Outcome<Partial<Sale>>): Promise<Outcome<Sale>> {
     return this.database.transaction(async (tx) => {
-      const [row] = await tx.query<SaleRow>(`${selectSaleSql} WHERE id = $1 FOR UPDATE`, [id]);
-      if (!row) return refuse('NOT_FOUND', 'There is no such sale.');
-      const sale = saleOf(row);
+      const sale = await lockSale(tx, id);
+      if (!sale) return notFound();
       const decision = decide(sale);
       return decision.ok ? accept(await this.write(tx, sale, change, decision.value)) : decision;
     });
@@ -199,9 +201,8 @@ export class SaleStore {
   /** Deletes a sale with its audience, unless `judge` refuses. Refuses with `NOT_FOUND` if there is no such sale. */
   async delete(id: string, accountId: string, judge: (sale: Sale) => Outcome<null>): Promise<Outcome<null>> {
     return this.database.transaction(async (tx) => {
-      const [row] = await tx.query<SaleRow>(`${selectSaleSql} WHERE id = $1 FOR UPDATE`, [id]);
-      if (!row) return refuse('NOT_FOUND', 'There is no such sale.');
-      const sale = saleOf(row);
+      const sale = await lockSale(tx, id);
+      if (!sale) return notFound();
       const judged = judge(sale);
       if (!judged.ok) return judged;
       await this.members.remove(tx, id);

@@ -3,7 +3,7 @@ import { Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { idOfItem } from './sale.entity.js';
-import { saleOf, selectSaleSql, type SaleRow } from './sale.rows.js';
+import { lockSale } from './sale.rows.js';
 
 /** Stores changes of a sale's stock, by operators or because a wave has come: updates the quota that the API shows, and adds an entry to the audit log. */
 @Controller()
@@ -18,9 +18,8 @@ export class StockConsumer {
   async note([message]: DeliveryOf<'promotion.note-stock'>[]): Promise<void> {
     const change = message!.body;
     await this.database.transaction(async (tx) => {
-      const [row] = await tx.query<SaleRow>(`${selectSaleSql} WHERE id = $1 FOR UPDATE`, [change.saleId]);
-      if (!row) throw new Error(`stock of the unknown sale ${change.saleId} has changed`);
-      const sale = saleOf(row);
+      const sale = await lockSale(tx, change.saleId);
+      if (!sale) throw new Error(`stock of the unknown sale ${change.saleId} has changed`);
       const newer = sale.items.map((item) =>
         idOfItem(sale, item) === change.itemId && change.stockVersion > (item.stockVersion ?? 0)
           ? {

@@ -2,9 +2,9 @@ import { Injectable } from '@nestjs/common';
 import { Database, Job } from '@floodgate/platform';
 import { armAgainAfterMs, armLeadMs, checkAgainAfterMs } from './arm-time.js';
 import { PreflightFacts } from '../preflight/preflight.facts.js';
-import { armFault, rowsOf } from '../preflight/preflight.js';
+import { armFault } from '../preflight/preflight.js';
 import type { Sale } from '../sale.entity.js';
-import { saleOf, selectSaleSql, type SaleRow } from '../sale.rows.js';
+import { selectSales } from '../sale.rows.js';
 import { SaleStore } from '../sale.store.js';
 
 const everyMs = 1_000;
@@ -40,45 +40,34 @@ export class ArmJob {
    * Checks a few due sales, because a sale may need a megabyte of memory, and requests the arming of those that pass their checklist. For a
    * sale that fails, the reason is stored. The sale is checked again soon, but after the sales that were not checked yet. No row is locked
    * during the checklist, because it asks other services. A sale that changes during this time is skipped.
-   * @param nowMs the time by Postgres's clock if absent. A fast clock of this process could make sales seem to have ended
+   * @param atMs the time by Postgres's clock if absent. A fast clock of this process could make sales seem to have ended
    * @returns the ids of the sales whose arming was requested, and how many sales were checked
    */
-  async armDue(nowMs?: number): Promise<ArmRound> {
-    return this.armDueAt(nowMs ?? (await this.database.query<{ atMs: number }>(clockSql))[0]!.atMs);
-  }
-
-  private async armDueAt(nowMs: number): Promise<ArmRound> {
-    const due = await this.database.query<SaleRow>(
-      `${dueSql} ORDER BY held_back_at NULLS FIRST, opens_at LIMIT 5`,
-      dueTimes(nowMs),
-    );
+  async armDue(atMs?: number): Promise<ArmRound> {
+    const nowMs = atMs ?? (await this.database.query<{ atMs: number }>(clockSql))[0]!.atMs;
+    const times = [new Date(nowMs), new Date(nowMs + armLeadMs)];
+    const due = await selectSales(this.database, `${isDue} ORDER BY held_back_at NULLS FIRST, opens_at LIMIT 5`, times);
     if (due.length === 0) return { lookedAt: 0, asked: [] };
     const faults = new Map(
-      await Promise.all(due.map(async (row) => [row.id, await this.faultOf(saleOf(row), nowMs)] as const)),
+      await Promise.all(due.map(async (sale) => [sale.id, await this.faultOf(sale, nowMs)] as const)),
     );
-    const versions = new Map(due.map((row) => [row.id, row.version]));
+    const versions = new Map(due.map(({ id, version }) => [id, version]));
     return this.database.transaction(async (tx) => {
-      const rows = await tx.query<SaleRow>(`${dueSql} AND id = ANY($3) ORDER BY id FOR UPDATE SKIP LOCKED`, [
-        ...dueTimes(nowMs),
-        due.map((row) => row.id),
-      ]);
-      const same = rows.filter((row) => versions.get(row.id) === row.version);
-      for (const { id } of same)
-        await tx.query(
-          faults.get(id) ? holdBackSql : passSql,
-          faults.get(id) ? [id, faults.get(id), new Date(nowMs)] : [id, silenceNote],
-        );
-      const passed = same.filter((row) => faults.get(row.id) === null);
-      if (passed.length > 0) await this.sales.askToArm(tx, passed.map(saleOf), nowMs);
-      return { lookedAt: same.length, asked: passed.map((row) => row.id) };
+      const values = [...times, [...versions.keys()]];
+      const locked = await selectSales(tx, `${isDue} AND id = ANY($3) ORDER BY id FOR UPDATE SKIP LOCKED`, values);
+      const same = locked.filter(({ id, version }) => versions.get(id) === version);
+      for (const { id } of same) {
+        if (faults.get(id)) await tx.query(holdBackSql, [id, faults.get(id), new Date(nowMs)]);
+        else await tx.query(passSql, [id, silenceNote]);
+      }
+      const passed = same.filter(({ id }) => faults.get(id) === null);
+      if (passed.length > 0) await this.sales.askToArm(tx, passed, nowMs);
+      return { lookedAt: same.length, asked: passed.map(({ id }) => id) };
     });
   }
 
   private async faultOf(sale: Sale, nowMs: number): Promise<string | null> {
-    return (
-      armFault(rowsOf(sale, await this.facts.gather(sale), nowMs, ({ when }) => when === 'before'))?.slice(0, 500) ??
-      null
-    );
+    return armFault(sale, await this.facts.gather(sale), nowMs, 'before')?.slice(0, 500) ?? null;
   }
 }
 
@@ -89,11 +78,9 @@ const silenceNote = 'Nobody has confirmed the arming yet; it was asked for again
 const waits = [1, 2, 3, 4]
   .map((asks) => `WHEN ${asks} THEN interval '${armAgainAfterMs(asks)} milliseconds'`)
   .join(' ');
-const dueSql = `${selectSaleSql}
-WHERE state = 'APPROVED' AND opens_at <= $2 AND closes_at > $1
+const isDue = `state = 'APPROVED' AND opens_at <= $2 AND closes_at > $1
   AND (held_back_at IS NULL OR held_back_at <= $1::timestamptz - interval '${checkAgainAfterMs} milliseconds')
   AND (arm_asked_at IS NULL OR arm_asked_at <= $1::timestamptz - CASE arm_asks ${waits} ELSE interval '${armAgainAfterMs(5)} milliseconds' END)`;
-const dueTimes = (nowMs: number): Date[] => [new Date(nowMs), new Date(nowMs + armLeadMs)];
 const holdBackSql = 'UPDATE sale SET arm_error = $2, held_back_at = $3 WHERE id = $1';
 // Clears the stored fault of a sale that passes its checklist. If an earlier request was not confirmed, stores a note about that.
 const passSql = `UPDATE sale SET arm_error = CASE WHEN arm_error IS NULL AND arm_asks > 0 THEN $2 WHEN held_back_at IS NULL THEN arm_error END WHERE id = $1`;

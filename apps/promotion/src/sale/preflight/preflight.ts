@@ -5,11 +5,9 @@ import { checks, type Check } from './preflight.checks.js';
 import type { Facts, SaleFacts } from './preflight.facts.js';
 import type { Sale } from '../sale.entity.js';
 
-export type Row = PreflightView['rows'][number];
-
-/** The results of the checks that `which` selects, in the order of the table {@link checks}. */
-export function rowsOf(sale: Sale, facts: Facts, nowMs: number, which: (check: Check) => boolean = () => true): Row[] {
-  return checks.filter(which).map(({ check, fault, fine }) => {
+/** The results of these checks, in their order. */
+function rowsOf(some: readonly Check[], sale: Sale, facts: Facts, nowMs: number): PreflightView['rows'] {
+  return some.map(({ check, fault, fine }) => {
     const found = fault(sale, facts, nowMs);
     return { check, ok: found === null, detail: found ?? fine(sale, facts, nowMs) };
   });
@@ -21,7 +19,7 @@ export function rowsOf(sale: Sale, facts: Facts, nowMs: number, which: (check: C
  */
 export function preflight(sale: Sale, facts: Facts, nowMs: number): PreflightView {
   const rows = [
-    ...rowsOf(sale, facts, nowMs),
+    ...rowsOf(checks, sale, facts, nowMs),
     { check: 'arming', ok: sale.armError === null, detail: sale.armError ?? armingNote(sale, nowMs) },
   ];
   return { ok: rows.every((row) => row.ok), rows };
@@ -44,9 +42,10 @@ export function warnings(sale: Sale, ofSale: SaleFacts, nowMs: number): SaleWarn
     });
 }
 
-/** The failed checks as text for `armError`; null if the sale may be armed. */
-export function armFault(rows: readonly Row[]): string | null {
-  const failed = rows.filter((row) => !row.ok);
+/** The failed checks of one step as text for `armError`; null if the sale may be armed. */
+export function armFault(sale: Sale, facts: Facts, nowMs: number, step: Check['when']): string | null {
+  const due = checks.filter(({ when }) => when === step);
+  const failed = rowsOf(due, sale, facts, nowMs).filter((row) => !row.ok);
   return failed.length === 0
     ? null
     : `Preflight: ${failed.map(({ check, detail }) => `${check}: ${detail}`).join(' ')}`;

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { foundMax, isRehearsalSql } from '@floodgate/contracts';
 import { Database, Job, searchQuery, searchWords, type Transaction } from '@floodgate/platform';
 import type { Sale } from '../sale.entity.js';
-import { saleOf, selectSaleSql, type SaleRow } from '../sale.rows.js';
+import { selectSales } from '../sale.rows.js';
 
 /** Postgres accepts less than a megabyte of words. In a sale with more, the last items are found only by the words of earlier ones. */
 const wordsLengthMax = 250_000;
@@ -40,12 +40,13 @@ export class SaleWords {
       `DELETE FROM sale_words WHERE sale_id IN (SELECT id FROM sale WHERE closes_at < clock_timestamp() - interval '2 days')`,
     );
     while (!stopping.aborted) {
-      const rows = await this.database.query<SaleRow>(
-        `${selectSaleSql} WHERE state NOT IN ('DRAFT', 'SUBMITTED', 'REJECTED') AND closes_at > clock_timestamp() - interval '1 day'
+      const sales = await selectSales(
+        this.database,
+        `state NOT IN ('DRAFT', 'SUBMITTED', 'REJECTED') AND closes_at > clock_timestamp() - interval '1 day'
            AND NOT ${isRehearsalSql('id')} AND NOT EXISTS (SELECT FROM sale_words WHERE sale_id = id) LIMIT 20`,
       );
-      if (rows.length === 0) return;
-      for (const row of rows) await this.note(this.database, saleOf(row));
+      if (sales.length === 0) return;
+      for (const sale of sales) await this.note(this.database, sale);
     }
   }
 }
