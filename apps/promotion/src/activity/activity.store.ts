@@ -56,7 +56,7 @@ export class ActivityStore {
       );
       const sales: Sale[] = copies.map((copy) => ({ ...copy, activity }));
       for (const copy of sales) await this.sales.add(tx, copy);
-      const change = { accountId, action: 'join-activity', reason: null };
+      const change = { accountId, action: 'join-activity' };
       for (const draft of drafts) sales.push(await this.sales.write(tx, draft, change, { activity }));
       return accept({ sales, isNew: true });
     });

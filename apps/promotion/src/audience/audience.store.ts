@@ -106,7 +106,7 @@ export class AudienceStore {
   private async openToGuests(actor: Actor, saleId: string, action: string): Promise<Outcome<unknown>> {
     const sale = await this.sales.find(saleId);
     if (!sale?.audience || sale.audience.byCode || !canGrow(sale, actor)) return accept(null);
-    const change = { accountId: actor.accountId, action, reason: null };
+    const change = { accountId: actor.accountId, action };
     return this.sales.change(saleId, change, ({ audience }) =>
       accept({ audience: audience && { ...audience, byCode: true } }),
     );
@@ -134,14 +134,7 @@ export class AudienceStore {
              updated_at = clock_timestamp() WHERE id = $1`,
           [saleId, JSON.stringify(audience), actor.accountId],
         );
-      await this.auditLog.add(tx, {
-        accountId: actor.accountId,
-        action,
-        subject: saleId,
-        reason: null,
-        before: null,
-        after: { ...result },
-      });
+      await this.auditLog.add(tx, { accountId: actor.accountId, action, subject: saleId, after: { ...result } });
       return accept(result);
     });
   }

@@ -55,7 +55,7 @@ export class AccountDataStore {
         );
         found[place] = rows.map(({ row: one }) => one);
       }
-      await this.note(tx, 'export-person', accountId, actor);
+      await this.auditLog.add(tx, { accountId: actor, action: 'export-person', subject: accountId });
       return found;
     });
   }
@@ -75,7 +75,7 @@ export class AccountDataStore {
       if (blocked.length > 0) kept.push({ place: 'promotion.block_list', reason: 'the account is blocked' });
       for (const [place, { where, erase }] of Object.entries(places) as [Place, { where: string; erase: string }][])
         if (!kept.some((one) => one.place === place)) await tx.query(`${erase} WHERE ${where} AND ${allTyped}`, values);
-      await this.note(tx, 'erase-person', accountId, actor);
+      await this.auditLog.add(tx, { accountId: actor, action: 'erase-person', subject: accountId });
       const acted = await tx.query(
         `SELECT FROM audit_log WHERE action <> 'refused' AND account_id = (SELECT pseudonym FROM pseudonym WHERE account_id = $1) LIMIT 1`,
         [accountId],
@@ -84,10 +84,6 @@ export class AccountDataStore {
       if (kept.length === 0) await this.pseudonyms.forget(tx, accountId);
       return kept;
     });
-  }
-
-  private async note(tx: Transaction, action: string, subject: string, accountId: string): Promise<void> {
-    await this.auditLog.add(tx, { accountId, action, subject, reason: null, before: null, after: null });
   }
 
   private async valuesOf(tx: Transaction, accountId: string): Promise<[string, string, string]> {

@@ -13,15 +13,9 @@ export class AuditLogController {
 
   /** The entries, newest first. Refuses an invalid cursor with `INVALID_REQUEST`. */
   @Answers('list-audit-log')
-  async list({
-    limit,
-    cursor,
-    accountId = null,
-    subject = null,
-  }: Ask<'list-audit-log'>): Promise<Answer<'list-audit-log'>> {
-    if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) {
-      return refuseCursor();
-    }
+  async list(ask: Ask<'list-audit-log'>): Promise<Answer<'list-audit-log'>> {
+    const { limit, cursor, accountId = null, subject = null } = ask;
+    if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
     const { items, next } = await this.log.page({ accountId, subject }, cursor, limit);
     return accept({ items, nextCursor: next });
   }

@@ -18,6 +18,9 @@ export interface AuditEntry {
   after: Record<string, unknown> | null;
 }
 
+/** An entry as callers give it. Absent means null. */
+type NewEntry = Pick<AuditEntry, 'accountId' | 'action' | 'subject'> & Partial<AuditEntry>;
+
 /** An entry from another service. It may arrive twice, with the same `sourceId`. */
 export interface ToldEntry extends AuditEntry {
   sourceId: string;
@@ -39,19 +42,13 @@ export class AuditLogStore {
    * Adds an entry. Of `before` and `after`, only the top-level fields that differ are stored. If one of them is null, all fields of the
    * other are stored.
    */
-  async add(tx: Transaction, named: AuditEntry): Promise<void> {
-    const entry = await this.concealed(tx, named);
+  async add(tx: Transaction, given: NewEntry): Promise<void> {
+    const entry = await this.concealed(tx, { reason: null, before: null, after: null, ...given });
+    const { accountId, action, subject, reason } = entry;
     const { before, after } = differences(entry.before, entry.after);
     await tx.query(
       'INSERT INTO audit_log (account_id, action, subject, reason, before, after) VALUES ($1, $2, $3, $4, $5, $6)',
-      [
-        entry.accountId,
-        entry.action,
-        entry.subject,
-        entry.reason,
-        before && JSON.stringify(before),
-        after && JSON.stringify(after),
-      ],
+      [accountId, action, subject, reason, before && JSON.stringify(before), after && JSON.stringify(after)],
     );
   }
 
@@ -59,20 +56,12 @@ export class AuditLogStore {
   async noteTold(named: ToldEntry, tx?: Transaction): Promise<void> {
     if (!tx) return this.database.transaction((own) => this.noteTold(named, own));
     const entry = await this.concealed(tx, named);
+    const { sourceId, atMs, accountId, action, subject, reason } = entry;
     const { before, after } = differences(entry.before, entry.after);
     await tx.query(
       `INSERT INTO audit_log (source_id, at, account_id, action, subject, reason, before, after) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
        ON CONFLICT (source_id) DO NOTHING`,
-      [
-        entry.sourceId,
-        new Date(entry.atMs),
-        entry.accountId,
-        entry.action,
-        entry.subject,
-        entry.reason,
-        storable(before),
-        storable(after),
-      ],
+      [sourceId, new Date(atMs), accountId, action, subject, reason, storable(before), storable(after)],
     );
   }
 
@@ -141,28 +130,10 @@ FROM audit_log a WHERE ($1::bigint IS NULL OR a.id < $1)
   AND ($4::text IS NULL OR a.subject IN ($4, (SELECT pseudonym FROM pseudonym WHERE pseudonym.account_id = $4)))
 ORDER BY a.id DESC LIMIT $2`;
 
-const viewOf = ({
-  id,
-  at,
-  accountId,
-  action,
-  subject,
-  reason,
-  before,
-  after,
-  hash,
-  intact,
-}: EntryRow): AuditLogEntryView => ({
+const viewOf = ({ id, at, ...entry }: EntryRow): AuditLogEntryView => ({
   id: String(id),
   at: isoTime(at.getTime()),
-  accountId,
-  action,
-  subject,
-  reason,
-  before,
-  after,
-  hash,
-  intact,
+  ...entry,
 });
 
 /** Postgres does not store U+0000 in JSON, but every entry of another service must be stored. So this character is replaced. */

@@ -31,12 +31,6 @@ export class PseudonymStore {
     return new Map(rows.map(({ accountId, pseudonym }) => [pseudonym, accountId]));
   }
 
-  /** The account's pseudonym. Null if no entry names the account, or if the account was erased. */
-  async find(tx: Transaction, accountId: string): Promise<string | null> {
-    const [row] = await tx.query<Row>(`SELECT ${columns} FROM pseudonym WHERE account_id = $1`, [accountId]);
-    return row?.pseudonym ?? null;
-  }
-
   async forget(tx: Transaction, accountId: string): Promise<void> {
     await tx.query('DELETE FROM pseudonym WHERE account_id = $1', [accountId]);
   }

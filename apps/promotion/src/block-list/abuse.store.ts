@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Ask } from '@floodgate/contracts';
-import { Database, retention, type Transaction } from '@floodgate/platform';
+import { Database, isoTime, retention, type Transaction } from '@floodgate/platform';
 import { AuditLogStore, platformAccount } from '../audit-log/audit-log.store.js';
 import { SwitchStore } from '../switches/switch.store.js';
 import { BlockListStore } from './block-list.store.js';
@@ -33,20 +33,8 @@ export class AbuseStore {
       for (const abuse of abuses.toSorted((a, b) => compare(a.accountId, b.accountId) || compare(a.saleId, b.saleId)))
         await this.count(tx, abuse);
       for (const { accountId, operation, path, count, firstMs, lastMs } of forbidden) {
-        const after = {
-          path: plainPath(path),
-          count,
-          firstAt: new Date(firstMs).toISOString(),
-          lastAt: new Date(lastMs).toISOString(),
-        };
-        await this.auditLog.add(tx, {
-          accountId,
-          action: 'refused',
-          subject: operation,
-          reason: 'FORBIDDEN',
-          before: null,
-          after,
-        });
+        const after = { path: plainPath(path), count, firstAt: isoTime(firstMs), lastAt: isoTime(lastMs) };
+        await this.auditLog.add(tx, { accountId, action: 'refused', subject: operation, reason: 'FORBIDDEN', after });
       }
       return true;
     });

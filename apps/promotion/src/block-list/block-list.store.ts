@@ -35,11 +35,8 @@ export class BlockListStore {
   ) {}
 
   /** The account's block, or null if it has none now. */
-  async find(accountId: string): Promise<BlockView | null> {
-    const [row] = await this.database.query<BlockRow>(
-      `${selectSql} WHERE ${isPersonSql} AND ${holdsSql} ORDER BY version DESC`,
-      [accountId],
-    );
+  async find(accountId: string, from: Database | Transaction = this.database): Promise<BlockView | null> {
+    const [row] = await from.query<BlockRow>(blockSql, [accountId]);
     return row ? viewOf(row) : null;
   }
 
@@ -82,14 +79,7 @@ export class BlockListStore {
          WHERE b.account_id = lifted.account_id RETURNING b.*`,
         [accountId],
       );
-      await this.auditLog.add(tx, {
-        accountId: actor,
-        action: 'unblock',
-        subject: accountId,
-        reason: null,
-        before: { ...before },
-        after: null,
-      });
+      await this.auditLog.add(tx, { accountId: actor, action: 'unblock', subject: accountId, before: { ...before } });
       await this.tell(tx, ...rows);
       return accept(null);
     });
@@ -110,10 +100,7 @@ export class BlockListStore {
    */
   private async lock(tx: Transaction, accountId: string): Promise<BlockView | null> {
     await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('block list of ' || current_schema(), 0))");
-    const [row] = await tx.query<BlockRow>(`${selectSql} WHERE ${isPersonSql} AND ${holdsSql} ORDER BY version DESC`, [
-      accountId,
-    ]);
-    return row ? viewOf(row) : null;
+    return this.find(accountId, tx);
   }
 
   private async tell(tx: Transaction, ...rows: BlockRow[]): Promise<void> {
@@ -125,6 +112,7 @@ const selectSql = 'SELECT account_id, version, blocked, reason, until, actor, bl
 /** Whether a row is about the person `$1`. Earlier releases have stored one row for each spelling. */
 const isPersonSql = `${personSql('account_id')} = ${personSql('$1::text')}`;
 const holdsSql = '(blocked AND (until IS NULL OR until > clock_timestamp()))';
+const blockSql = `${selectSql} WHERE ${isPersonSql} AND ${holdsSql} ORDER BY version DESC`;
 /** Contains the time, so that versions still increase after a backup was restored. Gateways keep the newest version of each block. */
 const nextVersionSql =
   '(SELECT greatest(coalesce(max(version), 0) + 1, (extract(epoch FROM clock_timestamp()) * 1000)::bigint) FROM block_list)';

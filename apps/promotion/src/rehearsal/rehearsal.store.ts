@@ -38,14 +38,8 @@ export class RehearsalStore {
         return refuse('INVALID_TRANSITION', detail, { state: saleStateAt(other, copy.createdAtMs) });
       }
       await tx.query(insertSale(copy));
-      await this.auditLog.add(tx, {
-        accountId: copy.editedBy,
-        action: 'start-rehearsal',
-        subject: of.id,
-        reason: null,
-        before: null,
-        after: { rehearsal: copy.id, besideSales },
-      });
+      const after = { rehearsal: copy.id, besideSales };
+      await this.auditLog.add(tx, { accountId: copy.editedBy, action: 'start-rehearsal', subject: of.id, after });
       await this.announce(tx, copy, true);
       return accept(null);
     });
@@ -61,14 +55,11 @@ export class RehearsalStore {
       // If the arming was never requested, the order service does not know the copy. Then only the row here has to be deleted.
       if (!sale.isCopied) await tx.query('DELETE FROM sale WHERE id = $1', [id]);
       else await tx.query("UPDATE sale SET state = 'ENDED', version = $2 WHERE id = $1", [id, ended.version]);
-      const after = { reservationsPerSecond };
       await this.auditLog.add(tx, {
         accountId,
         action: 'end-rehearsal',
         subject: id,
-        reason: null,
-        before: null,
-        after,
+        after: { reservationsPerSecond },
       });
       await this.announce(tx, ended, !sale.isCopied);
       return accept(null);

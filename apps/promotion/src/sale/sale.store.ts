@@ -62,7 +62,7 @@ interface SaleFilter {
 export interface Change {
   accountId: string;
   action: string;
-  reason: string | null;
+  reason?: string | null;
 }
 
 /** Stores the sales. Each change writes the sale's row, its audit log entry and the message to other services in one transaction. */
@@ -99,14 +99,8 @@ export class SaleStore {
   async add(tx: Transaction, sale: Sale): Promise<void> {
     await tx.query(insertSale(sale));
     if (sale.audience) await this.members.add(tx, sale, sale.audience.accounts);
-    await this.auditLog.add(tx, {
-      accountId: sale.merchantId,
-      action: 'create',
-      subject: sale.id,
-      reason: null,
-      before: null,
-      after: auditedPart(sale),
-    });
+    const after = auditedPart(sale);
+    await this.auditLog.add(tx, { accountId: sale.merchantId, action: 'create', subject: sale.id, after });
   }
 
   private async madeBy(
@@ -211,8 +205,7 @@ export class SaleStore {
         await tx.query('DELETE FROM activity WHERE id = $1 AND NOT EXISTS (SELECT FROM sale WHERE activity_id = $1)', [
           sale.activity.id,
         ]);
-      const entry = { accountId, action: 'delete', subject: id, reason: null, before: auditedPart(sale), after: null };
-      await this.auditLog.add(tx, entry);
+      await this.auditLog.add(tx, { accountId, action: 'delete', subject: id, before: auditedPart(sale) });
       return judged;
     });
   }

@@ -34,7 +34,7 @@ export class ShopStore {
            SELECT id FROM sale WHERE merchant_id = $1 AND closes_at > clock_timestamp() - interval '2 days' ORDER BY id FOR UPDATE)`,
         [merchantId],
       );
-      const entry = { accountId, action: 'save-shop', subject: merchantId, reason: null };
+      const entry = { accountId, action: 'save-shop', subject: merchantId };
       await this.auditLog.add(tx, { ...entry, before: before?.profile ?? null, after: { ...shop } });
     });
   }

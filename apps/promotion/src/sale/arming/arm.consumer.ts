@@ -29,7 +29,7 @@ export class ArmConsumer {
     const fault = armFault(found, facts, facts.clocks.postgres?.atMs ?? found.opensAtMs, 'loaded');
     // The job `arm-sales` requests the arming again, and the next result is checked in the same way.
     if (fault) return this.sales.noteArmError(saleId, fault);
-    const change = { accountId: platformAccount, action: 'arm', reason: null };
+    const change = { accountId: platformAccount, action: 'arm' };
     // Only the stored state decides, not this process's clock. If that clock were fast, the sale could seem to have ended, and would never
     // be armed.
     await this.sales.change(saleId, change, ({ state }) =>

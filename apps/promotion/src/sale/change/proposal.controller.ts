@@ -19,7 +19,7 @@ export class ProposalController {
 
   @Answers('judge-proposal')
   async judge({ actor, saleId, approves, nowMs }: Ask<'judge-proposal'>): Promise<Answer<'judge-proposal'>> {
-    const change = { accountId: actor.accountId, action: approves ? 'approve-change' : 'reject-change', reason: null };
+    const change = { accountId: actor.accountId, action: approves ? 'approve-change' : 'reject-change' };
     const outcome = await this.sales.change(saleId, change, (sale) => {
       if (!maySee(sale, actor)) return notFound();
       return approves ? this.approve(sale, actor, approves.proposedAtMs, nowMs) : reject(sale, actor, nowMs);

@@ -44,7 +44,7 @@ export class DraftController {
     const { actor, saleId, patch, seenVersion, nowMs } = ask;
     const preview = await this.previewUpdate(ask);
     if (!preview.ok) return preview;
-    const change = { accountId: actor.accountId, action: 'update', reason: null };
+    const change = { accountId: actor.accountId, action: 'update' };
     const outcome = await this.sales.change(saleId, change, (sale) =>
       ifSeen(editSale(sale, patch, actor, nowMs), sale, seenVersion, nowMs),
     );
