@@ -5,9 +5,7 @@ import { ActivityStore } from './activity/activity.store.js';
 import { ApprovalController } from './activity/approval.controller.js';
 import { AudienceController } from './audience/audience.controller.js';
 import { AudienceMembers } from './audience/audience.members.js';
-import { AudienceStore } from './audience/audience.store.js';
 import { AccountDataController } from './audit-log/account-data.controller.js';
-import { AccountDataStore } from './audit-log/account-data.store.js';
 import { AuditLogController } from './audit-log/audit-log.controller.js';
 import { AuditLogStore } from './audit-log/audit-log.store.js';
 import { PseudonymStore } from './audit-log/pseudonym.store.js';
@@ -134,7 +132,6 @@ export class AppModule {
         RehearsalJob,
         AuditLogStore,
         PseudonymStore,
-        AccountDataStore,
         PreflightFacts,
         DraftCodes,
         LostData,
@@ -142,7 +139,6 @@ export class AppModule {
         BlockListStore,
         AbuseStore,
         AudienceMembers,
-        AudienceStore,
         SwitchStore,
         ShopStore,
         SaleWords,

@@ -55,7 +55,7 @@ export class AudienceMembers {
   async grow(tx: Transaction, sale: Sale, accounts: readonly string[]): Promise<number> {
     const { id, ridSecret, approvedBy } = sale;
     if (approvedBy === null) return this.add(tx, sale, accounts);
-    // Guests are numbered in the order of the commits: see `AudienceStore.join`.
+    // Guests are numbered in the order of the commits: see `AudienceController.join`.
     await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('guests of ' || $1, 0))", [id]);
     const rows = await tx.query(
       `INSERT INTO audience_guest (sale_id, hash) SELECT $1, hash FROM unnest($2::bigint[]) AS hash
