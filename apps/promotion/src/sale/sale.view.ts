@@ -1,7 +1,7 @@
 import { saleStateAt, type SaleDocument, type SaleSummaryView, type SaleView } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { proposalView } from './change/proposal.view.js';
-import { currencyOf, idOfItem, type Sale } from './sale.entity.js';
+import { currencyOf, idOfItem, type OfferedItem, type Sale, type SaleContent, type SaleItem } from './sale.entity.js';
 import { waveViews } from './waves.js';
 
 /** The sale as staff see it (schema `Sale` of the public API). Its state is the one at the time `nowMs`. */
@@ -10,30 +10,9 @@ export function saleView(sale: Sale, nowMs: number): SaleView {
     id: sale.id,
     state: saleStateAt(sale, nowMs),
     version: sale.version,
-    title: sale.title,
-    ...descriptionOf(sale),
-    merchantId: sale.merchantId,
+    ...termsOf(sale),
     ...(sale.activity ? { activityId: sale.activity.id, activityTitle: sale.activity.title } : {}),
-    mode: sale.mode,
-    opensAt: isoTime(sale.opensAtMs),
-    closesAt: isoTime(sale.closesAtMs),
-    paymentWindowSeconds: sale.paymentWindowSeconds,
-    payment: sale.collectByMs === null ? 'online' : 'at-pickup',
-    ...(sale.collectByMs === null ? {} : { collectBy: isoTime(sale.collectByMs) }),
-    latePayment: sale.latePayment,
-    afterDecline: sale.afterDecline,
-    returns: sale.returns,
-    recipient: sale.recipient,
-    limits: sale.limits,
-    challenge: sale.challenge,
-    codes: sale.codes,
-    items: sale.items.map(
-      ({ number, priceFromMs: _price, waves, wavesAddedAtMs: _times, received: _left, ...item }) => ({
-        id: idOfItem(sale, { number }),
-        ...item,
-        ...(waves ? { waves: waveViews(waves, sale.opensAtMs) } : {}),
-      }),
-    ),
+    items: sale.items.map((item) => ({ id: idOfItem(sale, item), ...offerOf(item, sale) })),
     submittedBy: sale.submittedBy,
     approvedBy: sale.approvedBy,
     createdAt: isoTime(sale.createdAtMs),
@@ -44,6 +23,32 @@ export function saleView(sale: Sale, nowMs: number): SaleView {
     ...(sale.proposal ? { proposal: proposalView(sale, sale.proposal) } : {}),
     ...(sale.purgedAtMs === undefined ? {} : { purgedAt: isoTime(sale.purgedAtMs) }),
   };
+}
+
+/** The fields that a merchant sets, except items and audience. They are the same in requests and answers. */
+export const termsOf = (sale: SaleContent) => ({
+  title: sale.title,
+  ...descriptionOf(sale),
+  merchantId: sale.merchantId,
+  mode: sale.mode,
+  opensAt: isoTime(sale.opensAtMs),
+  closesAt: isoTime(sale.closesAtMs),
+  paymentWindowSeconds: sale.paymentWindowSeconds,
+  payment: sale.collectByMs === null ? ('online' as const) : ('at-pickup' as const),
+  ...(sale.collectByMs === null ? {} : { collectBy: isoTime(sale.collectByMs) }),
+  latePayment: sale.latePayment,
+  afterDecline: sale.afterDecline,
+  returns: sale.returns,
+  recipient: sale.recipient,
+  limits: sale.limits,
+  challenge: sale.challenge,
+  codes: sale.codes,
+});
+
+/** An item as requests and answers have it, without its id. */
+export function offerOf(item: OfferedItem & Partial<SaleItem>, { opensAtMs }: SaleContent) {
+  const { number: _number, priceFromMs: _price, wavesAddedAtMs: _times, received: _left, waves, ...offer } = item;
+  return { ...offer, ...(waves ? { waves: waveViews(waves, opensAtMs) } : {}) };
 }
 
 /** The sale in a brief list: its items are only counted. */
@@ -104,7 +109,7 @@ export function saleDocument(sale: Sale): SaleDocument {
   };
 }
 
-const descriptionOf = ({ description, imageUrls }: Sale): Pick<Sale, 'description' | 'imageUrls'> => ({
+const descriptionOf = ({ description, imageUrls }: SaleContent): Pick<Sale, 'description' | 'imageUrls'> => ({
   ...(description === undefined ? {} : { description }),
   ...(imageUrls === undefined ? {} : { imageUrls }),
 });

@@ -51,7 +51,7 @@ export function waveFaults(
         ? [{ path: `${path}/quota`, message: `is ${item.quota}, but the waves of ${item.skuId} have ${sum} units` }]
         : []),
       ...item.waves.flatMap(({ at }, wave) => {
-        const fault = timeFault(Date.parse(at), { opensAt, closesAt, before: item.waves?.[wave - 1]?.at });
+        const fault = timeFault(Date.parse(at), { opensAt, closesAt }, item.waves?.[wave - 1]?.at);
         return fault
           ? [{ path: `${path}/waves/${wave}/at`, message: `wave ${wave + 1} of ${item.skuId} ${fault}` }]
           : [];
@@ -62,14 +62,7 @@ export function waveFaults(
 
 const unitsText = ({ waves }: SaleInput['items'][number]): string => String(waves?.map(({ units }) => units));
 
-function timeFault(
-  atMs: number,
-  {
-    opensAt,
-    closesAt,
-    before,
-  }: { opensAt?: string | undefined; closesAt?: string | undefined; before?: string | undefined },
-): string | null {
+function timeFault(atMs: number, { opensAt, closesAt }: Partial<SaleInput>, before?: string): string | null {
   const seconds = apartMs / 1_000;
   if (opensAt && atMs < Date.parse(opensAt)) return `must not come before the opening at ${opensAt}`;
   if (closesAt && atMs > Date.parse(closesAt) - apartMs)

@@ -1,9 +1,9 @@
 import { accept, refuse, refuseField, unitsOfWaves, type Outcome, type Refusal } from '@floodgate/contracts';
 import { z } from 'zod';
-import { unbuiltFeatures } from './sale-features.js';
 import { saleInputSchema, type Fault, type SaleInput } from './sale-input.schema.js';
-import type { OfferedItem, SaleContent, SaleItem } from '../sale.entity.js';
-import { moveWaves, storedWaves, waveFaults, waveViews } from '../waves.js';
+import type { OfferedItem, SaleContent } from '../sale.entity.js';
+import { offerOf, termsOf } from '../sale.view.js';
+import { moveWaves, storedWaves, waveFaults } from '../waves.js';
 
 /**
  * Checks the complete body of a sale. Refuses with `INVALID_REQUEST` and every fault in `errors: [{ path, message }]`.
@@ -41,61 +41,11 @@ const isShortened = (audience: unknown): boolean =>
   typeof audience === 'object' && audience !== null && 'omitted' in audience && audience.omitted !== 0;
 
 /** The request body that would create this sale. */
-export function inputOf(content: SaleContent): SaleInput {
-  const {
-    opensAtMs,
-    closesAtMs,
-    title,
-    description,
-    imageUrls,
-    merchantId,
-    mode,
-    paymentWindowSeconds,
-    collectByMs,
-    latePayment,
-    afterDecline,
-    returns,
-    recipient,
-    limits,
-    challenge,
-    codes,
-    items,
-    audience,
-  } = content;
-  return {
-    title,
-    description,
-    imageUrls,
-    merchantId,
-    mode,
-    paymentWindowSeconds,
-    payment: collectByMs === null ? 'online' : 'at-pickup',
-    ...(collectByMs === null ? {} : { collectBy: new Date(collectByMs).toISOString() }),
-    latePayment,
-    afterDecline,
-    returns,
-    recipient,
-    limits,
-    challenge,
-    codes,
-    items: items.map(
-      ({
-        number: _number,
-        priceFromMs: _price,
-        wavesAddedAtMs: _times,
-        received: _left,
-        waves,
-        ...item
-      }: OfferedItem & Partial<SaleItem>) => ({
-        ...item,
-        ...(waves ? { waves: waveViews(waves, opensAtMs) } : {}),
-      }),
-    ),
-    ...(audience ? { audience: { accounts: audience.accounts } } : {}),
-    opensAt: new Date(opensAtMs).toISOString(),
-    closesAt: new Date(closesAtMs).toISOString(),
-  };
-}
+export const inputOf = (content: SaleContent): SaleInput => ({
+  ...termsOf(content),
+  items: content.items.map((item) => offerOf(item, content)),
+  ...(content.audience ? { audience: { accounts: content.audience.accounts } } : {}),
+});
 
 function contentOf(input: SaleInput): SaleContent {
   return {
@@ -150,10 +100,7 @@ function wellFormedPart(raw: unknown): Partial<SaleInput> {
 }
 
 function crossFaults(input: Partial<SaleInput>, merchantId: string, stored?: SaleInput): Fault[] {
-  const faults: Fault[] = unbuiltFeatures(input).map(({ path, feature }) => ({
-    path,
-    message: `${feature} is not built yet`,
-  }));
+  const faults = unbuiltFaults(input);
   if (input.merchantId !== undefined && input.merchantId !== merchantId) {
     faults.push({ path: '/merchantId', message: 'must be the account that asks' });
   }
@@ -162,6 +109,10 @@ function crossFaults(input: Partial<SaleInput>, merchantId: string, stored?: Sal
   }
   return [...faults, ...pickupFaults(input), ...itemFaults(input.items ?? []), ...waveFaults(input, stored?.items)];
 }
+
+/** Features of the public API that do not exist yet are refused, so that a merchant's choice is never accepted and then ignored. */
+export const unbuiltFaults = ({ mode }: Partial<Pick<SaleInput, 'mode'>>): Fault[] =>
+  mode === 'lottery' ? [{ path: '/mode', message: 'lottery is not built yet' }] : [];
 
 /** Orders keep their units until then, and the sale stays in Redis for as long. */
 const collectLaterMaxMs = 90 * 86_400_000;

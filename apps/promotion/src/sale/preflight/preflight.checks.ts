@@ -1,8 +1,7 @@
 import { laterWaves, moneyText, unitsOfWaves } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { ClockReading, Facts } from './preflight.facts.js';
-import { unbuiltFeatures } from '../draft/sale-features.js';
-import { inputOf } from '../draft/sale-input.js';
+import { unbuiltFaults } from '../draft/sale-input.js';
 import { idOfItem, type Sale, type SaleItem } from '../sale.entity.js';
 import { named, placeOf } from './item-names.js';
 import { partlyPayable, unpayable } from './payable-prices.js';
@@ -89,22 +88,15 @@ export const checks: readonly Check[] = [
     check: 'features',
     when: 'before',
     fault: (sale) =>
-      unbuiltFeatures(inputOf(sale))
-        .map(({ feature }) => `${feature} is not built yet`)
+      unbuiltFaults(sale)
+        .map(({ message }) => message)
         .join(', ') || null,
     fine: () => 'Asks for nothing that is not built.',
   },
   {
     check: 'codes',
     when: 'before',
-    fault: (sale, { stock }) =>
-      vouchersOf(sale).length === 0
-        ? null
-        : stock
-          ? sale.codes === 'all'
-            ? missingCodes(sale, stock)
-            : named(sale, withoutCodes(sale, stock), 'without a code')
-          : silent('order'),
+    fault: codeFault,
     // An item needs at least one code. More codes can be imported during the sale, and buyers without a code get a refund. So fewer codes
     // than units prevent the arming only if the merchant has chosen `codes: all`.
     warning: (sale, { stock }) => stock && missingCodes(sale, stock),
@@ -155,7 +147,7 @@ export const checks: readonly Check[] = [
   {
     check: 'loaded-stock',
     when: 'loaded',
-    fault: (sale, facts) => loadedFault(sale, facts),
+    fault: loadedFault,
     fine: (_sale, { lanes }) =>
       lanes?.length ? 'Redis has what Postgres allotted.' : 'Compared as soon as the sale is loaded.',
   },
@@ -192,7 +184,11 @@ function limitFault(sale: Sale, stock: Stock | null): string | null {
   );
 }
 
-const withoutCodes = (sale: Sale, stock: Stock): SaleItem[] => shortOfCodes(sale, stock, 1);
+function codeFault(sale: Sale, { stock }: Facts): string | null {
+  if (vouchersOf(sale).length === 0) return null;
+  if (!stock) return silent('order');
+  return sale.codes === 'all' ? missingCodes(sale, stock) : named(sale, shortOfCodes(sale, stock, 1), 'without a code');
+}
 
 /** Vouchers with too few codes. A voucher needs a code for every unit, but at most `enough` codes. */
 function shortOfCodes(sale: Sale, stock: Stock, enough = Infinity): SaleItem[] {
