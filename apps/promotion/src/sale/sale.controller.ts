@@ -4,6 +4,7 @@ import {
   accept,
   refuse,
   refuseCursor,
+  seesAllSales,
   type Actor,
   type Answer,
   type Ask,
@@ -18,7 +19,7 @@ import { pictureWarnings } from './pictures.js';
 import type { Sale } from './sale.entity.js';
 import { lanesMaxToken, lanesFor } from './sale.lanes.js';
 import { SaleStore } from './sale.store.js';
-import { actionRoles, isOwner, judgeAction, maySee, seesAll } from './sale.transitions.js';
+import { actionRoles, isOwner, judgeAction, maySee } from './sale.transitions.js';
 import { briefView, saleDocument, saleView } from './sale.view.js';
 
 /** Lists sales, changes their state, and checks them before arming. Refusals are return values; exceptions mean that a server is down. */
@@ -39,29 +40,15 @@ export class SaleController {
 
   /** Lists sales, newest first. Merchants see their own sales, other staff see all. Refuses an invalid cursor with `INVALID_REQUEST`. */
   @Answers('list-sales')
-  async list({
-    actor,
-    nowMs,
-    limit,
-    cursor,
-    state = null,
-    merchantId = null,
-    opensFromMs = null,
-    opensUntilMs = null,
-    brief = false,
-  }: Ask<'list-sales'>): Promise<Answer<'list-sales'>> {
-    if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) {
-      return refuseCursor();
-    }
-    if (!seesAll(actor) && !actor.roles.includes('merchant')) return refuse('FORBIDDEN', 'Only staff may list sales.');
-    const own = seesAll(actor) ? merchantId : merchantOf(actor);
+  async list({ actor, limit, cursor, ...filter }: Ask<'list-sales'>): Promise<Answer<'list-sales'>> {
+    const { merchantId = null, brief, nowMs } = filter;
+    if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
+    const seesAll = seesAllSales(actor);
+    if (!seesAll && !actor.roles.includes('merchant')) return refuse('FORBIDDEN', 'Only staff may list sales.');
+    const own = seesAll ? merchantId : merchantOf(actor);
     // Merchants who filter by another merchant get an empty list.
     if (merchantId !== null && own !== merchantId) return accept({ items: [], nextCursor: null });
-    const { sales, next } = await this.sales.page(
-      { merchantId: own, state, nowMs, opensFromMs, opensUntilMs, brief },
-      cursor,
-      limit,
-    );
+    const { sales, next } = await this.sales.page({ ...filter, merchantId: own }, cursor, limit);
     return accept({
       items: sales.map((sale) => ({
         ...(brief ? briefView(sale, nowMs) : saleView(sale, nowMs)),

@@ -3,10 +3,10 @@ import {
   accept,
   isRehearsalSql,
   refuse,
+  type Ask,
   type ChangedPrice,
   type MessageBody,
   type Outcome,
-  type SaleState,
   type StoredSaleState,
 } from '@floodgate/contracts';
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
@@ -49,14 +49,7 @@ export interface KeyedRequest {
 }
 
 /** Which sales a list has. */
-interface SaleFilter {
-  merchantId: string | null;
-  state: SaleState | null;
-  nowMs: number;
-  opensFromMs: number | null;
-  opensUntilMs: number | null;
-  brief: boolean;
-}
+type SaleFilter = Omit<Ask<'list-sales'>, 'actor' | 'limit' | 'cursor'>;
 
 /** The author of a change, for the audit log. */
 export interface Change {
@@ -131,7 +124,7 @@ export class SaleStore {
    * @param before the position after which the page starts (the `next` of the previous page), or null
    */
   async page(
-    { merchantId, state, nowMs, opensFromMs, opensUntilMs, brief }: SaleFilter,
+    { merchantId = null, state = null, nowMs, opensFromMs = null, opensUntilMs = null, brief }: SaleFilter,
     before: string | null,
     limit: number,
   ): Promise<{ sales: Sale[]; next: string | null }> {

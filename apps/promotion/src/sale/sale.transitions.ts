@@ -1,4 +1,5 @@
 import {
+  maySeeSale,
   merchantOf,
   accept,
   refuse,
@@ -23,7 +24,6 @@ export const actionRoles = {
   withdraw: 'operator',
 } as const satisfies Record<SaleAction, string>;
 
-const staffRoles = ['approver', 'operator', 'auditor', 'support'];
 /** Actions that the person who submitted or last edited the sale may not do. */
 const judgements: readonly SaleAction[] = ['approve', 'reject'];
 
@@ -67,10 +67,7 @@ export function judgeAction(
 }
 
 /** Whether the actor may see the sale. Merchants see their own sales, and other staff see all sales. */
-export const maySee = (sale: Pick<Sale, 'merchantId'>, actor: Actor): boolean =>
-  seesAll(actor) || (actor.roles.includes('merchant') && sale.merchantId === merchantOf(actor));
-
-export const seesAll = (actor: Actor): boolean => staffRoles.some((role) => actor.roles.includes(role));
+export const maySee = (sale: Pick<Sale, 'merchantId'>, actor: Actor): boolean => maySeeSale(actor, sale);
 
 /** Whether the actor may change the sale as its merchant. A merchant with another staff role sees more sales, but may not change them. */
 export const isOwner = (sale: Pick<Sale, 'merchantId'>, actor: Actor): boolean =>

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { merchantOf, accept, refuse, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
+import { merchantOf, accept, refuse, refuseField, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { applied } from '../change/changed-fields.js';
 import { pictureWarnings } from '../pictures.js';
@@ -53,13 +53,8 @@ export class DraftController {
 
   /** Returns what `update` would return, but changes nothing. */
   @Answers('preview-sale-update')
-  async previewUpdate({
-    actor,
-    saleId,
-    patch,
-    seenVersion,
-    nowMs,
-  }: Ask<'preview-sale-update'>): Promise<Answer<'preview-sale-update'>> {
+  async previewUpdate(ask: Ask<'preview-sale-update'>): Promise<Answer<'preview-sale-update'>> {
+    const { actor, saleId, patch, seenVersion, nowMs } = ask;
     if (!actor.roles.includes('merchant')) return notAMerchant();
     const sale = await this.sales.find(saleId);
     if (!sale) return notFound();
@@ -78,7 +73,7 @@ export class DraftController {
     const wanted = { ...sale, ...applied(sale, proposal.changes) };
     const { stock } = await this.facts.ofSale(wanted);
     const message = unpayable(wanted, stock?.amounts ?? null);
-    return message ? refuse('INVALID_REQUEST', message, { errors: [{ path: '/items', message }] }) : null;
+    return message ? refuseField('/items', message, message) : null;
   }
 
   /**
