@@ -72,6 +72,16 @@ export class RequestError extends Error {
   }
 }
 
+/** The answer to a request, or null if it got no result. */
+export async function unlessSilent<T>(answer: Promise<T>): Promise<T | null> {
+  try {
+    return await answer;
+  } catch (error) {
+    if (error instanceof RequestError) return null;
+    throw error;
+  }
+}
+
 /** How a consumer treats a failure. {@link classifyFailure} also looks at the error's `cause`, so a wrapped outage is still an outage. */
 export type FailureClass = 'permanent' | 'infrastructure' | 'split' | 'transient';
 

@@ -1,4 +1,4 @@
-import { RequestClient, RequestError } from '@floodgate/platform';
+import { RequestClient, unlessSilent } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Figures } from './digest.text.js';
 
@@ -8,7 +8,7 @@ const reportMs = 15_000;
 const boardMs = 2_000;
 const boardSalesMax = 100;
 
-/** Reads the figures of a sale from the other services. */
+/** Reads the figures of a sale from the other services. If one does not answer, the next run of the job asks again. */
 @Injectable()
 export class FiguresClient {
   constructor(private readonly client: RequestClient) {}
@@ -37,14 +37,5 @@ export class FiguresClient {
           );
     }
     return left;
-  }
-}
-
-async function unlessSilent<T>(answer: Promise<T>): Promise<T | null> {
-  try {
-    return await answer;
-  } catch (error) {
-    if (error instanceof RequestError) return null; // the next run asks again
-    throw error;
   }
 }

@@ -1,5 +1,5 @@
 import { laterWaves, type MessageBody, type SaleDocument, type Wave } from '@floodgate/contracts';
-import { Database, RequestClient, RequestError, type Transaction } from '@floodgate/platform';
+import { Database, RequestClient, unlessSilent, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
 /** An item of a sale, as messages name it. */
@@ -36,16 +36,8 @@ export class SaleStore {
   ) {}
 
   /** Stores an approved sale. Later changes that are already stored stay. */
-  async note({
-    saleId,
-    version,
-    state,
-    title,
-    opensAtMs,
-    closesAtMs,
-    collectByMs,
-    items,
-  }: SaleDocument): Promise<void> {
+  async note(sale: SaleDocument): Promise<void> {
+    const { saleId, version, state, title, opensAtMs, closesAtMs, collectByMs, items } = sale;
     await this.database.transaction(async (tx) => {
       await tx.query(
         'INSERT INTO digest_sale (sale_id, version, state) VALUES ($1, $2, $3) ON CONFLICT (sale_id) DO NOTHING',
@@ -103,20 +95,15 @@ export class SaleStore {
 
   /** Asks promotion for the items of a sale that an earlier release stored without them. Null while promotion does not answer. */
   private async fetchGoods(saleId: string): Promise<Goods[] | null> {
-    try {
-      const ask = { actor: saleReader, saleId, nowMs: Date.now() };
-      const sale = await this.client.ask('get-sale', ask, { timeoutMs: askMs });
-      if (!sale.ok) return null;
-      const items = sale.value.items.map((item) => ({ ...item, itemId: item.id }));
-      return await this.database.transaction(async (tx) => {
-        const goods = newest((await lockGoods(tx, saleId)) ?? [], items);
-        await keepGoods(tx, saleId, goods);
-        return goods;
-      });
-    } catch (error) {
-      if (error instanceof RequestError) return null;
-      throw error;
-    }
+    const ask = { actor: saleReader, saleId, nowMs: Date.now() };
+    const sale = await unlessSilent(this.client.ask('get-sale', ask, { timeoutMs: askMs }));
+    if (!sale?.ok) return null;
+    const items = sale.value.items.map((item) => ({ ...item, itemId: item.id }));
+    return this.database.transaction(async (tx) => {
+      const goods = newest((await lockGoods(tx, saleId)) ?? [], items);
+      await keepGoods(tx, saleId, goods);
+      return goods;
+    });
   }
 }
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { accept, refuse, type Actor, type Outcome, type Refusal } from '@floodgate/contracts';
-import { RequestClient, RequestError } from '@floodgate/platform';
+import { RequestClient, unlessSilent } from '@floodgate/platform';
 import type { Sale } from '../sale.entity.js';
 
 /**
@@ -16,13 +16,8 @@ export class DraftCodes {
 
   /** The number of codes by item id, including items that were removed from the draft. Null if the order service does not answer. */
   async count({ id }: Sale): Promise<Map<string, number> | null> {
-    try {
-      const { codes } = await this.client.ask('check-stock', { saleId: id, skuIds: [] });
-      return new Map(codes.map((row) => [row.itemId, row.codes]));
-    } catch (error) {
-      if (error instanceof RequestError) return null;
-      throw error;
-    }
+    const stock = await unlessSilent(this.client.ask('check-stock', { saleId: id, skuIds: [] }));
+    return stock && new Map(stock.codes.map((row) => [row.itemId, row.codes]));
   }
 
   /**
@@ -33,16 +28,13 @@ export class DraftCodes {
     const untilMs = performance.now() + removalMaxMs;
     const counts = await this.count(sale);
     if (!counts) return codesAreLeft();
-    try {
-      for (const itemId of counts.keys())
-        for (let part = 0, isDone = false; !isDone; part++) {
-          if (performance.now() > untilMs) return codesAreLeft();
-          ({ isDone } = await this.client.ask('remove-codes', { actor, saleId: sale.id, itemId, part }));
-        }
-    } catch (error) {
-      if (error instanceof RequestError) return codesAreLeft();
-      throw error;
-    }
+    for (const itemId of counts.keys())
+      for (let part = 0; ; part++) {
+        if (performance.now() > untilMs) return codesAreLeft();
+        const removed = await unlessSilent(this.client.ask('remove-codes', { actor, saleId: sale.id, itemId, part }));
+        if (!removed) return codesAreLeft();
+        if (removed.isDone) break;
+      }
     return accept(null);
   }
 }

@@ -1,9 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import type { Answer, Ask, LaneRecord, RedisCheck, RequestName, StockCheck } from '@floodgate/contracts';
-import { Database, QueueInspector, RequestClient, RequestError } from '@floodgate/platform';
+import type { LaneRecord, RedisCheck, StockCheck } from '@floodgate/contracts';
+import { Database, QueueInspector, RequestClient, unlessSilent } from '@floodgate/platform';
 import { AudienceMembers } from '../../audience/audience.members.js';
 import type { Sale } from '../sale.entity.js';
-import { saleDocument } from '../sale.view.js';
 
 /** The time `atMs` that another server's clock showed, and when we sent the request and received the answer, by our own monotonic clock. */
 export interface ClockReading {
@@ -45,12 +44,8 @@ export class PreflightFacts {
   async gather(sale: Sale): Promise<Facts> {
     const [ofSale, redis, postgres, brokerFaults, lanes] = await Promise.all([
       this.ofSale(sale),
-      this.timed(() => this.ask('check-redis', {})),
-      this.timed(() =>
-        this.database.query<{ atMs: number }>(
-          'SELECT (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "atMs"',
-        ),
-      ),
+      this.timed(() => unlessSilent(this.client.ask('check-redis', {}))),
+      this.timed(() => this.database.query<{ atMs: number }>(clockSql)),
       // If the broker does not answer, the check `broker` reports that.
       this.inspector.topologyFaults().catch(() => null),
       this.lanesOf(sale),
@@ -69,21 +64,22 @@ export class PreflightFacts {
   }
 
   async ofSale(sale: Sale): Promise<SaleFacts> {
+    const check = this.client.ask('check-stock', {
+      saleId: sale.id,
+      merchantId: sale.merchantId,
+      skuIds: sale.items.map((item) => item.skuId),
+      ...(sale.items[0] ? { currency: sale.items[0].price.currency } : {}),
+    });
     const [stock, audienceEmpty] = await Promise.all([
-      this.ask('check-stock', {
-        saleId: sale.id,
-        merchantId: sale.merchantId,
-        skuIds: sale.items.map((item) => item.skuId),
-        ...(sale.items[0] ? { currency: sale.items[0].price.currency } : {}),
-      }),
+      unlessSilent(check),
       sale.audience ? this.members.isEmpty(sale.id) : false,
     ]);
     return { stock, audienceEmpty };
   }
 
-  private async lanesOf(sale: Sale): Promise<LaneRecord[] | null> {
+  private async lanesOf({ id: saleId, lanes: length }: Sale): Promise<LaneRecord[] | null> {
     const lanes = await Promise.all(
-      Array.from({ length: saleDocument(sale).lanes }, (_, lane) => this.ask('audit-lane', { saleId: sale.id, lane })),
+      Array.from({ length }, (_, lane) => unlessSilent(this.client.ask('audit-lane', { saleId, lane }))),
     );
     const records: LaneRecord[] = [];
     for (const lane of lanes) {
@@ -97,13 +93,6 @@ export class PreflightFacts {
     const sentMs = performance.now();
     return { value: await read(), sentMs, receivedMs: performance.now() };
   }
-
-  private async ask<N extends RequestName>(name: N, body: Ask<N>): Promise<Answer<N> | null> {
-    try {
-      return await this.client.ask(name, body);
-    } catch (error) {
-      if (!(error instanceof RequestError)) throw error;
-      return null; // no answer: the checklist reports that
-    }
-  }
 }
+
+const clockSql = 'SELECT (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS "atMs"';
