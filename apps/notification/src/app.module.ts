@@ -1,15 +1,14 @@
 import { Module, type DynamicModule, type Provider } from '@nestjs/common';
 import { JobsModule, OutboundClient, OutboxModule, PostgresModule, type PostgresOptions } from '@floodgate/platform';
-import { AlertIntake, AlertSecrets } from './alerts/alert.intake.js';
-import { AlertStore } from './alerts/alert.store.js';
+import { AlertIntake } from './alerts/alert.intake.js';
 import { Runbooks } from './alerts/runbooks.js';
-import { WatchdogAway, WatchdogJob } from './alerts/watchdog.job.js';
+import { WatchdogJob } from './alerts/watchdog.job.js';
 import { Channel } from './channels/channel.js';
 import { LogChannel } from './channels/log.channel.js';
 import { MailChannel } from './channels/mail.channel.js';
 import { Mailer } from './channels/mailer.js';
 import { mailOptions, type Config } from './config.js';
-import { DigestJob, DigestOptions } from './digest/digest.job.js';
+import { DigestJob } from './digest/digest.job.js';
 import { DigestStore } from './digest/digest.store.js';
 import { FiguresClient } from './digest/figures.client.js';
 import { BuyerMessage1764000000000 } from './migrations/1764000000000-buyer-message.migration.js';
@@ -28,6 +27,7 @@ import { MovedSaleStore } from './moved/moved-sale.store.js';
 import { ForgetSaleConsumer } from './sale/forget-sale.consumer.js';
 import { NoteSaleConsumer } from './sale/note-sale.consumer.js';
 import { SaleStore } from './sale/sale.store.js';
+import { Settings } from './settings.js';
 import { ChannelCheck } from './team/channel.check.js';
 import { ChannelController } from './team/channel.controller.js';
 import { ChannelDesk } from './team/channel.desk.js';
@@ -36,8 +36,8 @@ import { Sender } from './team/sender.js';
 import { TeamMessageStore } from './team/team-message.store.js';
 import { BuyerDataController } from './tell-buyer/buyer-data.controller.js';
 import { BuyerMessageStore } from './tell-buyer/buyer-message.store.js';
-import { ContactController, MessageOptions } from './tell-buyer/contact.controller.js';
-import { ContactStore, needsAddressesToken } from './tell-buyer/contact.store.js';
+import { ContactController } from './tell-buyer/contact.controller.js';
+import { ContactStore } from './tell-buyer/contact.store.js';
 import { DeliverJob } from './tell-buyer/deliver.job.js';
 import { LetterWriter } from './tell-buyer/letter.writer.js';
 import { LineNews } from './tell-buyer/line-news.js';
@@ -86,7 +86,6 @@ const providers = [
   ChannelCheck,
   ChannelDesk,
   Sender,
-  AlertStore,
   AlertIntake,
   WatchdogJob,
   DigestStore,
@@ -108,16 +107,10 @@ export class AppModule {
 }
 
 function settings(config: Partial<Config>): Provider[] {
-  const { BUYER_LANGUAGE = 'en', BUYER_TIME_ZONE = 'UTC', ORDER_LINK = null } = config;
-  const { DIGEST_EVERY_S = 300, SALE_LINK = null, WATCHDOG_AWAY_S = 300 } = config;
   return [
     buyerChannel(config.BUYER_MAIL),
-    { provide: needsAddressesToken, useValue: config.BUYER_MAIL === '{mail}' },
-    { provide: MessageOptions, useValue: new MessageOptions(BUYER_LANGUAGE, BUYER_TIME_ZONE, ORDER_LINK) },
-    { provide: DigestOptions, useValue: new DigestOptions(DIGEST_EVERY_S * 1_000, SALE_LINK) },
+    { provide: Settings, useValue: new Settings(config) },
     { provide: Runbooks, useValue: new Runbooks(config.RUNBOOK_LINK ?? null) },
-    { provide: AlertSecrets, useValue: new AlertSecrets(config.ALERTS_SECRET ?? null) },
-    { provide: WatchdogAway, useValue: new WatchdogAway(WATCHDOG_AWAY_S * 1_000) },
     { provide: Mailer, useValue: new Mailer(mailOptions(config)) },
     // In production, the URLs that operators save must be on the public internet. In development, they may also be on this machine.
     {

@@ -1,14 +1,11 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { createLogger, InternalRoutes, type InternalAnswer, type InternalRequest } from '@floodgate/platform';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
-import { AlertStore } from './alert.store.js';
+import { Settings } from '../settings.js';
+import { TeamMessageStore } from '../team/team-message.store.js';
 import { Runbooks } from './runbooks.js';
 import { newsOf, notificationSchema, watchdogName, type Alert } from './alertmanager.js';
-
-/** The secrets that may post alerts. If it is null, every post to the internal listener is accepted (development). */
-export class AlertSecrets {
-  constructor(readonly secrets: readonly string[] | null) {}
-}
+import { WatchdogJob } from './watchdog.job.js';
 
 /**
  * Receives Alertmanager's posts to `/alerts` of the internal listener. It answers 200 when the alerts are in Postgres; after any other answer
@@ -20,8 +17,9 @@ export class AlertIntake implements OnModuleInit {
 
   constructor(
     private readonly routes: InternalRoutes,
-    private readonly secrets: AlertSecrets,
-    private readonly store: AlertStore,
+    private readonly settings: Settings,
+    private readonly messages: TeamMessageStore,
+    private readonly watchdog: WatchdogJob,
     private readonly runbooks: Runbooks,
   ) {}
 
@@ -33,20 +31,15 @@ export class AlertIntake implements OnModuleInit {
     if (!this.mayPost(authorization)) return { status: 401, body: { error: 'a bearer token is needed' } };
     const { data, error } = notificationSchema.safeParse(jsonOf(body));
     // Alertmanager does not repeat a post after a 400, and repeating it would not help.
-    if (!data)
-      return {
-        status: 400,
-        body: {
-          error: error.issues
-            .slice(0, 5)
-            .map((issue) => `${issue.path.join('.')}: ${issue.message}`)
-            .join('; '),
-        },
-      };
+    if (!data) {
+      const faults = error.issues.slice(0, 5).map(({ path, message }) => `${path.join('.')}: ${message}`);
+      return { status: 400, body: { error: faults.join('; ') } };
+    }
     const isWatchdog = ({ labels }: Alert): boolean => labels['alertname'] === watchdogName;
-    if (data.alerts.some((alert) => isWatchdog(alert) && alert.status === 'firing')) await this.store.noteWatchdog();
+    if (data.alerts.some((alert) => isWatchdog(alert) && alert.status === 'firing')) await this.watchdog.noteAlert();
     const alerts = data.alerts.filter((alert) => !isWatchdog(alert));
-    const added = await this.store.note(alerts.map((alert) => newsOf(alert, data.externalURL, this.runbooks)));
+    const news = alerts.map((alert) => newsOf(alert, data.externalURL, this.runbooks));
+    const added = await this.messages.addAll('alerts', news);
     if (alerts.length > 0)
       this.log.info(
         { alerts: alerts.map(({ status, labels }) => `${status} ${labels['alertname']}`), added },
@@ -56,10 +49,11 @@ export class AlertIntake implements OnModuleInit {
   }
 
   private mayPost(authorization: string | undefined): boolean {
-    if (this.secrets.secrets === null) return true;
+    const { alertSecrets } = this.settings;
+    if (alertSecrets === null) return true;
     const given = digest(authorization ?? '');
     // Always compares with every secret, so that the response time does not reveal which one matched.
-    return this.secrets.secrets.map((secret) => timingSafeEqual(given, digest(`Bearer ${secret}`))).includes(true);
+    return alertSecrets.map((secret) => timingSafeEqual(given, digest(`Bearer ${secret}`))).includes(true);
   }
 }
 

@@ -1,11 +1,8 @@
-import { createLogger, Job } from '@floodgate/platform';
+import { createLogger, Database, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { AlertStore } from './alert.store.js';
-
-/** How long watchdog alerts may be missing before the team is told, in milliseconds. */
-export class WatchdogAway {
-  constructor(readonly ms: number) {}
-}
+import { Runbooks } from './runbooks.js';
+import { Settings } from '../settings.js';
+import { TeamMessageStore, type TeamNews } from '../team/team-message.store.js';
 
 /** Tells the team if the watchdog alert is missing: then Prometheus, Alertmanager or the connection from there has failed. */
 @Injectable()
@@ -13,12 +10,52 @@ export class WatchdogJob {
   private readonly log = createLogger('alerts');
 
   constructor(
-    private readonly store: AlertStore,
-    private readonly away: WatchdogAway,
+    private readonly database: Database,
+    private readonly messages: TeamMessageStore,
+    private readonly runbooks: Runbooks,
+    private readonly settings: Settings,
   ) {}
 
+  /** Records that a watchdog alert has arrived. If the team was told that these alerts are missing, it is told that they arrive again. */
+  async noteAlert(): Promise<void> {
+    await this.database.transaction(async (tx) => {
+      const [before] = await tx.query<{ seenAt: Date; toldAt: Date | null }>(
+        'SELECT seen_at AS "seenAt", told_at AS "toldAt" FROM watchdog FOR UPDATE',
+      );
+      await tx.query(
+        'INSERT INTO watchdog DEFAULT VALUES ON CONFLICT (id) DO UPDATE SET seen_at = clock_timestamp(), told_at = NULL',
+      );
+      if (before?.toldAt) await this.messages.add(tx, 'alerts', [backNews(before.seenAt)]);
+    });
+  }
+
+  /** Tells the team once. Before the first watchdog alert it tells nothing, because no Alertmanager may be set up. */
   @Job({ name: 'alerts-watchdog', everyMs: 5_000 })
   async run(): Promise<void> {
-    if (await this.store.tellIfAway(this.away.ms)) this.log.error('the watchdog of the alerts is away');
+    const isAway = await this.database.transaction(async (tx) => {
+      const [away] = await tx.query<{ seenAt: Date }>(
+        `UPDATE watchdog SET told_at = clock_timestamp() WHERE told_at IS NULL AND seen_at < clock_timestamp() - $1::int * interval '1 millisecond' RETURNING seen_at AS "seenAt"`,
+        [this.settings.watchdogAwayMs],
+      );
+      if (away) await this.messages.add(tx, 'alerts', [awayNews(away.seenAt, this.runbooks)]);
+      return away !== undefined;
+    });
+    if (isAway) this.log.error('the watchdog of the alerts is away');
   }
 }
+
+const awayNews = (seenAt: Date, runbooks: Runbooks): TeamNews => ({
+  occasion: `watchdog:away:${seenAt.toISOString()}`,
+  title: 'FIRING page: alerts do not arrive',
+  lines: [
+    `The watchdog was last heard at ${seenAt.toISOString()}. Prometheus, Alertmanager or the way from there is down: nobody is told of anything else now.`,
+    runbooks.lineFor('docs/runbooks/watchdog.md'),
+  ],
+  link: null,
+});
+const backNews = (seenAt: Date): TeamNews => ({
+  occasion: `watchdog:back:${seenAt.toISOString()}`,
+  title: 'resolved: alerts arrive again',
+  lines: [`The watchdog had been away since ${seenAt.toISOString()}.`],
+  link: null,
+});

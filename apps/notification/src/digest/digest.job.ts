@@ -1,16 +1,9 @@
 import { Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { Settings } from '../settings.js';
 import { DigestStore, type DueSale } from './digest.store.js';
 import { digestOf, type Figures, type Occasion } from './digest.text.js';
 import { FiguresClient } from './figures.client.js';
-
-/** The time between two digests with figures, and the link to the report, which contains `{saleId}`. */
-export class DigestOptions {
-  constructor(
-    readonly everyMs: number,
-    readonly link: string | null,
-  ) {}
-}
 
 /**
  * Sends the team a digest of each sale at the opening, every few minutes, when its stock was changed, when it is sold out, and at the end.
@@ -21,7 +14,7 @@ export class DigestJob {
   constructor(
     private readonly digests: DigestStore,
     private readonly figures: FiguresClient,
-    private readonly options: DigestOptions,
+    private readonly settings: Settings,
   ) {}
 
   @Job({ name: 'digests', everyMs: 5_000 })
@@ -50,7 +43,7 @@ export class DigestJob {
     const soldOut = ['sold-out', ...changed].join('-');
     if (remaining === 0 && !sale.releasesMore && isNew([soldOut]))
       await this.tell(sale, 'sold-out', [soldOut], remaining);
-    const turn = `figures-${Math.floor((sale.nowMs - sale.opensAtMs) / this.options.everyMs)}`;
+    const turn = `figures-${Math.floor((sale.nowMs - sale.opensAtMs) / this.settings.digestEveryMs)}`;
     if (turn !== 'figures-0' && isNew([turn])) await this.tell(sale, 'figures', [turn], remaining);
   }
 
@@ -58,7 +51,7 @@ export class DigestJob {
   private async tell(sale: DueSale, occasion: Occasion, keys: string[], remaining: number | null): Promise<void> {
     const figures: Figures | null = occasion === 'opening' ? null : await this.figures.read(sale.saleId, remaining);
     if (occasion !== 'opening' && figures === null) return;
-    const link = this.options.link?.replaceAll('{saleId}', sale.saleId) ?? null;
+    const link = this.settings.saleLink?.replaceAll('{saleId}', sale.saleId) ?? null;
     await this.digests.tell(sale.saleId, keys, digestOf(sale, occasion, keys[0]!, figures, link), occasion === 'end');
   }
 }

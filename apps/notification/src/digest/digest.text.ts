@@ -1,4 +1,5 @@
 import { moneyText, type ReportView } from '@floodgate/contracts';
+import { isoTime } from '@floodgate/platform';
 import type { TeamNews } from '../team/team-message.store.js';
 
 /** The reason of a digest. */
@@ -28,7 +29,6 @@ const heads = {
   'sold-out': 'SOLD OUT',
   end: 'ENDED',
 } as const satisfies Record<Occasion, string>;
-const iso = (ms: number): string => new Date(ms).toISOString();
 
 /** @param key distinguishes the digests of one sale; @param figures null at the opening */
 export function digestOf(
@@ -44,7 +44,7 @@ export function digestOf(
     lines:
       figures === null
         ? [
-            `${sale.units} units of ${sale.items} ${sale.items === 1 ? 'item' : 'items'}, until ${iso(sale.closesAtMs)}`,
+            `${sale.units} units of ${sale.items} ${sale.items === 1 ? 'item' : 'items'}, until ${isoTime(sale.closesAtMs)}`,
             ...(sale.state === 'PAUSED' ? ['it is paused'] : []),
           ]
         : figureLines(sale, figures),

@@ -1,11 +1,9 @@
-import { Database, InfrastructureError, Job, RequestClient } from '@floodgate/platform';
+import { InfrastructureError, isoTime, Job, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { saleReader } from '../sale/sale.store.js';
 import { TeamMessageStore } from '../team/team-message.store.js';
 import { LineNews } from '../tell-buyer/line-news.js';
 import { MovedSaleStore, type MovedSale } from './moved-sale.store.js';
-
-const iso = (ms: number): string => new Date(ms).toISOString();
 
 /**
  * Tells the team and the buyers in the waiting line if a sale was moved, or called off before its opening. Changes that follow each other
@@ -15,7 +13,6 @@ const iso = (ms: number): string => new Date(ms).toISOString();
 export class MovedSaleJob {
   constructor(
     private readonly sales: MovedSaleStore,
-    private readonly database: Database,
     private readonly client: RequestClient,
     private readonly team: TeamMessageStore,
     private readonly line: LineNews,
@@ -37,15 +34,15 @@ export class MovedSaleJob {
     const lines = isCalledOff
       ? ['it will not open']
       : [
-          ...(opensAtMs === toldOpensAtMs ? [] : [`opens ${iso(opensAtMs)}, not ${iso(toldOpensAtMs)}`]),
-          ...(closesAtMs === toldClosesAtMs ? [] : [`ends ${iso(closesAtMs)}, not ${iso(toldClosesAtMs)}`]),
+          ...(opensAtMs === toldOpensAtMs ? [] : [`opens ${isoTime(opensAtMs)}, not ${isoTime(toldOpensAtMs)}`]),
+          ...(closesAtMs === toldClosesAtMs ? [] : [`ends ${isoTime(closesAtMs)}, not ${isoTime(toldClosesAtMs)}`]),
         ];
     // The last change has restored the times that people know.
     if (lines.length === 0) return true;
     const title = sale.title ?? (await this.titleOf(saleId));
     const occasion = `moved:${saleId}:${movedIn}`;
     const news = { occasion, title: `${isCalledOff ? 'WITHDRAWN' : 'TIME CHANGED'}: ${title}`, lines, link: null };
-    await this.database.transaction((tx) => this.team.add(tx, 'digests', [news]));
+    await this.team.addAll('digests', [news]);
     // Buyers know the closing time only from the pages, which show the new one.
     if ((!isCalledOff && opensAtMs === toldOpensAtMs) || Math.max(opensAtMs, toldOpensAtMs) <= nowMs) return true;
     const kind = isCalledOff ? 'called-off' : 'moved';

@@ -39,6 +39,11 @@ export class TeamMessageStore {
     return added;
   }
 
+  /** As {@link add}, in a transaction of its own: all messages are added, or none. */
+  addAll(topic: Topic, news: readonly TeamNews[]): Promise<number> {
+    return this.database.transaction((tx) => this.add(tx, topic, news));
+  }
+
   /** Adds a message for one channel, even if the channel gets none of the topics. */
   async addFor(tx: Transaction, channel: string, { occasion, title, lines, link }: TeamNews): Promise<void> {
     await tx.query('INSERT INTO team_message (channel, occasion, title, lines, link) VALUES ($1, $2, $3, $4, $5)', [
@@ -59,14 +64,11 @@ export class TeamMessageStore {
   }
 
   async isPending(channel: string, occasion: string): Promise<boolean> {
-    return (
-      (
-        await this.database.query(
-          "SELECT FROM team_message WHERE channel = $1 AND occasion = $2 AND state = 'pending'",
-          [channel, occasion],
-        )
-      ).length > 0
+    const rows = await this.database.query(
+      "SELECT FROM team_message WHERE channel = $1 AND occasion = $2 AND state = 'pending'",
+      [channel, occasion],
     );
+    return rows.length > 0;
   }
 
   async noteSent(tx: Transaction, ids: readonly number[]): Promise<void> {

@@ -1,30 +1,22 @@
 import { Controller } from '@nestjs/common';
-import { accept, refuse, type Answer, type Ask, type MessageSettingsView } from '@floodgate/contracts';
+import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
+import { Settings } from '../settings.js';
 import { ContactStore } from './contact.store.js';
 import { isTimeZone } from './letter.js';
-
-/** The link to a buyer's order, and the language and time zone for buyers who have chosen none. */
-export class MessageOptions implements MessageSettingsView {
-  constructor(
-    readonly language: MessageSettingsView['language'],
-    readonly timeZone: string,
-    readonly link: string | null,
-  ) {}
-}
 
 /** Reads and changes how a buyer gets messages, and stores mail addresses from buyers' tokens. */
 @Controller()
 export class ContactController {
   constructor(
     private readonly contacts: ContactStore,
-    private readonly options: MessageOptions,
+    private readonly settings: Settings,
   ) {}
 
   @Answers('get-message-settings')
   async get({ accountId }: Ask<'get-message-settings'>): Promise<Answer<'get-message-settings'>> {
-    const { language, timeZone } = this.options;
-    return accept({ language, timeZone, ...(await this.contacts.settingsOf([accountId])).get(accountId) });
+    const chosen = await this.contacts.settingsOf([accountId]);
+    return accept(chosen.get(accountId) ?? this.settings.reader);
   }
 
   @Answers('set-message-settings')

@@ -1,52 +1,46 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
 import type { Ask, MessageSettingsView } from '@floodgate/contracts';
 import { Database, texts } from '@floodgate/platform';
+import { Settings } from '../settings.js';
 
 /** A mail address is deleted if it was not received again for this time. */
 const keptDays = 90;
 
-/** Injection token of a boolean: whether buyers get mail at the addresses in their tokens. */
-export const needsAddressesToken = Symbol('needs addresses');
-
 type ChosenSettings = Omit<Ask<'set-message-settings'>, 'accountId'>;
 
-/** How to write to a buyer. Null: the buyer has chosen nothing. */
-export interface Contact {
+/** How to write to a buyer: what the buyer has chosen, or else the platform's defaults. */
+export interface Contact extends MessageSettingsView {
   accountId: string;
-  language: MessageSettingsView['language'] | null;
-  timeZone: string | null;
 }
+
+const contactSql = `SELECT account_id AS "accountId", coalesce(language, $1) AS language, coalesce(time_zone, $2) AS "timeZone" FROM buyer_contact`;
 
 /** Stores the language and the time zone that each buyer has chosen for messages, and the buyers' mail addresses. */
 @Injectable()
 export class ContactStore {
   constructor(
     private readonly database: Database,
-    @Inject(needsAddressesToken) private readonly needsAddresses: boolean,
+    private readonly settings: Settings,
   ) {}
 
-  /** What these accounts have chosen. Accounts that have chosen nothing are missing. */
-  async settingsOf(accountIds: readonly string[]): Promise<Map<string, Partial<MessageSettingsView>>> {
+  /** How to write to these accounts. Accounts that have chosen nothing are missing. */
+  async settingsOf(accountIds: readonly string[]): Promise<Map<string, MessageSettingsView>> {
     if (accountIds.length === 0) return new Map();
-    const rows = await this.database.query<{ account_id: string } & Record<'language' | 'time_zone', string | null>>({
+    const { language, timeZone } = this.settings.reader;
+    const rows = await this.database.query<Contact>({
       name: 'buyer-settings',
-      text: 'SELECT account_id, language, time_zone FROM buyer_contact WHERE account_id = ANY($1::text[]) AND language IS NOT NULL',
-      values: [texts(accountIds)],
+      text: `${contactSql} WHERE account_id = ANY($3::text[]) AND language IS NOT NULL`,
+      values: [language, timeZone, texts(accountIds)],
     });
-    return new Map(
-      rows.map(({ account_id: accountId, language, time_zone: timeZone }) => [
-        accountId,
-        { language, ...(timeZone === null ? {} : { timeZone }) } as Partial<MessageSettingsView>,
-      ]),
-    );
+    return new Map(rows.map(({ accountId, ...reader }) => [accountId, reader]));
   }
 
   /** The next buyers to whom messages can be sent, by account. */
   page(after: string, limit: number): Promise<Contact[]> {
+    const { reader, needsAddresses } = this.settings;
     return this.database.query<Contact>(
-      `SELECT account_id AS "accountId", language, time_zone AS "timeZone" FROM buyer_contact
-       WHERE account_id > $1 AND (mail IS NOT NULL OR NOT $3) ORDER BY account_id LIMIT $2`,
-      [after, limit, this.needsAddresses],
+      `${contactSql} WHERE account_id > $3 AND (mail IS NOT NULL OR NOT $4) ORDER BY account_id LIMIT $5`,
+      [reader.language, reader.timeZone, after, needsAddresses, limit],
     );
   }
 
@@ -61,7 +55,7 @@ export class ContactStore {
 
   /** Stores the mail addresses, unless the configuration sends no mail to them. @returns whether they were stored */
   async noteAddresses(addresses: Ask<'note-addresses'>['addresses']): Promise<boolean> {
-    if (!this.needsAddresses) return false;
+    if (!this.settings.needsAddresses) return false;
     // Sorted, so that two instances never wait for each other's rows.
     const byAccount = new Map(addresses.map(({ accountId, mail }) => [accountId, mail]));
     const rows = [...byAccount].sort(([a], [b]) => (a < b ? -1 : 1));

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { SaleStore } from '../sale/sale.store.js';
+import { Settings } from '../settings.js';
 import type { News } from './buyer-message.store.js';
-import { MessageOptions } from './contact.controller.js';
 import { ContactStore } from './contact.store.js';
 import { plainText } from './letter.layout.js';
 import { letterOf, type LetterKind, type OrderNews } from './letter.js';
@@ -19,7 +19,7 @@ export class LetterWriter {
   constructor(
     private readonly sales: SaleStore,
     private readonly contacts: ContactStore,
-    private readonly options: MessageOptions,
+    private readonly settings: Settings,
   ) {}
 
   /** @param isPersonal false: every message is in the platform's default language and time zone */
@@ -27,19 +27,13 @@ export class LetterWriter {
     const sales = await this.sales.find(changes.map(({ saleId }) => saleId));
     const accounts = isPersonal ? changes.map(({ order }) => order.accountId) : [];
     const chosen = await this.contacts.settingsOf(accounts);
-    const { language, timeZone, link } = this.options;
     return changes.map(({ kind, saleId, order }) => {
       const { rid, accountId, version } = order;
-      const reader = { language, timeZone, ...chosen.get(accountId) };
-      const letter = letterOf(kind, order, sales.get(saleId), reader, link);
-      const key = order.part
-        ? (`part-refunded ${order.part.id}` as const)
-        : kind === 'shipped' && order.parcel?.trackingNumber
-          ? (`shipped ${order.parcel.trackingNumber}` as const)
-          : kind;
+      const reader = chosen.get(accountId) ?? this.settings.reader;
+      const letter = letterOf(kind, order, sales.get(saleId), reader, this.settings.orderLink);
       return {
         rid,
-        kind: key,
+        kind: storedKind(kind, order),
         accountId,
         language: reader.language,
         mail: null,
@@ -49,4 +43,9 @@ export class LetterWriter {
       };
     });
   }
+}
+
+function storedKind(kind: LetterKind, { part, parcel }: OrderNews): News['kind'] {
+  if (part) return `part-refunded ${part.id}`;
+  return kind === 'shipped' && parcel?.trackingNumber ? `shipped ${parcel.trackingNumber}` : kind;
 }

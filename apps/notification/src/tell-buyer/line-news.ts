@@ -3,7 +3,6 @@ import { InfrastructureError, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import { BuyerMessageStore, type News } from './buyer-message.store.js';
-import { MessageOptions } from './contact.controller.js';
 import { ContactStore, type Contact } from './contact.store.js';
 import { plainText } from './letter.layout.js';
 import { saleLetterOf, type SaleNews } from './letter.js';
@@ -22,7 +21,6 @@ export class LineNews {
     private readonly contacts: ContactStore,
     private readonly messages: BuyerMessageStore,
     private readonly channel: Channel,
-    private readonly options: MessageOptions,
   ) {}
 
   /** @returns whether all were told; if not, a repeated call tells only the others */
@@ -45,10 +43,8 @@ export class LineNews {
     }
   }
 
-  private write(news: SaleNews, { accountId, ...chosen }: Contact): News {
+  private write(news: SaleNews, { accountId, ...reader }: Contact): News {
     const { saleId, version, kind } = news;
-    const { language, timeZone } = this.options;
-    const reader = { language: chosen.language ?? language, timeZone: chosen.timeZone ?? timeZone };
     const letter = saleLetterOf(news, reader);
     const account = createHash('sha256').update(accountId).digest('base64url').slice(0, 22);
     const rid = `${saleId}.${version}.${account}`;

@@ -1,0 +1,21 @@
+import type { MessageSettingsView } from '@floodgate/contracts';
+import type { Config } from './config.js';
+
+/** What providers need of the configuration, with the defaults. `config.ts` describes each setting. */
+export class Settings {
+  constructor(private readonly config: Partial<Config>) {}
+
+  /** If it is null, every post to the internal listener is accepted (development). */
+  readonly alertSecrets = this.config.ALERTS_SECRET ?? null;
+  readonly watchdogAwayMs = (this.config.WATCHDOG_AWAY_S ?? 300) * 1_000;
+  readonly digestEveryMs = (this.config.DIGEST_EVERY_S ?? 300) * 1_000;
+  readonly saleLink = this.config.SALE_LINK ?? null;
+  readonly orderLink = this.config.ORDER_LINK ?? null;
+  /** Whether buyers get mail at the addresses in their tokens. */
+  readonly needsAddresses = this.config.BUYER_MAIL === '{mail}';
+  /** For buyers who have chosen no language or no time zone. */
+  readonly reader: MessageSettingsView = {
+    language: this.config.BUYER_LANGUAGE ?? 'en',
+    timeZone: this.config.BUYER_TIME_ZONE ?? 'UTC',
+  };
+}
