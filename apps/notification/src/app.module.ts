@@ -30,7 +30,6 @@ import { SaleStore } from './sale/sale.store.js';
 import { Settings } from './settings.js';
 import { ChannelCheck } from './team/channel.check.js';
 import { ChannelController } from './team/channel.controller.js';
-import { ChannelDesk } from './team/channel.desk.js';
 import { ChannelStore } from './team/channel.store.js';
 import { Sender } from './team/sender.js';
 import { TeamMessageStore } from './team/team-message.store.js';
@@ -84,7 +83,6 @@ const providers = [
   ChannelStore,
   TeamMessageStore,
   ChannelCheck,
-  ChannelDesk,
   Sender,
   AlertIntake,
   WatchdogJob,

@@ -1,35 +1,110 @@
-import type { Answer, Ask } from '@floodgate/contracts';
-import { Answers } from '@floodgate/platform';
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { accept, refuse, type Answer, type Ask, type ChannelView, type Refusal } from '@floodgate/contracts';
+import { Answers, Database, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { ChannelCheck } from './channel.check.js';
-import { ChannelDesk } from './channel.desk.js';
+import { ChannelStore, type ChannelRow } from './channel.store.js';
+import { Sender } from './sender.js';
+import { TeamMessageStore } from './team-message.store.js';
 
-/** The operators' requests about channels. The gateway has checked the role. */
+/** While another message is being sent to a channel, `test` checks this many times, at this interval, whether its own message was sent. */
+const looksMax = 20;
+const lookMs = 250;
+
+/**
+ * The operators' requests about channels. The gateway has checked the role. Answers contain only the host of a channel's URL, because the
+ * rest contains a key.
+ */
 @Controller()
 export class ChannelController {
   constructor(
-    private readonly desk: ChannelDesk,
+    private readonly database: Database,
+    private readonly channels: ChannelStore,
+    private readonly messages: TeamMessageStore,
+    private readonly sender: Sender,
     private readonly check: ChannelCheck,
   ) {}
 
+  /** Sorted by name. The cursor is the last name of the previous page. */
   @Answers('list-channels')
-  list({ limit, cursor }: Ask<'list-channels'>): Promise<Answer<'list-channels'>> {
-    return this.desk.list(limit, cursor);
+  async list({ limit, cursor }: Ask<'list-channels'>): Promise<Answer<'list-channels'>> {
+    const rest = (await this.channels.list()).filter(({ name }) => cursor === null || name > cursor);
+    const page = rest.slice(0, limit);
+    return accept({ items: page.map(viewOf), nextCursor: rest.length > limit ? (page.at(-1)?.name ?? null) : null });
   }
 
-  /** Refuses internal addresses. The address is checked again before each message. */
+  /** Creates or replaces a channel. Refuses internal addresses. The address is checked again before each message. */
   @Answers('save-channel')
   async save({ actor, ...channel }: Ask<'save-channel'>): Promise<Answer<'save-channel'>> {
-    return (await this.check.faultOf(channel)) ?? this.desk.save(channel, actor.accountId);
+    const fault = await this.check.faultOf(channel);
+    if (fault) return fault;
+    return this.database.transaction(async (tx) => {
+      const before = await this.channels.find(tx, channel.name);
+      await this.channels.save(tx, channel, actor.accountId);
+      const after = (await this.channels.find(tx, channel.name))!;
+      const act = {
+        action: 'save-channel',
+        subject: channel.name,
+        before: before && logged(before),
+        after: logged(after),
+      };
+      await this.channels.noteAct(tx, actor, act);
+      return accept(viewOf(after));
+    });
   }
 
   @Answers('remove-channel')
   remove({ actor, name }: Ask<'remove-channel'>): Promise<Answer<'remove-channel'>> {
-    return this.desk.remove(name, actor.accountId);
+    return this.database.transaction(async (tx) => {
+      const before = await this.channels.find(tx, name);
+      if (!before || !(await this.channels.remove(tx, name))) return notFound();
+      await this.channels.noteAct(tx, actor, { action: 'remove-channel', subject: name, before: logged(before) });
+      return accept(null);
+    });
   }
 
+  /** Sends a test message now, or later if the channel's rate limit is reached. */
   @Answers('test-channel')
-  test({ actor, name }: Ask<'test-channel'>): Promise<Answer<'test-channel'>> {
-    return this.desk.test(name, actor.accountId);
+  async test({ actor, name }: Ask<'test-channel'>): Promise<Answer<'test-channel'>> {
+    const occasion = `test:${randomUUID()}`;
+    const known = await this.database.transaction(async (tx) => {
+      if (!(await this.channels.find(tx, name))) return false;
+      await this.messages.addFor(tx, name, {
+        occasion,
+        title: 'Floodgate: a test message',
+        lines: [`This channel is ${name}. Alerts and digests will look like this.`],
+        link: null,
+      });
+      await this.channels.noteAct(tx, actor, { action: 'test-channel', subject: name });
+      return true;
+    });
+    if (!known) return notFound();
+    for (let look = 0; look < looksMax; look++) {
+      if ((await this.sender.sendNext(name)) || !(await this.messages.isPending(name, occasion))) break;
+      // Another instance is sending to this channel, or the channel's rate limit is reached.
+      await sleep(lookMs);
+    }
+    const waiting = await this.messages.isPending(name, occasion);
+    const row = await this.channels.find(this.database, name);
+    return accept({ name, outcome: waiting ? 'waiting' : 'sent', error: waiting ? (row?.lastError ?? null) : null });
   }
 }
+
+const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such channel.');
+
+const viewOf = ({ url, savedAt, lastSentAt, ...row }: ChannelRow): ChannelView => ({
+  ...row,
+  leadsTo: leadsTo(url),
+  savedAt: isoTime(savedAt.getTime()),
+  lastSentAt: lastSentAt && isoTime(lastSentAt.getTime()),
+});
+/** The fields of a channel that the audit log records. */
+const logged = ({ kind, url, signed, hears }: ChannelRow): Record<string, unknown> => ({
+  kind,
+  leadsTo: leadsTo(url),
+  signed,
+  hears,
+});
+/** Shows only the host of an address: a mail address is personal data, and the path and query of a robot's URL contain its key. */
+const leadsTo = (url: string): string => new URL(url).host || `mail at ${url.split('@').at(-1)}`;

@@ -1,30 +1,22 @@
-import type { channelKinds, channelTopics } from '@floodgate/contracts';
-import { Database, type Transaction } from '@floodgate/platform';
+import { randomUUID } from 'node:crypto';
+import type { Actor, AdminAct, Ask, ChannelView } from '@floodgate/contracts';
+import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { RateLimit, Target } from '../channels/team-channel.js';
+import type { RateLimit } from '../channels/team-channel.js';
+
+export type SavedChannel = Omit<Ask<'save-channel'>, 'actor'>;
 
 /** The kinds of messages that a channel can get. */
-export type Topic = (typeof channelTopics)[number];
-
-export interface SavedChannel extends Target {
-  name: string;
-  kind: (typeof channelKinds)[number];
-  hears: Topic[];
-}
+export type Topic = SavedChannel['hears'][number];
 
 /** A channel as operators see it, without its secret. */
-export interface ChannelRow {
-  name: string;
-  kind: (typeof channelKinds)[number];
+export interface ChannelRow extends Omit<ChannelView, 'leadsTo' | 'savedAt' | 'lastSentAt'> {
   url: string;
-  signed: boolean;
-  hears: Topic[];
-  savedBy: string;
   savedAt: Date;
   lastSentAt: Date | null;
-  waiting: number;
-  lastError: string | null;
 }
+
+type Act = Pick<AdminAct, 'action' | 'subject'> & Partial<Pick<AdminAct, 'before' | 'after'>>;
 
 /** How long a channel belongs to the instance that claimed it. This is longer than sending one message can take. */
 const claimMs = 30_000;
@@ -33,7 +25,10 @@ const sentKept = 100;
 /** The channels, and when each may get its next message. */
 @Injectable()
 export class ChannelStore {
-  constructor(private readonly database: Database) {}
+  constructor(
+    private readonly database: Database,
+    private readonly outbox: Outbox,
+  ) {}
 
   list(): Promise<ChannelRow[]> {
     return this.database.query<ChannelRow>(`${rowSql} ORDER BY name`);
@@ -55,6 +50,12 @@ export class ChannelStore {
   /** Deletes the channel and its waiting messages. @returns whether it existed */
   async remove(tx: Transaction, name: string): Promise<boolean> {
     return (await tx.query('DELETE FROM channel WHERE name = $1 RETURNING name', [name])).length > 0;
+  }
+
+  /** Sends an entry to the audit log. */
+  noteAct(tx: Transaction, { accountId }: Actor, act: Act): Promise<void> {
+    const entry = { actId: randomUUID(), atMs: Date.now(), accountId, reason: null, before: null, after: null, ...act };
+    return this.outbox.add(tx, 'admin.acted', [entry]);
   }
 
   /**
