@@ -1,24 +1,11 @@
 import type { MessageLanguage } from '@floodgate/contracts';
-import type { Letter, SaleNews } from '../tell-buyer/letter.js';
-
-export type MessageKind =
-  | 'created'
-  | 'paid'
-  | 'fulfilled'
-  | 'replaced'
-  | 'returned'
-  | 'part-refunded'
-  | 'closed'
-  | 'kept'
-  | 'shipped'
-  | 'delivered'
-  | SaleNews['kind'];
+import type { Letter, LetterKind, SaleNews } from '../tell-buyer/letter.js';
 
 export interface BuyerMessage {
   /** The reservation that it is about, or an id of its own. */
   rid: string;
   /** A buyer gets one message of each kind about an order. An order can have several partial refunds, so theirs has the refund's id. A corrected tracking number is told, too. */
-  kind: MessageKind | `part-refunded ${string}` | `shipped ${string}`;
+  kind: LetterKind | SaleNews['kind'] | `part-refunded ${string}` | `shipped ${string}`;
   accountId: string;
   language: MessageLanguage;
   /** The address in the buyer's tokens; null if none is known. */

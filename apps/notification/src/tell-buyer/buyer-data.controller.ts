@@ -12,11 +12,7 @@ export class BuyerDataController {
 
   @Answers('find-buyer-messages')
   async find({ rids }: Ask<'find-buyer-messages'>): Promise<Answer<'find-buyer-messages'>> {
-    const rows = await this.database.query<{ row: Record<string, unknown> }>(
-      'SELECT to_jsonb(m) AS row FROM buyer_message m WHERE rid = ANY($1::text[])',
-      [texts(rids)],
-    );
-    return { 'notification.buyer_message': rows.map(({ row }) => row) };
+    return { 'notification.buyer_message': await this.rowsOf('buyer_message', 'rid = ANY($1::text[])', texts(rids)) };
   }
 
   @Answers('erase-buyer-messages')
@@ -27,17 +23,11 @@ export class BuyerDataController {
 
   @Answers('find-buyer-contact')
   async findContact({ accountId }: Ask<'find-buyer-contact'>): Promise<Answer<'find-buyer-contact'>> {
-    const rows = await this.database.query<{ row: Record<string, unknown> }>(
-      'SELECT to_jsonb(c) AS row FROM buyer_contact c WHERE account_id = $1',
-      [accountId],
-    );
-    const news = await this.database.query<{ row: Record<string, unknown> }>(
-      `SELECT to_jsonb(m) AS row FROM buyer_message m WHERE ${ofSale}`,
-      [accountId],
-    );
+    const contact = await this.rowsOf('buyer_contact', 'account_id = $1', accountId);
+    const news = await this.rowsOf('buyer_message', ofSale, accountId);
     return {
-      'notification.buyer_contact': rows.map(({ row }) => row),
-      ...(news.length > 0 ? { 'notification.buyer_message': news.map(({ row }) => row) } : {}),
+      'notification.buyer_contact': contact,
+      ...(news.length > 0 ? { 'notification.buyer_message': news } : {}),
     };
   }
 
@@ -46,5 +36,10 @@ export class BuyerDataController {
     await this.database.query(`DELETE FROM buyer_message WHERE ${ofSale}`, [accountId]);
     await this.database.query('DELETE FROM buyer_contact WHERE account_id = $1', [accountId]);
     return {};
+  }
+
+  private async rowsOf(table: string, where: string, value: string): Promise<Record<string, unknown>[]> {
+    const sql = `SELECT to_jsonb(t) AS row FROM ${table} t WHERE ${where}`;
+    return (await this.database.query<{ row: Record<string, unknown> }>(sql, [value])).map(({ row }) => row);
   }
 }

@@ -18,17 +18,6 @@ export interface News extends BuyerMessage {
 /** `superseded`: the buyer already has newer news of the order, so this message was not sent. */
 export type Fate = 'pending' | 'superseded';
 
-interface Row {
-  rid: string;
-  kind: BuyerMessage['kind'];
-  account_id: string;
-  language: BuyerMessage['language'];
-  mail: string | null;
-  body: string;
-  letter: BuyerMessage['letter'];
-  attempts: number;
-}
-
 /** Stores the messages to buyers. Sent messages are kept, so that no buyer gets a message twice. */
 @Injectable()
 export class BuyerMessageStore {
@@ -78,13 +67,8 @@ export class BuyerMessageStore {
    * Claims pending messages that may be sent now, for {@link claimMs}. A message is claimed only after the earlier messages about its order
    * were sent, so that they arrive in order.
    */
-  async claim(limit: number): Promise<ClaimedMessage[]> {
-    const rows = await this.database.query<Row>({
-      name: 'claim-buyer-messages',
-      text: claimSql,
-      values: [limit, claimMs],
-    });
-    return rows.map(({ account_id: accountId, ...message }) => ({ ...message, accountId }));
+  claim(limit: number): Promise<ClaimedMessage[]> {
+    return this.database.query({ name: 'claim-buyer-messages', text: claimSql, values: [limit, claimMs] });
   }
 
   /** Extends the claims of messages that are still being sent. */
@@ -92,12 +76,8 @@ export class BuyerMessageStore {
     await this.database.query({ name: 'renew-buyer-messages', text: renewSql, values: [...keysOf(messages), claimMs] });
   }
 
-  async noteDelivered(message: BuyerMessage): Promise<void> {
-    await this.database.query({
-      name: 'buyer-message-delivered',
-      text: deliveredSql,
-      values: [message.rid, message.kind],
-    });
+  async noteDelivered({ rid, kind }: BuyerMessage): Promise<void> {
+    await this.database.query({ name: 'buyer-message-delivered', text: deliveredSql, values: [rid, kind] });
   }
 
   async noteFailed(message: BuyerMessage, waitSeconds: number): Promise<void> {
@@ -152,7 +132,7 @@ WHERE (rid, kind) IN (
   SELECT rid, kind FROM buyer_message AS due WHERE state = 'pending' AND claimed_until <= statement_timestamp()
     AND NOT EXISTS (SELECT FROM buyer_message AS older WHERE older.rid = due.rid AND ${stateIs('older.state', 'pending')} AND older.version < due.version)
   ORDER BY claimed_until LIMIT $1 FOR UPDATE SKIP LOCKED)
-RETURNING rid, kind, account_id, body, letter, attempts, language,
+RETURNING rid, kind, account_id AS "accountId", body, letter, attempts, language,
   (SELECT mail FROM buyer_contact AS contact WHERE contact.account_id = buyer_message.account_id) AS mail`;
 
 const renewSql = `

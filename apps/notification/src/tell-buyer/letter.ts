@@ -4,8 +4,8 @@ import {
   type MessageSettingsView,
   type OrderNotice,
 } from '@floodgate/contracts';
+import type { DeliveryOf } from '@floodgate/platform';
 import QuickLRU from 'quick-lru';
-import type { MessageKind } from '../channels/channel.js';
 import type { SaleFacts } from '../sale/sale.store.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
@@ -24,7 +24,21 @@ export interface Letter {
   shown?: { label: string; orderId: string };
 }
 
-export type LetterKind = Exclude<MessageKind, SaleNews['kind']>;
+/** The kind of letter for each event of an order. */
+export const kinds = {
+  'order.created': 'created',
+  'order.paid': 'paid',
+  'order.fulfilled': 'fulfilled',
+  'order.replaced': 'replaced',
+  'payment.returned': 'returned',
+  'order.part-refunded': 'part-refunded',
+  'order.closed': 'closed',
+  'order.kept': 'kept',
+  'order.shipped': 'shipped',
+  'order.delivered': 'delivered',
+} as const satisfies Record<DeliveryOf<'notification.tell-buyer'>['name'], string>;
+export type LetterKind = (typeof kinds)[keyof typeof kinds];
+
 export type OrderNews = OrderNotice & {
   replacedBy?: string;
   /** A part of the money that was returned, and all parts so far. */

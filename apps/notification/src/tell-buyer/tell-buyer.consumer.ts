@@ -1,34 +1,10 @@
 import { Controller } from '@nestjs/common';
-import { isRehearsal, type MessageName } from '@floodgate/contracts';
-import { Consume, Shutdown, type Delivery } from '@floodgate/platform';
-import { Channel, type MessageKind } from '../channels/channel.js';
+import { isRehearsal } from '@floodgate/contracts';
+import { Consume, Shutdown, type DeliveryOf } from '@floodgate/platform';
+import { Channel } from '../channels/channel.js';
 import { BuyerMessageStore } from './buyer-message.store.js';
+import { kinds } from './letter.js';
 import { LetterWriter } from './letter.writer.js';
-
-type OrderEvent =
-  | 'order.created'
-  | 'order.paid'
-  | 'order.fulfilled'
-  | 'order.replaced'
-  | 'payment.returned'
-  | 'order.part-refunded'
-  | 'order.closed'
-  | 'order.kept'
-  | 'order.shipped'
-  | 'order.delivered';
-
-const kinds = {
-  'order.created': 'created',
-  'order.paid': 'paid',
-  'order.fulfilled': 'fulfilled',
-  'order.replaced': 'replaced',
-  'payment.returned': 'returned',
-  'order.part-refunded': 'part-refunded',
-  'order.closed': 'closed',
-  'order.kept': 'kept',
-  'order.shipped': 'shipped',
-  'order.delivered': 'delivered',
-} as const satisfies Record<OrderEvent & MessageName, MessageKind>;
 
 /**
  * Stores a message to the buyer for each event of an order. A job delivers the messages. An instant channel gets them here, and nothing is
@@ -44,7 +20,7 @@ export class TellBuyerConsumer {
   ) {}
 
   @Consume('notification.tell-buyer', { batch: { sizeMax: 50, waitMs: 500 } })
-  async tell(all: Delivery<OrderEvent>[]): Promise<void> {
+  async tell(all: DeliveryOf<'notification.tell-buyer'>[]): Promise<void> {
     // The buyers of a rehearsal are virtual, so they get no messages.
     const changes = all
       .filter(({ body }) => !isRehearsal(body.saleId))
