@@ -1,22 +1,18 @@
-import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
-import { Answers, createLogger, errorText } from '@floodgate/platform';
+import type { Answer, Ask } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { unlessAway } from '../unless-away.js';
 import { UsedChallengeStore } from './used-challenge.store.js';
 
 /** Marks solved challenges as used, so that only one gateway accepts each of them. */
 @Controller()
 export class ChallengeController {
-  private readonly logger = createLogger('challenges');
+  private readonly answer = unlessAway('challenges', 'it cannot be known now which challenges were used');
 
   constructor(private readonly used: UsedChallengeStore) {}
 
   @Answers('use-challenges')
-  async useChallenges({ challenges }: Ask<'use-challenges'>): Promise<Answer<'use-challenges'>> {
-    try {
-      return accept({ fresh: await this.used.use(challenges) });
-    } catch (error) {
-      this.logger.debug(errorText(error));
-      return refuse('UNAVAILABLE', 'it cannot be known now which challenges were used');
-    }
+  useChallenges({ challenges }: Ask<'use-challenges'>): Promise<Answer<'use-challenges'>> {
+    return this.answer(async () => ({ fresh: await this.used.use(challenges) }));
   }
 }

@@ -1,7 +1,7 @@
 import type { Ask, DispensedCodes, ItemQuantity, PoolCursor } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
-import { asOutage } from '../stock/redis.script.js';
+import { outage } from '../stock/redis.script.js';
 import { scripts } from './scripts.js';
 
 /**
@@ -56,11 +56,7 @@ export class CodePoolStore {
   /** Deletes the pools of a sale. @throws InfrastructureError */
   async remove(saleId: string, itemIds: readonly string[]): Promise<void> {
     const keys = keysOf(saleId);
-    try {
-      await this.redis.unlink(keys.given, keys.cursors, ...itemIds.map(keys.free));
-    } catch (error) {
-      throw asOutage(error, 'unlink');
-    }
+    await this.redis.unlink(keys.given, keys.cursors, ...itemIds.map(keys.free)).catch(outage('unlink'));
   }
 }
 

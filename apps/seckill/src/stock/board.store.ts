@@ -2,7 +2,7 @@ import type { LaneLoad } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import type { LaneKeys } from './lane.keys.js';
-import { asOutage } from './redis.script.js';
+import { outage } from './redis.script.js';
 import { scripts } from './scripts.js';
 import type { ItemUnits } from './record.store.js';
 
@@ -141,12 +141,8 @@ export class BoardStore {
 
   /** Redis's clock, epoch milliseconds. @throws InfrastructureError */
   async nowMs(): Promise<number> {
-    try {
-      const [seconds, micros] = await this.redis.time(); // in a cluster, any server answers
-      return Number(seconds) * 1_000 + Math.floor(Number(micros) / 1_000);
-    } catch (error) {
-      throw asOutage(error, 'time');
-    }
+    const [seconds, micros] = await this.redis.time().catch(outage('time')); // in a cluster, any server answers
+    return Number(seconds) * 1_000 + Math.floor(Number(micros) / 1_000);
   }
 }
 

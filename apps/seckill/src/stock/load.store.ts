@@ -3,7 +3,7 @@ import { InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import type { LaneKeys } from './lane.keys.js';
-import { asOutage } from './redis.script.js';
+import { outage } from './redis.script.js';
 import { RedisServers } from './redis.servers.js';
 import { scripts } from './scripts.js';
 import type { SaleChange } from './stock.store.js';
@@ -93,12 +93,8 @@ export class LoadStore {
    * @throws InfrastructureError
    */
   async knowsSellingScript(server: Redis): Promise<boolean> {
-    try {
-      const [known] = (await server.script('EXISTS', scripts.reserve.sha)) as number[];
-      return known === 1;
-    } catch (error) {
-      throw asOutage(error, 'script exists');
-    }
+    const [known] = (await server.script('EXISTS', scripts.reserve.sha).catch(outage('script exists'))) as number[];
+    return known === 1;
   }
 
   /** The lanes whose server does not have the selling script. @throws InfrastructureError */
@@ -116,21 +112,13 @@ export class LoadStore {
    */
   async loadSellingScript(lanes: readonly { keys: LaneKeys }[]): Promise<void> {
     for (const server of new Set(lanes.map(({ keys }) => this.serverOf(keys)))) {
-      try {
-        await server.script('LOAD', scripts.reserve.text);
-      } catch (error) {
-        throw asOutage(error, 'script load');
-      }
+      await server.script('LOAD', scripts.reserve.text).catch(outage('script load'));
     }
   }
 
   /** Deletes all keys of the lane in one step. @throws InfrastructureError */
   async remove(keys: LaneKeys): Promise<void> {
-    try {
-      await this.redis.unlink(...Object.values(keys));
-    } catch (error) {
-      throw asOutage(error, 'unlink');
-    }
+    await this.redis.unlink(...Object.values(keys)).catch(outage('unlink'));
   }
 
   private serverOf({ sale }: LaneKeys): Redis {

@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import type { LaneKeys } from './lane.keys.js';
 import { readDecided, readRecord } from './lane.record.js';
-import { asOutage } from './redis.script.js';
+import { outage } from './redis.script.js';
 
 /** The units of one item in a lane. */
 export interface ItemUnits {
@@ -86,9 +86,3 @@ export class RecordStore {
     return readDecided(await this.redis.hget(keys.sale, 'decided'));
   }
 }
-
-const outage =
-  (what: string) =>
-  (error: unknown): never => {
-    throw asOutage(error, what);
-  };

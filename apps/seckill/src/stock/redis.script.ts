@@ -25,7 +25,7 @@ export class RedisScript {
    * @throws InfrastructureError if Redis is down or refuses to run scripts; the script may have run unless `outcome` is `not-done`
    */
   run<T>(redis: Redis, keys: readonly string[], args: readonly (string | number)[]): Promise<T> {
-    return this.traced(() => this.evaluate<T>(redis, keys, args));
+    return this.traced(() => this.evaluate<T>(redis, keys, args).catch(outage(this.name)));
   }
 
   /** Adds the call to the current trace. */
@@ -35,14 +35,10 @@ export class RedisScript {
 
   private async evaluate<T>(redis: Redis, keys: readonly string[], args: readonly (string | number)[]): Promise<T> {
     try {
-      try {
-        return (await redis.evalsha(this.sha, keys.length, ...keys, ...args)) as T;
-      } catch (error) {
-        if (refusalOf(error) !== 'NOSCRIPT') throw error;
-        return (await redis.eval(this.text, keys.length, ...keys, ...args)) as T;
-      }
+      return (await redis.evalsha(this.sha, keys.length, ...keys, ...args)) as T;
     } catch (error) {
-      throw asOutage(error, this.name);
+      if (refusalOf(error) !== 'NOSCRIPT') throw error;
+      return (await redis.eval(this.text, keys.length, ...keys, ...args)) as T;
     }
   }
 }
@@ -82,12 +78,14 @@ export function refusalOf(error: unknown): string | null {
   return reply !== null && refusals.includes(word) && !/ script: [0-9a-f]{40}/.test(reply) ? word : null;
 }
 
-/** Converts an error of Redis into an InfrastructureError. An error inside a script is returned unchanged, because it is a bug. */
-export function asOutage(error: unknown, what: string): unknown {
-  const refusal = refusalOf(error);
-  if (replyOf(error) !== null && !refusal) return error;
-  return new InfrastructureError(`redis ${what}: ${(error as Error).message}`, {
-    cause: error,
-    outcome: refusal ? 'not-done' : 'unknown',
-  });
+/** For `catch`: converts an error of Redis into an InfrastructureError. An error inside a script is thrown unchanged, because it is a bug. */
+export function outage(what: string): (error: unknown) => never {
+  return (error) => {
+    const refusal = refusalOf(error);
+    if (replyOf(error) !== null && !refusal) throw error;
+    throw new InfrastructureError(`redis ${what}: ${(error as Error).message}`, {
+      cause: error,
+      outcome: refusal ? 'not-done' : 'unknown',
+    });
+  };
 }

@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import type { LaneKeys } from './lane.keys.js';
 import { readRecord, reservationOf } from './lane.record.js';
-import { asOutage } from './redis.script.js';
+import { outage } from './redis.script.js';
 import { scripts } from './scripts.js';
 
 /** The reservations of one request whose message the broker has not confirmed, without those with a version of Postgres. */
@@ -37,11 +37,7 @@ export class RelayStore {
   /** Deletes entries whose messages are confirmed. @throws InfrastructureError; the entries are then published again, which does no harm */
   async confirmed(keys: LaneKeys, relayIds: readonly string[]): Promise<void> {
     if (relayIds.length === 0) return;
-    try {
-      await this.redis.xdel(keys.relay, ...relayIds);
-    } catch (error) {
-      throw asOutage(error, 'relay');
-    }
+    await this.redis.xdel(keys.relay, ...relayIds).catch(outage('relay'));
   }
 }
 

@@ -1,7 +1,8 @@
-import { accept, busyFrom, refuse, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
-import { Answers, createLogger, errorText, InfrastructureError } from '@floodgate/platform';
+import { busyFrom, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { RedisClock } from '../fence/redis.clock.js';
+import { unlessAway } from '../unless-away.js';
 import { attemptsAt } from './gateway-reports.js';
 import { WaitingLineKeeper } from './waiting-line.keeper.js';
 import { WaitingLineStore } from './waiting-line.store.js';
@@ -12,7 +13,7 @@ import { WaitingLineStore } from './waiting-line.store.js';
  */
 @Controller()
 export class WaitingLineController {
-  private readonly logger = createLogger('line');
+  private readonly answer = unlessAway('line', 'The waiting line cannot be reached at the moment.');
 
   constructor(
     private readonly store: WaitingLineStore,
@@ -22,7 +23,7 @@ export class WaitingLineController {
 
   @Answers('join-line')
   join(ask: Ask<'join-line'>): Promise<Answer<'join-line'>> {
-    return this.unlessAway(async () => {
+    return this.answer(async () => {
       const numbers = await this.store.join(ask);
       this.keeper.note(ask.saleId);
       return { numbers };
@@ -31,12 +32,12 @@ export class WaitingLineController {
 
   @Answers('find-line-places')
   find({ saleId, pseudonyms }: Ask<'find-line-places'>): Promise<Answer<'find-line-places'>> {
-    return this.unlessAway(async () => ({ pseudonyms: await this.store.find(saleId, pseudonyms) }));
+    return this.answer(async () => ({ pseudonyms: await this.store.find(saleId, pseudonyms) }));
   }
 
   @Answers('report-line')
   report(ask: Ask<'report-line'>): Promise<Answer<'report-line'>> {
-    return this.unlessAway(async () => {
+    return this.answer(async () => {
       await this.store.report(this.keeper.platform, ask, this.clock.now());
       if (ask.lines.length > 0 || ask.judged >= busyFrom) this.keeper.reported();
       for (const { known } of ask.lines) this.keeper.remember(known);
@@ -47,19 +48,9 @@ export class WaitingLineController {
 
   @Answers('set-line-pace')
   setPace({ reservationsPerSecond }: Ask<'set-line-pace'>): Promise<Answer<'set-line-pace'>> {
-    return this.unlessAway(async () => {
+    return this.answer(async () => {
       await this.keeper.beginWith(reservationsPerSecond);
       return null;
     });
-  }
-
-  private async unlessAway<T>(work: () => Promise<T>): Promise<Outcome<T>> {
-    try {
-      return accept(await work());
-    } catch (error) {
-      if (!(error instanceof InfrastructureError)) throw error;
-      this.logger.debug(errorText(error));
-      return refuse('UNAVAILABLE', 'The waiting line cannot be reached at the moment.');
-    }
   }
 }
