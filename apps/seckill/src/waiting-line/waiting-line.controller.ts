@@ -38,11 +38,11 @@ export class WaitingLineController {
   @Answers('report-line')
   report(ask: Ask<'report-line'>): Promise<Answer<'report-line'>> {
     return this.answer(async () => {
-      await this.store.report(this.keeper.platform, ask, this.clock.now());
+      await this.store.report(ask, this.clock.now());
       if (ask.lines.length > 0 || ask.judged >= busyFrom) this.keeper.reported();
       for (const { known } of ask.lines) this.keeper.remember(known);
       const { watched = [] } = ask;
-      return watched.length === 0 ? null : attemptsAt(await this.store.lookAtPace(this.keeper.platform), watched);
+      return watched.length === 0 ? null : attemptsAt(await this.store.lookAtPace(), watched);
     });
   }
 

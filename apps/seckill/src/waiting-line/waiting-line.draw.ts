@@ -5,7 +5,7 @@ import { Injectable } from '@nestjs/common';
 import { waitingLinesDrawn } from '../metrics.js';
 import { BeaconClient, drawnBeforeMs } from './beacon/beacon.client.js';
 import { WaitingLineRecorder } from './waiting-line.recorder.js';
-import { WaitingLineStore, type Looked } from './waiting-line.store.js';
+import { WaitingLineStore, type Fields, type Looked } from './waiting-line.store.js';
 
 /**
  * How long a process may need for a step of the draw: closing the list, or getting the beacon's round. After this time, another process
@@ -46,7 +46,7 @@ export class WaitingLineDraw {
    * Returns the field that announces the beacon's round for the draw, or no field if there is nothing to announce. An announced round never
    * changes, unless the sale was moved to an earlier opening, for which the draw would come too late. Then the draw begins at once.
    */
-  nameRound({ fields, nowMs }: Looked): Record<string, string | number> {
+  nameRound({ fields, nowMs }: Looked): Fields {
     const [drawAtMs, opensAtMs] = [Number(fields.get('drawAtMs')), Number(fields.get('opensAtMs'))];
     if (nowMs >= drawAtMs) return {};
     const isTooLate = drawAtMs >= opensAtMs || (roundIn(fields)?.atMs ?? 0) >= opensAtMs - drawnBeforeMs;
@@ -119,10 +119,7 @@ export class WaitingLineDraw {
   }
 
   /** Writes the fields that `next` makes from the current state. Writes nothing if `next` returns null, or if the draw is over. */
-  private async write(
-    saleId: string,
-    next: (seen: Looked) => Record<string, string | number> | null,
-  ): Promise<boolean> {
+  private async write(saleId: string, next: (seen: Looked) => Fields | null): Promise<boolean> {
     for (;;) {
       const seen = await this.store.look(saleId);
       const fields = seen && !seen.fields.has('draw') ? next(seen) : null;

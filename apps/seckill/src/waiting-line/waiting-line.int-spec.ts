@@ -165,7 +165,7 @@ describe('a line of a running seckill', () => {
     };
     await eventually(async () => {
       await seckill.client.ask('report-line', load);
-      const { fields } = (await new WaitingLineStore(redis).lookAtPace('floodgate'))!;
+      const { fields } = (await new WaitingLineStore(redis).lookAtPace())!;
       expect(JSON.parse(fields.get('pace') ?? '{}').pace).toBeGreaterThan(1_000);
     }, 10_000);
     await redis.del('line-pace:floodgate');
@@ -182,7 +182,7 @@ describe('a line of a running seckill', () => {
       ok: true,
       value: [{ saleId: 'S', attempts: 80, refused: { SOLD_OUT: 6 } }],
     });
-    expect((await new WaitingLineStore(redis).lookAtPace('floodgate'))!.fields.has('pace')).toBe(false);
+    expect((await new WaitingLineStore(redis).lookAtPace())!.fields.has('pace')).toBe(false);
     await redis.del('line-pace:floodgate');
   });
 

@@ -38,8 +38,6 @@ interface Shared {
  */
 @Injectable()
 export class WaitingLineKeeper {
-  /** The name of this platform in Redis, because several platforms may share one Redis. */
-  platform = 'floodgate';
   /** The lines as they were last sent. They are used for metrics, and to restore lines that Redis has lost. */
   readonly known = new Map<string, WaitingLine>();
   /** See `Counter.stillSinceMs`. */
@@ -80,9 +78,9 @@ export class WaitingLineKeeper {
   /** Sets the pace that a rehearsal has measured. Later measurements start from this pace. @throws InfrastructureError */
   async beginWith(perSecond: number): Promise<void> {
     for (;;) {
-      const seen = await this.store.lookAtPace(this.platform);
+      const seen = await this.store.lookAtPace();
       const pace = JSON.stringify(rehearsedPace(perSecond, seen?.nowMs ?? 0));
-      if ((await this.store.advancePace(this.platform, seen?.version ?? 0, { pace })) === 'advanced') return;
+      if ((await this.store.advancePace(seen?.version ?? 0, { pace })) === 'advanced') return;
     }
   }
 
@@ -116,19 +114,14 @@ export class WaitingLineKeeper {
   private async search(): Promise<void> {
     if (performance.now() - this.searchedAtMs < searchEveryMs) return;
     this.searchedAtMs = performance.now();
-    const unknown = new Set(
-      this.lanes
-        .all()
-        .filter((lane) => !isAtRest(lane))
-        .map(({ saleId }) => saleId),
-    );
-    for (const saleId of this.noted) unknown.delete(saleId);
+    const active = this.lanes.all().filter((lane) => !isAtRest(lane));
+    const unknown = new Set(active.map(({ saleId }) => saleId)).difference(this.noted);
     for (const saleId of await this.store.having([...unknown])) this.note(saleId);
   }
 
   /** Calculates the pace from the reports of all gateways. @param calls whether any line calls buyers */
   private async setPace(calls: boolean): Promise<void> {
-    const seen = await this.store.lookAtPace(this.platform);
+    const seen = await this.store.lookAtPace();
     if (!seen) return;
     const { reports, gone } = reportsIn(seen);
     const judged = sum(reports, (report) => report.judged);
@@ -138,14 +131,14 @@ export class WaitingLineKeeper {
       waitedMs: judged === 0 ? 0 : sum(reports, (report) => report.waitedMs * report.judged) / judged,
       waiting: sum(reports, (report) => report.waiting),
       soon: sum(reports, ({ soon = 0 }) => soon),
-      behindMs: Math.max(0, ...this.lanes.all().map((lane) => (lane.present ? (lane.view?.behindMs ?? 0) : 0))),
+      behindMs: this.lanes.behindMs(),
     };
     // Uses defaults for missing fields, because an older release may have written the pace.
     let pace = { ...firstPace(0), ...(JSON.parse(seen.fields.get('pace') ?? '{}') as Partial<Pace>) };
     if (seen.nowMs - pace.steppedAtMs >= restMs) {
       pace = nextPace(pace, load, reports[0]?.pace ?? 0, seen.nowMs);
-      await this.store.advancePace(this.platform, seen.version, { pace: JSON.stringify(pace) });
-      await this.store.forgetGateways(this.platform, gone);
+      await this.store.advancePace(seen.version, { pace: JSON.stringify(pace) });
+      await this.store.forgetGateways(gone);
     }
     this.shared = {
       pace,
@@ -161,7 +154,7 @@ export class WaitingLineKeeper {
    * @returns the line for the gateways, or null if another process has just sent it
    */
   private async keep(saleId: string, part: number): Promise<WaitingLine | null> {
-    const seen = (await this.lookAndRestore(saleId)) ?? null;
+    const seen = await this.lookAndRestore(saleId);
     if (!seen || (seen.nowMs > Number(seen.fields.get('closesAtMs')) + keptAfterEndMs && isRecorded(saleId, seen))) {
       this.noted.delete(saleId);
       this.known.delete(saleId);

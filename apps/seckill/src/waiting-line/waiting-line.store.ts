@@ -15,6 +15,9 @@ export interface Looked {
   fields: ReadonlyMap<string, string>;
 }
 
+/** Fields to write into a Redis hash. */
+export type Fields = Record<string, string | number>;
+
 /**
  * Stores the waiting lines in Redis. Each line has two hashes: one has the counter, the other the number of each account, by pseudonym. The
  * second needs about 100 MB for a million accounts, and is deleted after the sale, when Postgres has the numbers. Both are in one slot of a
@@ -29,19 +32,13 @@ export class WaitingLineStore {
    * @returns the number of each account, in the same order; 0 for accounts that wait for the draw.
    * @throws InfrastructureError; a repeated call returns the same numbers
    */
-  async join({ saleId, accounts, ...waitingLine }: Ask<'join-line'>): Promise<number[]> {
+  async join({ saleId, accounts, drawAtMs, opensAtMs, closesAtMs, joined, last }: Ask<'join-line'>): Promise<number[]> {
+    const expiresAtMs = closesAtMs + (isRehearsal(saleId) ? rehearsalKeptMs : keptMs);
+    const joining = accounts.flatMap(({ pseudonym, drawn }) => [pseudonym, drawn]);
     const [, ...numbers] = await scripts.joinLine.run<['joined', ...number[]]>(
       this.redis,
       [waitingLineKey(saleId), numbersKey(saleId)],
-      [
-        waitingLine.drawAtMs,
-        waitingLine.opensAtMs,
-        waitingLine.closesAtMs,
-        waitingLine.joined,
-        waitingLine.last,
-        waitingLine.closesAtMs + (isRehearsal(saleId) ? rehearsalKeptMs : keptMs),
-        ...accounts.flatMap(({ pseudonym, drawn }) => [pseudonym, drawn]),
-      ],
+      [drawAtMs, opensAtMs, closesAtMs, joined, last, expiresAtMs, ...joining],
     );
     return numbers;
   }
@@ -52,12 +49,12 @@ export class WaitingLineStore {
   }
 
   /** Reads the pace that all lines of the platform share, and the reports of the gateways. @throws InfrastructureError */
-  lookAtPace(platform: string): Promise<Looked | null> {
-    return this.read(paceKey(platform));
+  lookAtPace(): Promise<Looked | null> {
+    return this.read(paceKey);
   }
 
   /** Writes the next state of a line, unless `version` is outdated. @throws InfrastructureError */
-  advance(saleId: string, version: number, fields: Record<string, string | number>): Promise<'advanced' | 'outdated'> {
+  advance(saleId: string, version: number, fields: Fields): Promise<'advanced' | 'outdated'> {
     return this.write(waitingLineKey(saleId), version, fields);
   }
 
@@ -74,22 +71,14 @@ export class WaitingLineStore {
   }
 
   /** As {@link advance}, for the pace. @throws InfrastructureError */
-  advancePace(
-    platform: string,
-    version: number,
-    fields: Record<string, string | number>,
-  ): Promise<'advanced' | 'outdated'> {
-    return this.write(paceKey(platform), version, fields);
+  advancePace(version: number, fields: Fields): Promise<'advanced' | 'outdated'> {
+    return this.write(paceKey, version, fields);
   }
 
   /** Stores a gateway's report about called buyers. @throws InfrastructureError; the report may have been counted */
-  async report(
-    platform: string,
-    { lines: waitingLines, watched: _, ...report }: Ask<'report-line'>,
-    nowMs: number,
-  ): Promise<void> {
+  async report({ lines: waitingLines, watched: _, ...report }: Ask<'report-line'>, nowMs: number): Promise<void> {
     await this.redis
-      .hset(paceKey(platform), `gateway ${report.gateway}`, JSON.stringify({ ...report, atMs: nowMs }))
+      .hset(paceKey, `gateway ${report.gateway}`, JSON.stringify({ ...report, atMs: nowMs }))
       .catch(asOutage);
     await Promise.all(
       waitingLines
@@ -101,8 +90,8 @@ export class WaitingLineStore {
   }
 
   /** Deletes the reports of gateways that have stopped. @throws InfrastructureError */
-  async forgetGateways(platform: string, names: readonly string[]): Promise<void> {
-    if (names.length > 0) await this.redis.hdel(paceKey(platform), ...names).catch(asOutage);
+  async forgetGateways(names: readonly string[]): Promise<void> {
+    if (names.length > 0) await this.redis.hdel(paceKey, ...names).catch(asOutage);
   }
 
   /** Which of these sales have a line. @throws InfrastructureError */
@@ -122,10 +111,10 @@ export class WaitingLineStore {
   async *pages(saleId: string): AsyncGenerator<[pseudonym: string, number: number][]> {
     let cursor = '0';
     do {
-      const page = await this.list(saleId, cursor);
-      // Removes duplicates: Redis may return an account twice, and Postgres cannot write the same row twice in one statement.
-      yield [...new Map(page.places)];
-      cursor = page.cursor;
+      const [next, pairs] = await this.redis.hscan(numbersKey(saleId), cursor, 'COUNT', 2_000).catch(asOutage);
+      // The map removes duplicates: Redis may return an account twice, and Postgres cannot write the same row twice in one statement.
+      yield [...mapOf(pairs)].map(([pseudonym, number]) => [pseudonym, Number(number)]);
+      cursor = next;
     } while (cursor !== '0');
   }
 
@@ -137,16 +126,6 @@ export class WaitingLineStore {
     await this.redis.expire(numbersKey(saleId), 60).catch(asOutage);
   }
 
-  private async list(
-    saleId: string,
-    cursor: string,
-  ): Promise<{ places: [pseudonym: string, number: number][]; cursor: string }> {
-    const [next, pairs] = await this.redis.hscan(numbersKey(saleId), cursor, 'COUNT', 2_000).catch(asOutage);
-    const places: [string, number][] = [];
-    for (let at = 0; at < pairs.length; at += 2) places.push([pairs[at]!, Number(pairs[at + 1])]);
-    return { places, cursor: next };
-  }
-
   private async read(key: string): Promise<Looked | null> {
     const [word, nowMs, ...pairs] = await scripts.lookAtLine.run<['known' | 'no-line', string, ...string[]]>(
       this.redis,
@@ -154,21 +133,13 @@ export class WaitingLineStore {
       [],
     );
     if (word === 'no-line') return null;
-    const fields = new Map<string, string>();
-    for (let at = 0; at < pairs.length; at += 2) fields.set(pairs[at]!, pairs[at + 1]!);
+    const fields = mapOf(pairs);
     return { nowMs: Number(nowMs), version: Number(fields.get('version') ?? '0'), fields };
   }
 
-  private write(
-    key: string,
-    version: number,
-    fields: Record<string, string | number>,
-  ): Promise<'advanced' | 'outdated'> {
-    return scripts.advanceLine.run(
-      this.redis,
-      [key],
-      [version, nextVersion(version), ...Object.entries(fields).flat()],
-    );
+  private write(key: string, version: number, fields: Fields): Promise<'advanced' | 'outdated'> {
+    const args = [version, nextVersion(version), ...Object.entries(fields).flat()];
+    return scripts.advanceLine.run(this.redis, [key], args);
   }
 }
 
@@ -177,7 +148,14 @@ export const nextVersion = (version: number): number => Math.max(version + 1, Da
 
 const waitingLineKey = (saleId: string): string => `{${saleId}:line}:line`;
 const numbersKey = (saleId: string): string => `{${saleId}:line}:numbers`;
-const paceKey = (platform: string): string => `line-pace:${platform}`;
+const paceKey = 'line-pace:floodgate';
+
+/** The fields of a hash, which Redis returns as `[field, value, field, value, …]`. */
+function mapOf(pairs: readonly string[]): Map<string, string> {
+  const fields = new Map<string, string>();
+  for (let at = 0; at < pairs.length; at += 2) fields.set(pairs[at]!, pairs[at + 1]!);
+  return fields;
+}
 
 function asOutage(error: unknown): never {
   throw new InfrastructureError('redis line', { cause: error });
