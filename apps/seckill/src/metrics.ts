@@ -2,12 +2,10 @@ import { gaugeFrom, metrics } from '@floodgate/platform';
 import { Counter, Gauge, Histogram } from 'prom-client';
 
 const registers = [metrics];
-export const attemptsDecided = new Counter({
-  name: 'floodgate_attempts_total',
-  help: 'Attempts by the word of their result.',
-  labelNames: ['word'],
-  registers,
-});
+const counter = <L extends string = never>(name: string, help: string, ...labelNames: L[]): Counter<L> =>
+  new Counter({ name, help, labelNames, registers });
+
+export const attemptsDecided = counter('floodgate_attempts_total', 'Attempts by the word of their result.', 'word');
 export const vectorAttempts = new Histogram({
   name: 'floodgate_vector_attempts',
   help: 'Attempts per vector.',
@@ -19,34 +17,19 @@ export const vectorsInFlight = new Gauge({
   help: 'Vectors that are being processed.',
   registers,
 });
-export const suspicions = new Counter({
-  name: 'floodgate_fence_suspicions_total',
-  help: 'How often all lanes were closed, by reason.',
-  labelNames: ['reason'],
-  registers,
-});
+export const suspicions = counter(
+  'floodgate_fence_suspicions_total',
+  'How often all lanes were closed, by reason.',
+  'reason',
+);
 export const lanesClosed = gaugeFrom('floodgate_lanes_closed', 'Known lanes from which this process does not sell.');
-export const rebuildsAsked = new Counter({
-  name: 'floodgate_rebuilds_asked_total',
-  help: 'Requests to load lanes again.',
-  registers,
-});
-export const lanesLoaded = new Counter({
-  name: 'floodgate_lanes_loaded_total',
-  help: 'Lanes loaded into Redis, by reason.',
-  labelNames: ['reason'],
-  registers,
-});
-export const reservationsConfirmed = new Counter({
-  name: 'floodgate_reservations_confirmed_total',
-  help: 'Reservations confirmed by the broker before their answer.',
-  registers,
-});
-export const unitsMoved = new Counter({
-  name: 'floodgate_units_moved_total',
-  help: 'Units transferred to another lane of the sale.',
-  registers,
-});
+export const rebuildsAsked = counter('floodgate_rebuilds_asked_total', 'Requests to load lanes again.');
+export const lanesLoaded = counter('floodgate_lanes_loaded_total', 'Lanes loaded into Redis, by reason.', 'reason');
+export const reservationsConfirmed = counter(
+  'floodgate_reservations_confirmed_total',
+  'Reservations confirmed by the broker before their answer.',
+);
+export const unitsMoved = counter('floodgate_units_moved_total', 'Units transferred to another lane of the sale.');
 export const relayLength = gaugeFrom(
   'floodgate_relay_length',
   'Relay entries of a live lane: vectors whose message is not known to be confirmed.',
@@ -102,24 +85,21 @@ export const clockSkewSeconds = gaugeFrom(
   'How far the clock of a server is ahead of this process.',
   'server',
 );
-export const republished = new Counter({
-  name: 'floodgate_republished_total',
-  help: 'Reservations published again, by relay, reaper or operator.',
-  labelNames: ['by'],
-  registers,
-});
-export const rowsSynced = new Counter({
-  name: 'floodgate_rows_synced_total',
-  help: 'Rows of Postgres by the result of their sync.',
-  labelNames: ['outcome'],
-  registers,
-});
-export const waitingLinesDrawn = new Counter({
-  name: 'floodgate_line_draws_total',
-  help: 'Draws of waiting lines: with a round of the public beacon (used), without one in time (missed), or without a beacon (off).',
-  labelNames: ['beacon'],
-  registers,
-});
+export const republished = counter(
+  'floodgate_republished_total',
+  'Reservations published again, by relay, reaper or operator.',
+  'by',
+);
+export const rowsSynced = counter(
+  'floodgate_rows_synced_total',
+  'Rows of Postgres by the result of their sync.',
+  'outcome',
+);
+export const waitingLinesDrawn = counter(
+  'floodgate_line_draws_total',
+  'Draws of waiting lines: with a round of the public beacon (used), without one in time (missed), or without a beacon (off).',
+  'beacon',
+);
 export const waitingLineUncalled = gaugeFrom(
   'floodgate_line_waiting',
   'Numbers of all waiting lines that are given and not called yet.',

@@ -153,4 +153,9 @@ export class LaneRegistry {
   ofSale(saleId: string): Lane[] {
     return this.all().filter((lane) => lane.saleId === saleId);
   }
+
+  /** The longest `behindMs` of the lanes that Redis has. */
+  behindMs(): number {
+    return Math.max(0, ...this.all().map((lane) => (lane.present ? (lane.view?.behindMs ?? 0) : 0)));
+  }
 }

@@ -15,4 +15,9 @@ export class RedisClock {
   now(): number {
     return this.redisMs === 0 ? 0 : Math.round(this.redisMs + performance.now() - this.monotonicMs);
   }
+
+  /** The age of the oldest of these times, in seconds. 0 if all are null. */
+  oldestSeconds(timesMs: readonly (number | null)[]): number {
+    return Math.max(0, ...timesMs.map((atMs) => (atMs === null ? 0 : (this.now() - atMs) / 1_000)));
+  }
 }

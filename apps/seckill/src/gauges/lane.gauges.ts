@@ -29,24 +29,10 @@ export class LaneGauges {
         { lane: name },
         relay.oldestAtMs === null ? 0 : (performance.now() - relay.oldestAtMs) / 1_000,
       ]);
-    unspokenOldestSeconds.read = () => [
-      [
-        {},
-        Math.max(
-          0,
-          ...this.lanes
-            .all()
-            .map((lane) => (lane.unspokenSinceMs === null ? 0 : (clock.now() - lane.unspokenSinceMs) / 1_000)),
-        ),
-      ],
-    ];
-    judgeLagSeconds.read = () => [[{}, this.behindMs() / 1_000]];
-    sluiceOpening.read = () => [[{}, Math.max(0, 1 - this.behindMs() / judgedWithinMs)]];
+    unspokenOldestSeconds.read = () => [[{}, clock.oldestSeconds(lanes.all().map((lane) => lane.unspokenSinceMs))]];
+    judgeLagSeconds.read = () => [[{}, lanes.behindMs() / 1_000]];
+    sluiceOpening.read = () => [[{}, Math.max(0, 1 - lanes.behindMs() / judgedWithinMs)]];
     redisUnits.read = () => this.units();
-  }
-
-  private behindMs(): number {
-    return Math.max(0, ...this.lanes.all().map((lane) => (lane.present ? (lane.view?.behindMs ?? 0) : 0)));
   }
 
   private *units(): Generator<[{ sale: string; kind: string }, number]> {
@@ -62,19 +48,11 @@ export class LaneGauges {
   private live(): Lane[] {
     const closesAt = new Map<string, number>();
     for (const { saleId, ordered } of this.lanes.all()) {
-      if (
-        ordered &&
-        (ordered.state === 'ARMED' || ordered.state === 'PAUSED') &&
-        ordered.closesAtMs > this.clock.now() - shownAfterCloseMs
-      )
-        closesAt.set(saleId, ordered.closesAtMs);
+      if (ordered?.state !== 'ARMED' && ordered?.state !== 'PAUSED') continue;
+      if (ordered.closesAtMs > this.clock.now() - shownAfterCloseMs) closesAt.set(saleId, ordered.closesAtMs);
     }
-    const shown = new Set(
-      [...closesAt]
-        .sort(([, a], [, b]) => a - b)
-        .slice(0, salesMax)
-        .map(([saleId]) => saleId),
-    );
+    const firstToClose = [...closesAt].sort(([, a], [, b]) => a - b);
+    const shown = new Map(firstToClose.slice(0, salesMax));
     return this.lanes.all().filter((lane) => shown.has(lane.saleId));
   }
 }

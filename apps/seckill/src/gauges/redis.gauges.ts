@@ -1,5 +1,6 @@
 import { createLogger, errorText, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import type { Redis } from 'ioredis';
 import { RedisClock } from '../fence/redis.clock.js';
 import { RedisLink } from '../fence/redis.link.js';
 import { RedisServers } from '../stock/redis.servers.js';
@@ -33,10 +34,6 @@ export class RedisGauges {
     private readonly link: RedisLink,
     private readonly clock: RedisClock,
   ) {
-    this.show();
-  }
-
-  private show(): void {
     const over = (read: (infos: readonly Info[]) => number) => () =>
       this.infos.length > 0 ? [[{}, read(this.infos)] as const] : [];
     const sum = (name: string) =>
@@ -62,24 +59,20 @@ export class RedisGauges {
         : [];
   }
 
-  @Job({ name: 'redis-gauges', everyMs: everyMs, atStart: true })
+  @Job({ name: 'redis-gauges', everyMs, atStart: true })
   async look(): Promise<void> {
     try {
-      this.infos = await Promise.all(
-        this.servers
-          .all()
-          .map(
-            async (server) =>
-              new Map(
-                [...(await server.info()).matchAll(/^(\w+):(.*?)\r?$/gm)].map(([, name, value]) => [name!, value!]),
-              ),
-          ),
-      );
+      this.infos = await Promise.all(this.servers.all().map(infoOf));
     } catch (error) {
       this.infos = [];
       this.logger.debug(errorText(error));
     }
   }
+}
+
+async function infoOf(server: Redis): Promise<Info> {
+  const lines = (await server.info()).matchAll(/^(\w+):(.*?)\r?$/gm);
+  return new Map(lines.map(([, name, value]) => [name!, value!]));
 }
 
 const share = (info: Info): number => Number(info.get('used_memory')) / (Number(info.get('maxmemory')) || Infinity);

@@ -25,14 +25,6 @@ export class WaitingLineGauges {
     waitingLineCalled.read = () => [[{}, waitingLines().reduce((sum, { counter }) => sum + counter, 0)]];
     waitingLinePace.read = () => [[{}, keeper.shared.pace.pace]];
     waitingLineLimit.read = () => paceLimits.map((by) => [{ by }, Number(keeper.shared.pace.limitedBy === by)]);
-    waitingLineStillSeconds.read = () => [
-      [
-        {},
-        Math.max(
-          0,
-          ...[...keeper.stillSince.values()].map((sinceMs) => (sinceMs === null ? 0 : (clock.now() - sinceMs) / 1_000)),
-        ),
-      ],
-    ];
+    waitingLineStillSeconds.read = () => [[{}, clock.oldestSeconds([...keeper.stillSince.values()])]];
   }
 }
