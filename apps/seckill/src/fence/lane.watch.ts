@@ -57,18 +57,12 @@ export class LaneWatch {
       return;
     }
     if (lanes.some((lane) => lane.sound && !lane.open && !lane.away)) this.wake(); // closed again during the check
-    try {
-      await this.askForRebuild(
-        lanes
-          .filter((lane) => !lane.sound && !lane.away)
-          .flatMap((lane) => {
-            const epoch = lost.get(lane) ?? (lane.hasWaitedTooLong(performance.now()) ? lane.orderedEpoch : null);
-            return epoch === null ? [] : [{ saleId: lane.saleId, lane: lane.lane, epoch }];
-          }),
-      );
-    } catch (error) {
-      this.logger.debug(errorText(error));
-    }
+    const seen = lanes.flatMap((lane) => {
+      if (lane.sound || lane.away) return [];
+      const epoch = lost.get(lane) ?? (lane.hasWaitedTooLong(performance.now()) ? lane.orderedEpoch : null);
+      return epoch === null ? [] : [{ saleId: lane.saleId, lane: lane.lane, epoch }];
+    });
+    await this.askForRebuild(seen).catch((error: unknown) => this.logger.debug(errorText(error)));
   }
 
   private refreshList(): void {

@@ -23,23 +23,20 @@ export class LoadLanesConsumer {
   @Consume('seckill.load-lanes')
   async load(deliveries: DeliveryOf<'seckill.load-lanes'>[]): Promise<void> {
     for (const { body } of deliveries) {
+      const saleIds = new Set(body.lanes.map(({ saleId }) => saleId));
       try {
         await this.loadLanes(body);
-        for (const { saleId } of body.lanes) this.failing.delete(saleId);
+        for (const saleId of saleIds) this.failing.delete(saleId);
       } catch (error) {
-        if (body.reason === 'arm')
-          await this.reportFailure(
-            body.lanes.map(({ saleId }) => saleId),
-            errorText(error),
-          );
+        if (body.reason === 'arm') await this.reportFailure(saleIds, errorText(error));
         throw await this.loader.servers.confine(error);
       }
     }
   }
 
   /** Reports a failure once per sale, not with every retry. */
-  private async reportFailure(saleIds: readonly string[], error: string): Promise<void> {
-    for (const saleId of new Set(saleIds)) {
+  private async reportFailure(saleIds: ReadonlySet<string>, error: string): Promise<void> {
+    for (const saleId of saleIds) {
       if (this.failing.has(saleId)) continue;
       await this.publisher.publish('sale.arm-failed', { saleId, error });
       this.failing.add(saleId);

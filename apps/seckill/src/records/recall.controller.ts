@@ -38,15 +38,11 @@ export class RecallController {
    * decided since.
    */
   @Answers('republish-reservations')
-  async republish({
-    saleId,
-    lane: number,
-    rids,
-  }: Ask<'republish-reservations'>): Promise<Answer<'republish-reservations'>> {
-    return this.reader.withLane(saleId, number, async (lane) => {
+  async republish(ask: Ask<'republish-reservations'>): Promise<Answer<'republish-reservations'>> {
+    return this.reader.withLane(ask.saleId, ask.lane, async (lane) => {
       const { epoch } = lane;
       const nowMs = this.clock.now();
-      const rows = await this.records.findMany(lane.keys, rids);
+      const rows = await this.records.findMany(lane.keys, ask.rids);
       const overdue = rows.filter((row) => isOverdue(row, nowMs)).map(reservationOf);
       if (!lane.open || lane.epoch !== epoch) return refuse('UNAVAILABLE', 'the lane is being loaded');
       try {

@@ -52,12 +52,6 @@ export function ofAccount<R extends Reservation>(reservation: R): R {
 function takeBackOf({ rid, accountId, items: [item], number, reservedAtMs }: Reservation): TakeBack {
   if (!item) throw new Error(`${rid} takes nothing back`);
   const toLane = laneOfAccount(accountId);
-  return {
-    rid,
-    itemId: item.itemId,
-    quantity: item.quantity,
-    number,
-    reservedAtMs,
-    ...(toLane === undefined ? {} : { toLane }),
-  };
+  const { itemId, quantity } = item;
+  return { rid, itemId, quantity, number, reservedAtMs, ...(toLane === undefined ? {} : { toLane }) };
 }

@@ -20,14 +20,7 @@ export class ReserveController {
    * taken only once.
    */
   @Answers('hold-take-back')
-  async holdTakeBack({
-    saleId,
-    lane,
-    deadlineAtMs,
-    rid,
-    itemId,
-    quantity,
-  }: Ask<'hold-take-back'>): Promise<Answer<'hold-take-back'>> {
+  async holdTakeBack({ rid, itemId, quantity, ...vector }: Ask<'hold-take-back'>): Promise<Answer<'hold-take-back'>> {
     const attempt = {
       rid,
       accountId: stockAccount,
@@ -35,7 +28,7 @@ export class ReserveController {
       gate: 'operator' as const,
       items: `${itemId}:${quantity}`,
     };
-    const [result] = await this.sale.reserve({ saleId, lane, deadlineAtMs, attempts: [attempt] });
+    const [result] = await this.sale.reserve({ ...vector, attempts: [attempt] });
     if (!result) throw new Error(`no result for ${rid}`);
     return { result };
   }

@@ -1,4 +1,4 @@
-import type { Allotment, Decided, SyncRow } from '@floodgate/contracts';
+import type { Allotment, Decided, MessageBody, SyncRow } from '@floodgate/contracts';
 import { Consume, crashPoint, type DeliveryOf, type Verdict } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { BoardBeat } from '../board/board.beat.js';
@@ -9,16 +9,7 @@ import { keysOf } from '../stock/lane.keys.js';
 import { RedisServers } from '../stock/redis.servers.js';
 import { StockStore } from '../stock/stock.store.js';
 
-/** All changes of one lane from a batch of messages. */
-interface LaneChange {
-  readonly saleId: string;
-  readonly lane: number;
-  readonly rows: SyncRow[];
-  readonly allotments: Allotment[];
-  /** The new allotments of other lanes that got units from this lane. */
-  readonly given: { lane: number; allotment: Allotment }[];
-  readonly decided: Decided[];
-}
+type Change = MessageBody<'sync-stock'>;
 
 /** Applies the decisions of Postgres to Redis. */
 @Controller()
@@ -37,36 +28,26 @@ export class SyncStockConsumer {
    */
   @Consume('seckill.sync-stock', { batch: { sizeMax: 64, waitMs: 100 } })
   async sync(deliveries: DeliveryOf<'seckill.sync-stock'>[]): Promise<Verdict[]> {
-    const byLane = new Map<string, LaneChange>();
-    for (const {
-      body: { saleId, lane, rows, allotments = [], given, decided },
-    } of deliveries) {
-      const name = `${saleId}:${lane}`;
-      let change = byLane.get(name);
-      if (!change) byLane.set(name, (change = { saleId, lane, rows: [], allotments: [], given: [], decided: [] }));
-      change.rows.push(...rows);
-      change.allotments.push(...allotments);
-      if (given) change.given.push(given);
-      if (decided) change.decided.push(decided);
+    const changes = deliveries.map(({ body }) => body);
+    const verdicts = new Map<string, Promise<Verdict>>();
+    for (const [name, ofLane] of Map.groupBy(changes, laneOf)) verdicts.set(name, this.apply(ofLane));
+    return Promise.all(changes.map((change) => verdicts.get(laneOf(change))!));
+  }
+
+  /** Applies all changes of one lane from a batch of messages. */
+  private async apply(changes: readonly Change[]): Promise<Verdict> {
+    const { saleId, lane } = changes[0]!;
+    const rows = changes.flatMap((change) => change.rows);
+    const allotments = changes.flatMap((change) => change.allotments ?? []);
+    try {
+      // Updates lanes that got units from this lane first, so that the units are in at least one lane at any time.
+      for (const { given } of changes) if (given) await this.syncLane(saleId, given.lane, [], [given.allotment]);
+      await this.syncLane(saleId, lane, rows, allotments);
+      for (const { decided } of changes) if (decided) await this.noteDecided(saleId, lane, decided);
+      return 'done';
+    } catch (error) {
+      return { failed: await this.servers.confine(error) };
     }
-    const verdicts = new Map(
-      await Promise.all(
-        [...byLane].map(
-          async ([name, { saleId, lane, rows, allotments, given, decided }]): Promise<[string, Verdict]> => {
-            try {
-              // Updates the receiving lane first, so that the units are in at least one lane at any time.
-              for (const to of given) await this.syncLane(saleId, to.lane, [], [to.allotment]);
-              await this.syncLane(saleId, lane, rows, allotments);
-              for (const one of decided) await this.noteDecided(saleId, lane, one);
-              return [name, 'done'];
-            } catch (error) {
-              return [name, { failed: await this.servers.confine(error) }];
-            }
-          },
-        ),
-      ),
-    );
-    return deliveries.map(({ body: { saleId, lane } }) => verdicts.get(`${saleId}:${lane}`)!);
   }
 
   private async noteDecided(saleId: string, lane: number, decided: Decided): Promise<void> {
@@ -99,3 +80,5 @@ export class SyncStockConsumer {
     if (behind > 0) this.fence.distrust(lane, lane.epoch, 'behind-postgres');
   }
 }
+
+const laneOf = ({ saleId, lane }: Change): string => `${saleId}:${lane}`;
