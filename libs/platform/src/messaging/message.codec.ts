@@ -9,15 +9,7 @@ const envelopeVersion = 1;
 
 /** One message, as its handler gets it. `attempt` starts at 1. */
 export type Delivery<N extends MessageName = MessageName> = N extends MessageName
-  ? {
-      name: N;
-      body: MessageBody<N>;
-      messageId: string;
-      attempt: number;
-      occurredAtMs: number;
-      requestId?: string;
-      traceparent?: string;
-    }
+  ? Envelope & { name: N; body: MessageBody<N> }
   : never;
 
 /** The properties of a message besides its body. */

@@ -34,11 +34,6 @@ export class Outbox {
     tx.afterCommit(() => this.wakeRelay());
   }
 
-  /** Starts the relay now instead of at its next interval. */
-  wake(): void {
-    this.wakeRelay();
-  }
-
   onWake(wake: () => void): void {
     this.wakeRelay = wake;
   }

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import pg from 'pg';
 import { errorText } from '../errors.js';
@@ -158,9 +159,7 @@ export class Database {
       } catch (error) {
         if (attempt >= attemptsMax || !isRetryable(error)) throw error;
         // A random wait, so that the two transactions of a deadlock do not meet again at once.
-        await new Promise((resolve) => {
-          setTimeout(resolve, 10 + Math.random() * 190);
-        });
+        await delay(10 + Math.random() * 190);
       }
     }
   }

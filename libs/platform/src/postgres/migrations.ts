@@ -1,6 +1,7 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import pg from 'pg';
-import { DataSource, type DataSourceOptions, type MigrationInterface } from 'typeorm';
+import { DataSource, type MigrationInterface } from 'typeorm';
 import { errorText } from '../errors.js';
 import type { InstanceSecrets } from '../instance/instance.js';
 import { joinInstance } from '../instance/instance.table.js';
@@ -14,8 +15,6 @@ export interface MigrationOptions {
   migrations: (new () => MigrationInterface)[];
   /** The secrets that belong to the data. A service with other secrets is refused. */
   secrets?: InstanceSecrets;
-  /** For reads through typeorm; the hot path uses Database. */
-  entities?: NonNullable<Extract<DataSourceOptions, { type: 'postgres' }>['entities']>;
 }
 
 const retryMs = 1_000;
@@ -35,9 +34,7 @@ export async function migrate(options: MigrationOptions): Promise<DataSource> {
       const text = errorText(error);
       if (text !== lastError) logger.warn(`waiting for Postgres: ${text}`);
       lastError = text;
-      await new Promise((resolve) => {
-        setTimeout(resolve, retryMs);
-      });
+      await delay(retryMs);
     }
   }
 }
@@ -60,7 +57,6 @@ async function migrateOnce(options: MigrationOptions): Promise<DataSource> {
     migrations: options.migrations,
     migrationsTableName: 'migrations',
     migrationsTransactionMode: 'each',
-    ...(options.entities ? { entities: options.entities } : {}),
     extra: {
       options: `-c search_path=${options.schema}`,
       max: 2,

@@ -1,4 +1,4 @@
-import { Cluster, Redis, type RedisOptions } from 'ioredis';
+import { Cluster, Redis } from 'ioredis';
 import { errorText } from '../errors.js';
 import { createLogger, type Logger } from '../telemetry/logger.js';
 import { RedisConnector } from './redis.connector.js';
@@ -6,19 +6,16 @@ import { RedisConnector } from './redis.connector.js';
 /**
  * A Redis connection that never runs a command late or twice: no offline queue, no resending after a lost reply (one reservation would count
  * twice), and a time-out of one second for every command. Commands reject while the connection is down; wait for `ready` before the first.
- * @param options `name` is shown in CLIENT LIST; `protocol` 2 or 3 (RESP); `commandTimeoutMs` if a second is too short
+ * @param options `name` is shown in CLIENT LIST; `commandTimeoutMs` if a second is too short
  */
 export function createRedis(
   url: string,
-  options: { name: string; protocol?: 2 | 3; commandTimeoutMs?: number } & Pick<RedisOptions, 'lazyConnect' | 'db'>,
+  { name, commandTimeoutMs }: { name: string; commandTimeoutMs?: number },
 ): Redis {
-  const { name, protocol, commandTimeoutMs, ...rest } = options;
   const logger = createLogger(`redis:${name}`);
   const redis = new Redis(url, {
-    ...rest,
     Connector: RedisConnector,
     connectionName: name,
-    ...(protocol ? { protocol } : {}),
     enableOfflineQueue: false,
     autoResendUnfulfilledCommands: false,
     autoResubscribe: true,

@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { errorText } from '../errors.js';
 
 export type Check = () => boolean | Promise<boolean>;
 
@@ -48,21 +47,19 @@ export class Readiness {
 const checkTimeoutMs = 1_000;
 
 async function failingOf(checks: Map<string, Check>): Promise<string[]> {
-  const results = await Promise.all(
-    [...checks].map(async ([name, check]) => ((await holds(check)) === true ? null : name)),
-  );
+  const results = await Promise.all([...checks].map(async ([name, check]) => ((await holds(check)) ? null : name)));
   return results.filter((name) => name !== null);
 }
 
-async function holds(check: Check): Promise<boolean | string> {
+async function holds(check: Check): Promise<boolean> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<false>((resolve) => {
     timer = setTimeout(() => resolve(false), checkTimeoutMs);
   });
   try {
     return await Promise.race([check(), timeout]);
-  } catch (error) {
-    return errorText(error);
+  } catch {
+    return false;
   } finally {
     clearTimeout(timer);
   }

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import {
   diag,
   DiagLogLevel,
@@ -86,13 +87,7 @@ export class OtlpTracer implements Tracer {
     // Sampling is done here and not by the SDK, which would first create ids and attributes for all requests and then keep one in a
     // hundred.
     if (Math.random() >= this.share) return undefined;
-    return recorded(
-      this.tracer.startSpan(
-        name,
-        { kind: kinds[kind], root: true, ...(attributes ? { attributes } : {}) },
-        ROOT_CONTEXT,
-      ),
-    );
+    return recorded(this.tracer.startSpan(name, { kind: kinds[kind], root: true, attributes }, ROOT_CONTEXT));
   }
 
   next(
@@ -107,20 +102,13 @@ export class OtlpTracer implements Tracer {
       .map(contextOf)
       .filter((other) => other !== null)
       .map((other) => ({ context: other }));
-    return recorded(
-      this.tracer.startSpan(
-        name,
-        { kind: kinds[kind], links, ...(attributes ? { attributes } : {}) },
-        trace.setSpanContext(ROOT_CONTEXT, context),
-      ),
-    );
+    const within = trace.setSpanContext(ROOT_CONTEXT, context);
+    return recorded(this.tracer.startSpan(name, { kind: kinds[kind], links, attributes }, within));
   }
 
   /** Sends the remaining spans, within a short time limit. */
   async stop(): Promise<void> {
-    const late = new Promise<void>((resolve) => {
-      setTimeout(resolve, stopMs).unref();
-    });
+    const late = delay(stopMs, undefined, { ref: false });
     await Promise.race([this.provider.shutdown().catch(() => undefined), late]); // losing a trace does no harm
   }
 }

@@ -5,12 +5,6 @@ import amqp, { type ChannelModel, type RecoveringChannelModel } from 'amqplib';
 import { errorText } from '../../errors.js';
 import { joinWrites } from './join-writes.js';
 
-/**
- * Each purpose has its own connection: if the broker blocks publishing, consumers must still acknowledge messages, and requests must still
- * be answered.
- */
-export type ConnectionRole = 'publish' | 'consume' | 'request';
-
 const heartbeatSeconds = 10;
 /**
  * The longest time until a dead link is noticed. Both sides check for traffic once per heartbeat, and close the connection after two checks

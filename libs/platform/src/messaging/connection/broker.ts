@@ -14,7 +14,10 @@ export interface MessagingOptions {
   fallback?: { urls: Readonly<Record<string, string>>; secrets: readonly string[] };
 }
 
-/** The process's three connections, and the broker's names in its namespace. */
+/**
+ * The process's three connections, and the broker's names in its namespace. Each purpose has its own connection: if the broker blocks
+ * publishing, consumers must still acknowledge messages, and requests must still be answered.
+ */
 @Injectable()
 export class Broker {
   readonly names: BrokerNames;

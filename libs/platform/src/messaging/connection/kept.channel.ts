@@ -1,5 +1,5 @@
 import { Logger } from '@nestjs/common';
-import type { Channel, ChannelModel, ConfirmChannel } from 'amqplib';
+import type { Channel, ChannelModel } from 'amqplib';
 import { errorText } from '../../errors.js';
 import { aside } from '../../telemetry/work.js';
 import type { AmqpConnection } from './amqp.connection.js';
@@ -131,5 +131,3 @@ export class KeptChannel<C extends Channel = Channel> {
 function closeQuietly(channel: Channel | undefined): void {
   void channel?.close().catch(() => undefined);
 }
-
-export type KeptConfirmChannel = KeptChannel<ConfirmChannel>;

@@ -43,6 +43,11 @@ export class BrokerNames {
     return `${this.namespace}.${retryQueue(name, delayMs)}`;
   }
 
+  /** All retry queues of a queue. */
+  tiers(name: QueueName): string[] {
+    return this.retryDelays.map((delayMs) => this.retry(name, delayMs));
+  }
+
   dead(name: QueueName): string {
     return `${this.namespace}.${deadLetterQueue(name)}`;
   }
@@ -123,18 +128,13 @@ export async function declareRequestQueue(
 ): Promise<string> {
   await declareExchanges(channel, names);
   const queue = names.instance(name);
-  await channel.assertQueue(queue, {
-    exclusive: true,
-    autoDelete: true,
-    durable: false,
-    arguments: { 'x-max-length': 10_000 },
-  });
+  await declareOwnQueue(channel, queue, 10_000);
   await channel.bindQueue(queue, names.exchange('answerers'), name);
   return queue;
 }
 
-/** A queue that is deleted with this connection. If its consumer is too slow, the oldest hints are dropped. */
-export async function declareHintQueue(channel: Channel, queue: string, lengthMax: number): Promise<void> {
+/** A queue that is deleted with this connection. If its consumer is too slow, the oldest messages are dropped. */
+export async function declareOwnQueue(channel: Channel, queue: string, lengthMax: number): Promise<void> {
   await channel.assertQueue(queue, {
     exclusive: true,
     autoDelete: true,

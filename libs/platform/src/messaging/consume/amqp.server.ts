@@ -1,7 +1,6 @@
 import {
   instanceQueues,
   queues,
-  requestQueues,
   requests,
   type MessageName,
   type Queue,
@@ -27,7 +26,7 @@ import { QueueConsumer, type ConsumerSpec } from './queue.consumer.js';
 import { QueueGauge } from './queue.gauge.js';
 import { QueueInspector } from './queue.inspector.js';
 import { encode, RequestResponder, sendReply, type AnswerHandler } from '../request/request.responder.js';
-import { declareExchanges, declareHintQueue, declareQueue } from '../connection/topology.declaration.js';
+import { declareExchanges, declareOwnQueue, declareQueue } from '../connection/topology.declaration.js';
 
 // Leaves time for the rest of the shutdown, which may take ten seconds in all.
 const drainMs = 7_000;
@@ -82,15 +81,14 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
         if (extras.kind === 'answer') {
           const queue = requests[extras.request].to;
           this.parts.http.answer(extras.request, caller(handler));
-          answers.set(
-            queue,
-            (answers.get(queue) ?? new Map<RequestName, AnswerHandler>()).set(extras.request, caller(handler)),
-          );
+          const handlers = answers.get(queue) ?? new Map<RequestName, AnswerHandler>();
+          answers.set(queue, handlers.set(extras.request, caller(handler)));
         } else {
           this.consumeAs(extras, caller(handler));
         }
       }
-      this.answer(answers);
+      for (const [queue, handlers] of answers)
+        this.responders.push(new RequestResponder(this.parts.broker, queue, handlers, this.replies));
       this.watch();
       callback();
     } catch (error) {
@@ -133,10 +131,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
     return (this.keptReplies ??= new KeptChannel(this.parts.broker.request, 'plain', { name: 'answers' }));
   }
 
-  private consumeAs(
-    kind: Exclude<HandlerKind, { kind: 'answer' }>,
-    handler: (argument: unknown) => Promise<unknown>,
-  ): void {
+  private consumeAs(kind: Exclude<HandlerKind, { kind: 'answer' }>, handler: AnswerHandler): void {
     const { broker, publisher, probes } = this.parts;
     const { names } = broker;
     if (kind.kind === 'consume') {
@@ -183,12 +178,9 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
     }
   }
 
-  private addDeadLetters(queue: QueueName, handler: (argument: unknown) => Promise<unknown>): void {
-    const {
-      broker: { names },
-      publisher,
-      probes,
-    } = this.parts;
+  private addDeadLetters(queue: QueueName, handler: AnswerHandler): void {
+    const { broker, publisher, probes } = this.parts;
+    const { names } = broker;
     this.add({
       name: `${queue} dead letters`,
       declare: async (channel) => {
@@ -216,7 +208,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
       declare: async (channel) => {
         await declareExchanges(channel, names);
         const queue = names.instance(name);
-        await declareHintQueue(channel, queue, row.lengthMax);
+        await declareOwnQueue(channel, queue, row.lengthMax);
         for (const bind of row.binds) await channel.bindQueue(queue, names.exchange(row.exchange), bind);
         return queue;
       },
@@ -232,14 +224,6 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
     const consumer = new QueueConsumer(this.parts.broker.consume, spec);
     this.consumers.push(consumer);
     return consumer;
-  }
-
-  private answer(answers: Map<RequestQueueName, Map<RequestName, AnswerHandler>>): void {
-    if (answers.size === 0) return;
-    for (const queue of requestQueues) {
-      const handlers = answers.get(queue);
-      if (handlers) this.responders.push(new RequestResponder(this.parts.broker, queue, handlers, this.replies));
-    }
   }
 
   private watch(): void {
@@ -266,7 +250,7 @@ export class AmqpServer extends Server implements CustomTransportStrategy {
 }
 
 /** Nest wraps a handler's result in an observable. */
-function caller(handler: MessageHandler): (argument: unknown) => Promise<unknown> {
+function caller(handler: MessageHandler): AnswerHandler {
   return async (argument) => {
     const result: unknown = await handler(argument);
     return isObservable(result) ? lastValueFrom(result, { defaultValue: undefined }) : result;

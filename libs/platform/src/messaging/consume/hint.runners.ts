@@ -1,4 +1,4 @@
-import { boardSchema, type Board, type MessageName } from '@floodgate/contracts';
+import { boardSchema, type Board, type MessageName, type QueueName } from '@floodgate/contracts';
 import { Logger } from '@nestjs/common';
 import { InfrastructureError, errorText } from '../../errors.js';
 import type { ConfirmedPublisher } from '../publish/confirmed.publisher.js';
@@ -6,7 +6,6 @@ import { readDeadLetter, type DeadLetter } from '../failed/dead.letters.js';
 import { decodeMessage, parseJson, type Delivery } from '../message.codec.js';
 import { together } from '../../telemetry/trace.js';
 import type { BatchRunner } from './queue.consumer.js';
-import type { QueueName } from '@floodgate/contracts';
 
 /** A hint that fails is only logged: the data that it points to can be read elsewhere. */
 export function hintRunner(

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import type { Channel, ConsumeMessage } from 'amqplib';
 import { pauseBetweenBatchesMs } from '../../batching/pause-between-batches.js';
@@ -130,18 +131,10 @@ export class QueueConsumer {
   async stop(deadlineMs: number): Promise<void> {
     this.state = 'stopped';
     clearTimeout(this.resumeTimer);
-    const deadline = new Promise<void>((resolve) => {
-      setTimeout(resolve, deadlineMs).unref();
-    });
+    const deadline = delay(deadlineMs, undefined, { ref: false });
     await Promise.race([this.unsubscribe(), deadline]);
     this.pump(true);
-    if (this.unsettled > 0)
-      await Promise.race([
-        new Promise<void>((resolve) => {
-          this.idle = resolve;
-        }),
-        deadline,
-      ]);
+    if (this.unsettled > 0) await Promise.race([new Promise<void>((resolve) => (this.idle = resolve)), deadline]);
     clearTimeout(this.batchTimer);
     await Promise.race([this.kept.close(), deadline]);
   }

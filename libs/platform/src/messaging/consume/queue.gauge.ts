@@ -56,9 +56,8 @@ export class QueueGauge {
   private async depthOf(queue: QueueName): Promise<Depth> {
     const { names, inspector } = this;
     if (!this.own.includes(queue)) return { ready: await inspector.ready(names.queue(queue)) };
-    const tiers = names.retryDelays.map((delayMs) => names.retry(queue, delayMs));
     const [ready, dead, ...waiting] = await Promise.all(
-      [names.queue(queue), names.dead(queue), ...tiers].map((name) => inspector.ready(name)),
+      [names.queue(queue), names.dead(queue), ...names.tiers(queue)].map((name) => inspector.ready(name)),
     );
     return { ready: ready ?? 0, dead: dead ?? 0, retrying: waiting.reduce((sum, count) => sum + count, 0) };
   }

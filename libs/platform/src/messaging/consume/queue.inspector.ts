@@ -74,11 +74,8 @@ export class QueueInspector {
     const { names } = this.broker;
     const looks: QueueLook[] = [];
     for (const queue of Object.keys(queues) as QueueName[]) {
-      const [work, ...tiers] = await Promise.all(
-        [names.queue(queue), ...names.retryDelays.map((delayMs) => names.retry(queue, delayMs))].map((name) =>
-          this.check(name),
-        ),
-      );
+      const all = [names.queue(queue), ...names.tiers(queue)];
+      const [work, ...tiers] = await Promise.all(all.map((name) => this.check(name)));
       const { messageCount: waiting, consumerCount: consumers } = work!;
       looks.push({
         queue,
@@ -97,7 +94,7 @@ export class QueueInspector {
     const { names } = this.broker;
     const entries = await Promise.all(
       queues.map(async (queue) => {
-        const tiers = await Promise.all(names.retryDelays.map((delayMs) => this.ready(names.retry(queue, delayMs))));
+        const tiers = await Promise.all(names.tiers(queue).map((name) => this.ready(name)));
         const waiting =
           (await this.consumers.get(queue)?.waiting().catch(notNow(queue))) ?? (await this.ready(names.queue(queue)));
         return [

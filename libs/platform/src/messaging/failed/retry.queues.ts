@@ -74,8 +74,7 @@ export class RetryQueues {
     channel.on('error', () => undefined); // The failed command has the reason.
     try {
       for (const queue of Object.keys(queues) as QueueName[])
-        for (const delayMs of names.retryDelays) {
-          const name = names.retry(queue, delayMs);
+        for (const name of names.tiers(queue)) {
           for (let left = await this.inspector.ready(name); left > 0; left -= pageSize) {
             const page = await readPage(channel, name, queue, Math.min(left, pageSize));
             if (page.length > 0 && !(await each(page, channel))) return false;

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import {
   fallbackMessages,
   fallbackQueues,
@@ -65,10 +66,7 @@ export class FallbackServer {
   /** Accepts no more calls, and answers those it has within `deadlineMs`. */
   async stop(deadlineMs: number): Promise<void> {
     this.stopped = true;
-    const deadline = new Promise((resolve) => {
-      setTimeout(resolve, deadlineMs).unref();
-    });
-    await Promise.race([Promise.all(this.running), deadline]);
+    await Promise.race([Promise.all(this.running), delay(deadlineMs, undefined, { ref: false })]);
   }
 
   private async receive(cipher: CallCipher, sealed: Buffer): Promise<InternalAnswer> {

@@ -17,8 +17,7 @@ const redeclareMs = 2 * queueRestMs;
 const sequenceHeader = 'publish-seq';
 
 interface Pending {
-  resolve: () => void;
-  reject: (error: PublishError) => void;
+  outcome: PromiseWithResolvers<void>;
   timer: NodeJS.Timeout;
   what: string;
   sinceMs: number;
@@ -74,53 +73,39 @@ export class ConfirmedPublisher {
     if (!channel || refusal) return Promise.reject(new PublishError(refusal ?? 'NOT_CONNECTED', options.what));
     const sequence = ++this.sequence;
     const place = `${target.exchange} ${target.routingKey}`;
-    return new Promise<void>((resolve, reject) => {
-      const sinceMs = performance.now();
-      const timer = setTimeout(() => {
-        this.settle(sequence, 'TIMEOUT');
-        if (this.silent.timedOut(place, sinceMs, performance.now())) this.replaceChannel(options.what);
-      }, options.timeoutMs ?? publishTimeoutMs);
-      this.pending.set(sequence, { resolve, reject, timer, what: options.what, sinceMs });
-      publishesPending.set(this.pending.size);
-      const headers = { ...(properties.headers as Record<string, unknown>), [sequenceHeader]: sequence };
-      try {
-        channel.publish(
-          target.exchange,
-          target.routingKey,
-          content,
-          { persistent: true, ...properties, mandatory: true, headers },
-          (error: Error | null) => {
-            crashPoint('confirm.before');
-            const failure = error === null ? null : error.message === 'message nacked' ? 'NACKED' : 'CLOSED';
-            if (failure !== 'CLOSED') this.silent.answered(place);
-            // A return arrives before its confirm, so messages still pending here were routed.
-            this.settle(sequence, failure);
-          },
-        );
-      } catch {
-        // The channel throws before it writes: it is closed, and nothing was sent.
-        this.settle(sequence, 'NOT_CONNECTED');
-      }
-    });
+    const outcome = Promise.withResolvers<void>();
+    const sinceMs = performance.now();
+    const timer = setTimeout(() => {
+      this.settle(sequence, 'TIMEOUT');
+      if (this.silent.timedOut(place, sinceMs, performance.now())) this.replaceChannel(options.what);
+    }, options.timeoutMs ?? publishTimeoutMs);
+    this.pending.set(sequence, { outcome, timer, what: options.what, sinceMs });
+    publishesPending.set(this.pending.size);
+    const headers = { ...(properties.headers as Record<string, unknown>), [sequenceHeader]: sequence };
+    try {
+      channel.publish(
+        target.exchange,
+        target.routingKey,
+        content,
+        { persistent: true, ...properties, mandatory: true, headers },
+        (error: Error | null) => {
+          crashPoint('confirm.before');
+          const failure = error === null ? null : error.message === 'message nacked' ? 'NACKED' : 'CLOSED';
+          if (failure !== 'CLOSED') this.silent.answered(place);
+          // A return arrives before its confirm, so messages still pending here were routed.
+          this.settle(sequence, failure);
+        },
+      );
+    } catch {
+      // The channel throws before it writes: it is closed, and nothing was sent.
+      this.settle(sequence, 'NOT_CONNECTED');
+    }
+    return outcome.promise;
   }
 
   /** Waits until every publish under way has ended (each has its own time-out), then closes. */
   async close(): Promise<void> {
-    const outcomes = [...this.pending.values()].map(
-      (pending) =>
-        new Promise<void>((resolve) => {
-          const { resolve: done, reject: failed } = pending;
-          pending.resolve = () => {
-            done();
-            resolve();
-          };
-          pending.reject = (error) => {
-            failed(error);
-            resolve();
-          };
-        }),
-    );
-    await Promise.all(outcomes);
+    await Promise.allSettled([...this.pending.values()].map(({ outcome }) => outcome.promise));
     clearTimeout(this.redeclaring);
     await this.kept.close();
   }
@@ -137,10 +122,10 @@ export class ConfirmedPublisher {
     this.pending.delete(sequence);
     publishesPending.set(this.pending.size);
     clearTimeout(pending.timer);
-    if (failure) pending.reject(new PublishError(failure, pending.what));
+    if (failure) pending.outcome.reject(new PublishError(failure, pending.what));
     else {
       confirmSeconds.observe((performance.now() - pending.sinceMs) / 1_000);
-      pending.resolve();
+      pending.outcome.resolve();
     }
   }
 

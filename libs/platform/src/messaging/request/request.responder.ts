@@ -78,19 +78,11 @@ export class RequestResponder {
 
   /** Accepts no more requests, and answers those it has within `deadlineMs`. */
   async stop(deadlineMs: number): Promise<void> {
-    const deadline = new Promise<void>((resolve) => {
-      setTimeout(resolve, deadlineMs).unref();
-    });
+    const deadline = delay(deadlineMs, undefined, { ref: false });
     await Promise.race([this.leave().catch(() => undefined), deadline]); // without a channel no requests arrive
     // The channel is closed, and the subscription with it.
     if (this.tag) await Promise.race([this.asks.channel?.cancel(this.tag).catch(() => undefined), deadline]);
-    if (this.running > 0)
-      await Promise.race([
-        new Promise<void>((resolve) => {
-          this.idle = resolve;
-        }),
-        deadline,
-      ]);
+    if (this.running > 0) await Promise.race([new Promise<void>((resolve) => (this.idle = resolve)), deadline]);
     await Promise.race([this.asks.close(), deadline]);
   }
 
@@ -157,10 +149,7 @@ interface Asker {
 export function sendReply(channel: Channel | undefined, { replyTo, correlationId }: Asker, body: Buffer): void {
   if (!replyTo || !channel) return;
   try {
-    channel.publish('', replyTo, body, {
-      persistent: false,
-      ...(correlationId === undefined ? {} : { correlationId }),
-    });
+    channel.publish('', replyTo, body, { persistent: false, correlationId });
   } catch {
     // The channel has just closed: the sender waits until its time-out.
   }
