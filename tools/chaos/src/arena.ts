@@ -1,28 +1,24 @@
+import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
 import { TcpProxy } from '@floodgate/platform/faults';
+import { Client, type QueryResultRow } from 'pg';
 
 import type { ServerName } from '@floodgate/local-platform/infra/server-programs.js';
-import type { Pauses } from '@floodgate/scenario/buyers/pauses.js';
+import { Pauses } from '@floodgate/scenario/buyers/pauses.js';
 import { Platform } from '@floodgate/local-platform/supervisor/platform.js';
 import type { AppName, ServiceName } from '@floodgate/local-platform/supervisor/services.js';
+import type { ChaosVerdict } from './chaos-verdict.js';
 import { Clocks } from './clocks.js';
 import { Crashes } from './crashes.js';
+import { allApps } from './faults.js';
 
 /** A proxy between the services and each server, which can break or delay connections. */
 export type Links = Readonly<Record<ServerName, TcpProxy>>;
 
-const apps: readonly AppName[] = [
-  'gateway',
-  'promotion',
-  'seckill',
-  'order',
-  'fulfilment',
-  'notification',
-  'sandbox-payment',
-];
 /** The longest delay before a killed process is started again. Short, because processes are killed on purpose here. */
 const backoffMaxMs = 100;
+const dataNames = ['postgres', 'redis', 'rabbitmq', 'sandbox', 'secrets.json', 'crashes', 'clocks'];
 const livezTimeoutMs = 2_000;
 /** Delays between retries of a message. Short, so that messages that met a fault finish within the run. */
 const retryDelaysMs = '250,1000,3000,5000';
@@ -35,9 +31,43 @@ const misbehaviour = {
   loseReply: 0.02,
 };
 
+export interface ArenaOptions {
+  /** For data and logs. Data is removed afterwards, logs only after a valid run. */
+  readonly stateDir: string;
+  readonly signal: AbortSignal;
+  /** Aborted to skip the orderly shutdown. */
+  readonly hurry?: AbortSignal;
+  readonly note: (line: string) => void;
+}
+
+/** Gives `play` an arena to start, and stops and removes it afterwards. When `signal` aborts, the arena's sleeps end. */
+export async function withArena<Report extends { verdict: ChaosVerdict }>(
+  { stateDir, signal, hurry, note }: ArenaOptions,
+  seed: number,
+  play: (arena: Arena) => Promise<Report>,
+): Promise<Report> {
+  mkdirSync(stateDir, { recursive: true, mode: 0o700 });
+  const arena = new Arena(stateDir, seed, note);
+  const stop = (): void => arena.pauses.stop();
+  if (signal.aborted) stop();
+  signal.addEventListener('abort', stop, { once: true });
+  hurry?.addEventListener('abort', () => arena.platform.killNow(), { once: true });
+  let report: Report | undefined;
+  try {
+    report = await play(arena);
+    return report;
+  } finally {
+    signal.removeEventListener('abort', stop);
+    await arena.stop();
+    const parts = report?.verdict === 'valid' ? [stateDir] : dataNames.map((name) => path.join(stateDir, name));
+    for (const part of parts) rmSync(part, { recursive: true, force: true });
+  }
+}
+
 /** A platform with its own servers, and the means to cause faults in it. */
 export class Arena {
   readonly namespace = 'chaos';
+  readonly pauses = new Pauses();
   readonly platform: Platform;
   readonly crashes: Crashes;
   readonly clocks: Clocks;
@@ -46,7 +76,6 @@ export class Arena {
   constructor(
     readonly stateDir: string,
     seed: number,
-    readonly pauses: Pauses,
     note: (line: string) => void,
   ) {
     const crashDir = path.join(stateDir, 'crashes');
@@ -67,7 +96,10 @@ export class Arena {
         await Promise.all(Object.values(links).map((link) => link.start()));
         this.links = links;
         return Object.fromEntries(
-          apps.map((app) => [app, { ...environmentOf(app, links, crashDir, seed), ...this.clocks.environmentOf(app) }]),
+          allApps.map((app) => [
+            app,
+            { ...environmentOf(app, links, crashDir, seed), ...this.clocks.environmentOf(app) },
+          ]),
         );
       },
     });
@@ -83,6 +115,17 @@ export class Arena {
     const { redis, rabbitmq, postgres } = this.platform.run;
     if (!redis.pid || !rabbitmq.pid || !postgres.pid)
       throw new Error('chaos needs servers of its own to break: unset REDIS_URL, AMQP_URL and DATABASE_URL');
+  }
+
+  /** Runs a statement in Postgres directly, not through the proxy. */
+  async query<Row extends QueryResultRow>(statement: string): Promise<Row[]> {
+    const client = new Client({ connectionString: this.platform.run.postgres.url });
+    await client.connect();
+    try {
+      return (await client.query<Row>(statement)).rows;
+    } finally {
+      await client.end();
+    }
   }
 
   /** Sends a signal to a service or server. Ignores a process that has already ended. */
@@ -116,7 +159,7 @@ export class Arena {
 
   /** Repairs all links, continues frozen processes, corrects all clocks, and waits until everything is ready. */
   async heal(): Promise<void> {
-    const names: (AppName | ServerName)[] = ['redis', 'rabbitmq', 'postgres', ...apps];
+    const names: (AppName | ServerName)[] = ['redis', 'rabbitmq', 'postgres', ...allApps];
     for (const link of Object.values(this.links)) {
       link.accept();
       link.release();
@@ -124,7 +167,7 @@ export class Arena {
     }
     for (const name of names) this.signal(name, 'SIGCONT');
     for (const name of names) await this.platform.untilReady(name);
-    for (const app of apps) await this.clocks.set(app, 0);
+    for (const app of allApps) await this.clocks.set(app, 0);
   }
 
   private async isAlive(name: ServiceName): Promise<boolean> {

@@ -1,50 +1,51 @@
-import type { TcpProxy } from '@floodgate/platform/faults';
-
 import type { ServerName } from '@floodgate/local-platform/infra/server-programs.js';
 import type { AppName } from '@floodgate/local-platform/supervisor/services.js';
 import type { Arena } from './arena.js';
 import type { FaultName } from './faults.js';
 import type { Step } from './schedule.js';
 import { messagesAgain, poison } from './message-faults.js';
-import {
-  emptyRedis,
-  forgetScripts,
-  loseMessages,
-  raiseDiskAlarm,
-  raiseMemoryAlarm,
-  rollBackRedis,
-  stopBrokerApp,
-  terminateSessions,
-} from './server-faults.js';
+import { emptyRedis, forgetScripts, loseMessages, rollBackRedis, terminateSessions } from './server-faults.js';
 
 /**
  * Causes a fault, and ends it after `lastsMs`. Resolves when the affected part works again; from then on the platform has to
  * recover.
  */
-type Cause = (arena: Arena, step: Step) => Promise<unknown>;
+type Cause = (arena: Arena, step: Step) => unknown;
 
 /** Added delay in each direction. */
 const slowMs = 20;
+const memoryNormally = '1GB';
+const diskFreeNormally = '64MB';
 
 export const causes: Readonly<Record<Exclude<FaultName, 'crash'>, Cause>> = {
   'process-kill': (arena, step) => arena.end(step.target!, 'SIGKILL'),
-  'process-freeze': (arena, step) => freeze(arena, step.target!, step.lastsMs),
-  'process-skew': setClock,
+  'process-freeze': (arena, step) => freezing(step.target!)(arena, step),
+  // The timestamps of this process then disagree with those of the others.
+  'process-skew': lasting(
+    ({ clocks }, { target, skewMs }) => clocks.set(target!, skewMs!),
+    ({ clocks }, { target }) => clocks.set(target!, 0),
+  ),
   'process-stop': (arena, step) => arena.end(step.target!, 'SIGTERM'),
   'redis-kill': (arena) => arena.end('redis', 'SIGKILL'),
   'redis-empty': emptyRedis,
   'redis-rollback': rollBackRedis,
   'redis-script-flush': forgetScripts,
-  'redis-freeze': (arena, { lastsMs }) => freeze(arena, 'redis', lastsMs),
+  'redis-freeze': freezing('redis'),
   'redis-cut': cutting('redis'),
   'redis-mute': muting('redis'),
   'redis-stall': stalling('redis'),
   'redis-slow': slowing('redis'),
   'broker-kill': (arena) => arena.end('rabbitmq', 'SIGKILL'),
-  'broker-stop-app': stopBrokerApp,
-  'broker-freeze': (arena, { lastsMs }) => freeze(arena, 'rabbitmq', lastsMs),
-  'broker-memory-alarm': raiseMemoryAlarm,
-  'broker-disk-alarm': raiseDiskAlarm,
+  'broker-stop-app': lasting(brokerCommand('stop_app'), startBrokerApp),
+  'broker-freeze': freezing('rabbitmq'),
+  'broker-memory-alarm': lasting(
+    brokerCommand('set_vm_memory_high_watermark', 'absolute', '1MB'),
+    brokerCommand('set_vm_memory_high_watermark', 'absolute', memoryNormally),
+  ),
+  'broker-disk-alarm': lasting(
+    brokerCommand('set_disk_free_limit', '100000GB'),
+    brokerCommand('set_disk_free_limit', diskFreeNormally),
+  ),
   'broker-cut': cutting('rabbitmq'),
   'broker-mute': muting('rabbitmq'),
   'broker-stall': stalling('rabbitmq'),
@@ -61,21 +62,33 @@ export const causes: Readonly<Record<Exclude<FaultName, 'crash'>, Cause>> = {
   'postgres-slow': slowing('postgres'),
 };
 
-async function freeze(arena: Arena, name: AppName | ServerName, lastsMs: number): Promise<void> {
-  arena.signal(name, 'SIGSTOP');
-  await arena.pauses.sleep(lastsMs);
-  arena.signal(name, 'SIGCONT');
+/** A fault that begins, lasts for the step's time, and ends. */
+function lasting(begin: Cause, end: Cause): Cause {
+  return async (arena, step) => {
+    await begin(arena, step);
+    await arena.pauses.sleep(step.lastsMs);
+    await end(arena, step);
+  };
 }
 
-/** Sets a process's clock wrong for a while, so that its timestamps disagree with those of other processes. */
-async function setClock(arena: Arena, { target, skewMs, lastsMs }: Step): Promise<void> {
-  await arena.clocks.set(target!, skewMs!);
-  await arena.pauses.sleep(lastsMs);
-  await arena.clocks.set(target!, 0);
+function freezing(name: AppName | ServerName): Cause {
+  return lasting(
+    (arena) => arena.signal(name, 'SIGSTOP'),
+    (arena) => arena.signal(name, 'SIGCONT'),
+  );
+}
+
+function brokerCommand(...args: string[]): Cause {
+  return ({ platform }) => platform.controlBroker(...args);
+}
+
+async function startBrokerApp({ platform }: Arena): Promise<void> {
+  await platform.controlBroker('start_app');
+  await platform.untilReady('rabbitmq');
 }
 
 function cutting(server: ServerName): Cause {
-  return (arena) => Promise.resolve(arena.links[server].cut());
+  return ({ links }) => links[server].cut();
 }
 
 /**
@@ -83,28 +96,26 @@ function cutting(server: ServerName): Cause {
  * lost.
  */
 function muting(server: ServerName): Cause {
-  return async (arena, { lastsMs }) => {
-    const link: TcpProxy = arena.links[server];
-    link.hold();
-    await arena.pauses.sleep(lastsMs);
-    link.cut();
-    link.release();
-  };
+  return lasting(
+    ({ links }) => links[server].hold(),
+    ({ links }) => {
+      links[server].cut();
+      links[server].release();
+    },
+  );
 }
 
 /** Holds the server's answers back, then delivers them. They arrive at clients that have already given up. */
 function stalling(server: ServerName): Cause {
-  return async (arena, { lastsMs }) => {
-    arena.links[server].hold();
-    await arena.pauses.sleep(lastsMs);
-    arena.links[server].release();
-  };
+  return lasting(
+    ({ links }) => links[server].hold(),
+    ({ links }) => links[server].release(),
+  );
 }
 
 function slowing(server: ServerName): Cause {
-  return async (arena, { lastsMs }) => {
-    arena.links[server].delayMs = slowMs;
-    await arena.pauses.sleep(lastsMs);
-    arena.links[server].delayMs = 0;
-  };
+  return lasting(
+    ({ links }) => (links[server].delayMs = slowMs),
+    ({ links }) => (links[server].delayMs = 0),
+  );
 }

@@ -1,6 +1,7 @@
+import { number } from '@floodgate/scenario/report/counts.js';
 import type { ChaosJudgement, ChaosVerdict } from './chaos-verdict.js';
 import { faultKind, faultNames, type FaultName } from './faults.js';
-import { isLate, nameOf, type Struck } from './nemesis.js';
+import { isLate, type Struck } from './nemesis.js';
 import type { OperationCounts } from './operations.js';
 
 /** The results for one kind of fault. Times are measured from the recovery of the affected part until a buyer gets a unit again. */
@@ -30,14 +31,7 @@ export interface ChaosReport {
   /** How many processes were killed at each crash point. */
   readonly crashPoints: Readonly<Record<string, number>>;
   readonly deadLetters: number;
-  readonly steps: readonly {
-    readonly step: string;
-    readonly atMs: number;
-    readonly awayMs: number;
-    readonly sellsAfterMs: number | null;
-    readonly hit?: boolean;
-    readonly failed?: string;
-  }[];
+  readonly steps: readonly (Omit<Struck, 'step'> & { readonly step: string })[];
   readonly findings: readonly string[];
 }
 
@@ -63,19 +57,7 @@ export function recoveriesOf(struck: readonly Struck[]): Recovery[] {
   });
 }
 
-export function stepOf({ step, atMs, awayMs, sellsAfterMs, hit, failed }: Struck): ChaosReport['steps'][number] {
-  return {
-    step: nameOf(step),
-    atMs,
-    awayMs,
-    sellsAfterMs,
-    ...(hit === undefined ? {} : { hit }),
-    ...(failed === undefined ? {} : { failed }),
-  };
-}
-
 const seconds = (ms: number | null): string => (ms === null ? 'never' : `${(ms / 1_000).toFixed(1)} s`);
-const number = (value: number): string => value.toLocaleString('en-GB');
 
 /** The report as a Markdown page. */
 export function chaosPage(report: ChaosReport): string {

@@ -3,8 +3,8 @@ import type { CrashPoint } from '@floodgate/platform';
 import type { Evidence } from '@floodgate/scenario/verdict/evidence.js';
 import type { Records } from '@floodgate/scenario/verdict/records.js';
 import { doubtsOf } from '@floodgate/scenario/verdict/verdict.js';
-import { classify, classNames, type ClassName, type Classified } from './classes.js';
-import { operationNames, type OperationCounts, type OperationName } from './operations.js';
+import { byClass, classify, type ClassName, type Classified } from './classes.js';
+import type { OperationCounts, OperationName } from './operations.js';
 
 /** `unknown`: no fault was found, but something expected did not happen or could not be read. */
 export type ChaosVerdict = 'valid' | 'invalid' | 'unknown';
@@ -57,13 +57,13 @@ export function judgeChaos(facts: RunFacts): ChaosJudgement {
     ...facts.sales.flatMap((sale) => doubtsOf(sale.history, sale.records).map((doubt) => `${sale.name}: ${doubt}`)),
     ...[...facts.hits].filter(([, hits]) => hits === 0).map(([point]) => `unknown: no process died at ${point}`),
     ...facts.expectedOperations
-      .filter((name) => operationNames.includes(name) && facts.counts[name].ok === 0)
+      .filter((name) => facts.counts[name].ok === 0)
       .map((name) => `unknown: no ${name} was ever done`),
     ...facts.doubts.map((doubt) => `unknown: ${doubt}`),
   ];
   return {
     verdict: wrong.length > 0 ? 'invalid' : open.length > 0 ? 'unknown' : 'valid',
-    classes: Object.fromEntries(classNames.map((name) => [name, sum(name)])) as Record<ClassName, number>,
+    classes: byClass(sum),
     recovered: classified.reduce((all, { found }) => all + found.recovered, 0),
     findings: [...wrong, ...open],
   };
@@ -71,11 +71,7 @@ export function judgeChaos(facts: RunFacts): ChaosJudgement {
 
 function classifySale({ history, records: { orders, audit } }: SaleFacts): Classified {
   if (orders && audit) return classify({ ...history, orders, audit });
-  return {
-    counts: Object.fromEntries(classNames.map((name) => [name, 0])) as Record<ClassName, number>,
-    recovered: 0,
-    findings: [],
-  };
+  return { counts: byClass(() => 0), recovered: 0, findings: [] };
 }
 
 /** Faults that the platform's own audit reports, and differences between Redis and Postgres. */

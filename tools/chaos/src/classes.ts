@@ -7,6 +7,9 @@ import { isUncertain, outcomeOf } from '@floodgate/scenario/buyers/history.js';
 export const classNames = ['lost', 'unexpected', 'duplicated', 'takenBack', 'wrong'] as const;
 export type ClassName = (typeof classNames)[number];
 
+export const byClass = (count: (name: ClassName) => number): Record<ClassName, number> =>
+  Object.fromEntries(classNames.map((name) => [name, count(name)])) as Record<ClassName, number>;
+
 export interface Classified {
   readonly counts: Readonly<Record<ClassName, number>>;
   /** Number of attempts whose outcome was unknown at first, and which turned out to have reserved units. This is allowed. */
@@ -39,7 +42,7 @@ export function classify(evidence: Evidence): Classified {
   const sum = (name: ClassName): number =>
     found.filter((one) => one.name === name).reduce((all, { fault }) => all + fault.count, 0);
   return {
-    counts: Object.fromEntries(classNames.map((name) => [name, sum(name)])) as Record<ClassName, number>,
+    counts: byClass(sum),
     recovered: [...evidence.attempts.values()].filter(
       (attempt) => outcomeOf(attempt).word === 'accepted' && attempt.exchanges.some(isUncertain),
     ).length,

@@ -23,7 +23,7 @@ export interface FaultKind {
 }
 
 const platformServices: readonly AppName[] = ['gateway', 'promotion', 'seckill', 'order', 'fulfilment', 'notification'];
-const allApps: readonly AppName[] = [...platformServices, 'sandbox-payment'];
+export const allApps: readonly AppName[] = [...platformServices, 'sandbox-payment'];
 const server = { seconds: 6 } as const;
 
 export const faultKinds = {

@@ -18,47 +18,36 @@ const timeoutMs = 2_000;
 /**
  * Shortens the payment window of orders with an open payment. Without this, a payment and its order expire at the same
  * moment, so the platform would seldom close a payment, and seldom get a late one.
+ * @returns a function that stops it
  */
-export class Impatience {
-  private open = true;
-  private working: Promise<void> = Promise.resolve();
-
-  constructor(
-    private readonly arena: Arena,
-    private readonly saleIds: readonly string[],
-  ) {}
-
-  start(): void {
-    this.working = this.work();
-  }
-
-  async stop(): Promise<void> {
-    this.open = false;
-    await this.working;
-  }
-
-  private async work(): Promise<void> {
-    const { pauses } = this.arena;
-    while (this.open && !pauses.stopped) {
-      await this.hurry().catch(() => undefined); // The database may be down because of a fault. Try again next time.
-      await pauses.sleep(everyMs);
+export function startImpatience(arena: Arena, saleIds: readonly string[]): () => Promise<void> {
+  const stop = new AbortController();
+  const work = async (): Promise<void> => {
+    while (!stop.signal.aborted && !arena.pauses.stopped) {
+      await hurry(arena, saleIds).catch(() => undefined); // The database may be down because of a fault. Try again next time.
+      await arena.pauses.sleep(everyMs);
     }
-  }
+  };
+  const working = work();
+  return () => {
+    stop.abort();
+    return working;
+  };
+}
 
-  private async hurry(): Promise<void> {
-    const client = new Client({
-      connectionString: this.arena.platform.run.postgres.url,
-      connectionTimeoutMillis: timeoutMs,
-      query_timeout: timeoutMs,
-      statement_timeout: timeoutMs,
-    });
-    client.on('error', () => undefined); // The database may be down.
-    try {
-      await client.connect();
-      await client.query(query, [this.saleIds, openForMs / 1_000]);
-    } finally {
-      // Not awaited, because a dead or frozen server never answers.
-      client.end().catch(() => undefined);
-    }
+async function hurry(arena: Arena, saleIds: readonly string[]): Promise<void> {
+  const client = new Client({
+    connectionString: arena.platform.run.postgres.url,
+    connectionTimeoutMillis: timeoutMs,
+    query_timeout: timeoutMs,
+    statement_timeout: timeoutMs,
+  });
+  client.on('error', () => undefined); // The database may be down.
+  try {
+    await client.connect();
+    await client.query(query, [saleIds, openForMs / 1_000]);
+  } finally {
+    // Not awaited, because a dead or frozen server never answers.
+    client.end().catch(() => undefined);
   }
 }

@@ -1,9 +1,10 @@
 import { Entry } from '@floodgate/scenario/buyers/entry.js';
 import type { Press } from '@floodgate/scenario/plan/attempt-rules.js';
 import { isUncertain, outcomeOf, type Attempt, type Purchase } from '@floodgate/scenario/buyers/history.js';
-import { freeEntry, makeSale, staff, staffTokens, waitForOpening } from '@floodgate/scenario/make-sale.js';
+import { makeSale, openTerms, staff, staffTokens, waitForOpening } from '@floodgate/scenario/make-sale.js';
 import type { Listener } from '@floodgate/scenario/buyers/http-client.js';
 import { press } from '@floodgate/scenario/buyers/press.js';
+import { planOf } from '@floodgate/scenario/plan/plan.js';
 import { readRecords } from '@floodgate/scenario/verdict/records.js';
 import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
 import { Stage, type StagedSale } from '@floodgate/scenario/stage.js';
@@ -24,30 +25,15 @@ export class KillRush {
   constructor(
     run: RunFile,
     private readonly name: string,
-    private readonly units: number,
+    units: number,
     onAnswer: Listener,
   ) {
     const item = { sku: 'kills', title: 'Popular item', price: 425, quota: units, perAccount: 1, weight: 1 };
-    this.stage = new Stage(
-      run,
-      {
-        seed: 0,
-        items: [item],
-        presses: [],
-        buyers: [],
-        fateOf: () => {
-          throw new Error('no buyer pays in this scenario');
-        },
-      },
-      { onAnswer },
-    );
+    this.stage = new Stage(run, planOf([item]), { onAnswer });
   }
 
   async start(): Promise<void> {
-    const offer = {
-      title: `Sale: ${this.name}`,
-      sale: { currency: 'GBP', opensInSeconds: 1, closesAfterSeconds: 86_400, paymentWindowSeconds, ...freeEntry },
-    };
+    const offer = { title: `Sale: ${this.name}`, sale: { ...openTerms, paymentWindowSeconds } };
     this.sale = await makeSale(this.stage, offer, await staffTokens(this.stage));
     await waitForOpening(this.stage, this.sale);
     this.entry = new Entry(this.stage, this.sale, 'none');
@@ -99,7 +85,7 @@ export class KillRush {
   async facts(): Promise<SaleFacts> {
     const token = signToken(this.stage.run.jwtSecret, staff.auditor, ['auditor']);
     const records = await readRecords(this.stage, this.sale, token);
-    const items = [{ itemId: this.sale.items[0]!.id, quota: this.units, perAccount: 1, price: 425 }];
+    const items = this.stage.itemsOf(this.sale);
     return {
       name: this.name,
       history: { items, perAccount: null, attempts: this.stage.attempts, purchases: this.purchases() },

@@ -1,18 +1,10 @@
-import {
-  ask,
-  freeEntry,
-  makeSale,
-  staff,
-  staffTokens,
-  waitForOpening,
-  type Offer,
-} from '@floodgate/scenario/make-sale.js';
+import { ask, makeSale, openTerms, staff, staffTokens, waitForOpening } from '@floodgate/scenario/make-sale.js';
 import type { Press } from '@floodgate/scenario/plan/attempt-rules.js';
-import type { CheckedItem, Evidence } from '@floodgate/scenario/verdict/evidence.js';
+import type { Evidence } from '@floodgate/scenario/verdict/evidence.js';
 import { Entry } from '@floodgate/scenario/buyers/entry.js';
 import { outcomeOf, type Attempt } from '@floodgate/scenario/buyers/history.js';
 import type { Listener } from '@floodgate/scenario/buyers/http-client.js';
-import { fateOf, type Plan } from '@floodgate/scenario/plan/plan.js';
+import { fateOf, planOf } from '@floodgate/scenario/plan/plan.js';
 import { press } from '@floodgate/scenario/buyers/press.js';
 import { purchase } from '@floodgate/scenario/buyers/purchase.js';
 import { Chance, cumulate } from '@floodgate/scenario/plan/random.js';
@@ -47,13 +39,7 @@ export class Market {
     onAnswer: Listener,
   ) {
     this.chance = new Chance(seed);
-    const plan: Plan = {
-      seed,
-      items: terms.items.map((item) => ({ ...item })),
-      presses: [],
-      buyers: [],
-      fateOf: (key) => fateOf(terms, this.chance, key),
-    };
+    const plan = planOf([...terms.items], (key) => fateOf(terms, this.chance, key));
     this.stage = new Stage(run, plan, { onAnswer });
     this.quotas = terms.items.map(({ quota }) => quota);
   }
@@ -73,18 +59,9 @@ export class Market {
 
   /** Creates the sale, and starts sending attempts. */
   async start(): Promise<void> {
-    const { terms, stage } = this;
-    const offer: Offer = {
-      title: terms.title,
-      sale: {
-        currency: 'GBP',
-        opensInSeconds: 1,
-        closesAfterSeconds: 86_400,
-        paymentWindowSeconds: terms.paymentWindowSeconds,
-        ...freeEntry,
-        latePayment: terms.latePayment,
-      },
-    };
+    const { stage } = this;
+    const { title, paymentWindowSeconds, latePayment } = this.terms;
+    const offer = { title, sale: { ...openTerms, paymentWindowSeconds, latePayment } };
     this.sale = await makeSale(stage, offer, await staffTokens(stage));
     await waitForOpening(stage, this.sale);
     this.entry = new Entry(stage, this.sale, 'none');
@@ -136,12 +113,7 @@ export class Market {
 
   /** The buyers' answers, for the checker. */
   get history(): Omit<Evidence, 'orders' | 'audit'> {
-    const items = this.stage.plan.items.map((item, index): CheckedItem => ({
-      itemId: this.sale.items[index]!.id,
-      quota: this.quotas[index]!,
-      perAccount: item.perAccount,
-      price: item.price,
-    }));
+    const items = this.stage.itemsOf(this.sale).map((item, index) => ({ ...item, quota: this.quotas[index]! }));
     return {
       items,
       perAccount: null,

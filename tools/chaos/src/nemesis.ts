@@ -40,12 +40,8 @@ export class Nemesis implements Staging {
   constructor(
     private readonly arena: Arena,
     private readonly shop: Shop,
-    private readonly withdraw: () => Promise<void>,
+    readonly withdrawSale: () => Promise<void>,
   ) {}
-
-  withdrawSale(): Promise<void> {
-    return this.withdraw();
-  }
 
   async loseMessages(): Promise<void> {
     const lost = await loseMessages(this.arena);

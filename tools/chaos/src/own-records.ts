@@ -1,5 +1,3 @@
-import { Client } from 'pg';
-
 import { poisonPrefix } from './message-faults.js';
 import type { Arena } from './arena.js';
 
@@ -8,14 +6,8 @@ const settleMs = 60_000;
 
 /** The ids of all reservations with which the platform tried to get the units for a late payment again. */
 export async function boughtAgain(arena: Arena): Promise<ReadonlySet<string>> {
-  const client = new Client({ connectionString: arena.platform.run.postgres.url });
-  await client.connect();
-  try {
-    const { rows } = await client.query<{ rid: string }>('SELECT new_rid AS rid FROM orders.reacquisition');
-    return new Set(rows.map(({ rid }) => rid));
-  } finally {
-    await client.end();
-  }
+  const rows = await arena.query<{ rid: string }>('SELECT new_rid AS rid FROM orders.reacquisition');
+  return new Set(rows.map(({ rid }) => rid));
 }
 
 /** Counts the dead letters of unreadable messages, and lists all others. Waits a while until all unreadable ones are there. */
@@ -23,19 +15,13 @@ export async function countLetters(
   arena: Arena,
   poisoned: number,
 ): Promise<{ poisoned: number; others: readonly string[] }> {
-  const client = new Client({ connectionString: arena.platform.run.postgres.url });
-  await client.connect();
-  try {
-    for (const untilMs = Date.now() + settleMs; ;) {
-      const { rows } = await client.query<{ messageId: string; text: string }>(
-        `SELECT message_id AS "messageId", queue || ' ' || name || ': ' || last_error AS text FROM orders.dead_letter ORDER BY seq`,
-      );
-      const others = rows.filter(({ messageId }) => !messageId.startsWith(poisonPrefix)).map(({ text }) => text);
-      const mine = rows.length - others.length;
-      if (mine >= poisoned || Date.now() > untilMs || arena.pauses.stopped) return { poisoned: mine, others };
-      await arena.pauses.sleep(pollMs);
-    }
-  } finally {
-    await client.end();
+  for (const untilMs = Date.now() + settleMs; ;) {
+    const rows = await arena.query<{ messageId: string; text: string }>(
+      `SELECT message_id AS "messageId", queue || ' ' || name || ': ' || last_error AS text FROM orders.dead_letter ORDER BY seq`,
+    );
+    const others = rows.filter(({ messageId }) => !messageId.startsWith(poisonPrefix)).map(({ text }) => text);
+    const mine = rows.length - others.length;
+    if (mine >= poisoned || Date.now() > untilMs || arena.pauses.stopped) return { poisoned: mine, others };
+    await arena.pauses.sleep(pollMs);
   }
 }

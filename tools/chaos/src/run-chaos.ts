@@ -1,85 +1,55 @@
-import { mkdirSync, rmSync } from 'node:fs';
-import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 
 import type { CrashPoint } from '@floodgate/platform';
 
-import { Pauses } from '@floodgate/scenario/buyers/pauses.js';
-import { Arena } from './arena.js';
-import { recoveriesOf, stepOf, type ChaosReport } from './chaos-report.js';
+import { withArena, type Arena, type ArenaOptions } from './arena.js';
+import { recoveriesOf, type ChaosReport } from './chaos-report.js';
 import { judgeChaos, type SaleFacts } from './chaos-verdict.js';
 import { allCrashPoints, storyOf, withdrawalsMax } from './crash-stories.js';
-import { Impatience } from './impatience.js';
+import { startImpatience } from './impatience.js';
 import { Market } from './market.js';
 import { nameOf, Nemesis } from './nemesis.js';
-import { Operations, type OperationName } from './operations.js';
+import { Operations, operationNames, type OperationName } from './operations.js';
 import { Operator } from './operator.js';
 import { boughtAgain, countLetters } from './own-records.js';
 import { completeMinutes, makeSchedule, type Schedule } from './schedule.js';
-import { lateTerms, mainTerms, operatedTerms, withdrawnTerms } from './terms.js';
+import { lateTerms, mainTerms, operatedTerms, withdrawnTerms, type Terms } from './terms.js';
 
-export interface ChaosOptions {
+export interface ChaosOptions extends ArenaOptions {
   readonly seed: number;
   readonly minutes: number;
   /** Selects some of the scheduled faults; absent: all. */
   readonly only?: (step: Schedule['steps'][number]) => boolean;
-  /** For data and logs; removed at the end of a valid run. */
-  readonly stateDir: string;
   /** Buyers per second in the main sale. */
   readonly perSecond: number;
   /** The NDJSON file for all operations. */
   readonly historyFile?: string;
-  readonly signal: AbortSignal;
-  /** Aborted to skip the orderly shutdown. */
-  readonly hurry?: AbortSignal;
-  readonly note: (line: string) => void;
 }
 
 const lineEveryMs = 3_000;
 /** The reaper checks each lane once a minute, and publishes reservations again that are at least a minute old. */
 const foundWithinMs = 150_000;
 /** Operations that occur in every run. */
-const usual: readonly OperationName[] = [
-  'entry',
-  'reserve',
-  'replay',
-  'cancel',
-  'pay',
-  'click',
-  'status',
-  'pause',
-  'resume',
-  'stock',
-  'close',
-];
+const usual = operationNames.filter((name) => name !== 'withdraw' && name !== 'other');
 
 /**
  * Causes faults in its own platform for that many minutes, and checks the buyers' answers. Throws if the platform does not start.
  */
 export async function runChaos(options: ChaosOptions): Promise<ChaosReport> {
-  const pauses = new Pauses();
   const whole = makeSchedule(options.seed, options.minutes);
   const schedule = { ...whole, steps: whole.steps.filter((step) => options.only?.(step) ?? true) };
-  mkdirSync(options.stateDir, { recursive: true, mode: 0o700 });
-  const arena = new Arena(options.stateDir, options.seed, pauses, options.note);
-  const run = new Run(arena, schedule, options);
-  const stop = (): void => run.stop();
-  if (options.signal.aborted) stop();
-  options.signal.addEventListener('abort', stop, { once: true });
-  options.hurry?.addEventListener('abort', () => arena.platform.killNow(), { once: true });
-  let valid = false;
-  try {
-    options.note(`seed ${options.seed}, ${options.minutes} minutes: ${schedule.steps.length} faults`);
-    await arena.start();
-    const report = await run.play();
-    valid = report.verdict === 'valid';
-    return report;
-  } finally {
-    options.signal.removeEventListener('abort', stop);
-    await run.close();
-    await arena.stop();
-    removeData(options.stateDir, { logsToo: valid });
-  }
+  return withArena(options, options.seed, async (arena) => {
+    const run = new Run(arena, schedule, options);
+    options.signal.addEventListener('abort', run.stopBuyers, { once: true });
+    try {
+      options.note(`seed ${options.seed}, ${options.minutes} minutes: ${schedule.steps.length} faults`);
+      await arena.start();
+      return await run.play();
+    } finally {
+      options.signal.removeEventListener('abort', run.stopBuyers);
+      await run.close();
+    }
+  });
 }
 
 class Run {
@@ -88,7 +58,7 @@ class Run {
   private readonly startedAtMs = Date.now();
   private nemesis!: Nemesis;
   private operator!: Operator;
-  private impatience!: Impatience;
+  private stopImpatience!: () => Promise<void>;
   private main!: Market;
 
   constructor(
@@ -99,10 +69,9 @@ class Run {
     this.operations = new Operations(options.historyFile);
   }
 
-  stop(): void {
-    this.arena.pauses.stop();
+  readonly stopBuyers = (): void => {
     for (const { stage } of this.markets) stage.pauses.stop();
-  }
+  };
 
   async close(): Promise<void> {
     await Promise.all(this.markets.map(({ stage }) => stage.close()));
@@ -118,7 +87,7 @@ class Run {
       await this.nemesis.run(this.missed());
       this.nemesis.now = 'all faults have ended; waiting for the last buyers';
       await this.arena.heal();
-      await this.impatience.stop();
+      await this.stopImpatience();
       await Promise.all([this.operator.close(), ...this.markets.map((market) => market.close())]);
       this.nemesis.now = 'repeating requests with an unknown outcome, and some successful ones';
       await Promise.all(this.markets.map((market) => market.askAgain()));
@@ -134,8 +103,8 @@ class Run {
 
   private async openMarkets(): Promise<void> {
     const { arena, schedule, options, operations } = this;
-    const open = async (terms: Parameters<typeof makeMarket>[1]): Promise<Market> => {
-      const market = makeMarket(arena, terms, options.seed, operations);
+    const open = async (terms: Terms): Promise<Market> => {
+      const market = new Market(arena.platform.run, terms, options.seed, operations.record);
       this.markets.push(market);
       await market.start();
       return market;
@@ -157,8 +126,7 @@ class Run {
     });
     this.operator = new Operator(operated, options.seed);
     this.operator.start();
-    this.impatience = new Impatience(arena, [this.main.id, late.id]);
-    this.impatience.start();
+    this.stopImpatience = startImpatience(arena, [this.main.id, late.id]);
   }
 
   /** Crash points at which no process died yet. They are tried once more. */
@@ -201,6 +169,7 @@ class Run {
       strangeLetters: letters.others.length,
       missingLetters: Math.max(0, nemesis.poisoned - letters.poisoned),
     });
+    const strange = letters.others.slice(0, 20).map((text) => `dead letter: ${text}`);
     return {
       verdict: judgement.verdict,
       seed: options.seed,
@@ -219,11 +188,8 @@ class Run {
       recoveries: recoveriesOf(nemesis.struck),
       crashPoints: Object.fromEntries(hits),
       deadLetters: letters.poisoned + letters.others.length,
-      steps: nemesis.struck.map(stepOf),
-      findings: [...judgement.findings, ...letters.others.slice(0, 20).map((text) => `dead letter: ${text}`)].slice(
-        0,
-        200,
-      ),
+      steps: nemesis.struck.map((struck) => ({ ...struck, step: nameOf(struck.step) })),
+      findings: [...judgement.findings, ...strange].slice(0, 200),
     };
   }
 
@@ -237,17 +203,4 @@ class Run {
       );
     }
   }
-}
-
-const makeMarket = (arena: Arena, terms: Market['terms'], seed: number, operations: Operations): Market =>
-  new Market(arena.platform.run, terms, seed, operations.record);
-
-/** Keeps the logs of a run that was not valid. */
-export function removeData(stateDir: string, { logsToo }: { logsToo: boolean }): void {
-  const parts = logsToo
-    ? [stateDir]
-    : ['postgres', 'redis', 'rabbitmq', 'sandbox', 'secrets.json', 'crashes', 'clocks'].map((name) =>
-        path.join(stateDir, name),
-      );
-  for (const dir of parts) rmSync(dir, { recursive: true, force: true });
 }

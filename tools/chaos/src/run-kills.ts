@@ -1,24 +1,16 @@
-import { mkdirSync } from 'node:fs';
-
-import { Pauses } from '@floodgate/scenario/buyers/pauses.js';
-import { Arena } from './arena.js';
+import { onStage } from '@floodgate/scenario/stage.js';
+import { withArena, type Arena, type ArenaOptions } from './arena.js';
 import { judgeChaos, type ChaosVerdict, type SaleFacts } from './chaos-verdict.js';
 import { KillRush } from './kill-rush.js';
 import { killScenarios } from './kill-scenarios.js';
 import { Operations } from './operations.js';
-import { removeData } from './run-chaos.js';
 
-export interface KillsOptions {
+export interface KillsOptions extends ArenaOptions {
   /** How often each scenario runs. */
   readonly rounds: number;
   readonly units: number;
   /** Number of buyers during the kill, and after it. */
   readonly buyers: readonly [number, number];
-  readonly stateDir: string;
-  readonly signal: AbortSignal;
-  /** Aborted to skip the orderly shutdown. */
-  readonly hurry?: AbortSignal;
-  readonly note: (line: string) => void;
 }
 
 /**
@@ -53,43 +45,29 @@ const killAtShare = 0.25;
 const pollMs = 5;
 
 /** Plays each kill scenario during a sale, and checks the records. Throws if the platform does not start. */
-export async function runKills(options: KillsOptions): Promise<KillsReport> {
-  const pauses = new Pauses();
-  mkdirSync(options.stateDir, { recursive: true, mode: 0o700 });
-  const arena = new Arena(options.stateDir, 1, pauses, options.note);
-  const stop = (): void => pauses.stop();
-  if (options.signal.aborted) stop();
-  options.signal.addEventListener('abort', stop, { once: true });
-  options.hurry?.addEventListener('abort', () => arena.platform.killNow(), { once: true });
-  let verdict: ChaosVerdict = 'unknown';
-  try {
+export function runKills(options: KillsOptions): Promise<KillsReport> {
+  return withArena(options, 1, async (arena): Promise<KillsReport> => {
     await arena.start();
     const results: KillResult[] = [];
     for (let round = 1; round <= options.rounds; round++) {
       for (const name of Object.keys(killScenarios)) {
-        if (!pauses.stopped) results.push(await play(arena, name, options));
+        if (!arena.pauses.stopped) results.push(await play(arena, name, options));
       }
     }
     const complete = results.length === options.rounds * Object.keys(killScenarios).length;
-    verdict = results.some(isWrong)
+    const verdict = results.some(isWrong)
       ? 'invalid'
       : !complete || results.some(({ findings }) => findings.length > 0)
         ? 'unknown'
         : 'valid';
     return { verdict, units: options.units, buyers: options.buyers[0] + options.buyers[1], results };
-  } finally {
-    options.signal.removeEventListener('abort', stop);
-    await arena.stop();
-    removeData(options.stateDir, { logsToo: verdict === 'valid' });
-  }
+  });
 }
 
-async function play(arena: Arena, name: string, { units, buyers, note, signal }: KillsOptions): Promise<KillResult> {
+function play(arena: Arena, name: string, { units, buyers, note, signal }: KillsOptions): Promise<KillResult> {
   const startedAtMs = Date.now();
   const rush = new KillRush(arena.platform.run, name, units, new Operations().record);
-  const stop = (): void => rush.stage.pauses.stop();
-  signal.addEventListener('abort', stop, { once: true });
-  try {
+  return onStage(rush.stage, signal, async () => {
     await rush.start();
     note(`${name}: ${units} units, ${buyers[0]} buyers and then ${buyers[1]} more`);
     const first = rush.buyers(0, buyers[0]);
@@ -104,10 +82,7 @@ async function play(arena: Arena, name: string, { units, buyers, note, signal }:
       `${name}: told ${result.told}, orders ${result.orders}, lost ${result.lost}, oversold ${result.oversold}, stuck ${result.stuck}; ${result.toldTheSame} of ${result.askedAgain} winners were told the same again`,
     );
     return result;
-  } finally {
-    signal.removeEventListener('abort', stop);
-    await rush.stage.close();
-  }
+  });
 }
 
 function resultOf(

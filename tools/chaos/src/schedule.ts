@@ -37,9 +37,14 @@ export const completeMinutes = 6;
 const undisturbedSeconds = 30;
 /** Minimum and maximum error of a wrong clock. */
 const skewsMs = [60_000, 300_000] as const;
-const forgetful = faultNames.filter((name) => faultKind(name).forgets);
+/** The faults that empty Redis before a crash during its load. */
+const forgetful = faultNames.filter((name) => faultKind(name).forgets && name !== 'redis-rollback');
 /** This fault is scheduled separately, at the end of the run. */
 const losing: FaultName = 'broker-loses-messages';
+const ordinaryKinds = faultNames.filter((name) => name !== 'crash' && name !== losing);
+const ordinaryPoints = allCrashPoints.filter((point) => storyOf(point) !== 'forgotten');
+/** No withdrawals, because each needs its own sale. */
+const repeatablePoints = ordinaryPoints.filter((point) => storyOf(point) !== 'withdrawal');
 
 /**
  * Plans the faults of a run. The same seed and minutes give the same plan. From `completeMinutes` on it contains every kind of
@@ -48,14 +53,9 @@ const losing: FaultName = 'broker-loses-messages';
 export function makeSchedule(seed: number, minutes: number): Schedule {
   const make = new StepMaker(new Chance(seed), minutes);
   const kinds = make
-    .shuffled('kinds', faultNames.filter((name) => name !== 'crash' && name !== losing).flatMap(eachTarget))
+    .shuffled('kinds', ordinaryKinds.flatMap(eachTarget))
     .map(({ name, target }, at) => make.fault(name, `first|${at}`, target));
-  const crashes = make
-    .shuffled(
-      'points',
-      allCrashPoints.filter((point) => storyOf(point) !== 'forgotten'),
-    )
-    .map((point, at) => make.crash(point, `first|${at}`));
+  const crashes = make.shuffled('points', ordinaryPoints).map((point, at) => make.crash(point, `first|${at}`));
   const steps =
     minutes < completeMinutes ? fill(kinds, crashes, minutes * 60) : complete(make, { kinds, crashes }, minutes * 60);
   return { seed, minutes, steps };
@@ -143,35 +143,16 @@ class StepMaker {
       lastsMs: 0,
       pauseMs: this.pause(label),
       nth: story !== 'buyers' || isSeldom(point) ? 1 : this.chance.between(`nth|${label}`, [1, 6]),
-      ...(story === 'redis'
-        ? {
-            by: this.pick(
-              `by|${label}`,
-              forgetful.filter((name) => name !== 'redis-rollback'),
-            ),
-          }
-        : {}),
+      ...(story === 'redis' ? { by: this.pick(`by|${label}`, forgetful) } : {}),
     };
   }
 
-  /** A random further step. No withdrawals, because each needs its own sale. */
+  /** A random further step. */
   another(at: number): Step {
     const label = `more|${at}`;
-    if (this.chance.happens(`crash|${label}`, 0.5))
-      return this.crash(
-        this.pick(
-          `point|${label}`,
-          allCrashPoints.filter((point) => !['forgotten', 'withdrawal'].includes(storyOf(point))),
-        ),
-        label,
-      );
-    return this.fault(
-      this.pick(
-        `kind|${label}`,
-        faultNames.filter((name) => name !== 'crash' && name !== losing),
-      ),
-      label,
-    );
+    return this.chance.happens(`crash|${label}`, 0.5)
+      ? this.crash(this.pick(`point|${label}`, repeatablePoints), label)
+      : this.fault(this.pick(`kind|${label}`, ordinaryKinds), label);
   }
 
   /** Minutes ahead or behind, at least one. */

@@ -3,12 +3,8 @@ import path from 'node:path';
 
 import { connect } from 'amqplib';
 import { Redis } from 'ioredis';
-import { Client } from 'pg';
 
 import type { Arena } from './arena.js';
-
-const memoryNormally = '1GB';
-const diskFreeNormally = '64MB';
 
 /** Purge repeatedly, because messages return to the queue only when the broker notices that their consumer has died. */
 const purgesMax = 200;
@@ -50,25 +46,6 @@ export async function rollBackRedis(arena: Arena, { lastsMs }: { lastsMs: number
   await arena.replaced('redis', before);
 }
 
-export async function stopBrokerApp(arena: Arena, { lastsMs }: { lastsMs: number }): Promise<void> {
-  await arena.platform.controlBroker('stop_app');
-  await arena.pauses.sleep(lastsMs);
-  await arena.platform.controlBroker('start_app');
-  await arena.platform.untilReady('rabbitmq');
-}
-
-export async function raiseMemoryAlarm(arena: Arena, { lastsMs }: { lastsMs: number }): Promise<void> {
-  await arena.platform.controlBroker('set_vm_memory_high_watermark', 'absolute', '1MB');
-  await arena.pauses.sleep(lastsMs);
-  await arena.platform.controlBroker('set_vm_memory_high_watermark', 'absolute', memoryNormally);
-}
-
-export async function raiseDiskAlarm(arena: Arena, { lastsMs }: { lastsMs: number }): Promise<void> {
-  await arena.platform.controlBroker('set_disk_free_limit', '100000GB');
-  await arena.pauses.sleep(lastsMs);
-  await arena.platform.controlBroker('set_disk_free_limit', diskFreeNormally);
-}
-
 /** Deletes confirmed reservations from their queue while the consumer is dead. Resolves to their number. */
 export async function loseMessages(arena: Arena): Promise<number> {
   const connection = await connect(arena.platform.run.rabbitmq.url);
@@ -90,14 +67,7 @@ export async function loseMessages(arena: Arena): Promise<number> {
 }
 
 /** Terminates all database sessions. */
-export async function terminateSessions(arena: Arena): Promise<void> {
-  const client = new Client({ connectionString: arena.platform.run.postgres.url });
-  await client.connect();
-  try {
-    await client.query(
-      "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()",
-    );
-  } finally {
-    await client.end();
-  }
-}
+export const terminateSessions = (arena: Arena): Promise<unknown> =>
+  arena.query(
+    "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()",
+  );

@@ -62,23 +62,9 @@ export async function holdSale(
     progress.phase = 'all buyers have finished; waiting until no messages are under way';
     if (visitors) await visitorsHaveFinished(stage, sale);
     const records = await readRecords(stage, sale, tokens.auditor);
-    const items = stage.plan.items.map((item, index) => ({
-      itemId: sale.items[index]!.id,
-      quota: item.quota,
-      perAccount: item.perAccount,
-      price: item.price,
-    }));
-    const judgement = judge(
-      {
-        items,
-        perAccount: scenario.sale.perAccount,
-        visitors,
-        ...(line ? { line } : {}),
-        attempts: stage.attempts,
-        purchases: stage.purchases,
-      },
-      records,
-    );
+    const { attempts, purchases } = stage;
+    const { perAccount } = scenario.sale;
+    const judgement = judge({ items: stage.itemsOf(sale), perAccount, visitors, line, attempts, purchases }, records);
     return makeReport(name, stage, sale, { records, judgement, startedAtMs, line });
   } finally {
     siege?.stop();
@@ -91,7 +77,7 @@ export async function holdSale(
  * Open loop: each attempt is sent when it is due, whether or not earlier ones were answered. Resolves when all buyers have
  * finished.
  */
-async function playRush({ stage, sale, entry }: Scene, progress: Progress): Promise<null> {
+async function playRush({ stage, sale, entry }: Scene, progress: Progress): Promise<undefined> {
   const { plan, tally, pauses } = stage;
   progress.phase = 'before the opening';
   await entry.prepare(plan.buyers);
@@ -113,5 +99,4 @@ async function playRush({ stage, sale, entry }: Scene, progress: Progress): Prom
   await Promise.all(presses);
   progress.phase = 'all attempts are answered; buyers pay, cancel, or let their orders lapse';
   await purchases.end();
-  return null;
 }

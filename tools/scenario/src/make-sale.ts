@@ -22,18 +22,25 @@ export type Offer = Pick<Scenario, 'title'> & {
   sale: Omit<Scenario['sale'], 'afterDecline'> & Partial<Pick<View.SaleView, 'latePayment' | 'afterDecline'>>;
 };
 
-/** Terms without limits and without a puzzle. */
-export const freeEntry = { perAccount: null, perIp: null, attemptsPerMinute: null, challenge: 'none' } as const;
+/** The terms of a sale that opens at once and stays open, without limits and without a puzzle. */
+export const openTerms = {
+  currency: 'GBP',
+  opensInSeconds: 1,
+  closesAfterSeconds: 86_400,
+  perAccount: null,
+  perIp: null,
+  attemptsPerMinute: null,
+  challenge: 'none',
+} as const;
 
 /** Tokens of the staff, from the development log-in if it is enabled, otherwise signed here. */
 export async function staffTokens(stage: Stage): Promise<Record<keyof typeof staff, string>> {
   const entries = await Promise.all(
     Object.entries(staff).map(async ([role, accountId]) => {
       const answer = await ask(stage, { method: 'POST', path: '/v1/dev/login', body: { accountId, roles: [role] } });
-      return [
-        role,
-        answer.status === 200 ? String(answer.body.token) : signToken(stage.run.jwtSecret, accountId, [role]),
-      ];
+      const token =
+        answer.status === 200 ? String(answer.body.token) : signToken(stage.run.jwtSecret, accountId, [role]);
+      return [role, token];
     }),
   );
   return Object.fromEntries(entries) as Record<keyof typeof staff, string>;
@@ -75,12 +82,10 @@ export async function makeSale(
 
 /** Waits until the platform's clock reaches the opening. */
 export async function waitForOpening(stage: Stage, sale: StagedSale): Promise<void> {
-  for (
-    let nowMs = await platformTime(stage);
-    nowMs < sale.opensAtMs && !stage.pauses.stopped;
-    nowMs = await platformTime(stage)
-  ) {
-    await stage.pauses.sleep(Math.min(sale.opensAtMs - nowMs, 1_000));
+  for (;;) {
+    const leftMs = sale.opensAtMs - (await platformTime(stage));
+    if (leftMs <= 0 || stage.pauses.stopped) return;
+    await stage.pauses.sleep(Math.min(leftMs, 1_000));
   }
 }
 
@@ -132,6 +137,7 @@ async function platformTime(stage: Stage): Promise<number> {
 
 function saleInput(stage: Stage, scenario: Offer, opensAtMs: number): unknown {
   const { sale } = scenario;
+  const limits = { perAccount: sale.perAccount, perIp: sale.perIp, attemptsPerMinute: sale.attemptsPerMinute };
   return {
     title: scenario.title,
     merchantId: staff.merchant,
@@ -139,20 +145,14 @@ function saleInput(stage: Stage, scenario: Offer, opensAtMs: number): unknown {
     opensAt: new Date(opensAtMs).toISOString(),
     closesAt: new Date(opensAtMs + sale.closesAfterSeconds * 1000).toISOString(),
     paymentWindowSeconds: sale.paymentWindowSeconds,
-    limits: Object.fromEntries(
-      Object.entries({
-        perAccount: sale.perAccount,
-        perIp: sale.perIp,
-        attemptsPerMinute: sale.attemptsPerMinute,
-      }).filter(([, limit]) => limit !== null),
-    ),
+    limits: Object.fromEntries(Object.entries(limits).filter(([, limit]) => limit !== null)),
     challenge: sale.challenge,
     ...(sale.collect && {
       payment: 'at-pickup',
       collectBy: new Date(opensAtMs + sale.collect.withinSeconds * 1000).toISOString(),
     }),
-    ...(sale.latePayment === undefined ? {} : { latePayment: sale.latePayment }),
-    ...(sale.afterDecline === undefined ? {} : { afterDecline: sale.afterDecline }),
+    latePayment: sale.latePayment,
+    afterDecline: sale.afterDecline,
     // Items that no virtual buyer wants come first, because they are meant for people in the browser.
     items: stage.plan.items
       .toSorted((a, b) => Number(a.weight > 0) - Number(b.weight > 0))

@@ -19,13 +19,11 @@ export async function playSiege(
   const held: (Held & { stage: Stage })[] = [];
   const startedAtMs = Date.now();
   for (let nth = 1; nth <= 2 * rules.rounds && !options.signal.aborted; nth++) {
-    const last = held.findLast((one) => one.bots === null);
-    options.note(`sale ${nth} of ${2 * rules.rounds}: ${nth % 2 === 0 ? 'besieged' : 'quiet'}`);
+    const isBesieged = nth % 2 === 0;
+    options.note(`sale ${nth} of ${2 * rules.rounds}: ${isBesieged ? 'besieged' : 'quiet'}`);
+    // The bots take their pace from the quiet sale before.
     held.push(
-      await holdOne({ scenario, csv }, rules, options, {
-        nth,
-        expected: nth % 2 === 0 && last ? { requests: last.requests, ms: last.ms } : null,
-      }),
+      await holdOne({ scenario, csv }, rules, options, { nth, expected: isBesieged ? held.at(-1) : undefined }),
     );
   }
   return { report: joinSales(options.name, held, rules, startedAtMs), stages: held.map((one) => one.stage) };
@@ -35,19 +33,18 @@ async function holdOne(
   { scenario, csv }: { scenario: Scenario; csv: string },
   rules: SiegeRules,
   { run, name, note, seed, signal }: PlayOptions,
-  { nth, expected }: { nth: number; expected: { requests: number; ms: number } | null },
+  { nth, expected }: { nth: number; expected: Held | undefined },
 ): Promise<Held & { stage: Stage }> {
   const crowd = `${Date.now().toString(36)}-${nth}`;
   const plan = withNewAccounts(makePlan(scenario, csv, seed), crowd);
   const stage = new Stage(run, plan, { addressOf: addresses(plan) });
   const startedAtMs = Date.now();
-  let botnet: Botnet | null = null;
+  let bots: Botnet | undefined;
   let measured = { requests: 0, ms: 0 };
   const report = await onStage(stage, signal, () =>
     holdSale(stage, scenario, { name, note, startedAtMs }, (scene) => {
       const [first, sinceMs] = [stage.requests, performance.now()];
-      if (expected) botnet = new Botnet(scene, crowd, rules, expected);
-      const bots: Botnet | null = botnet;
+      if (expected) bots = new Botnet(scene, crowd, rules, expected);
       return {
         end: async () => {
           measured = { requests: stage.requests - first, ms: performance.now() - sinceMs };
@@ -57,11 +54,10 @@ async function holdOne(
       };
     }),
   );
-  const bots = botnet as Botnet | null;
   return {
     stage,
     report,
-    bots: bots && { ...bots.counts, hoarded: bots.hoarded },
+    bots: bots ? { ...bots.counts, hoarded: bots.hoarded } : null,
     ...measured,
     ofNetwork: unitsOfSharedNetwork(stage),
     perIp: scenario.sale.perIp,

@@ -8,6 +8,7 @@ import type { Press } from './plan/attempt-rules.js';
 import type { Plan } from './plan/plan.js';
 import { signToken } from './buyers/sign-token.js';
 import { Tally } from './report/tally.js';
+import type { CheckedItem } from './verdict/evidence.js';
 
 /** The created sale, with the data that buyers need. */
 export interface StagedSale {
@@ -83,6 +84,16 @@ export class Stage {
       this.attempts.set(press.key, (attempt = { key: press.key, buyer: press.buyer, items, exchanges: [] }));
     }
     return attempt;
+  }
+
+  /** The plan's items, with the ids that they have in the sale. */
+  itemsOf(sale: StagedSale): CheckedItem[] {
+    return this.plan.items.map(({ quota, perAccount, price }, at) => ({
+      itemId: sale.items[at]!.id,
+      quota,
+      perAccount,
+      price,
+    }));
   }
 
   /** The HTTP client for the payment provider at this address. */

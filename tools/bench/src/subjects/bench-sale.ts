@@ -1,16 +1,19 @@
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
-import { freeEntry, makeSale, staffTokens, waitForOpening } from '@floodgate/scenario/make-sale.js';
-import type { Plan } from '@floodgate/scenario/plan/plan.js';
+import { demand, makeSale, openTerms, staffTokens, waitForOpening } from '@floodgate/scenario/make-sale.js';
+import { planOf } from '@floodgate/scenario/plan/plan.js';
 import { Stage, type StagedSale } from '@floodgate/scenario/stage.js';
+import { settledAudit } from '@floodgate/scenario/verdict/records.js';
 import { addressOf, type SaleShape } from './subject.js';
-
-const currency = 'GBP';
 
 /** A sale that is measured, with the tokens of its staff and the connections of its buyers. */
 export interface BenchSale {
   readonly tokens: Awaited<ReturnType<typeof staffTokens>>;
   readonly stage: Stage;
   readonly sale: StagedSale;
+  /** The verdict of the audit, after all orders were stored. */
+  readonly audit: () => Promise<'clean' | 'broken' | 'unknown'>;
+  /** While a sale is live, the platform regularly compares its orders with Redis, which costs time in the next measurement. */
+  readonly closeSale: () => Promise<unknown>;
 }
 
 /** Makes a sale whose first item has `quota` units. Waits for its opening, unless `opensInSeconds` is set. */
@@ -32,24 +35,20 @@ export async function makeBenchSale(
     item(`other-${nth}`, lanes * 100),
   );
   const items = [item('bench', quota), ...others];
-  const plan: Plan = {
-    seed: 1,
-    items,
-    presses: [],
-    buyers: [],
-    fateOf: () => ({ name: 'lapse', thinkMs: 0, byEvents: false, early: false, captureDelayMs: 0, repeat: 0 }),
-  };
-  const stage = new Stage(run, plan, { addressOf: (buyer) => addressOf(Number(buyer.split('-').at(-1)) || 0) });
+  const stage = new Stage(run, planOf(items), {
+    addressOf: (buyer) => addressOf(Number(buyer.split('-').at(-1)) || 0),
+  });
   const tokens = await staffTokens(stage);
   // The time to pay is long, so that orders stay unpaid until the measurement is over.
-  const terms = {
-    currency,
-    opensInSeconds: opensInSeconds || 1,
-    closesAfterSeconds: 86_400,
-    paymentWindowSeconds: 86_400,
-    ...freeEntry,
-  };
+  const terms = { ...openTerms, opensInSeconds: opensInSeconds || 1, paymentWindowSeconds: 86_400 };
   const sale = await makeSale(stage, { title: 'Bench', sale: terms }, tokens);
   if (opensInSeconds === 0) await waitForOpening(stage, sale);
-  return { tokens, stage, sale };
+  return {
+    tokens,
+    stage,
+    sale,
+    audit: async () => (await settledAudit(stage, sale, tokens.auditor))?.verdict ?? 'unknown',
+    closeSale: () =>
+      demand(stage, 200, { method: 'POST', path: `/v1/admin/sales/${sale.id}/close`, token: tokens.operator }),
+  };
 }

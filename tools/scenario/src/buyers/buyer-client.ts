@@ -47,15 +47,9 @@ export function buyerClient(
       const headers = init.headers as Record<string, string>;
       if (headers['accept'] === 'text/event-stream')
         return stream(stage.streams, path, from === undefined ? headers : { ...headers, 'x-forwarded-for': from });
-      const call: Call = {
-        method: init.method as Call['method'],
-        path,
-        token,
-        ...(from === undefined ? {} : { from }),
-        ...(headers['idempotency-key'] === undefined ? {} : { key: headers['idempotency-key'] }),
-        ...(typeof init.body === 'string' ? { body: JSON.parse(init.body) as unknown } : {}),
-      };
-      return responseOf(await send(call));
+      const method = init.method as Call['method'];
+      const body: unknown = typeof init.body === 'string' ? JSON.parse(init.body) : undefined;
+      return responseOf(await send({ method, path, token, from, key: headers['idempotency-key'], body }));
     },
   });
 }

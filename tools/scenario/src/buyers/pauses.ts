@@ -3,7 +3,8 @@
  * listeners to remove one.
  */
 export class Pauses {
-  private readonly waiting = new Set<{ timer: NodeJS.Timeout; resolve: () => void }>();
+  /** For each sleep, the function that ends it. */
+  private readonly waiting = new Set<() => void>();
   private over = false;
 
   /** True once the run was stopped. Loops must check this. */
@@ -14,26 +15,18 @@ export class Pauses {
   sleep(ms: number): Promise<void> {
     if (this.over) return Promise.resolve();
     return new Promise((resolve) => {
-      const entry = {
-        resolve,
-        timer: setTimeout(
-          () => {
-            this.waiting.delete(entry);
-            resolve();
-          },
-          Math.max(0, ms),
-        ),
+      const wake = (): void => {
+        clearTimeout(timer);
+        this.waiting.delete(wake);
+        resolve();
       };
-      this.waiting.add(entry);
+      const timer = setTimeout(wake, Math.max(0, ms));
+      this.waiting.add(wake);
     });
   }
 
   stop(): void {
     this.over = true;
-    for (const { timer, resolve } of this.waiting) {
-      clearTimeout(timer);
-      resolve();
-    }
-    this.waiting.clear();
+    for (const wake of this.waiting) wake();
   }
 }

@@ -1,7 +1,7 @@
 import * as shop from '@floodgate/client';
 
 import { isPassing, persist } from './persist.js';
-import type { Answer, HttpClient } from './http-client.js';
+import type { Answer } from './http-client.js';
 import type { Attempt, Purchase } from './history.js';
 import { buyerClient } from './buyer-client.js';
 import type { Fate } from '../plan/plan.js';
@@ -80,19 +80,14 @@ async function act(scene: Scene, order: shop.Reservation): Promise<void> {
   await stage.pauses.sleep(fate.thinkMs);
   const untilMs = order.payBy === null ? Date.now() + settleMs : Date.parse(order.payBy);
   if (fate.name === 'cancel') return cancel(client, record);
-  if (counter !== null) return fate.name === 'pay' ? collect(stage, record, fate, { counter, untilMs }) : undefined;
+  if (counter !== null) return fate.name === 'pay' ? collect(scene, counter, untilMs) : undefined;
   if (fate.name === 'lapse' && !fate.early) return;
   const page = await openPayment(client, record);
-  if (page !== null && fate.name !== 'lapse') await click(stage, record, fate, { page, untilMs });
+  if (page !== null && fate.name !== 'lapse') await click(scene, page, untilMs);
 }
 
 /** The buyer comes to the shop. Staff confirm the money and the goods in one step. */
-async function collect(
-  stage: Stage,
-  record: Purchase,
-  fate: Fate,
-  { counter: token, untilMs }: { counter: string; untilMs: number },
-): Promise<void> {
+async function collect({ stage, record, fate }: Scene, token: string, untilMs: number): Promise<void> {
   const [item] = record.items;
   const isShort = fate.lacksUnit && record.items.reduce((sum, { quantity }) => sum + quantity, 0) > 1;
   const body = isShort ? { missing: [{ itemId: item!.itemId, quantity: 1 }] } : {};
@@ -119,13 +114,8 @@ async function openPayment(client: shop.Client, record: Purchase): Promise<URL |
   return payment.ok ? new URL(payment.value.redirectUrl) : null;
 }
 
-async function click(
-  stage: Stage,
-  record: Purchase,
-  fate: Fate,
-  { page, untilMs }: { page: URL; untilMs: number },
-): Promise<void> {
-  const provider: HttpClient = stage.providerAt(page.origin);
+async function click({ stage, record, fate }: Scene, page: URL, untilMs: number): Promise<void> {
+  const provider = stage.providerAt(page.origin);
   const outcome = fate.name === 'decline' ? 'decline' : 'capture';
   const body = {
     outcome,

@@ -1,6 +1,6 @@
 import { parseDemand, productsInDemand } from './demand.js';
 import { joinLine, pressEverybody, pressInRush, replayLines, type Press } from './attempt-rules.js';
-import { Chance } from './random.js';
+import { Chance, cumulate } from './random.js';
 import type { Scenario } from './scenario-file.js';
 import { offerItems, type OfferedItem } from './stock-rules.js';
 
@@ -47,6 +47,15 @@ export function makePlan(scenario: Scenario, csv: string, seed: number = scenari
   };
 }
 
+/** A plan with only items, for callers that send their own attempts. */
+export function planOf(items: OfferedItem[], fateOf: Plan['fateOf'] = noFate): Plan {
+  return { seed: 0, items, presses: [], buyers: [], fateOf };
+}
+
+function noFate(): never {
+  throw new Error('no buyer pays in this scenario');
+}
+
 function pressesOf(scenario: Scenario, input: Parameters<typeof replayLines>[1]): Press[] {
   const rule = scenario.attempts;
   switch (rule.rule) {
@@ -66,15 +75,8 @@ export function fateOf(
   chance: Chance,
   key: string,
 ): Fate {
-  const name =
-    fates[
-      chance.choose(`fate|${key}`, [
-        shares.pay,
-        shares.pay + shares.lapse,
-        shares.pay + shares.lapse + shares.cancel,
-        1,
-      ])
-    ] ?? 'lapse';
+  const bounds = [...cumulate([shares.pay, shares.lapse, shares.cancel]), 1];
+  const name = fates[chance.choose(`fate|${key}`, bounds)] ?? 'lapse';
   const early = name === 'cancel' ? manners.cancelAtOnceShare : name === 'lapse' ? manners.openPageAndLeaveShare : 0;
   return {
     name,

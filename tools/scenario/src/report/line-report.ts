@@ -1,6 +1,7 @@
 import type { Stage, StagedSale } from '../stage.js';
 import type { SeenLine, SeenPlace } from '../verdict/evidence.js';
 import { drawIn, isDrawn, numberOf } from '../verdict/line-rules.js';
+import { number } from './counts.js';
 
 /** Interval between the figures in `calledUpTo`. */
 const everySeconds = 10;
@@ -48,7 +49,6 @@ export function lineReport(line: SeenLine, { attempts }: Stage, { opensAtMs }: S
 
 /** The report as rows of text. */
 export function lineRows({ joined, called, served, longestWaitSeconds, calledUpTo }: LineReport): [string, string][] {
-  const number = (value: number): string => value.toLocaleString('en-GB');
   return [
     [
       'line',

@@ -39,12 +39,7 @@ export class QueueDepth {
 
   private async open(): Promise<ChannelModel> {
     const connection = await connect(this.url, { timeout: 2_000 });
-    connection.on('error', () => {
-      this.connection = null;
-    });
-    connection.on('close', () => {
-      this.connection = null;
-    });
+    for (const event of ['error', 'close']) connection.on(event, () => (this.connection = null));
     return connection;
   }
 

@@ -1,3 +1,4 @@
+import { bySize, number } from './counts.js';
 import { lineRows } from './line-report.js';
 import type { Report, SiegeReport } from './report.js';
 
@@ -10,12 +11,6 @@ const meaning = {
 /** The report as text lines. */
 export function reportLines(report: Report): string[] {
   const { units, orders, details } = report;
-  const number = (value: number): string => value.toLocaleString('en-GB');
-  const bySize = (counts: Record<string, number>): string =>
-    Object.entries(counts)
-      .toSorted((a, b) => b[1] - a[1])
-      .map(([word, n]) => `${word} ${number(n)}`)
-      .join(', ') || 'none';
   const released =
     Object.entries(details.released)
       .map(([reason, { reservations, units: back }]) => `${reason} ${number(reservations)} (${number(back)} units)`)
@@ -27,7 +22,7 @@ export function reportLines(report: Report): string[] {
       `${number(report.attempts)} requests for ${number(details.keys)} keys in ${report.seconds} s, at most ${number(details.peakPerSecond.due)} due and ${number(details.peakPerSecond.sent)} sent in one second`,
     ],
     ['accepted', number(report.accepted)],
-    ['refused', bySize(report.refused)],
+    ['refused', bySize(report.refused) || 'none'],
     ['unknown', `${number(report.unknown.seen)} seen, ${number(report.unknown.resolved)} resolved`],
     [
       'latency',
@@ -72,12 +67,6 @@ export function reportLines(report: Report): string[] {
 }
 
 function siegeRows({ sales, p99, timesTraffic, answers }: SiegeReport): [string, string][] {
-  const number = (value: number): string => value.toLocaleString('en-GB');
-  const bySize = (counts: Record<string, number>): string =>
-    Object.entries(counts)
-      .toSorted((a, b) => b[1] - a[1])
-      .map(([word, n]) => `${word} ${number(n)}`)
-      .join(', ') || 'nothing sent';
   return [
     ...sales.map((one): [string, string] => [
       one.besieged ? 'besieged' : 'quiet',
@@ -87,6 +76,9 @@ function siegeRows({ sales, p99, timesTraffic, answers }: SiegeReport): [string,
       'siege',
       `p99 ${p99.besieged} ms besieged, ${p99.quiet} ms quiet (medians): ${p99.times} times, ${p99.timesMax} allowed; bots sent at least ${timesTraffic.least} times the buyers' traffic, ${timesTraffic.wanted} wanted`,
     ],
-    ...Object.entries(answers).map(([kind, counts]): [string, string] => ['bots', `${kind}: ${bySize(counts)}`]),
+    ...Object.entries(answers).map(([kind, counts]): [string, string] => [
+      'bots',
+      `${kind}: ${bySize(counts) || 'nothing sent'}`,
+    ]),
   ];
 }

@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
-import type { FaultKind } from '../verdict/evidence.js';
+import type { FaultKind, SeenLine } from '../verdict/evidence.js';
 import type { BotKind } from '../bots/bot-requests.js';
 import { isUncertain, outcomeOf } from '../buyers/history.js';
 import type { Records } from '../verdict/records.js';
 import type { StagedSale, Stage } from '../stage.js';
-import type { SeenLine } from '../verdict/evidence.js';
 import type { Judgement, Verdict } from '../verdict/verdict.js';
+import { count } from './counts.js';
 import { lineReport, type LineReport } from './line-report.js';
 
 /** The report of a run. Programs read its fields, so only `details` may get new ones. */
@@ -78,13 +78,14 @@ export function makeReport(
   name: string,
   stage: Stage,
   sale: StagedSale,
-  outcome: { records: Records; judgement: Judgement; startedAtMs: number; line: SeenLine | null },
+  outcome: { records: Records; judgement: Judgement; startedAtMs: number; line: SeenLine | undefined },
 ): Report {
   const { records, judgement, startedAtMs, line } = outcome;
   const keys = [...stage.attempts.values()].map((attempt) => ({
     outcome: outcomeOf(attempt),
     doubted: attempt.exchanges.some(isUncertain),
   }));
+  const exchanges = [...stage.attempts.values()].flatMap((attempt) => attempt.exchanges);
   const doubted = keys.filter((key) => key.doubted);
   const items = records.audit?.items ?? [];
   const sum = (field: 'sold' | 'available' | 'held' | 'burned'): number =>
@@ -111,9 +112,7 @@ export function makeReport(
     versions: { floodgate: ownVersion(), node: process.versions.node },
     details: {
       keys: keys.length,
-      answers: count(
-        [...stage.attempts.values()].flatMap((attempt) => attempt.exchanges.map((exchange) => exchange.word)),
-      ),
+      answers: count(exchanges.map(({ word }) => word)),
       released: countReleased(records),
       held: sum('held'),
       burned: sum('burned'),
@@ -122,9 +121,7 @@ export function makeReport(
       missing: [...stage.purchases.values()].reduce((all, purchase) => all + purchase.missing, 0),
       peakPerSecond: {
         due: peak(stage.plan.presses.map((press) => press.atMs)),
-        sent: peak(
-          [...stage.attempts.values()].flatMap((attempt) => attempt.exchanges.map((exchange) => exchange.sentAtMs)),
-        ),
+        sent: peak(exchanges.map(({ sentAtMs }) => sentAtMs)),
       },
       ...(line ? { line: lineReport(line, stage, sale) } : {}),
       findings: judgement.findings.slice(0, 200),
@@ -151,12 +148,6 @@ function countReleased({ orders }: Records): Report['details']['released'] {
     entry.units += order.items.reduce((all, item) => all + item.quantity, 0);
   }
   return byReason;
-}
-
-function count(words: readonly string[]): Record<string, number> {
-  const counts: Record<string, number> = {};
-  for (const word of words) counts[word] = (counts[word] ?? 0) + 1;
-  return counts;
 }
 
 /** The largest number within one second. */

@@ -1,6 +1,7 @@
 import type { BotKind } from '../bots/bot-requests.js';
 import type { BotCounts } from '../bots/bot-sender.js';
 import { faultKinds } from '../verdict/evidence.js';
+import { add } from './counts.js';
 import type { Report, SiegeReport } from './report.js';
 import type { SiegeRules } from '../plan/scenario-file.js';
 
@@ -39,6 +40,7 @@ export function joinSales(name: string, held: readonly Held[], rules: SiegeRules
     ...doubts,
     ...reports.flatMap((one) => one.details.findings.map((finding) => `sale ${one.sale}: ${finding}`)),
   ].slice(0, 200);
+  const payments = reports.map((one) => one.details.payments);
   const sum = (of: (report: Report) => number): number => reports.reduce((all, one) => all + of(one), 0);
   return {
     ...first.report,
@@ -48,17 +50,9 @@ export function joinSales(name: string, held: readonly Held[], rules: SiegeRules
     attempts: sum((one) => one.attempts),
     accepted: sum((one) => one.accepted),
     refused: add(reports.map((one) => one.refused)),
-    unknown: { seen: sum((one) => one.unknown.seen), resolved: sum((one) => one.unknown.resolved) },
-    orders: {
-      paid: sum((one) => one.orders.paid),
-      released: sum((one) => one.orders.released),
-      open: sum((one) => one.orders.open),
-    },
-    units: {
-      quota: sum((one) => one.units.quota),
-      sold: sum((one) => one.units.sold),
-      available: sum((one) => one.units.available),
-    },
+    unknown: add(reports.map((one) => one.unknown)),
+    orders: add(reports.map((one) => one.orders)),
+    units: add(reports.map((one) => one.units)),
     ...Object.fromEntries(faultKinds.map((kind) => [kind, sum((one) => one[kind])])),
     latencyMs: { p50: median(salesWithBots(siege).map((one) => one.p50)), p99: siege.p99.besieged },
     seconds: Math.round((Date.now() - startedAtMs) / 100) / 10,
@@ -70,12 +64,7 @@ export function joinSales(name: string, held: readonly Held[], rules: SiegeRules
       burned: sum((one) => one.details.burned),
       missing: sum((one) => one.details.missing),
       redisEqualsPostgres: allEqual(reports.map((one) => one.details.redisEqualsPostgres)),
-      payments: reports.every((one) => one.details.payments)
-        ? {
-            captured: sum((one) => one.details.payments!.captured),
-            refunded: sum((one) => one.details.payments!.refunded),
-          }
-        : null,
+      payments: payments.every((one) => one !== null) ? add(payments) : null,
       peakPerSecond: {
         due: Math.max(...reports.map((one) => one.details.peakPerSecond.due)),
         sent: Math.max(...reports.map((one) => one.details.peakPerSecond.sent)),
@@ -161,18 +150,9 @@ export function median(values: readonly number[]): number {
   return round(sorted.length % 2 === 1 ? sorted[middle]! : ((sorted[middle - 1] ?? 0) + (sorted[middle] ?? 0)) / 2);
 }
 
-function add(counts: readonly Record<string, number>[]): Record<string, number> {
-  const sums: Record<string, number> = {};
-  for (const one of counts) for (const [word, count] of Object.entries(one)) sums[word] = (sums[word] ?? 0) + count;
-  return sums;
-}
-
 function addReleased(reports: readonly Report[]): Report['details']['released'] {
   const sums: Report['details']['released'] = {};
-  for (const [reason, { reservations, units }] of reports.flatMap((one) => Object.entries(one.details.released))) {
-    const entry = (sums[reason] ??= { reservations: 0, units: 0 });
-    entry.reservations += reservations;
-    entry.units += units;
-  }
+  for (const [reason, counts] of reports.flatMap((one) => Object.entries(one.details.released)))
+    sums[reason] = add([sums[reason] ?? { reservations: 0, units: 0 }, counts]);
   return sums;
 }

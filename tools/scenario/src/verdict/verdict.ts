@@ -1,5 +1,3 @@
-import type { View } from '@floodgate/contracts';
-
 import { countFaults, findFaults } from './check.js';
 import type { Evidence, Fault, FaultKind } from './evidence.js';
 import { outcomeOf } from '../buyers/history.js';
@@ -22,13 +20,10 @@ export function judge(history: Omit<Evidence, 'orders' | 'audit'>, { orders, aud
     ...faults.map((one) => `${one.kind}: ${one.what}`),
     ...(audit?.findings ?? []).map((line) => `audit: ${line}`),
   ];
-  if (audit && audit.settling === 0 && !audit.redisEqualsPostgres)
-    findings.push('audit: Redis does not equal Postgres');
+  const redisDiffers = audit?.settling === 0 && !audit.redisEqualsPostgres;
+  if (redisDiffers) findings.push('audit: Redis does not equal Postgres');
   const doubts = doubtsOf(history, { orders, audit });
-  const broken =
-    Object.values(counts).some((count) => count > 0) ||
-    audit?.verdict === 'broken' ||
-    (audit?.settling === 0 && !audit.redisEqualsPostgres);
+  const broken = Object.values(counts).some((count) => count > 0) || audit?.verdict === 'broken' || redisDiffers;
   const verdict = broken ? 'broken' : doubts.length > 0 ? 'unknown' : 'clean';
   return { verdict, counts, findings: [...findings, ...doubts] };
 }
@@ -39,8 +34,7 @@ export function doubtsOf(
   { orders, audit }: Records,
 ): string[] {
   const unresolved = [...attempts.values()].filter((attempt) => outcomeOf(attempt).word === 'unknown').length;
-  const open =
-    orders?.filter((order: View.OrderView) => order.state === 'QUEUED' || order.state === 'ORDERED').length ?? 0;
+  const open = orders?.filter((order) => order.state === 'QUEUED' || order.state === 'ORDERED').length ?? 0;
   return [
     ...(unresolved > 0 ? [`unknown: ${unresolved} keys never had a lasting answer`] : []),
     ...(open > 0 ? [`unknown: ${open} orders had not ended`] : []),
