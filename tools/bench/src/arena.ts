@@ -36,6 +36,8 @@ export interface Profile {
  * the floor) or another version of the platform.
  */
 export class BenchArena implements Arena {
+  /** Exists after the start. */
+  floodgate!: FloodgateSubject;
   other: OtherVersion | null = null;
   private readonly platform: Platform;
   private readonly subjects = new Map<string, Subject>();
@@ -75,14 +77,8 @@ export class BenchArena implements Arena {
     this.redis = new Redis(redis.url);
     this.database = new Client({ connectionString: postgres.url });
     await this.database.connect();
-    this.subjects.set(
-      'floodgate',
-      new FloodgateSubject(
-        () => this.platform.run,
-        this.database,
-        () => this.platform.restartServices(),
-      ),
-    );
+    this.floodgate = new FloodgateSubject(this.platform, this.database);
+    this.subjects.set('floodgate', this.floodgate);
     if (this.otherDist !== null) {
       await this.startOther(this.otherDist, this.database);
       return;
@@ -117,8 +113,7 @@ export class BenchArena implements Arena {
 
   async stop(): Promise<void> {
     await this.other?.stop();
-    const floodgate = this.subjects.get('floodgate') as FloodgateSubject | undefined;
-    await floodgate?.close();
+    await this.floodgate?.close();
     await Promise.all(this.processes.map((one) => one.stop()));
     this.redis?.disconnect();
     await this.database?.end();
@@ -130,7 +125,7 @@ export class BenchArena implements Arena {
     const servers = (): Arena['servers'] => this.servers;
     this.other = new OtherVersion({ stateDir, distDir, servers, overrides: productionSettings(null), note });
     await this.other.start(database);
-    this.subjects.set(otherFloodgate, this.other.subject());
+    this.subjects.set(otherFloodgate, this.other.floodgate);
   }
 
   private async startPeer(name: string): Promise<PeerSubject> {

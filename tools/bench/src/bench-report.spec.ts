@@ -112,7 +112,7 @@ describe('a comparison between versions', () => {
     const versus = (ours: number, others: number) =>
       new Map([
         ['floodgate', measurement(ours)],
-        ['floodgate, other version', measurement(others, { seconds: 4, latencyMs: null })],
+        ['floodgate, other version', measurement(others, { seconds: 4, latencyMs: undefined })],
       ]);
     const rounds = [versus(10, 20), versus(30, 20), versus(20, 20)];
     const report = reportOf([{ comparison: platforms, rounds }], { ...options, against: '/srv/released' });

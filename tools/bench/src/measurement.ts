@@ -1,5 +1,7 @@
 import type { Latency } from '@floodgate/platform/load';
 
+import { readCpu, readMemory, usedBetween, type Roots } from './process-cpu.js';
+
 /** The result of one round for one subject. */
 export interface Measurement {
   /** Number of answered requests or stored sales. Costs are divided by it. */
@@ -8,8 +10,8 @@ export interface Measurement {
   readonly seconds: number;
   /** CPU microseconds of all operations together, by process. */
   readonly cpuUs: Readonly<Record<string, number>>;
-  /** Measured from the time at which the request was due; null if no answer was awaited. */
-  readonly latencyMs: Latency | null;
+  /** Measured from the time at which the request was due; absent if no answer was awaited. */
+  readonly latencyMs?: Latency;
   /** Memory of each process at the end, without shared memory. */
   readonly memoryBytes: Readonly<Record<string, number>>;
   /** HTTP answers by status; 0: no answer. */
@@ -20,7 +22,19 @@ export interface Measurement {
   readonly audit?: 'clean' | 'broken' | 'unknown';
 }
 
+/** Begins to measure these processes. @returns a function that reads what they have used since then */
+export function startMeter(roots: Roots): () => Pick<Measurement, 'seconds' | 'cpuUs' | 'memoryBytes'> {
+  const before = readCpu(roots);
+  const startedAtMs = performance.now();
+  return () => ({
+    seconds: (performance.now() - startedAtMs) / 1_000,
+    cpuUs: usedBetween(before, readCpu(roots)),
+    memoryBytes: readMemory(roots),
+  });
+}
+
+/** The CPU time of all processes together. */
+export const totalUs = (cpuUs: Measurement['cpuUs']): number => Object.values(cpuUs).reduce((sum, us) => sum + us, 0);
 /** CPU microseconds per operation, all processes together. */
-export const cpuPerOperation = ({ cpuUs, operations }: Measurement): number =>
-  Object.values(cpuUs).reduce((sum, us) => sum + us, 0) / operations;
+export const cpuPerOperation = ({ cpuUs, operations }: Measurement): number => totalUs(cpuUs) / operations;
 export const perSecond = ({ operations, seconds }: Measurement): number => operations / seconds;

@@ -25,9 +25,10 @@ export interface OtherVersionOptions extends Pick<PlatformOptions, 'overrides' |
 
 /** The platform of another checkout. It uses the same servers, with its own databases. */
 export class OtherVersion implements Arena {
+  /** Exists after the start. */
+  floodgate!: FloodgateSubject;
   private readonly platform: Platform;
   private readonly database: Client;
-  private floodgate: FloodgateSubject | null = null;
 
   constructor(private readonly options: OtherVersionOptions) {
     const { stateDir, distDir, overrides, note } = options;
@@ -61,11 +62,10 @@ export class OtherVersion implements Arena {
     await administrator.query(`CREATE DATABASE ${place}`);
     await this.platform.start();
     await this.database.connect();
-    this.floodgate = new FloodgateSubject(
-      () => ({ ...this.platform.run, ...this.servers }),
-      this.database,
-      () => this.platform.restartServices(),
-    );
+    this.floodgate = new FloodgateSubject(this.platform, this.database, () => ({
+      ...this.platform.run,
+      ...this.servers,
+    }));
   }
 
   /** Always the platform, because the other version has no peers. */

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import path from 'node:path';
 
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
-import type { Measurement } from './measurement.js';
-import { readCpu, readMemory, usedBetween, type Roots } from './process-cpu.js';
+import { startMeter, type Measurement } from './measurement.js';
+import type { Roots } from './process-cpu.js';
 
 /** A program in test/load/programs, with its environment. */
 export interface Program {
@@ -15,7 +15,7 @@ export interface Program {
 /** Programs that are measured together: one sends requests, the others answer. */
 export interface Programs {
   readonly asks: Program;
-  readonly answers: readonly Program[];
+  readonly answers?: readonly Program[];
   /** Servers whose CPU time is added. */
   readonly servers: Roots;
 }
@@ -27,7 +27,7 @@ const endWithinMs = 15_000;
 
 /** Starts the programs, measures them for `seconds`, and ends them. @throws if one does not get ready, or ends early */
 export async function measurePrograms(
-  { asks, answers, servers }: Programs,
+  { asks, answers = [], servers }: Programs,
   { seconds, signal }: { seconds: number; signal: AbortSignal },
 ): Promise<Measurement> {
   const children: ChildProcess[] = [];
@@ -50,11 +50,11 @@ export async function measurePrograms(
       ...Object.fromEntries(answers.map(({ name }, index) => [name, answering[index]!.pid!])),
       ...servers,
     };
-    const before = readCpu(roots);
+    const used = startMeter(roots);
     sender.send({ seconds });
     const done = await nextMessage(sender, asks.name, seconds * 1_000 + lingerMs, signal);
     if (done === 'ready') throw new Error(`${asks.name} did not say what it did`);
-    return { ...done, cpuUs: usedBetween(before, readCpu(roots)), latencyMs: null, memoryBytes: readMemory(roots) };
+    return { ...used(), ...done };
   } finally {
     await Promise.all(children.map(end));
   }

@@ -1,6 +1,6 @@
 import { cpuPerOperation, type Measurement } from '../measurement.js';
 import { readMemory } from '../process-cpu.js';
-import { times, type Comparison } from './comparison.js';
+import { atMost, times, type Comparison } from './comparison.js';
 import { measureSales } from './sales.js';
 
 const [flowing, held] = ['order service at work', 'held for 20 s'] as const;
@@ -18,24 +18,11 @@ export const backlog: Comparison = {
   operation: 'sale on record',
   subjects: [flowing, held],
   targets: [
-    {
-      name: 'CPU per sale, with a backlog ÷ without',
-      of: times(cpuPerOperation, held, flowing),
-      sense: 'at-most',
-      must: 1.25,
-      stretch: 1,
-    },
-    {
-      name: 'time to catch up ÷ time held',
-      of: (round) => catchUp(round.get(held)!),
-      sense: 'at-most',
-      must: 1.25,
-      stretch: 0.5,
-    },
+    atMost('CPU per sale, with a backlog ÷ without', times(cpuPerOperation, held, flowing), { must: 1.25, stretch: 1 }),
+    atMost('time to catch up ÷ time held', (round) => catchUp(round.get(held)!), { must: 1.25, stretch: 0.5 }),
   ],
-  async measure(arena, subject, options) {
-    const floodgate = arena.subject('floodgate');
-    if (subject === flowing) return measureSales(floodgate, options, null);
+  async measure({ floodgate }, subject, options) {
+    if (subject === flowing) return measureSales(floodgate, options);
     const order = floodgate.roots['order']!;
     const most: Record<string, number> = {};
     const sampling = setInterval(() => {
@@ -43,18 +30,12 @@ export const backlog: Comparison = {
         most[name] = Math.max(most[name] ?? 0, bytes);
     }, sampleMs);
     let release: NodeJS.Timeout | undefined;
-    const offer = async (units: number) => {
-      const offering = await floodgate.offer(units);
+    const hold = async (): Promise<void> => {
       process.kill(order, 'SIGSTOP');
       release = setTimeout(() => process.kill(order, 'SIGCONT'), heldSeconds * 1_000);
-      return offering;
     };
     try {
-      const measured = await measureSales(
-        { name: subject, roots: floodgate.roots, offer },
-        { ...options, seconds: heldSeconds },
-        null,
-      );
+      const measured = await measureSales(floodgate, { ...options, seconds: heldSeconds }, { before: hold });
       return {
         ...measured,
         memoryBytes: most,

@@ -2,7 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 
 import { perSecond, type Measurement } from '../measurement.js';
 import type { Subject } from '../subjects/subject.js';
-import { times, type Arena, type Comparison, type RoundOptions } from './comparison.js';
+import { atLeast, times, type Arena, type Comparison, type RoundOptions } from './comparison.js';
 import { measureSales, warmUp } from './sales.js';
 
 const [withBroker, withoutBroker] = ['with the broker', 'without the broker'] as const;
@@ -16,19 +16,16 @@ export const brokerless: Comparison = {
   operation: 'sale on record',
   subjects: [withBroker, withoutBroker],
   targets: [
-    {
-      name: 'sales on record per second, without the broker ÷ with it',
-      of: times(perSecond, withoutBroker, withBroker),
-      sense: 'at-least',
+    atLeast('sales on record per second, without the broker ÷ with it', times(perSecond, withoutBroker, withBroker), {
       must: 0.25,
       stretch: 0.5,
-    },
+    }),
   ],
   async measure(arena, subject, options) {
-    const floodgate = arena.subject('floodgate');
+    const { floodgate } = arena;
     if (!warm.has(floodgate)) await warmUp(floodgate, options);
     warm.add(floodgate);
-    return subject === withBroker ? measureSales(floodgate, options, null) : measureWithout(arena, floodgate, options);
+    return subject === withBroker ? measureSales(floodgate, options) : measureWithout(arena, floodgate, options);
   },
 };
 
@@ -41,7 +38,7 @@ async function measureWithout(arena: Arena, floodgate: Subject, options: RoundOp
     await wait(changeMs);
   };
   try {
-    return await measureSales(floodgate, options, null, {
+    return await measureSales(floodgate, options, {
       before: () => signal('SIGSTOP'),
       failing: { share: 0, repair: () => signal('SIGCONT') },
     });

@@ -1,5 +1,5 @@
 import { cpuPerOperation } from '../measurement.js';
-import { times, type Comparison } from './comparison.js';
+import { atMost, times, type Comparison } from './comparison.js';
 import { measureSales, warmUp } from './sales.js';
 
 const [cold, steady] = ['just started', 'steady'] as const;
@@ -14,19 +14,11 @@ export const coldStart: Comparison = {
   operation: 'sale on record',
   subjects: [steady, cold],
   targets: [
-    {
-      name: 'CPU per sale, just started ÷ steady',
-      of: times(cpuPerOperation, cold, steady),
-      sense: 'at-most',
-      must: 1.3,
-      stretch: 1.1,
-    },
+    atMost('CPU per sale, just started ÷ steady', times(cpuPerOperation, cold, steady), { must: 1.3, stretch: 1.1 }),
   ],
-  async measure(arena, name, options) {
-    const subject = arena.subject('floodgate');
-    if (name === steady) await warmUp(subject, options);
-    return measureSales(subject, { ...options, seconds: openingSeconds, answersMin: 0 }, null, {
-      ...(name === cold ? { before: () => subject.restart!() } : {}),
-    });
+  async measure({ floodgate }, name, options) {
+    if (name === steady) await warmUp(floodgate, options);
+    const conditions = name === cold ? { before: () => floodgate.restart() } : {};
+    return measureSales(floodgate, { ...options, seconds: openingSeconds, answersMin: 0 }, conditions);
   },
 };

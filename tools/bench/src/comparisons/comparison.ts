@@ -1,4 +1,5 @@
 import type { Measurement } from '../measurement.js';
+import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
 import type { Subject } from '../subjects/subject.js';
 
 /** How a round is measured. */
@@ -19,6 +20,7 @@ export interface RoundOptions {
 
 /** The subjects and servers of a run. */
 export interface Arena {
+  readonly floodgate: FloodgateSubject;
   /** A subject that answers over HTTP. @throws if there is none with this name */
   subject(name: string): Subject;
   readonly servers: { readonly redis: Server; readonly rabbitmq: Server; readonly postgres: Server };
@@ -59,6 +61,21 @@ export interface TargetRow {
   readonly sense: 'at-least' | 'at-most';
   readonly must: number;
   readonly stretch: number;
+}
+
+type Bounds = Pick<TargetRow, 'must' | 'stretch'>;
+
+export function atLeast(name: string, of: TargetRow['of'], bounds: Bounds): TargetRow {
+  return { name, of, sense: 'at-least', ...bounds };
+}
+
+export function atMost(name: string, of: TargetRow['of'], bounds: Bounds): TargetRow {
+  return { name, of, sense: 'at-most', ...bounds };
+}
+
+/** One of the `extra` figures of a subject. */
+export function extraOf(subject: string, name: string): TargetRow['of'] {
+  return (round) => round.get(subject)?.extra?.[name] ?? NaN;
 }
 
 /** Divides a figure of one subject by that of another, within a round. */

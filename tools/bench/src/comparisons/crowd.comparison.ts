@@ -5,8 +5,9 @@ import { Crowd, type CrowdResult } from '@floodgate/platform/load';
 import { perSecond, type Measurement } from '../measurement.js';
 import { pinned } from '../pinned.js';
 import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
+import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
 import { addressOf, type AnnouncedSale, type Subject } from '../subjects/subject.js';
-import type { Comparison, RoundOptions, TargetRow } from './comparison.js';
+import { atLeast, atMost, extraOf, type Comparison, type RoundOptions } from './comparison.js';
 import { mostAnswered, measureSales, pollsOf, warmUp } from './sales.js';
 
 const timesOf = { '3 times': 3, '10 times': 10, '30 times': 30 } as const;
@@ -34,42 +35,41 @@ const buyersPerSecond = 5_000;
 const warm = new WeakSet<Subject>();
 const warmUpSeconds = 15;
 
-const rows: readonly (readonly [name: string, about: string, Pick<TargetRow, 'sense' | 'must' | 'stretch'>])[] = [
-  [
-    'later ÷ best',
-    `orders per second from second ${firstSeconds} on ÷ best`,
-    { sense: 'at-least', must: 0.9, stretch: 0.95 },
-  ],
-  ['first ÷ best', `the same in the first ${firstSeconds} s`, { sense: 'at-least', must: 0.7, stretch: 0.9 }],
-  ['answer p99 ms', 'answer to a reservation, p99 ms', { sense: 'at-most', must: 500, stretch: 250 }],
-  ['status p99 ms', 'answer to a status request meanwhile, p99 ms', { sense: 'at-most', must: 300, stretch: 100 }],
-];
-
 /** Measures a sale with a long waiting line, and compares it with the best rate of the platform on the same core. */
 export const crowd: Comparison = {
   name: 'crowd',
   title: 'A crowd of 3, 10 and 30 times what can be sold joins the waiting line before the opening, then buys',
   operation: 'sale on record',
   subjects: sizes,
-  targets: sizes.flatMap((size) =>
-    rows.map(([figure, about, target]) => ({
-      name: `${size} too many: ${about}`,
-      of: (round: ReadonlyMap<string, Measurement>) => round.get(size)?.extra?.[figure] ?? NaN,
-      ...target,
-    })),
-  ),
-  measure(arena, size, options) {
-    const subject = arena.subject('floodgate');
-    return pinned(subject.roots, async () => {
+  targets: sizes.flatMap((size) => [
+    atLeast(
+      `${size} too many: orders per second from second ${firstSeconds} on ÷ best`,
+      extraOf(size, 'later ÷ best'),
+      { must: 0.9, stretch: 0.95 },
+    ),
+    atLeast(`${size} too many: the same in the first ${firstSeconds} s`, extraOf(size, 'first ÷ best'), {
+      must: 0.7,
+      stretch: 0.9,
+    }),
+    atMost(`${size} too many: answer to a reservation, p99 ms`, extraOf(size, 'answer p99 ms'), {
+      must: 500,
+      stretch: 250,
+    }),
+    atMost(`${size} too many: answer to a status request meanwhile, p99 ms`, extraOf(size, 'status p99 ms'), {
+      must: 300,
+      stretch: 100,
+    }),
+  ]),
+  measure({ floodgate }, size, options) {
+    return pinned(floodgate.roots, async () => {
       // `npm run bench` cannot warm up the platform here, because the subjects of this comparison are sizes.
-      if (!warm.has(subject)) await warmUp(subject, { ...options, seconds: warmUpSeconds });
-      warm.add(subject);
+      if (!warm.has(floodgate)) await warmUp(floodgate, { ...options, seconds: warmUpSeconds });
+      warm.add(floodgate);
       const buyers = options.seconds * buyersPerSecond;
-      const measureBest = async (): Promise<number> =>
-        perSecond(await measureSales(subject, options, null, { buyers }));
+      const measureBest = async (): Promise<number> => perSecond(await measureSales(floodgate, options, { buyers }));
       const before = await measureBest();
       const { orders, extra, ...crowded } = await measureCrowd(
-        subject,
+        floodgate,
         { before, times: timesOf[size as Size] },
         options,
       );
@@ -82,7 +82,7 @@ export const crowd: Comparison = {
 };
 
 async function measureCrowd(
-  subject: Subject,
+  subject: FloodgateSubject,
   { before, times }: { before: number; times: number },
   { machines, late, signal, ...options }: RoundOptions,
 ): Promise<Measurement & { orders: { firstPerSecond: number; laterPerSecond: number } }> {
@@ -91,7 +91,7 @@ async function measureCrowd(
   const buyers = Math.min(buyersMax, Math.round(sellable * times));
   const drawSeconds = Math.ceil(drawSecondsMin + buyers / numbersPerSecond);
   const opensInSeconds = Math.ceil(buyers / (before * joinsPerOrder)) + drawSeconds;
-  const sale = await subject.announce!({ opensInSeconds, drawSeconds });
+  const sale = await subject.announce(opensInSeconds, drawSeconds);
   const plan = {
     sale: { ...sale, itemOf: () => sale.itemId, addressOf },
     buyers,

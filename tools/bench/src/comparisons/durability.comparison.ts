@@ -1,8 +1,6 @@
-import { Redis } from 'ioredis';
-import { Client } from 'pg';
-
 import { cpuPerOperation } from '../measurement.js';
-import { times, type Arena, type Comparison } from './comparison.js';
+import { inPostgres, inRedis } from '../subjects/in-servers.js';
+import { atMost, times, type Arena, type Comparison } from './comparison.js';
 import { measureSales } from './sales.js';
 
 const [flushed, unflushed] = ['flushed to disk', 'left to the system'] as const;
@@ -17,18 +15,12 @@ export const durability: Comparison = {
   operation: 'sale on record',
   subjects: [flushed, unflushed],
   targets: [
-    {
-      name: 'CPU per sale, flushed ÷ not',
-      of: times(cpuPerOperation, flushed, unflushed),
-      sense: 'at-most',
-      must: 1.35,
-      stretch: 1.15,
-    },
+    atMost('CPU per sale, flushed ÷ not', times(cpuPerOperation, flushed, unflushed), { must: 1.35, stretch: 1.15 }),
   ],
   async measure(arena, subject, options) {
     await flush(arena.servers, subject === flushed);
     try {
-      return await measureSales(arena.subject('floodgate'), options, null);
+      return await measureSales(arena.floodgate, options);
     } finally {
       await flush(arena.servers, true);
     }
@@ -36,15 +28,10 @@ export const durability: Comparison = {
 };
 
 async function flush({ redis, postgres }: Arena['servers'], on: boolean): Promise<void> {
-  const [cache, database] = [new Redis(redis.url), new Client({ connectionString: postgres.url })];
-  try {
-    await cache.config('SET', 'appendfsync', on ? 'everysec' : 'no');
-    await database.connect();
+  await inRedis(redis.url, (cache) => cache.config('SET', 'appendfsync', on ? 'everysec' : 'no'));
+  await inPostgres(postgres.url, async (database) => {
     for (const setting of ['fsync', 'synchronous_commit'])
       await database.query(`ALTER SYSTEM SET ${setting} = ${on ? 'on' : 'off'}`);
     await database.query('SELECT pg_reload_conf()');
-  } finally {
-    cache.disconnect();
-    await database.end();
-  }
+  });
 }

@@ -2,9 +2,11 @@ import { createHash } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 
 import { load } from '../load/load.js';
+import { totalUs } from '../measurement.js';
 import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
-import type { Offering, Subject } from '../subjects/subject.js';
-import type { Comparison, RoundOptions } from './comparison.js';
+import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
+import type { Offering } from '../subjects/subject.js';
+import { atMost, extraOf, type Comparison, type RoundOptions } from './comparison.js';
 
 const endedSales = 300;
 /** Number of reservations in each of the two large sales. */
@@ -29,49 +31,39 @@ export const ended: Comparison = {
   operation: 'idle second',
   subjects: ['floodgate'],
   targets: [
-    {
-      name: `Redis's data, with another sale in it, after a sale of ${reservations.toLocaleString('en')} reservations, ÷ before`,
-      of: (round) => round.get('floodgate')?.extra?.['Redis, after ÷ before'] ?? NaN,
-      sense: 'at-most',
-      must: 1.05,
-      stretch: 1.01,
-    },
-    {
-      name: 'CPU of the idle platform, after ÷ before',
-      of: (round) => round.get('floodgate')?.extra?.['after ÷ before'] ?? NaN,
-      sense: 'at-most',
+    atMost(
+      `Redis's data, with another sale in it, after a sale of ${reservations.toLocaleString('en')} reservations, ÷ before`,
+      extraOf('floodgate', 'Redis, after ÷ before'),
+      { must: 1.05, stretch: 1.01 },
+    ),
+    atMost('CPU of the idle platform, after ÷ before', extraOf('floodgate', 'after ÷ before'), {
       must: 1.1,
       stretch: 1.02,
-    },
-    {
-      name: 'seconds from the death of Redis to the next reservation',
-      of: (round) => round.get('floodgate')?.extra?.['seconds closed'] ?? NaN,
-      sense: 'at-most',
+    }),
+    atMost('seconds from the death of Redis to the next reservation', extraOf('floodgate', 'seconds closed'), {
       must: 10,
       stretch: 5,
-    },
+    }),
   ],
-  async measure(arena, name, options) {
-    const subject = arena.subject(name);
-    const left = await leftInRedis(subject, options);
+  async measure({ floodgate }, _name, options) {
+    const left = await leftInRedis(floodgate, options);
     const seconds = Math.max(options.seconds, idleSecondsMin);
-    await subject.offer(100_000);
-    const { cpuUs: before, referenceUs } = await idleCpu(subject, seconds);
-    await subject.endSales!(endedSales, options.signal);
-    await subject.offer(100_000);
-    const after = await idleCpu(subject, seconds);
+    await floodgate.offer(100_000);
+    const { cpuUs: before, referenceUs } = await idleCpu(floodgate, seconds);
+    await floodgate.endSales(endedSales, options.signal);
+    await floodgate.offer(100_000);
+    const after = await idleCpu(floodgate, seconds);
     const { cpuUs } = after;
     const diedAtMs = performance.now();
-    await subject.killRedis!(options.signal);
+    await floodgate.killRedis(options.signal);
     return {
       operations: seconds,
       seconds,
       cpuUs,
-      memoryBytes: readMemory(subject.roots),
-      latencyMs: null,
+      memoryBytes: readMemory(floodgate.roots),
       extra: {
         'Redis, after ÷ before': left,
-        'after ÷ before': total(cpuUs) / total(before) / (after.referenceUs / referenceUs),
+        'after ÷ before': totalUs(cpuUs) / totalUs(before) / (after.referenceUs / referenceUs),
         'the same work, after ÷ before': after.referenceUs / referenceUs,
         'seconds closed': (performance.now() - diedAtMs) / 1_000,
       },
@@ -82,19 +74,19 @@ export const ended: Comparison = {
 /**
  * Plays two large sales, and waits until both are archived. @returns the size of Redis's data after the second sale ÷ before it
  */
-async function leftInRedis(subject: Subject, options: RoundOptions): Promise<number> {
+async function leftInRedis(subject: FloodgateSubject, options: RoundOptions): Promise<number> {
   // The first sale fills Redis, because in an empty Redis a few kilobytes of overhead would distort the result.
   const first = await sell(subject, options);
-  const before = await subject.redisData!();
+  const before = await subject.redisData();
   const second = await sell(subject, options);
   await second.withdraw!(options.signal);
-  const left = (await subject.redisData!()) / before;
+  const left = (await subject.redisData()) / before;
   // While a sale is live, the platform reads all its orders about once a minute, which would fall into one of the idle times by chance.
   await first.withdraw!(options.signal);
   return left;
 }
 
-async function sell(subject: Subject, options: RoundOptions): Promise<Offering> {
+async function sell(subject: FloodgateSubject, options: RoundOptions): Promise<Offering> {
   const offering = await subject.offer(1_000_000);
   const { origin, request } = offering;
   const { answers } = await load({ ...options, origin, request, perSecond: null, answersMin: reservations });
@@ -112,7 +104,7 @@ interface IdleTime {
  * Measures the idle platform, and a small piece of work that never changes. A shared machine can be twice as slow some minutes later, and
  * then both need more CPU time.
  */
-async function idleCpu({ roots }: Subject, seconds: number): Promise<IdleTime> {
+async function idleCpu({ roots }: FloodgateSubject, seconds: number): Promise<IdleTime> {
   await pause(settlesMs);
   const work = setInterval(() => createHash('sha256').update(workBytes).digest(), workEveryMs);
   const times: IdleTime[] = [];
@@ -124,9 +116,6 @@ async function idleCpu({ roots }: Subject, seconds: number): Promise<IdleTime> {
     times.push({ cpuUs: usedBetween(before, readCpu(roots)), referenceUs: user + system });
   }
   clearInterval(work);
-  const relative = ({ cpuUs, referenceUs }: IdleTime): number => total(cpuUs) / referenceUs;
+  const relative = ({ cpuUs, referenceUs }: IdleTime): number => totalUs(cpuUs) / referenceUs;
   return times.toSorted((a, b) => relative(a) - relative(b))[(idleTimes - 1) / 2]!;
 }
-
-const total = (cpuUs: Readonly<Record<string, number>>): number =>
-  Object.values(cpuUs).reduce((sum, us) => sum + us, 0);

@@ -1,10 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { OrderExportView } from '@floodgate/contracts';
-import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
+import { startMeter } from '../measurement.js';
+import { readMemory } from '../process-cpu.js';
+import { inPostgres } from '../subjects/in-servers.js';
 import { paidOrders, withPaidOrders } from '../subjects/paid-orders.js';
-import type { Subject } from '../subjects/subject.js';
-import type { Comparison } from './comparison.js';
+import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
+import { atMost, extraOf, type Comparison } from './comparison.js';
 import { warmUp } from './sales.js';
 
 const path = '/v1/admin/order-exports';
@@ -23,39 +25,25 @@ export const exported: Comparison = {
   subjects: ['floodgate'],
   figures: 'MiB',
   targets: [
-    {
-      name: 'seconds',
-      of: (round) => round.get('floodgate')?.seconds ?? NaN,
-      sense: 'at-most',
-      must: 300,
-      stretch: 120,
-    },
-    {
-      name: 'most additional memory of a service, MiB',
-      of: (round) => round.get('floodgate')?.extra?.[mostMemory] ?? NaN,
-      sense: 'at-most',
-      must: 50,
-      stretch: 25,
-    },
+    atMost('seconds', (round) => round.get('floodgate')?.seconds ?? NaN, { must: 300, stretch: 120 }),
+    atMost('most additional memory of a service, MiB', extraOf('floodgate', mostMemory), { must: 50, stretch: 25 }),
   ],
   warmUp,
-  async measure(arena, name, { signal }) {
-    const subject = arena.subject(name);
-    await withPaidOrders(arena.servers.postgres.url, signal, (database) => database.query(forgetOpenings));
-    const [cpu, memory, startedAtMs] = [readCpu(subject.roots), readMemory(subject.roots), performance.now()];
+  async measure({ floodgate, servers }, _name, { signal }) {
+    await withPaidOrders(servers.postgres.url, signal);
+    await inPostgres(servers.postgres.url, (database) => database.query(forgetOpenings));
+    const memory = readMemory(floodgate.roots);
+    const used = startMeter(floodgate.roots);
     const grown = new Map<string, number>(services.map((service) => [service, 0]));
     const watch = setInterval(() => {
-      const now = readMemory(subject.roots);
+      const now = readMemory(floodgate.roots);
       for (const [service, most] of grown)
         grown.set(service, Math.max(most, (now[service]! - memory[service]!) / 2 ** 20));
     }, pollMs);
-    const { orders, bytes } = await exportAll(subject, signal).finally(() => clearInterval(watch));
+    const { orders, bytes } = await exportAll(floodgate, signal).finally(() => clearInterval(watch));
     return {
       operations: orders,
-      seconds: (performance.now() - startedAtMs) / 1_000,
-      cpuUs: usedBetween(cpu, readCpu(subject.roots)),
-      latencyMs: null,
-      memoryBytes: readMemory(subject.roots),
+      ...used(),
       extra: {
         file: bytes / 2 ** 20,
         [mostMemory]: Math.max(...grown.values()),
@@ -65,13 +53,13 @@ export const exported: Comparison = {
   },
 };
 
-async function exportAll(subject: Subject, signal: AbortSignal): Promise<{ orders: number; bytes: number }> {
+async function exportAll(subject: FloodgateSubject, signal: AbortSignal): Promise<{ orders: number; bytes: number }> {
   const call = async (place: string, body?: object): Promise<Response> => {
     const headers = {
-      authorization: `Bearer ${subject.staffToken!('operator', 'exporter')}`,
+      authorization: `Bearer ${subject.staffToken('operator', 'exporter')}`,
       'content-type': 'application/json',
     };
-    const answer = await fetch(new URL(`${path}${place}`, subject.url), {
+    const answer = await fetch(new URL(`${path}${place}`, subject.origin), {
       headers,
       signal,
       ...(body ? { method: 'POST', body: JSON.stringify(body) } : {}),

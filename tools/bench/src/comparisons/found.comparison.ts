@@ -1,8 +1,8 @@
 import { LatencyRecorder } from '@floodgate/platform/load';
 import { connectedLoad } from '../load/load.js';
-import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
+import { startMeter } from '../measurement.js';
 import { paidOrders as orders, questionsOf, withPaidOrders } from '../subjects/paid-orders.js';
-import type { Comparison } from './comparison.js';
+import { atMost, extraOf, type Comparison } from './comparison.js';
 
 /** Orders that buyers make meanwhile. */
 const perSecond = 200;
@@ -18,35 +18,22 @@ export const found: Comparison = {
   operation: 'page of orders',
   subjects: ['floodgate'],
   figures: 'ms',
-  targets: [
-    {
-      name: 'p99 of the slowest question, ms',
-      of: (round) => round.get('floodgate')?.extra?.[slowest] ?? NaN,
-      sense: 'at-most',
-      must: 100,
-      stretch: 50,
-    },
-  ],
-  async measure(arena, name, options) {
-    const subject = arena.subject(name);
-    await withPaidOrders(arena.servers.postgres.url, options.signal);
-    const { origin, request } = await subject.offer(unlimitedUnits);
+  targets: [atMost('p99 of the slowest question, ms', extraOf('floodgate', slowest), { must: 100, stretch: 50 })],
+  async measure({ floodgate, servers }, _name, options) {
+    await withPaidOrders(servers.postgres.url, options.signal);
+    const { origin, request } = await floodgate.offer(unlimitedUnits);
     const play = await connectedLoad({ ...options, origin, request, perSecond });
-    const before = readCpu(subject.roots);
-    const startedMs = performance.now();
+    const used = startMeter(floodgate.roots);
+    const untilMs = performance.now() + options.seconds * 1_000;
     const sale = play();
     const latencies = new Map<string, LatencyRecorder>();
     const all = new LatencyRecorder();
     let asked = 0;
-    for (
-      const until = startedMs + options.seconds * 1_000;
-      performance.now() < until && !options.signal.aborted;
-      asked++
-    )
+    for (; performance.now() < untilMs && !options.signal.aborted; asked++)
       for (const [question, of] of Object.entries(questionsOf(orders))) {
         const [role, path] = of(asked);
         const account = role === 'merchant' ? `paid-m${asked % people}` : `staff-${asked % people}`;
-        const headers = { authorization: `Bearer ${subject.staffToken!(role, account)}` };
+        const headers = { authorization: `Bearer ${floodgate.staffToken(role, account)}` };
         const sentMs = performance.now();
         const answer = await fetch(new URL(path, origin), { headers });
         const { items } = (await answer.json()) as { items?: unknown[] };
@@ -57,15 +44,14 @@ export const found: Comparison = {
         latencies.get(question)!.add(tookMs);
         all.add(tookMs);
       }
-    const cpuUs = usedBetween(before, readCpu(subject.roots));
+    const { cpuUs } = used();
     await sale;
     const p99 = [...latencies].map(([question, { latency }]): [string, number] => [question, latency.p99]);
     return {
       operations: asked * latencies.size,
-      seconds: (performance.now() - startedMs) / 1_000,
+      ...used(),
       cpuUs,
       latencyMs: all.latency,
-      memoryBytes: readMemory(subject.roots),
       extra: { [slowest]: Math.max(...p99.map(([, ms]) => ms)), ...Object.fromEntries(p99) },
     };
   },

@@ -1,5 +1,5 @@
 import { cpuPerOperation, type Measurement } from '../measurement.js';
-import type { Arena, Comparison, RoundOptions } from './comparison.js';
+import { atMost, extraOf, type Arena, type Comparison, type RoundOptions } from './comparison.js';
 import { measureSales, warmUp } from './sales.js';
 
 /** Besides orders, each round also adds sales: one per this many orders. */
@@ -15,31 +15,20 @@ export const growth: Comparison = {
   operation: 'sale on record',
   subjects: ['floodgate'],
   targets: [
-    {
-      name: 'CPU per sale, after ÷ before',
-      of: (round) => round.get('floodgate')?.extra?.['after ÷ before'] ?? NaN,
-      sense: 'at-most',
-      must: 1.25,
-      stretch: 1.1,
-    },
+    atMost('CPU per sale, after ÷ before', extraOf('floodgate', 'after ÷ before'), { must: 1.25, stretch: 1.1 }),
   ],
   warmUp,
-  async measure(arena, name, options) {
-    const before = await relativeToFloor(arena, name, options);
-    await arena
-      .subject(name)
-      .grow?.({ orders: options.orders, sales: Math.round(options.orders / ordersPerSale) }, options.signal);
-    const after = await relativeToFloor(arena, name, options);
+  async measure(arena, _name, options) {
+    const before = await relativeToFloor(arena, options);
+    const { orders, signal } = options;
+    await arena.floodgate.grow({ orders, sales: Math.round(orders / ordersPerSale) }, signal);
+    const after = await relativeToFloor(arena, options);
     return { ...after.sale, extra: { ...after.sale.extra, 'after ÷ before': after.times / before.times } };
   },
 };
 
-async function relativeToFloor(
-  arena: Arena,
-  name: string,
-  options: RoundOptions,
-): Promise<{ sale: Measurement; times: number }> {
-  const sale = await measureSales(arena.subject(name), options, null);
-  const bare = await measureSales(arena.subject('floor'), options, null);
+async function relativeToFloor(arena: Arena, options: RoundOptions): Promise<{ sale: Measurement; times: number }> {
+  const sale = await measureSales(arena.floodgate, options);
+  const bare = await measureSales(arena.subject('floor'), options);
   return { sale, times: cpuPerOperation(sale) / cpuPerOperation(bare) };
 }

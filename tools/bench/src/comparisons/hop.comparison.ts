@@ -1,6 +1,6 @@
 import { cpuPerOperation, perSecond } from '../measurement.js';
 import { measurePrograms, type Program } from '../program.js';
-import { times, type Comparison } from './comparison.js';
+import { atLeast, times, type Comparison } from './comparison.js';
 
 const subjects: Readonly<Record<string, { asks: string; answers: string }>> = {
   floodgate: { asks: 'hop-asker', answers: 'hop-answerer' },
@@ -15,20 +15,11 @@ export const hop: Comparison = {
   subjects: Object.keys(subjects),
   programs: true,
   targets: [
-    {
-      name: 'attempts per second, floodgate ÷ Nest send',
-      of: times(perSecond, 'floodgate', 'Nest send'),
-      sense: 'at-least',
+    atLeast('attempts per second, floodgate ÷ Nest send', times(perSecond, 'floodgate', 'Nest send'), {
       must: 15,
       stretch: 25,
-    },
-    {
-      name: 'CPU, Nest send ÷ floodgate',
-      of: times(cpuPerOperation, 'Nest send', 'floodgate'),
-      sense: 'at-least',
-      must: 15,
-      stretch: 25,
-    },
+    }),
+    atLeast('CPU, Nest send ÷ floodgate', times(cpuPerOperation, 'Nest send', 'floodgate'), { must: 15, stretch: 25 }),
   ],
   measure: (arena, subject, options) => {
     const { rabbitmq } = arena.servers;

@@ -1,5 +1,5 @@
 import { cpuPerOperation, perSecond } from '../measurement.js';
-import { times, type Comparison } from './comparison.js';
+import { atLeast, atMost, times, type Comparison } from './comparison.js';
 import { measureSales } from './sales.js';
 
 const [one, eight] = ['one lane', 'eight lanes'] as const;
@@ -15,27 +15,8 @@ export const lanes: Comparison = {
   operation: 'sale on record',
   subjects: [one, eight],
   targets: [
-    {
-      name: 'CPU per sale, eight lanes ÷ one',
-      of: times(cpuPerOperation, eight, one),
-      sense: 'at-most',
-      must: 1.25,
-      stretch: 1.05,
-    },
-    {
-      name: 'sales on record per second, eight lanes ÷ one',
-      of: times(perSecond, eight, one),
-      sense: 'at-least',
-      must: 0.8,
-      stretch: 1,
-    },
+    atMost('CPU per sale, eight lanes ÷ one', times(cpuPerOperation, eight, one), { must: 1.25, stretch: 1.05 }),
+    atLeast('sales on record per second, eight lanes ÷ one', times(perSecond, eight, one), { must: 0.8, stretch: 1 }),
   ],
-  measure(arena, subject, options) {
-    const floodgate = arena.subject('floodgate');
-    return measureSales(
-      { name: subject, roots: floodgate.roots, offer: (units) => floodgate.offer(units, { lanes: lanesOf[subject]! }) },
-      options,
-      null,
-    );
-  },
+  measure: ({ floodgate }, subject, options) => measureSales(floodgate, options, { lanes: lanesOf[subject]! }),
 };

@@ -1,8 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { connectedLoad } from '../load/load.js';
+import { totalUs } from '../measurement.js';
 import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
-import type { Subject } from '../subjects/subject.js';
-import type { Comparison } from './comparison.js';
+import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
+import { atMost, extraOf, type Comparison } from './comparison.js';
 
 const attemptsPerSecond = 3_000;
 /** Units of the sale for each second of the load. All other attempts are refused, as in most flash sales. */
@@ -12,39 +13,27 @@ const pages = 200;
 const usualPages = 20;
 const share = 'twenty pages ÷ sale, %';
 
-const sum = (cpuUs: Readonly<Record<string, number>>): number =>
-  Object.values(cpuUs).reduce((total, us) => total + us, 0);
-
 /** Measures what open live pages cost, compared with the sale that they show. */
 export const live: Comparison = {
   name: 'live',
   title: `${pages} people watch the live page of a sale; the sale before had ${attemptsPerSecond.toLocaleString('en')} attempts a second`,
   operation: 'open page',
   subjects: ['floodgate'],
-  targets: [
-    {
-      name: 'CPU of twenty live pages, % of the sale',
-      of: (round) => round.get('floodgate')?.extra?.[share] ?? NaN,
-      sense: 'at-most',
-      must: 1,
-      stretch: 0.5,
-    },
-  ],
-  async measure(arena, name, { seconds, ...options }) {
-    const subject = arena.subject(name);
-    const { origin, request } = await subject.offer(unitsPerSecond * seconds);
+  targets: [atMost('CPU of twenty live pages, % of the sale', extraOf('floodgate', share), { must: 1, stretch: 0.5 })],
+  async measure({ floodgate }, _name, { seconds, ...options }) {
+    const { origin, request } = await floodgate.offer(unitsPerSecond * seconds);
     const play = await connectedLoad({ ...options, seconds, origin, request, perSecond: attemptsPerSecond });
     const used = async (work: Promise<unknown>): Promise<Record<string, number>> => {
-      const before = readCpu(subject.roots);
+      const before = readCpu(floodgate.roots);
       await work;
-      return usedBetween(before, readCpu(subject.roots));
+      return usedBetween(before, readCpu(floodgate.roots));
     };
     const pause = (): Promise<void> => delay(seconds * 1_000, undefined, options);
     const sale = await used(play());
     await pause(); // Until all orders are stored.
     const idle = await used(pause());
     const saleId = /sales\/(\w+)\//.exec(request(0))![1]!;
-    const stop = await watch(subject, new URL(`/v1/admin/live?saleId=${saleId}`, origin));
+    const stop = await watch(floodgate, new URL(`/v1/admin/live?saleId=${saleId}`, origin));
     try {
       const watched = await used(pause());
       const cpuUs = Object.fromEntries(Object.entries(watched).map(([one, us]) => [one, us - idle[one]!]));
@@ -52,9 +41,8 @@ export const live: Comparison = {
         operations: pages,
         seconds,
         cpuUs,
-        latencyMs: null,
-        memoryBytes: readMemory(subject.roots),
-        extra: { [share]: (100 * sum(cpuUs) * usualPages) / pages / sum(sale) },
+        memoryBytes: readMemory(floodgate.roots),
+        extra: { [share]: (100 * totalUs(cpuUs) * usualPages) / pages / totalUs(sale) },
       };
     } finally {
       stop();
@@ -63,9 +51,9 @@ export const live: Comparison = {
 };
 
 /** Opens the pages' streams, and reads them. @returns stop */
-async function watch(subject: Subject, url: URL): Promise<() => void> {
+async function watch(subject: FloodgateSubject, url: URL): Promise<() => void> {
   const stop = new AbortController();
-  const headers = { authorization: `Bearer ${subject.staffToken!('operator', 'bench-operator')}` };
+  const headers = { authorization: `Bearer ${subject.staffToken('operator', 'bench-operator')}` };
   const read = async (body: AsyncIterable<Uint8Array>): Promise<void> => {
     for await (const _ of body);
   };

@@ -1,5 +1,5 @@
 import type { Measurement } from '../measurement.js';
-import { times, type Comparison } from './comparison.js';
+import { atLeast, times, type Comparison } from './comparison.js';
 import { measureSales, warmUp } from './sales.js';
 
 /** All subjects can process this rate, so the latency shows their design and not a growing queue. */
@@ -12,15 +12,7 @@ export const paced: Comparison = {
   title: `At ${salesPerSecond.toLocaleString('en')} sales a second, open loop`,
   operation: 'sale on record',
   subjects: ['floodgate', 'tutorial', 'tuned', 'floor'],
-  targets: [
-    {
-      name: 'p99, tutorial ÷ floodgate',
-      of: times(p99, 'tutorial', 'floodgate'),
-      sense: 'at-least',
-      must: 5,
-      stretch: 12,
-    },
-  ],
+  targets: [atLeast('p99, tutorial ÷ floodgate', times(p99, 'tutorial', 'floodgate'), { must: 5, stretch: 12 })],
   warmUp,
-  measure: (arena, subject, options) => measureSales(arena.subject(subject), options, salesPerSecond),
+  measure: (arena, subject, options) => measureSales(arena.subject(subject), options, { perSecond: salesPerSecond }),
 };

@@ -1,10 +1,9 @@
 import { LatencyRecorder } from '@floodgate/platform/load';
 import { calm, PretendPartner } from '@floodgate/scenario/partner/pretend-partner.js';
 import { VoucherShop } from '@floodgate/scenario/partner/voucher-shop.js';
-import { cpuPerOperation, perSecond, type Measurement } from '../measurement.js';
-import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
-import type { Subject } from '../subjects/subject.js';
-import type { Comparison, RoundOptions } from './comparison.js';
+import { cpuPerOperation, perSecond, startMeter, type Measurement } from '../measurement.js';
+import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
+import { atLeast, atMost, type Comparison, type RoundOptions } from './comparison.js';
 
 /** More codes for each second of a round than a platform on one machine issues. */
 const codesPerSecondMax = 3_000;
@@ -21,35 +20,30 @@ export const partner: Comparison = {
   operation: 'code',
   subjects: Object.keys(skips),
   targets: [
-    {
-      // The published system needed 38 machines for 15,000 calls a second.
-      name: 'codes per second, with pre-order',
-      of: (round) => perSecond(round.get('pre-order and issue')!),
-      sense: 'at-least',
+    // The published system needed 38 machines for 15,000 calls a second.
+    atLeast('codes per second, with pre-order', (round) => perSecond(round.get('pre-order and issue')!), {
       must: 400,
       stretch: 800,
-    },
-    {
-      name: 'CPU ms for each code, with pre-order',
-      of: (round) => cpuPerOperation(round.get('pre-order and issue')!) / 1_000,
-      sense: 'at-most',
-      must: 5,
-      stretch: 2.5,
-    },
+    }),
+    atMost(
+      'CPU ms for each code, with pre-order',
+      (round) => cpuPerOperation(round.get('pre-order and issue')!) / 1_000,
+      { must: 5, stretch: 2.5 },
+    ),
   ],
-  measure: (arena, name, options) => sell(arena.subject('floodgate'), skips[name]!, options),
+  measure: (arena, name, options) => sell(arena.floodgate, skips[name]!, options),
 };
 
-async function sell(subject: Subject, skipped: number, options: RoundOptions): Promise<Measurement> {
+async function sell(subject: FloodgateSubject, skipped: number, options: RoundOptions): Promise<Measurement> {
   const { origin } = await subject.offer(1);
-  const shop = new VoucherShop(origin.href, (role, accountId) => subject.staffToken!(role, accountId));
+  const shop = new VoucherShop(origin.href, (role, accountId) => subject.staffToken(role, accountId));
   const atOnce = options.connections * ordersPerConnection;
   const quota = Math.ceil(options.seconds * codesPerSecondMax) + atOnce;
   const sale = await shop.sale([{ quota }]);
   const client = await shop.partner(sale.skuIds);
   const pretended = new PretendPartner(client, { ...calm, skips: skipped }, options.signal);
   const latencies = new LatencyRecorder();
-  const before = readCpu(subject.roots);
+  const used = startMeter(subject.roots);
   const startedMs = performance.now();
   let started = 0;
   const sellInTurn = async (): Promise<void> => {
@@ -62,10 +56,8 @@ async function sell(subject: Subject, skipped: number, options: RoundOptions): P
   await Promise.all(Array.from({ length: atOnce }, sellInTurn)).finally(() => client.close());
   const measured = {
     operations: [...pretended.book.values()].flatMap(({ codes }) => codes).length,
-    seconds: (performance.now() - startedMs) / 1_000,
-    cpuUs: usedBetween(before, readCpu(subject.roots)),
+    ...used(),
     latencyMs: latencies.latency,
-    memoryBytes: readMemory(subject.roots),
   };
   if (measured.operations < started) throw new Error(`${started - measured.operations} orders got no code`);
   const { verdict } = await shop.audit(sale);

@@ -1,7 +1,6 @@
-import { Client } from 'pg';
-
 import { perSecond, type Measurement } from '../measurement.js';
-import { times, type Comparison } from './comparison.js';
+import { inPostgres } from '../subjects/in-servers.js';
+import { atLeast, atMost, times, type Comparison } from './comparison.js';
 import { measureSales } from './sales.js';
 
 const [sound, poisoned] = ['sound messages', '1 % poisoned'] as const;
@@ -27,34 +26,22 @@ export const poison: Comparison = {
   operation: 'sale on record',
   subjects: [sound, poisoned],
   targets: [
-    {
-      name: 'sales on record per second, poisoned ÷ not',
-      of: times(perSecond, poisoned, sound),
-      sense: 'at-least',
+    atLeast('sales on record per second, poisoned ÷ not', times(perSecond, poisoned, sound), {
       must: 0.9,
       stretch: 0.98,
-    },
-    {
-      name: 'median from reservation to row, poisoned ÷ not',
-      of: times(untilRowMs, poisoned, sound),
-      sense: 'at-most',
+    }),
+    atMost('median from reservation to row, poisoned ÷ not', times(untilRowMs, poisoned, sound), {
       must: 2,
       stretch: 1.1,
-    },
+    }),
   ],
-  async measure(arena, subject, options) {
-    const floodgate = arena.subject('floodgate');
-    if (subject === sound) return measureSales(floodgate, options, salesPerSecond);
-    const database = new Client({ connectionString: arena.servers.postgres.url });
-    await database.connect();
-    try {
+  measure({ floodgate, servers }, subject, options) {
+    if (subject === sound) return measureSales(floodgate, options, { perSecond: salesPerSecond });
+    return inPostgres(servers.postgres.url, async (database) => {
+      const repair = async (): Promise<void> => void (await database.query(refusal.end));
       await database.query(refusal.begin);
-      return await measureSales(floodgate, options, salesPerSecond, {
-        failing: { share: shareAtMost, repair: async () => void (await database.query(refusal.end)) },
-      });
-    } finally {
-      await database.query(refusal.end);
-      await database.end();
-    }
+      const failing = { share: shareAtMost, repair };
+      return measureSales(floodgate, options, { perSecond: salesPerSecond, failing }).finally(repair);
+    });
   },
 };

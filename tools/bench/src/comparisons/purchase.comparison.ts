@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-import { cpuPerOperation, type Measurement } from '../measurement.js';
-import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
+import { cpuPerOperation, startMeter, totalUs, type Measurement } from '../measurement.js';
+import { readCpu, usedBetween } from '../process-cpu.js';
 import { purchaseSteps, type Shop } from '../subjects/shop.js';
 import type { Subject } from '../subjects/subject.js';
-import { times, type Comparison, type RoundOptions } from './comparison.js';
+import { atLeast, atMost, extraOf, times, type Comparison, type RoundOptions } from './comparison.js';
 
 /** The buyers of a round, for each of its seconds: 6,000 by default. */
 const buyersPerSecond = 1_200;
@@ -25,27 +25,15 @@ export const purchase: Comparison = {
   subjects: ['floodgate', 'tutorial'],
   figures: 'CPU-µs per purchase',
   targets: [
-    {
-      name: 'CPU-µs per purchase, in calm phases',
-      of: (round) => cpuPerOperation(round.get('floodgate')!),
-      sense: 'at-most',
+    atMost('CPU-µs per purchase, in calm phases', (round) => cpuPerOperation(round.get('floodgate')!), {
       must: 1_150,
       stretch: 900,
-    },
-    {
-      name: 'CPU per purchase, tutorial ÷ floodgate',
-      of: times(cpuPerOperation, 'tutorial', 'floodgate'),
-      sense: 'at-least',
+    }),
+    atLeast('CPU per purchase, tutorial ÷ floodgate', times(cpuPerOperation, 'tutorial', 'floodgate'), {
       must: 6,
       stretch: 9,
-    },
-    {
-      name: `CPU-µs per purchase, ${mixed}`,
-      of: (round) => round.get('floodgate')?.extra?.[mixed] ?? NaN,
-      sense: 'at-most',
-      must: 2_500,
-      stretch: 1_500,
-    },
+    }),
+    atMost(`CPU-µs per purchase, ${mixed}`, extraOf('floodgate', mixed), { must: 2_500, stretch: 1_500 }),
   ],
   warmUp: async (subject, options) =>
     void (await measureMixed(subject, Math.round((options.seconds * buyersPerSecond) / 3), options)),
@@ -60,7 +48,7 @@ export const purchase: Comparison = {
       ...figuresOf(mixed, together.cpuUs, buyers),
       'purchases per second, all steps at once': buyers / together.seconds,
     };
-    return { ...calm, extra, ...(audit ? { audit } : {}) };
+    return { ...calm, extra, audit };
   },
 };
 
@@ -96,20 +84,15 @@ async function measureShop(
   play: (shop: Shop) => Promise<Record<string, number>>,
 ): Promise<Measurement> {
   const shop = await subject.openShop!(buyers);
-  const before = readCpu(subject.roots);
-  const startedAtMs = performance.now();
+  const used = startMeter(subject.roots);
   const extra = await play(shop);
-  const cpuUs = usedBetween(before, readCpu(subject.roots));
-  const seconds = (performance.now() - startedAtMs) / 1_000;
-  const memoryBytes = readMemory(subject.roots);
-  const audit = await shop.end();
-  return { operations: buyers, seconds, cpuUs, latencyMs: null, memoryBytes, extra, ...(audit ? { audit } : {}) };
+  return { operations: buyers, ...used(), extra, audit: await shop.end() };
 }
 
 /** The CPU time for each buyer: of all processes together, and of each. */
 function figuresOf(name: string, cpuUs: Readonly<Record<string, number>>, buyers: number): Record<string, number> {
   const parts = Object.entries(cpuUs).map(([process, us]) => [`${name}: ${process}`, us / buyers] as const);
-  return { [name]: parts.reduce((sum, [, us]) => sum + us, 0), ...Object.fromEntries(parts) };
+  return { [name]: totalUs(cpuUs) / buyers, ...Object.fromEntries(parts) };
 }
 
 async function forEachBuyer(

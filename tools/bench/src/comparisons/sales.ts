@@ -1,7 +1,8 @@
+import { setTimeout as pause } from 'node:timers/promises';
+
 import { connectedLoad, load, type LoadPlan } from '../load/load.js';
-import type { Measurement } from '../measurement.js';
-import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
-import type { Offering, Subject } from '../subjects/subject.js';
+import { startMeter, type Measurement } from '../measurement.js';
+import type { Offering, SaleShape, Subject } from '../subjects/subject.js';
 import type { RoundOptions } from './comparison.js';
 
 /** More units than a round can sell. */
@@ -19,12 +20,12 @@ export interface FailingOrders {
 }
 
 /** Additional conditions of a measurement. */
-export interface SaleConditions {
+export interface SaleConditions extends SaleShape {
+  /** Requests per second, whether or not earlier ones were answered. Absent: each connection waits for its answer. */
+  readonly perSecond?: number;
   readonly failing?: FailingOrders;
   /** Other buyers poll the status of their orders meanwhile. */
   readonly polls?: boolean;
-  /** Number of buyers who send attempts in turn. A buyer's first attempt costs more than later ones. */
-  readonly buyers?: number;
   /** Called when the sale is open, before the first connection. */
   readonly before?: () => Promise<void>;
 }
@@ -33,23 +34,18 @@ const pollsPerSecond = 40;
 /** If more than 1% of requests have no answer, the p99 is infinite. */
 const unansweredMax = 0.01;
 
-/**
- * Measures sales from the first request until the last row is committed. @param perSecond requests per second, whether or not earlier
- * ones were answered; null: each connection waits for its answer
- */
+/** Measures sales from the first request until the last row is committed. */
 export async function measureSales(
   subject: Subject,
   options: RoundOptions,
-  perSecond: number | null,
-  { failing, polls: polled = false, buyers, before: prepare }: SaleConditions = {},
+  { perSecond, failing, polls: polled, before: prepare, ...shape }: SaleConditions = {},
 ): Promise<Measurement> {
-  const offering = await subject.offer(unlimitedUnits, buyers === undefined ? {} : { buyers });
+  const offering = await subject.offer(unlimitedUnits, shape);
   await prepare?.();
-  const { roots } = subject;
   const poll = polled ? await offering.polls?.() : undefined;
   const { origin, request } = offering;
-  const play = await connectedLoad({ ...options, origin, request, perSecond });
-  const before = readCpu(roots);
+  const play = await connectedLoad({ ...options, origin, request, perSecond: perSecond ?? null });
+  const used = startMeter(subject.roots);
   const [{ answers, latencyMs, answerMs, startedAtMs, seconds }, polls] = await Promise.all([
     play(),
     poll && pollsOf({ ...options, origin, request: poll }),
@@ -57,8 +53,7 @@ export async function measureSales(
   const answered = answers.get(202) ?? 0;
   const persisted = await settled(offering, answered * (1 - (failing?.share ?? 0)), options);
   const wholeSeconds = offering.persisted === null ? seconds : (persisted.atMs - startedAtMs) / 1_000;
-  const cpuUs = usedBetween(before, readCpu(roots));
-  const memoryBytes = readMemory(roots);
+  const { cpuUs, memoryBytes } = used();
   const delays = await offering.reservedToRowMs?.();
   if (failing) {
     await failing.repair();
@@ -71,7 +66,7 @@ export async function measureSales(
     latencyMs,
     memoryBytes,
     answers: Object.fromEntries(answers),
-    ...(offering.audit ? { audit: await offering.audit() } : {}),
+    audit: await offering.audit?.(),
     extra: {
       'answer p50 ms': answerMs.p50,
       'answer p99 ms': mostAnswered(answers) ? answerMs.p99 : Infinity,
@@ -123,9 +118,7 @@ async function settled(
     const rows = await persisted();
     if (rows === last.rows && rows >= accepted) return last;
     if (rows !== last.rows) last = { rows, atMs: performance.now() };
-    await new Promise((resolve) => {
-      setTimeout(resolve, pollMs);
-    });
+    await pause(pollMs);
   }
   return last;
 }

@@ -1,6 +1,6 @@
 import { perSecond, type Measurement } from '../measurement.js';
 import { measurePrograms } from '../program.js';
-import { times, type Comparison } from './comparison.js';
+import { atLeast, times, type Comparison } from './comparison.js';
 
 /** The size of a busy gateway's vector (batch of attempts). */
 const vector = 64;
@@ -25,7 +25,7 @@ function scriptComparison(name: string, title: string, onSale: number, targets: 
       const { redis } = arena.servers;
       const { program, vector } = subjects[subject]!;
       const env = { REDIS_URL: redis.url, PEER: 'script', VECTOR: String(vector), UNITS: String(onSale) };
-      return measurePrograms({ asks: { name: program, env }, answers: [], servers: { redis: redis.pid } }, options);
+      return measurePrograms({ asks: { name: program, env }, servers: { redis: redis.pid } }, options);
     },
   };
 }
@@ -36,20 +36,16 @@ export const scriptReserved = scriptComparison(
   `The script: attempts that win, ${vector} a call or one`,
   units,
   [
-    {
-      name: 'attempts per second, a vector a call ÷ an attempt a call',
-      of: times(perSecond, 'a vector a call', 'an attempt a call'),
-      sense: 'at-least',
-      must: 2.5,
-      stretch: 4,
-    },
-    {
-      name: 'CPU of Redis, an attempt a call ÷ a vector a call',
-      of: times(redisCpu, 'an attempt a call', 'a vector a call'),
-      sense: 'at-least',
-      must: 2.5,
-      stretch: 4,
-    },
+    atLeast(
+      'attempts per second, a vector a call ÷ an attempt a call',
+      times(perSecond, 'a vector a call', 'an attempt a call'),
+      { must: 2.5, stretch: 4 },
+    ),
+    atLeast(
+      'CPU of Redis, an attempt a call ÷ a vector a call',
+      times(redisCpu, 'an attempt a call', 'a vector a call'),
+      { must: 2.5, stretch: 4 },
+    ),
   ],
 );
 export const scriptSoldOut = scriptComparison(
@@ -57,12 +53,10 @@ export const scriptSoldOut = scriptComparison(
   `The script: attempts in a sale that is sold out, ${vector} a call or one`,
   0,
   [
-    {
-      name: 'CPU of Redis, an attempt a call ÷ a vector a call',
-      of: times(redisCpu, 'an attempt a call', 'a vector a call'),
-      sense: 'at-least',
-      must: 8,
-      stretch: 12,
-    },
+    atLeast(
+      'CPU of Redis, an attempt a call ÷ a vector a call',
+      times(redisCpu, 'an attempt a call', 'a vector a call'),
+      { must: 8, stretch: 12 },
+    ),
   ],
 );

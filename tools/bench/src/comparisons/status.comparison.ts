@@ -1,5 +1,5 @@
 import { connectedLoad } from '../load/load.js';
-import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
+import { startMeter } from '../measurement.js';
 import type { Comparison } from './comparison.js';
 
 const perSecond = 2_000;
@@ -13,19 +13,11 @@ export const status: Comparison = {
   operation: 'status request',
   subjects: ['floodgate'],
   targets: [],
-  async measure(arena, name, options) {
-    const subject = arena.subject(name);
-    const { origin, polls } = await subject.offer(1);
+  async measure({ floodgate }, _name, options) {
+    const { origin, polls } = await floodgate.offer(1);
     const play = await connectedLoad({ ...options, origin, request: await polls!(buyers), perSecond });
-    const before = readCpu(subject.roots);
+    const used = startMeter(floodgate.roots);
     const { answers, latencyMs, seconds } = await play();
-    return {
-      operations: answers.get(200) ?? 0,
-      seconds,
-      cpuUs: usedBetween(before, readCpu(subject.roots)),
-      latencyMs,
-      memoryBytes: readMemory(subject.roots),
-      answers: Object.fromEntries(answers),
-    };
+    return { operations: answers.get(200) ?? 0, ...used(), seconds, latencyMs, answers: Object.fromEntries(answers) };
   },
 };

@@ -1,5 +1,5 @@
-import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
-import type { Comparison } from './comparison.js';
+import { startMeter } from '../measurement.js';
+import { atMost, extraOf, type Comparison } from './comparison.js';
 
 /** Number of orders. Each has its own buyer, so that the limits per account are stored too. */
 const orders = 4_000;
@@ -13,27 +13,14 @@ export const storage: Comparison = {
   operation: 'paid order',
   subjects: ['floodgate'],
   figures: 'bytes per order',
-  targets: [
-    {
-      name: 'bytes per paid order',
-      of: (round) => round.get('floodgate')?.extra?.[total] ?? NaN,
-      sense: 'at-most',
-      must: 2_230,
-      stretch: 1_900,
-    },
-  ],
-  async measure(arena, name, { signal }) {
-    const subject = arena.subject(name);
-    const startedAtMs = performance.now();
-    const before = readCpu(subject.roots);
-    const grown = await subject.storePaid!(orders, signal);
+  targets: [atMost('bytes per paid order', extraOf('floodgate', total), { must: 2_230, stretch: 1_900 })],
+  async measure({ floodgate }, _name, { signal }) {
+    const used = startMeter(floodgate.roots);
+    const grown = await floodgate.storePaid(orders, signal);
     const perOrder = [...grown].map(([relation, bytes]) => [relation, bytes / orders] as const);
     return {
       operations: orders,
-      seconds: (performance.now() - startedAtMs) / 1_000,
-      cpuUs: usedBetween(before, readCpu(subject.roots)),
-      latencyMs: null,
-      memoryBytes: readMemory(subject.roots),
+      ...used(),
       extra: { [total]: perOrder.reduce((sum, [, bytes]) => sum + bytes, 0), ...Object.fromEntries(perOrder) },
     };
   },

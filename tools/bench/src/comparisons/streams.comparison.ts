@@ -1,7 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 
-import { readCpu, readMemory, usedBetween } from '../process-cpu.js';
-import type { Comparison } from './comparison.js';
+import { startMeter } from '../measurement.js';
+import { readMemory } from '../process-cpu.js';
+import { atMost, extraOf, type Comparison } from './comparison.js';
 
 /** Below the usual limit of 20,000 open files per process. */
 const streams = 15_000;
@@ -20,33 +21,22 @@ export const streamed: Comparison = {
   operation: 'open stream',
   subjects: ['floodgate'],
   targets: [
-    {
-      name: 'memory of the gateway per stream, KiB',
-      of: (round) => round.get('floodgate')?.extra?.['KiB per stream'] ?? NaN,
-      sense: 'at-most',
+    atMost('memory of the gateway per stream, KiB', extraOf('floodgate', 'KiB per stream'), {
       must: mostKib,
       stretch: mostKib / 2,
-    },
+    }),
   ],
-  async measure(arena, name, { seconds, signal }) {
-    const subject = arena.subject(name);
-    const following = await subject.follow!(streams);
+  async measure({ floodgate }, _name, { seconds, signal }) {
+    const following = await floodgate.follow(streams);
     // Processes do not return memory, so later rounds start with more. Use the lowest value.
-    emptyBytes = Math.min(emptyBytes, readMemory(subject.roots)['gateway']!);
+    emptyBytes = Math.min(emptyBytes, readMemory(floodgate.roots)['gateway']!);
     try {
       await following.open();
-      const cpuBefore = readCpu(subject.roots);
+      const used = startMeter(floodgate.roots);
       await delay(seconds * 1_000, undefined, { signal });
-      const memoryBytes = readMemory(subject.roots);
+      const { cpuUs, memoryBytes } = used();
       const perStream = (memoryBytes['gateway']! - emptyBytes) / streams;
-      return {
-        operations: streams,
-        seconds,
-        cpuUs: usedBetween(cpuBefore, readCpu(subject.roots)),
-        latencyMs: null,
-        memoryBytes,
-        extra: { 'KiB per stream': perStream / kibibyte },
-      };
+      return { operations: streams, seconds, cpuUs, memoryBytes, extra: { 'KiB per stream': perStream / kibibyte } };
     } finally {
       following.close();
     }

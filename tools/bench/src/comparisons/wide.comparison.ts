@@ -1,5 +1,5 @@
 import { cpuPerOperation } from '../measurement.js';
-import { times, type Comparison } from './comparison.js';
+import { atMost, times, type Comparison } from './comparison.js';
 import { measureSales } from './sales.js';
 
 const [narrow, broad] = ['two items', '5,000 items'] as const;
@@ -12,20 +12,7 @@ export const wide: Comparison = {
   operation: 'sale on record',
   subjects: [narrow, broad],
   targets: [
-    {
-      name: 'CPU per sale, 5,000 items ÷ two',
-      of: times(cpuPerOperation, broad, narrow),
-      sense: 'at-most',
-      must: 1.25,
-      stretch: 1.1,
-    },
+    atMost('CPU per sale, 5,000 items ÷ two', times(cpuPerOperation, broad, narrow), { must: 1.25, stretch: 1.1 }),
   ],
-  measure(arena, subject, options) {
-    const floodgate = arena.subject('floodgate');
-    return measureSales(
-      { name: subject, roots: floodgate.roots, offer: (units) => floodgate.offer(units, { items: itemsOf[subject]! }) },
-      options,
-      null,
-    );
-  },
+  measure: ({ floodgate }, subject, options) => measureSales(floodgate, options, { items: itemsOf[subject]! }),
 };

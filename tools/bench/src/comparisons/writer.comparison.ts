@@ -1,6 +1,6 @@
 import { perSecond } from '../measurement.js';
 import { measurePrograms } from '../program.js';
-import { times, type Comparison } from './comparison.js';
+import { atLeast, times, type Comparison } from './comparison.js';
 
 /** The number of orders in one transaction of a busy lane. */
 const batch = 256;
@@ -19,24 +19,15 @@ export const writer: Comparison = {
   subjects: Object.keys(subjects),
   programs: true,
   targets: [
-    {
-      name: 'rows per second, order service ÷ COPY',
-      of: times(perSecond, 'order service', 'COPY'),
-      sense: 'at-least',
+    atLeast('rows per second, order service ÷ COPY', times(perSecond, 'order service', 'COPY'), {
       must: 0.55,
       stretch: 0.75,
-    },
+    }),
   ],
   measure: (arena, subject, options) => {
     const { postgres } = arena.servers;
     const { program, vector, seals = false } = subjects[subject]!;
-    return measurePrograms(
-      {
-        asks: { name: program, env: { TEST_DATABASE_URL: postgres.url, VECTOR: String(vector), SEALS: String(seals) } },
-        answers: [],
-        servers: { postgres: postgres.pid },
-      },
-      options,
-    );
+    const env = { TEST_DATABASE_URL: postgres.url, VECTOR: String(vector), SEALS: String(seals) };
+    return measurePrograms({ asks: { name: program, env }, servers: { postgres: postgres.pid } }, options);
   },
 };

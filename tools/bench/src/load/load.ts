@@ -1,3 +1,5 @@
+import { setTimeout as pause } from 'node:timers/promises';
+
 import { LatencyRecorder, LoadConnection, type Latency } from '@floodgate/platform/load';
 
 export interface LoadPlan {
@@ -88,9 +90,9 @@ class LoadRun {
     this.latestMs = startedAtMs + plan.seconds * 1_000 * timesLongerMax;
     if (plan.perSecond === null) for (const connection of this.free.splice(0)) this.sendAgain(connection);
     else await this.keepPace(startedAtMs, plan.perSecond);
-    while (this.isActive()) await pause();
+    while (this.isActive()) await pause(pollMs);
     const giveUpMs = performance.now() + lingerMs;
-    while (this.answered < this.sent && performance.now() < giveUpMs && !plan.signal.aborted) await pause();
+    while (this.answered < this.sent && performance.now() < giveUpMs && !plan.signal.aborted) await pause(pollMs);
     const lost = this.sent - this.answered;
     if (lost > 0) this.answers.set(0, (this.answers.get(0) ?? 0) + lost);
     return {
@@ -135,7 +137,7 @@ class LoadRun {
       next();
     }
     const giveUpMs = performance.now() + lingerMs;
-    while (this.sent < total && performance.now() < giveUpMs && !this.plan.signal.aborted) await pause();
+    while (this.sent < total && performance.now() < giveUpMs && !this.plan.signal.aborted) await pause(pollMs);
     due = this.sent; // no more requests begin
   }
 
@@ -151,8 +153,3 @@ class LoadRun {
     });
   }
 }
-
-const pause = (ms = pollMs): Promise<void> =>
-  new Promise((resolve) => {
-    setTimeout(resolve, ms);
-  });

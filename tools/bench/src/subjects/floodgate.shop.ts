@@ -1,7 +1,5 @@
 import type { Client } from 'pg';
 
-import { demand } from '@floodgate/scenario/make-sale.js';
-import { settledAudit } from '@floodgate/scenario/verdict/records.js';
 import type { BenchSale } from './bench-sale.js';
 import { Browsers, type Shop } from './shop.js';
 
@@ -13,7 +11,7 @@ const unpaidOfSale = `SELECT $2 - (SELECT count(*) FROM orders.orders WHERE sale
 const followedWithinMs = 1_000;
 
 /** The purchases of this many buyers, through the gateway. The platform has not seen their login tokens before. */
-export function floodgateShop({ stage, sale, tokens }: BenchSale, database: Client, buyers: number): Shop {
+export function floodgateShop({ stage, sale, audit, closeSale }: BenchSale, database: Client, buyers: number): Shop {
   const browsers = new Browsers(stage.run.gatewayUrl);
   const as = Array.from({ length: buyers }, (_, buyer) => stage.as(`${sale.id}-${buyer}`));
   const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
@@ -51,11 +49,10 @@ export function floodgateShop({ stage, sale, tokens }: BenchSale, database: Clie
     },
     async end() {
       await browsers.close();
-      const audit = await settledAudit(stage, sale, tokens.auditor);
-      // While a sale is live, the platform regularly compares its orders with Redis, which costs time in the next measurement.
-      await demand(stage, 200, { method: 'POST', path: `/v1/admin/sales/${sale.id}/close`, token: tokens.operator });
+      const verdict = await audit();
+      await closeSale();
       await stage.close();
-      return audit?.verdict ?? 'unknown';
+      return verdict;
     },
   };
 }

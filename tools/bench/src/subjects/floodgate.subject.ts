@@ -1,16 +1,16 @@
-import { Client } from 'pg';
+import type { Client } from 'pg';
 
 import { Entry } from '@floodgate/scenario/buyers/entry.js';
 import { ask, demand } from '@floodgate/scenario/make-sale.js';
 import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
-import { settledAudit } from '@floodgate/scenario/verdict/records.js';
 import type { Stage, StagedSale } from '@floodgate/scenario/stage.js';
+import type { Platform } from '@floodgate/local-platform/supervisor/platform.js';
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
 import type { Roots } from '../process-cpu.js';
 import { makeBenchSale, type BenchSale } from './bench-sale.js';
 import { EventStreams } from './event-streams.js';
 import { floodgateShop, rowsOfSale } from './floodgate.shop.js';
-import { inRedis } from './in-redis.js';
+import { inRedis } from './in-servers.js';
 import { buyAndPay, grab, paidWithinMs, pollMs } from './one-purchase.js';
 import type { Shop } from './shop.js';
 import { growthBetween, storedBytes } from './stored-bytes.js';
@@ -18,8 +18,9 @@ import { untilArchived } from './until-archived.js';
 import {
   addressOf,
   buyersMax,
-  grabBytes,
+  grabsInTurn,
   type AnnouncedSale,
+  type Grab,
   type Offering,
   type SaleShape,
   type Subject,
@@ -60,22 +61,19 @@ export class FloodgateSubject implements Subject {
   private offered: StagedSale | null = null;
   private grown = 0;
 
-  /**
-   * @param current returns the platform's addresses and process ids, which change when something is started again. @param restartServices
-   * resolves when all services are ready again
-   */
+  /** @param current returns the platform's addresses and process ids, which change when something is started again */
   constructor(
-    private readonly current: () => RunFile,
+    private readonly platform: Platform,
     private readonly database: Client,
-    private readonly restartServices: () => Promise<void>,
+    private readonly current = (): RunFile => platform.run,
   ) {}
 
   private get run(): RunFile {
     return this.current();
   }
 
-  get url(): string {
-    return this.run.gatewayUrl;
+  get origin(): URL {
+    return new URL(this.run.gatewayUrl);
   }
 
   get roots(): Roots {
@@ -90,18 +88,17 @@ export class FloodgateSubject implements Subject {
 
   async offer(units: number, shape: SaleShape = {}): Promise<Offering> {
     await this.stage?.close();
-    const { tokens, stage, sale } = await this.makeSale(Math.max(1, units), shape);
+    const { tokens, stage, sale, audit } = await this.makeSale(Math.max(1, units), shape);
     this.stage = stage;
     this.offered = sale;
-    const origin = new URL(this.run.gatewayUrl);
-    const request = await this.requests(stage, sale, origin, shape.buyers ?? buyersMax);
+    const request = await this.requests(stage, sale, shape.buyers ?? buyersMax);
     if (units === 0) await this.sellOut(stage, sale);
     return {
-      origin,
+      origin: this.origin,
       request,
       persisted: () => this.rows(sale.id),
-      audit: async () => (await settledAudit(stage, sale, tokens.auditor))?.verdict ?? 'unknown',
-      polls: (buyers) => this.polls(origin, buyers),
+      audit,
+      polls: (buyers) => this.polls(buyers),
       reservedToRowMs: () => this.delays(sale.id),
       withdraw: async (signal) => {
         const path = `/v1/admin/sales/${sale.id}/withdraw`;
@@ -115,18 +112,15 @@ export class FloodgateSubject implements Subject {
     return floodgateShop(await this.makeSale(unlimitedUnits), this.database, buyers);
   }
 
-  async announce({
-    opensInSeconds,
-    drawSeconds,
-  }: Parameters<NonNullable<Subject['announce']>>[0]): Promise<AnnouncedSale> {
+  /** Announces a sale with a waiting line that buyers can join at once. Their numbers are drawn `drawSeconds` before the opening. */
+  async announce(opensInSeconds: number, drawSeconds: number): Promise<AnnouncedSale> {
     await this.stage?.close();
-    const { tokens, stage, sale } = await this.makeSale(unlimitedUnits, { opensInSeconds });
+    const { tokens, stage, sale, audit, closeSale } = await this.makeSale(unlimitedUnits, { opensInSeconds });
     this.stage = stage;
     const drawAtMs = sale.opensAtMs - drawSeconds * 1_000;
     await this.setDraw(stage, { sale, drawSeconds, token: tokens.operator });
-    const origin = new URL(this.run.gatewayUrl);
     return {
-      origin,
+      origin: this.origin,
       id: sale.id,
       itemId: sale.items[0]!.id,
       opensAtMs: sale.opensAtMs,
@@ -134,16 +128,17 @@ export class FloodgateSubject implements Subject {
       // Buyers log in once, so each keeps its token.
       tokenOf: (buyer) => signToken(this.run.jwtSecret, `bench-${buyer}`, ['buyer'], sale.opensAtMs),
       persistedUntil: (seconds) => this.rowsUntil(sale, seconds),
-      audit: async () => (await settledAudit(stage, sale, tokens.auditor))?.verdict ?? 'unknown',
-      polls: (buyers) => this.polls(origin, buyers),
+      audit,
+      polls: (buyers) => this.polls(buyers),
       end: async () => {
-        await demand(stage, 200, { method: 'POST', path: `/v1/admin/sales/${sale.id}/close`, token: tokens.operator });
+        await closeSale();
         // Recording the numbers of a million buyers takes minutes, and would slow the next measurement.
         await inRedis(this.run.redis.url, (redis) => redis.unlink(`{${sale.id}:line}:numbers`));
       },
     };
   }
 
+  /** Stores orders and sales of earlier days. */
   async grow({ orders, sales }: { orders: number; sales: number }, signal: AbortSignal): Promise<void> {
     for (const until = this.grown + orders; this.grown < until && !signal.aborted; this.grown += ordersAtOnce)
       await this.database.query(oldOrders, [this.grown, Math.min(this.grown + ordersAtOnce, until) - 1]);
@@ -158,6 +153,10 @@ export class FloodgateSubject implements Subject {
     }
   }
 
+  /**
+   * Stores that many closed orders of one sale.
+   * @returns a function that removes Redis's scripts, and resolves when a buyer gets a unit in that sale again
+   */
   async loseScripts(orders: number): Promise<(signal: AbortSignal) => Promise<void>> {
     const { stage, sale } = await this.makeSale(1_000);
     await this.database.query(closedOrders, [sale.id, sale.items[0]!.id, orders]);
@@ -183,8 +182,9 @@ export class FloodgateSubject implements Subject {
     };
   }
 
+  /** Starts all services again, without the servers. Resolves when the sale that was last offered sells again. */
   async restart(): Promise<void> {
-    await this.restartServices();
+    await this.platform.restartServices();
     const { stage, offered } = this;
     if (!stage || !offered) return;
     const untilMs = Date.now() + sellsAgainWithinMs;
@@ -199,9 +199,9 @@ export class FloodgateSubject implements Subject {
     const ended: string[] = [];
     while (ended.length < sales && !signal.aborted) {
       const together = Array.from({ length: Math.min(endedAtOnce, sales - ended.length) }, async (_, nth) => {
-        const { tokens, stage, sale } = await this.makeSale(10);
+        const { stage, sale, closeSale } = await this.makeSale(10);
         await buyAndPay(stage, sale, new Entry(stage, sale, 'none'), `bench-${nth}`);
-        await demand(stage, 200, { method: 'POST', path: `/v1/admin/sales/${sale.id}/close`, token: tokens.operator });
+        await closeSale();
         await stage.close();
         return sale.id;
       });
@@ -210,6 +210,7 @@ export class FloodgateSubject implements Subject {
     await untilArchived(this.database, ended, signal);
   }
 
+  /** The size of Redis's data in bytes, without the overhead of Redis itself. */
   async redisData(): Promise<number> {
     return inRedis(this.run.redis.url, async (redis) => {
       // Redis counts its statistics as data: about 40 kB for each kind of command, from the first use on.
@@ -229,18 +230,17 @@ export class FloodgateSubject implements Subject {
     }
   }
 
+  /** Makes reservations, and prepares this many event streams that follow them. The streams are not open yet. */
   async follow(streams: number): Promise<EventStreams> {
-    const { stage, sale } = await this.makeSale(buyersMax);
-    const origin = new URL(this.run.gatewayUrl);
-    const statusRequests = await this.statusRequests(stage, sale, { origin, buyers: buyersMax, about: '/events' });
-    const requests = Array.from({ length: streams }, (_, nth) => statusRequests[nth % buyersMax]!);
-    await stage.close();
-    return new EventStreams(origin, requests);
+    const request = await this.polls(buyersMax, '/events');
+    const requests = Array.from({ length: streams }, (_, nth) => request(nth));
+    return new EventStreams(this.origin, requests);
   }
 
+  /** Sells and settles that many orders. @returns the bytes that each table and index has grown, after VACUUM */
   async storePaid(orders: number, signal: AbortSignal): Promise<Map<string, number>> {
     const before = await storedBytes(this.database);
-    const { tokens, stage, sale } = await this.makeSale(orders);
+    const { stage, sale, closeSale } = await this.makeSale(orders);
     const entry = new Entry(stage, sale, 'none');
     const buyers = Array.from({ length: orders }, (_, nth) => `bench-${nth}`);
     const buy = async (): Promise<void> => {
@@ -257,8 +257,7 @@ export class FloodgateSubject implements Subject {
       await stage.pauses.sleep(pollMs);
     }
     const grown = growthBetween(before, await storedBytes(this.database));
-    // While a sale is live, the platform regularly compares its orders with Redis, which costs time in the next measurement.
-    await demand(stage, 200, { method: 'POST', path: `/v1/admin/sales/${sale.id}/close`, token: tokens.operator });
+    await closeSale();
     await stage.close();
     return grown;
   }
@@ -275,52 +274,38 @@ export class FloodgateSubject implements Subject {
     return makeBenchSale(this.run, quota, shape);
   }
 
-  private async requests(stage: Stage, sale: StagedSale, origin: URL, buyers: number): Promise<Offering['request']> {
+  private async requests(stage: Stage, sale: StagedSale, buyers: number): Promise<Offering['request']> {
     const entry = new Entry(stage, sale, 'none');
-    const make = async (nth: number): Promise<ReturnType<typeof grabBytes>> => {
+    const path = `/v1/sales/${sale.id}/reservations`;
+    const grabOf = async (nth: number): Promise<Grab> => {
       const buyer = `bench-${nth}`;
       const entryToken = await entry.tokenOf(buyer);
       if (entryToken === null) throw new Error(`the gateway gave ${buyer} no entry token`);
       const content = JSON.stringify({ entryToken, items: [{ itemId: sale.items[0]!.id, quantity: 1 }] });
-      return grabBytes({
-        origin,
-        path: `/v1/sales/${sale.id}/reservations`,
-        token: stage.tokenOf(buyer),
-        from: addressOf(nth),
-        body: () => content,
-      });
+      return { path, token: stage.tokenOf(buyer), from: addressOf(nth), body: () => content };
     };
-    const made: Awaited<ReturnType<typeof make>>[] = [];
-    while (made.length < buyers)
-      made.push(
-        ...(await Promise.all(
-          Array.from({ length: Math.min(buyersMax, buyers - made.length) }, (_, nth) => make(made.length + nth)),
-        )),
-      );
-    return (nth) => made[nth % buyers]!(`k${nth}`);
+    const grabs: Grab[] = [];
+    while (grabs.length < buyers) {
+      const length = Math.min(buyersMax, buyers - grabs.length);
+      grabs.push(...(await Promise.all(Array.from({ length }, (_, nth) => grabOf(grabs.length + nth)))));
+    }
+    return grabsInTurn(this.origin, grabs);
   }
 
-  private async polls(origin: URL, buyers = pollersMax): Promise<(nth: number) => string> {
+  /** Reserves a unit for each of this many buyers in a new sale. @returns the bytes of their status requests, in turn */
+  private async polls(buyers = pollersMax, about = ''): Promise<(nth: number) => string> {
     const { stage, sale } = await this.makeSale(buyers);
-    const statusRequests = await this.statusRequests(stage, sale, { origin, buyers, about: '' });
-    await stage.close();
-    return (nth) => statusRequests[nth % buyers]!;
-  }
-
-  /** Reserves a unit for each of this many buyers, and returns the bytes of their status requests. */
-  private statusRequests(
-    stage: Stage,
-    sale: StagedSale,
-    { origin, buyers, about }: { origin: URL; buyers: number; about: string },
-  ): Promise<string[]> {
-    return Promise.all(
+    const { host } = this.origin;
+    const requests = await Promise.all(
       Array.from({ length: buyers }, async (_, nth) => {
         const { status, body } = await grab(stage, sale, `bench-${nth}`);
         if (status !== 202) throw new Error(`a reservation was answered ${status}`);
         const path = `/v1/reservations/${String(body['reservationId'])}${about}`;
-        return `GET ${path} HTTP/1.1\r\nhost: ${origin.host}\r\nauthorization: Bearer ${stage.tokenOf(`bench-${nth}`)}\r\nx-forwarded-for: ${addressOf(nth)}\r\n\r\n`;
+        return `GET ${path} HTTP/1.1\r\nhost: ${host}\r\nauthorization: Bearer ${stage.tokenOf(`bench-${nth}`)}\r\nx-forwarded-for: ${addressOf(nth)}\r\n\r\n`;
       }),
     );
+    await stage.close();
+    return (nth) => requests[nth % buyers]!;
   }
 
   /** Buys the only unit, and waits until the gateway reports the sale as sold out. */

@@ -30,14 +30,9 @@ export async function buyAndPay(stage: Stage, sale: StagedSale, entry: Entry, bu
   const { status, body } = await grab(stage, sale, buyer, entry);
   if (status !== 202) throw new Error(`a reservation was answered ${status}`);
   const rid = String(body['reservationId']);
+  const path = `/v1/orders/${rid}/payments`;
   const start = () =>
-    ask(stage, {
-      method: 'POST',
-      path: `/v1/orders/${rid}/payments`,
-      ...stage.as(buyer),
-      key: 'pay',
-      body: { provider: 'sandbox' },
-    });
+    ask(stage, { method: 'POST', path, ...stage.as(buyer), key: 'pay', body: { provider: 'sandbox' } });
   let payment = await start();
   // Until the order service has processed the reservation, there is no order to pay.
   while (payment.body['state'] === 'QUEUED' && !stage.pauses.stopped) {
@@ -46,11 +41,7 @@ export async function buyAndPay(stage: Stage, sale: StagedSale, entry: Entry, bu
   }
   if (payment.status !== 201) throw new Error(`a payment was answered ${payment.status} ${codeOf(payment)}`);
   const page = new URL(String(payment.body['redirectUrl']));
-  await persist(
-    () =>
-      stage
-        .providerAt(page.origin)
-        .call({ method: 'POST', path: page.pathname + page.search, body: { outcome: 'capture' } }),
-    { pauses: stage.pauses, untilMs: Date.now() + paidWithinMs },
-  );
+  const capture = { method: 'POST', path: page.pathname + page.search, body: { outcome: 'capture' } } as const;
+  const provider = stage.providerAt(page.origin);
+  await persist(() => provider.call(capture), { pauses: stage.pauses, untilMs: Date.now() + paidWithinMs });
 }

@@ -1,4 +1,8 @@
-import { Client } from 'pg';
+import { setTimeout as pause } from 'node:timers/promises';
+
+import type { Client } from 'pg';
+
+import { inPostgres } from './in-servers.js';
 
 export const paidOrders = 1_000_000;
 /** A sale for each 2,000 orders, and a merchant for each 5 sales. */
@@ -43,22 +47,14 @@ const pollMs = 500;
 /** The databases that have the orders. */
 const filled = new Set<string>();
 
-/** Stores the paid orders in a platform's database, unless it has them. @param then gets the connection afterwards */
-export async function withPaidOrders(
-  url: string,
-  signal: AbortSignal,
-  then?: (database: Client) => Promise<unknown>,
-): Promise<void> {
-  const database = new Client({ connectionString: url });
-  await database.connect();
-  try {
+/** Stores the paid orders in a platform's database, unless it has them. Returns when the platform has compared them with its list. */
+export function withPaidOrders(url: string, signal: AbortSignal): Promise<void> {
+  return inPostgres(url, async (database) => {
     if (!filled.has(url)) await storePaidOrders(database, paidOrders, signal);
     filled.add(url);
-    await untilCompared(database, signal);
-    await then?.(database);
-  } finally {
-    await database.end();
-  }
+    while (!signal.aborted && (await database.query<{ sales: number }>(uncompared)).rows[0]!.sales > 0)
+      await pause(pollMs);
+  });
 }
 
 /** Stores paid orders of earlier sales, and the same rows in the list of paid orders. */
@@ -68,14 +64,6 @@ async function storePaidOrders(database: Client, count: number, signal: AbortSig
     await database.query(orders, [at, Math.min(at + ordersAtOnce, count) - 1]);
   for (const table of ['orders.orders', 'orders.payment', 'fulfilment.sold_order'])
     await database.query(`VACUUM (ANALYZE) ${table}`);
-}
-
-/** Returns when the platform has compared these orders with its list. */
-async function untilCompared(database: Client, signal: AbortSignal): Promise<void> {
-  while (!signal.aborted && (await database.query<{ sales: number }>(uncompared)).rows[0]!.sales > 0)
-    await new Promise((resolve) => {
-      setTimeout(resolve, pollMs);
-    });
 }
 
 /** Questions of staff about these orders, by name. Each has the role of the person who asks, and the path. */

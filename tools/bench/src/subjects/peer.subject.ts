@@ -1,10 +1,12 @@
+import { setTimeout as pause } from 'node:timers/promises';
+
 import type { Redis } from 'ioredis';
 import { escapeIdentifier, type Client } from 'pg';
 
 import { HttpClient } from '@floodgate/scenario/buyers/http-client.js';
 import type { Roots } from '../process-cpu.js';
 import { Browsers, type Shop } from './shop.js';
-import { buyersMax, grabBytes, type Offering, type Subject } from './subject.js';
+import { buyersMax, grabsInTurn, type Offering, type Subject } from './subject.js';
 
 const itemId = 'item';
 const readyWithinMs = 90_000;
@@ -38,9 +40,7 @@ export class PeerSubject implements Subject {
           path: '/grab',
           body: { userId: 'first', requestId: `first-${nth}`, itemId },
         });
-        await new Promise((resolve) => {
-          setTimeout(resolve, pollMs);
-        });
+        await pause(pollMs);
       }
     } finally {
       await http.close();
@@ -48,25 +48,18 @@ export class PeerSubject implements Subject {
   }
 
   async offer(units: number): Promise<Offering> {
-    const { origin, name } = this;
-    const round = `${name}-${this.round++}`;
-    await this.stock(units);
-    await this.servers.database.query(`TRUNCATE ${this.table}`);
-    const made = Array.from({ length: buyersMax }, (_, nth) =>
-      grabBytes({
-        origin,
-        path: '/grab',
-        body: (key) => JSON.stringify({ userId: `bench-${nth}`, requestId: `${round}-${key}`, itemId }),
-      }),
-    );
-    return { origin, request: (nth) => made[nth % buyersMax]!(`k${nth}`), persisted: () => this.rows() };
+    const { origin } = this;
+    const round = await this.newRound(units);
+    const grabs = Array.from({ length: buyersMax }, (_, nth) => ({
+      path: '/grab',
+      body: (key: string) => JSON.stringify({ userId: `bench-${nth}`, requestId: `${round}-${key}`, itemId }),
+    }));
+    return { origin, request: grabsInTurn(origin, grabs), persisted: () => this.rows() };
   }
 
   /** Only `tutorial` has the routes for the steps before and after the reservation. */
   async openShop(buyers: number): Promise<Shop> {
-    const round = `${this.name}-${this.round++}`;
-    await this.stock(buyers);
-    await this.servers.database.query(`TRUNCATE ${this.table}`);
+    const round = await this.newRound(buyers);
     const browsers = new Browsers(this.origin.origin);
     const idOf = (buyer: number): string => `${round}-${buyer}`;
     const pages: string[] = [];
@@ -85,8 +78,15 @@ export class PeerSubject implements Subject {
       },
       isOrdered: async () => (await this.rows()) === buyers,
       isPaid: async () => (await this.rows("state = 'PAID'")) === buyers,
-      end: () => browsers.close().then(() => null),
+      end: () => browsers.close().then(() => undefined),
     };
+  }
+
+  /** Offers this many units, and deletes the earlier orders. @returns a prefix for new ids */
+  private async newRound(units: number): Promise<string> {
+    await this.stock(units);
+    await this.servers.database.query(`TRUNCATE ${this.table}`);
+    return `${this.name}-${this.round++}`;
   }
 
   private async stock(units: number): Promise<void> {
@@ -98,11 +98,8 @@ export class PeerSubject implements Subject {
   }
 
   private async rows(condition = 'true'): Promise<number> {
-    return (
-      await this.servers.database.query<{ rows: number }>(
-        `SELECT count(*)::int AS rows FROM ${this.table} WHERE ${condition}`,
-      )
-    ).rows[0]!.rows;
+    const count = `SELECT count(*)::int AS rows FROM ${this.table} WHERE ${condition}`;
+    return (await this.servers.database.query<{ rows: number }>(count)).rows[0]!.rows;
   }
 
   private hasRow(): Promise<boolean> {

@@ -21,7 +21,7 @@ export interface Shop {
   /** Whether all orders are paid, and the subject has no work left for them. */
   isPaid(): Promise<boolean>;
   /** Ends the sale. @returns the verdict of the audit, if the subject has one */
-  end(): Promise<'clean' | 'broken' | 'unknown' | null>;
+  end(): Promise<'clean' | 'broken' | 'unknown' | undefined>;
 }
 
 /** More than the buyers who act at the same time. */

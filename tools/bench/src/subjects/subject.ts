@@ -1,5 +1,4 @@
 import type { Roots } from '../process-cpu.js';
-import type { EventStreams } from './event-streams.js';
 import type { Shop } from './shop.js';
 
 /** A platform that is measured: it answers attempts over HTTP and processes them. */
@@ -11,38 +10,13 @@ export interface Subject {
   offer(units: number, shape?: SaleShape): Promise<Offering>;
   /** Opens a new sale, in which this many buyers make whole purchases. */
   openShop?(buyers: number): Promise<Shop>;
-  /** The address of its API. */
-  readonly url?: string;
-  /** The token of a person with this role. */
-  staffToken?(role: string, accountId: string): string;
-  /** Stores orders and sales of earlier days, if the subject supports it. */
-  grow?(by: { readonly orders: number; readonly sales: number }, signal: AbortSignal): Promise<void>;
-  /**
-   * Stores that many closed orders of one sale.
-   * @returns a function that removes Redis's scripts, and resolves when a buyer gets a unit in that sale again
-   */
-  loseScripts?(orders: number): Promise<(signal: AbortSignal) => Promise<void>>;
-  /** Sells and settles that many orders. @returns the bytes that each table and index has grown, after VACUUM */
-  storePaid?(orders: number, signal: AbortSignal): Promise<Map<string, number>>;
-  /** Starts all services again, without the servers. Resolves when the sale that was last offered sells again. */
-  restart?(): Promise<void>;
-  /** Plays that many sales, ends them, and waits until they are archived. */
-  endSales?(sales: number, signal: AbortSignal): Promise<void>;
-  /** The size of Redis's data in bytes, without the overhead of Redis itself. */
-  redisData?(): Promise<number>;
-  /** Kills Redis. Resolves when a buyer gets a unit again in the sale that was last offered. */
-  killRedis?(signal: AbortSignal): Promise<void>;
-  /** Announces a sale with a waiting line that buyers can join at once. Their numbers are drawn `drawSeconds` before the opening. */
-  announce?(times: { readonly opensInSeconds: number; readonly drawSeconds: number }): Promise<AnnouncedSale>;
-  /** Makes reservations, and prepares this many event streams that follow them. The streams are not open yet. */
-  follow?(streams: number): Promise<EventStreams>;
 }
 
 /** The number of items and lanes of a sale; default: one of each. */
 export interface SaleShape {
   readonly lanes?: number;
   readonly items?: number;
-  /** Number of buyers who send attempts in turn; default {@link buyersMax}. */
+  /** Number of buyers who send attempts in turn; default {@link buyersMax}. A buyer's first attempt costs more than later ones. */
   readonly buyers?: number;
 }
 
@@ -85,23 +59,25 @@ export const buyersMax = 4_000;
 export const addressOf = (buyer: number): string =>
   `198.${18 + ((buyer >> 16) & 1)}.${(buyer >> 8) & 255}.${buyer & 255}`;
 
-/** Makes the bytes of a reservation request for any idempotency key. */
-export function grabBytes({
-  origin,
-  path,
-  token,
-  from,
-  body,
-}: {
-  origin: URL;
-  path: string;
-  token?: string;
-  from?: string;
-  body: (key: string) => string;
-}): (key: string) => string {
-  const sender = `${token === undefined ? '' : `authorization: Bearer ${token}\r\n`}${from === undefined ? '' : `x-forwarded-for: ${from}\r\n`}`;
-  const head = `POST ${path} HTTP/1.1\r\nhost: ${origin.host}\r\n${sender}content-type: application/json\r\n`;
-  return (key) => {
+export interface Grab {
+  readonly path: string;
+  readonly token?: string;
+  readonly from?: string;
+  readonly body: (key: string) => string;
+}
+
+/** Makes the bytes of reservation requests, one of each buyer in turn. Each has a new idempotency key. */
+export function grabsInTurn(origin: URL, grabs: readonly Grab[]): Offering['request'] {
+  const buyers = grabs.map(({ path, token, from, body }) => {
+    const sender = `${token === undefined ? '' : `authorization: Bearer ${token}\r\n`}${from === undefined ? '' : `x-forwarded-for: ${from}\r\n`}`;
+    return {
+      head: `POST ${path} HTTP/1.1\r\nhost: ${origin.host}\r\n${sender}content-type: application/json\r\n`,
+      body,
+    };
+  });
+  return (nth) => {
+    const { head, body } = buyers[nth % buyers.length]!;
+    const key = `k${nth}`;
     const content = body(key);
     return `${head}idempotency-key: ${key}\r\ncontent-length: ${Buffer.byteLength(content)}\r\n\r\n${content}`;
   };
