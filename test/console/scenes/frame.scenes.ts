@@ -1,3 +1,4 @@
+import { expect } from '@jest/globals';
 import { inMinutes, noAnswer, refused, type Scenes } from '../scene.js';
 
 const everybody = ['merchant', 'approver', 'operator', 'support', 'auditor'];
@@ -79,5 +80,16 @@ export const scenes: Scenes = {
     answers: { 'GET /v1/me': noAnswer },
     shows: '.notice.fault button',
     expectedErrors: /ERR_INTERNET_DISCONNECTED/,
+  },
+  printed: {
+    roles: everybody,
+    at: '#/start',
+    answers,
+    act: async (page) => {
+      await page.emulateMedia({ media: 'print' });
+      await page.locator('.side').waitFor({ state: 'hidden' });
+      expect((await page.locator('main').boundingBox())?.width).toBe(page.viewportSize()?.width);
+    },
+    shows: '.tasks li',
   },
 };
