@@ -3,12 +3,12 @@ import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { renderSVG } from 'uqr';
 import { useWords } from '../texts/words.js';
-import { pickupTexts } from './pickup-texts.js';
+import { usePickupTexts } from './pickup-texts.js';
 
 /** What the buyer shows when collecting an order: the end of its id, and the whole id as a QR code. */
 export function PickupCard({ reservation }: { reservation: MyReservation }): JSX.Element {
   const { time, language } = useWords();
-  const t = pickupTexts[language];
+  const t = usePickupTexts();
   const { id, payBy, amount } = reservation;
   const code = useMemo(() => renderSVG(id, { border: 4 }), [id]);
   return (

@@ -1,17 +1,10 @@
-import type { Language } from '@floodgate/client';
-
-interface PickupTexts {
-  title: string;
-  collect: (until: string, amount: string) => string;
-  code: string;
-  orSay: string;
-}
+import { textsOf } from '@floodgate/pages';
 
 /** Beside the card, because the first view of the page does not need them. */
-export const pickupTexts: Record<Language, PickupTexts> = {
+export const usePickupTexts = textsOf({
   en: {
     title: 'Collect it',
-    collect: (until, amount) => `Collect it by ${until}, and pay ${amount} there. Show this code:`,
+    collect: (until: string, amount: string) => `Collect it by ${until}, and pay ${amount} there. Show this code:`,
     code: 'QR code with the number of your order',
     orSay: 'Or say:',
   },
@@ -21,4 +14,4 @@ export const pickupTexts: Record<Language, PickupTexts> = {
     code: '包含订单号的二维码',
     orSay: '或报出：',
   },
-};
+});

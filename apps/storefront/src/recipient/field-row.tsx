@@ -2,7 +2,7 @@ import type { JSX, TargetedEvent } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
 import { countries, type Field } from './recipient-fields.js';
-import { recipientTexts } from './recipient-texts.js';
+import { useRecipientTexts } from './recipient-texts.js';
 
 interface Props {
   field: Field;
@@ -19,8 +19,7 @@ const keyboards: Partial<Record<Field, 'email' | 'tel'>> = { mail: 'email', phon
 
 /** A field with its label and its fault. */
 export function FieldRow({ field, id, autocomplete, text, isOptional, fault, onText }: Props): JSX.Element {
-  const { language } = useWords();
-  const t = recipientTexts[language];
+  const t = useRecipientTexts();
   const common = {
     id,
     name: field,

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
 import { RecipientForm, type Occasion } from './recipient-form.js';
-import { recipientTexts } from './recipient-texts.js';
+import { useRecipientTexts } from './recipient-texts.js';
 import { useRecipientStyles } from './recipient-styles.js';
 import { remembered } from './remembered.js';
 
@@ -16,8 +16,7 @@ interface Props {
 
 /** Asks who gets an order, and where. Then shows it, until the buyer wants to change it. */
 export function RecipientCard({ orderId, asked, isPaid, client }: Props): JSX.Element | null {
-  const { language } = useWords();
-  const t = recipientTexts[language];
+  const t = useRecipientTexts();
   const root = useRef<HTMLElement>(null);
   useRecipientStyles(root);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
@@ -69,7 +68,7 @@ function Given({ recipient }: { recipient: Recipient }): JSX.Element {
   const land = country && new Intl.DisplayNames(language, { type: 'region' }).of(country);
   return (
     <>
-      <h4>{recipientTexts[language].goesTo}</h4>
+      <h4>{useRecipientTexts().goesTo}</h4>
       <p dir="auto">{[name, ...lines, place, land, phone, mail].filter(Boolean).join('\n')}</p>
     </>
   );

@@ -2,7 +2,6 @@ import { setRecipient, type Client, type OrderRecipient, type Recipient, type Sc
 import { useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { useWords } from '../texts/words.js';
 import { FieldRow } from './field-row.js';
 import {
   fieldsOf,
@@ -13,7 +12,7 @@ import {
   type Field,
   type Typed,
 } from './recipient-fields.js';
-import { recipientTexts } from './recipient-texts.js';
+import { useRecipientTexts } from './recipient-texts.js';
 import { remember } from './remembered.js';
 
 /** Why the form is sent: it is complete from the beginning, the buyer left it, or pressed its button. */
@@ -37,8 +36,7 @@ interface Props {
  */
 export function RecipientForm(props: Props): JSX.Element {
   const { orderId, asked, hint, given } = props;
-  const { language } = useWords();
-  const t = recipientTexts[language];
+  const t = useRecipientTexts();
   const form = useRef<HTMLFormElement>(null);
   const focus = (field: Field | undefined): void => {
     if (field) (form.current?.elements.namedItem(field) as HTMLElement | null)?.focus();
@@ -94,7 +92,7 @@ function useRecipient(
   { orderId, asked, client, given, remembered, onSaved }: Props,
   focus: (field: Field | undefined) => void,
 ) {
-  const t = recipientTexts[useWords().language];
+  const t = useRecipientTexts();
   const [draft, setDraft] = useStoredState<Typed | null>(`floodgate recipient ${orderId}`, null);
   const typed = draft ?? typedOf(given ?? remembered ?? ({} as Recipient));
   const newest = useRef(draft);

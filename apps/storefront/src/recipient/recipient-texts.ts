@@ -1,26 +1,7 @@
-import type { Language, Recipient } from '@floodgate/client';
-
-interface RecipientTexts {
-  where: string;
-  who: string;
-  whereHint: string;
-  paidHint: string;
-  goesTo: string;
-  change: string;
-  save: string;
-  saving: string;
-  saved: string;
-  remember: string;
-  optional: string;
-  choose: string;
-  missing: string;
-  wrong: string;
-  later: string;
-  labels: Record<keyof Recipient, string>;
-}
+import { textsOf } from '@floodgate/pages';
 
 /** The words of the form. They are not in the table of the pages, because most pages load without the form. */
-export const recipientTexts: Record<Language, RecipientTexts> = {
+export const useRecipientTexts = textsOf({
   en: {
     where: 'Where should it go?',
     who: 'Who is it for?',
@@ -75,4 +56,4 @@ export const recipientTexts: Record<Language, RecipientTexts> = {
       country: '国家或地区',
     },
   },
-};
+});

@@ -1,5 +1,5 @@
 import { formatCount } from '@floodgate/client';
-import type { TextTable } from './text-table.js';
+import type { TextTable } from './english.js';
 
 export const chinese: TextTable = {
   name: '简体中文',

@@ -1,5 +1,4 @@
 import { formatCount } from '@floodgate/client';
-import type { TextTable } from './text-table.js';
 
 const many =
   (word: string) =>
@@ -7,7 +6,9 @@ const many =
     `${formatCount(count)} ${word}${count === 1 ? '' : 's'}`;
 const units = many('unit');
 
-export const english: TextTable = {
+/** The words of the pages. Those for refusals and states of orders come with the client. */
+export const english = {
+  /** The language's name in the language itself, for the button that changes the language. */
   name: 'English',
   sales: 'Sales',
   myOrders: 'My orders',
@@ -17,6 +18,7 @@ export const english: TextTable = {
   retry: 'Try again',
   outdated: 'This may be out of date:',
 
+  /** Links of the shop. */
   imprint: 'Imprint',
   returns: 'Returns',
   privacy: 'Privacy',
@@ -26,8 +28,9 @@ export const english: TextTable = {
   noSales: 'No sale at the moment',
   noSalesHint: 'The next one will appear here by itself.',
   ended: 'Recently ended',
+  /** Instead of a price of 0. */
   free: 'Free',
-  fromPrice: (price) => `from ${price}`,
+  fromPrice: (price: string) => `from ${price}`,
   phases: {
     upcoming: 'Coming up',
     open: 'Open now',
@@ -37,21 +40,24 @@ export const english: TextTable = {
   },
   opensIn: 'Opens in',
   endsIn: 'Ends in',
-  opensAt: (time) => `Opens ${time}`,
-  endedAt: (time) => `Ended ${time}`,
+  opensAt: (time: string) => `Opens ${time}`,
+  endedAt: (time: string) => `Ended ${time}`,
   days: 'days',
   hours: 'hours',
   minutes: 'min',
   seconds: 'sec',
+  /** A length of time in a sentence. */
   units: { hours: many('hour'), minutes: many('minute'), seconds: many('second') },
 
   remind: 'Add to my calendar',
   upcomingHint: 'Choose what you like already. At the opening, one press reserves it. You need not reload the page.',
   pausedHint: 'The sale is paused and will continue soon. There is no need to reload the page.',
   endedHint: 'This sale has ended. Thank you for coming.',
+  /** For a buyer who still has to pay. */
   endedToPay: 'This sale has ended. Your reservation is safe: you can still pay for it.',
   withdrawn:
     'The shop called this sale off. Paid orders that were not delivered yet are refunded. What you have received stays yours, without a refund.',
+  /** Of a delivered order whose sale was withdrawn. */
   kept: 'The shop called this sale off after the delivery. This order stays yours and is not refunded automatically. If it was for an event that does not take place, please ask the shop for your money.',
   parcel: {
     packed: 'Your parcel is packed.',
@@ -59,34 +65,39 @@ export const english: TextTable = {
     delivered: 'Your parcel has arrived.',
   },
   allTaken: 'Everything is taken for now.',
-  mayReturn: (count) =>
+  mayReturn: (count: number) =>
     `${units(count)} ${count === 1 ? 'is' : 'are'} not paid yet. If the time to pay runs out, ${count === 1 ? 'it comes' : 'they come'} back here, first come, first served.`,
   nothingReturns: 'All of it is paid, so nothing will come back this time.',
-  moreAt: (time) => `More at ${time}`,
-  moreHint: (time) => `There will be more at ${time}. This page then continues by itself.`,
-  mayGoToList: (count) =>
+  /** Instead of "sold out", if the sale releases more units. */
+  moreAt: (time: string) => `More at ${time}`,
+  moreHint: (time: string) => `There will be more at ${time}. This page then continues by itself.`,
+  /** In a sale that gives units that come back to a list. */
+  mayGoToList: (count: number) =>
     `${units(count)} ${count === 1 ? 'is' : 'are'} not paid yet. If the time to pay runs out, ${count === 1 ? 'it goes' : 'they go'} to the people on the list.`,
+  /** In an activity with several sessions. */
   oneSession: 'You can buy in one of the sessions',
-  perAccount: (limit) => `Up to ${limit} per customer`,
-  payWithin: (duration) => `Pay within ${duration}`,
+  perAccount: (limit: number) => `Up to ${limit} per customer`,
+  payWithin: (duration: string) => `Pay within ${duration}`,
 
   find: 'Find an item',
-  found: (items) => `${items} ${items === 1 ? 'item' : 'items'}`,
-  left: (count) => `${formatCount(count)} left`,
-  fewLeft: (count) => `Only ${count} left`,
+  found: (items: number) => `${items} ${items === 1 ? 'item' : 'items'}`,
+  left: (count: number) => `${formatCount(count)} left`,
+  fewLeft: (count: number) => `Only ${count} left`,
   soldOut: 'Sold out',
   details: 'Details',
-  pictures: (item) => `Pictures of ${item}`,
-  unpaid: (count) => `${count} may come back`,
-  insteadOf: (price) => `instead of ${price}`,
-  quantity: (item) => `Quantity of ${item}`,
+  pictures: (item: string) => `Pictures of ${item}`,
+  unpaid: (count: number) => `${count} may come back`,
+  insteadOf: (price: string) => `instead of ${price}`,
+  quantity: (item: string) => `Quantity of ${item}`,
   buy: 'Buy',
-  buyItem: (item) => `Buy ${item}`,
+  buyItem: (item: string) => `Buy ${item}`,
+  /** After `buy` on the button, while the buyer waits in line. */
   atMyTurn: 'at my turn',
   buying: 'Reserving…',
   notYet: 'Not open yet',
   limitReached: 'Limit reached',
-  atLimit: (limit) =>
+  /** Why a buyer cannot buy more. */
+  atLimit: (limit: number) =>
     limit === 1 ? 'You have yours: one per customer.' : `You have your ${limit}: that is the most per customer.`,
 
   repeated: 'This is already reserved for you. To get more, choose another quantity, or pay first.',
@@ -94,58 +105,71 @@ export const english: TextTable = {
   enterCode: 'Use it',
   codeWrong: 'This code is not valid. Check the spelling, or ask the shop.',
 
-  choose: (item) => `Add ${item} to the selection`,
-  chosen: (count) => `${count} ${count === 1 ? 'item' : 'items'} selected`,
+  choose: (item: string) => `Add ${item} to the selection`,
+  chosen: (count: number) => `${count} ${count === 1 ? 'item' : 'items'} selected`,
   reserveAll: 'Reserve all',
   clear: 'Clear',
 
+  /** On the button of a sold-out item, in a sale with a list for units that come back. */
   wish: 'Put me on the list',
   wishing: 'One moment…',
   onList: 'You are on the list',
   placeOnList: 'Your place on the list',
-  wished: (items, payWithin) =>
+  wished: (items: string, payWithin: string) =>
     `If others do not pay for ${items}, we reserve one for you and tell you. You then have ${payWithin} to pay.`,
+  /** More than a thousand people are ahead. */
   farBehind: 'Very many people are ahead of you.',
   unwish: 'Take me off the list',
 
   yourPlace: 'Your place',
+  /** On the button of an item that is reserved at the buyer's turn. */
   waiting: 'Waiting for your turn…',
+  /** For a buyer without a place who may have one from another device. */
   joinedElsewhere: 'Do you have a place from another device?',
   recallPlace: 'Show it here',
   chooseNow: 'Choose an item now, and this page reserves it for you at your turn.',
-  wanted: (items) => `At your turn, this page reserves for you: ${items}. Keep it open.`,
+  wanted: (items: string) => `At your turn, this page reserves for you: ${items}. Keep it open.`,
   stopWanting: 'Choose something else',
   sound: 'Play a sound at my turn',
-  tabAhead: (count) => `${formatCount(count)} ahead of you`,
+  /** In the title of the tab. */
+  tabAhead: (count: number) => `${formatCount(count)} ahead of you`,
   tabCalled: '● It is your turn',
 
   yours: 'Your reservations',
-  earlier: (count) => `Earlier reservations (${count})`,
+  /** Cancelled and lapsed ones. */
+  earlier: (count: number) => `Earlier reservations (${count})`,
   payIn: 'Time left to pay',
-  payBy: (time) => `Pay by ${time}`,
-  pay: (amount) => `Pay ${amount}`,
+  payBy: (time: string) => `Pay by ${time}`,
+  pay: (amount: string) => `Pay ${amount}`,
   paying: 'Opening the payment…',
+  /** Instead of `pay`, if the shop's page takes the payment. */
   checkout: 'To the checkout',
   cancel: 'Cancel',
   cancelling: 'Cancelling…',
   cancelSure: 'Let it go',
   cancelHint: 'Somebody else can then have it.',
   keep: 'Keep it',
+  /** What happens after the payment. */
   nextGoods: 'The shop has your order and prepares it for you.',
   nextVoucher: 'Your code is ready as soon as the payment has arrived.',
-  ahead: (count) => `${count} ahead of you. Nothing more to do: it is reserved.`,
+  ahead: (count: number) => `${count} ahead of you. Nothing more to do: it is reserved.`,
   codes: 'Your codes',
   showCodes: 'Show the codes',
   toSale: 'To the sale',
 
   noOrders: 'No orders yet',
   noOrdersHint: 'What you buy in a sale appears here.',
-  order: (number) => `Order ${number}`,
+  order: (number: string) => `Order ${number}`,
 
   logOut: 'Log out',
   logInToBuy: 'Log in to buy.',
   logInEarly: 'Log in before the opening, so that you lose no time.',
   logInToSee: 'Log in to see your orders.',
+  /** For a buyer who has pressed the button without a login. */
   logInToReserve: 'Log in, and we reserve it for you right away.',
+  /** After the end of a sale. */
   logInToPay: 'Have you reserved something here? Log in to see it.',
 };
+
+/** Each language has the same keys. */
+export type TextTable = typeof english;

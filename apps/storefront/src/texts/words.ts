@@ -2,8 +2,7 @@ import { formatTime, type Language } from '@floodgate/client';
 import { LanguageContext } from '@floodgate/pages';
 import { useContext } from 'preact/hooks';
 import { chinese } from './chinese.js';
-import { english } from './english.js';
-import type { TextTable } from './text-table.js';
+import { english, type TextTable } from './english.js';
 
 export const tables: Record<Language, TextTable> = { en: english, 'zh-CN': chinese };
 
