@@ -1,22 +1,10 @@
-import type { Money, Schemas } from '@floodgate/client';
-import { currencyDecimals } from '@floodgate/client';
+import { currencyDecimals, type Money, type Schemas } from '@floodgate/client';
 
 export type Order = Schemas['OrderDocument'];
 export type Parcel = NonNullable<Order['parcels']>[number];
 
 /** What somebody has to do with an order, or what became of it. Each has a text and a colour. */
-export const standings = [
-  'unpaid',
-  'released',
-  'refunding',
-  'refunded',
-  'codes',
-  'open',
-  'packed',
-  'shipped',
-  'delivered',
-] as const;
-export type Standing = (typeof standings)[number];
+export type Standing = 'unpaid' | 'released' | 'refunding' | 'refunded' | 'codes' | 'open' | Parcel['state'];
 
 export function standingOf({ state, refunding, paidAt, parcel }: Order): Standing {
   if (state === 'RELEASED') return paidAt ? 'refunded' : 'released';

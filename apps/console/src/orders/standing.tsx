@@ -1,6 +1,5 @@
 import type { JSX } from 'preact';
-import type { Order } from './order.js';
-import { standingOf } from './order.js';
+import { standingOf, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 
 /** The state of an order as a coloured word. */

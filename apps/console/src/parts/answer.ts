@@ -26,12 +26,7 @@ const againMs = 5_000;
 
 const withoutQuery = (path: string | null): string => path?.split('?')[0] ?? '';
 
-interface State<T> {
-  path: string | null;
-  value: T | null;
-  fault: Refusal | null;
-  isLoading: boolean;
-}
+type State<T> = Omit<Answer<T>, 'reload'> & { path: string | null };
 
 /**
  * Loads an answer of the API, and again after each action of this page.

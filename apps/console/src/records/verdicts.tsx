@@ -11,11 +11,7 @@ import { Time } from '../parts/values.js';
 import { useRecordsTexts } from './records.texts.js';
 import { SaleVerdict } from './sale-verdict.js';
 
-interface Sale {
-  id: string;
-  title: string;
-  closesAt: string;
-}
+type Sale = Schemas['SaleSummary'];
 type Verdict = Schemas['Audit']['verdict'];
 
 /** The last sales. A verdict reads all orders of its sale, so there are few. */

@@ -1,3 +1,4 @@
+import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
@@ -14,21 +15,13 @@ import { Filters } from '../sections/filters.js';
 import { useSectionTexts } from '../sections/sections.texts.js';
 import { useSettingsTexts } from './settings.texts.js';
 
-interface Block {
-  accountId: string;
-  reason: string | null;
-  until: string | null;
-  actor: string;
-  blockedAt: string;
-}
-
 /** Whether an account is blocked, and the way to change it. */
 export function BlockList({ place }: PageProps): JSX.Element {
   const t = useSettingsTexts();
   const { reason } = useSectionTexts();
   const account = place.query['account'] ?? '';
   const path = account ? `/v1/admin/block-list/${encodeURIComponent(account)}` : null;
-  const { value: block, fault, reload } = useAnswer<Block>(path);
+  const { value: block, fault, reload } = useAnswer<Schemas['BlockedAccount']>(path);
   const { run } = useAction();
   const isFree = fault?.code === 'NOT_FOUND';
   const lift = async (): Promise<void> => {

@@ -1,7 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
@@ -14,7 +13,7 @@ import { Facts } from '../sections/facts.js';
 import { useSettingsTexts } from './settings.texts.js';
 
 /** The waiting lines of all sales, and the pace that they share. */
-export function Lines(_: PageProps): JSX.Element {
+export function Lines(): JSX.Element {
   const t = useSettingsTexts();
   const { value, fault, reload } = useAnswer<Schemas['Lines']>('/v1/admin/lines', { everyMs: 2_000 });
   return (

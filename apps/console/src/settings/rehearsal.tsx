@@ -1,6 +1,6 @@
+import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { PageProps } from '../frame/page.js';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
@@ -9,15 +9,10 @@ import { say } from '../parts/notice.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { useSettingsTexts } from './settings.texts.js';
 
-interface Sale {
-  id: string;
-  title: string;
-  state: string;
-  opensAt: string;
-}
+type Sale = Schemas['SaleSummary'];
 
 /** Writes the command that plays a sale with virtual buyers. A browser cannot play thousands of them. */
-export function Rehearsal(_: PageProps): JSX.Element {
+export function Rehearsal(): JSX.Element {
   const t = useSettingsTexts();
   const language = useLanguage();
   const planned = usePages<Sale>('/v1/admin/sales?limit=100&brief=true&state=APPROVED');

@@ -1,5 +1,4 @@
-import { currencyDecimals } from '@floodgate/contracts/tables';
-import { cellText, ColumnCheck, readInteger, type DamageKind } from '@floodgate/contracts/tables';
+import { cellText, ColumnCheck, currencyDecimals, readInteger, type DamageKind } from '@floodgate/contracts/tables';
 import type { Columns, Field } from './columns.js';
 import { currenciesIn } from './currency.js';
 import { markOf, readNumber, type DecimalMark } from './number-text.js';

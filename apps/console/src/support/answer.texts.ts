@@ -1,6 +1,5 @@
-import { formatMoney, type Language } from '@floodgate/client';
-import type { Schemas } from '@floodgate/client';
-import { standingOf, type Order } from '../orders/order.js';
+import { formatMoney, type Language, type Schemas } from '@floodgate/client';
+import { standingOf, type Order, type Standing } from '../orders/order.js';
 import { itemsText } from '../orders/story.texts.js';
 
 type Story = Schemas['Story'];
@@ -86,21 +85,8 @@ const chinese: typeof english = {
   neverSoldOut: (item) => `${item} 没有售罄。`,
 };
 const words: Record<Language, typeof english> = { en: english, 'zh-CN': chinese };
-type Case =
-  | 'unpaid'
-  | 'late'
-  | 'declined'
-  | 'cancelled'
-  | 'short'
-  | 'withdrawn'
-  | 'refunding'
-  | 'refunded'
-  | 'address'
-  | 'open'
-  | 'packed'
-  | 'shipped'
-  | 'delivered'
-  | 'codes';
+/** A released order is told by its reason, and an open one may lack its address. */
+type Case = Exclude<Standing, 'released'> | 'late' | 'declined' | 'cancelled' | 'short' | 'withdrawn' | 'address';
 
 const ends: Partial<Record<NonNullable<Order['reason']>, Case>> = {
   'payment-timeout': 'late',

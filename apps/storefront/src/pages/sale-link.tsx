@@ -1,27 +1,9 @@
-import {
-  formatMoney,
-  type Client,
-  type Money,
-  type SalePhase,
-  type SaleSummary,
-  type Schemas,
-} from '@floodgate/client';
+import { formatMoney, type Client, type SalePhase, type SaleSummary } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Countdown, ShortCountdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
 import { useWords } from '../texts/words.js';
 import { linkTo } from './route.js';
-
-/** A sale of the list. Older gateways do not send all fields. */
-export type ListedSale = SaleSummary & {
-  imageUrl?: string | null;
-  priceFrom?: Money;
-  itemCount?: number;
-  soldOut?: boolean;
-  endedAt?: string | null;
-  merchantId?: string;
-  shop?: Schemas['Shop'];
-};
 
 export const isOver = ({ state }: SaleSummary): boolean => state === 'ENDED' || state === 'WITHDRAWN';
 export const isOpen = ({ state }: SaleSummary): boolean => state === 'OPEN' || state === 'PAUSED';
@@ -30,8 +12,8 @@ export const isOpen = ({ state }: SaleSummary): boolean => state === 'OPEN' || s
  * Leaves out all sessions of an activity but the one that is open, or opens next; if all are over, the last one.
  * @param sales in the order of their openings
  */
-export function withCurrentSessions(sales: readonly ListedSale[]): ListedSale[] {
-  const current = new Map<string, ListedSale>();
+export function withCurrentSessions(sales: readonly SaleSummary[]): SaleSummary[] {
+  const current = new Map<string, SaleSummary>();
   for (const sale of sales) {
     const known = current.get(sale.activityId ?? '');
     if (!known || isOver(known)) current.set(sale.activityId ?? '', sale);
@@ -39,14 +21,20 @@ export function withCurrentSessions(sales: readonly ListedSale[]): ListedSale[] 
   return sales.filter((sale) => sale.activityId === undefined || sale === current.get(sale.activityId));
 }
 
-export const phaseOf = (sale: ListedSale): Exclude<SalePhase, 'loading'> => {
+export const phaseOf = (sale: SaleSummary): Exclude<SalePhase, 'loading'> => {
   if (isOver(sale)) return 'ended';
   if (sale.state === 'PAUSED') return 'paused';
   return isOpen(sale) ? (sale.soldOut ? 'sold-out' : 'open') : 'upcoming';
 };
 
+interface Props {
+  sale: SaleSummary;
+  client: Client;
+  isHero: boolean;
+}
+
 /** A sale with its picture, its state and its lowest price. The whole card is a link. */
-export function SaleLink({ sale, client, isHero }: { sale: ListedSale; client: Client; isHero: boolean }): JSX.Element {
+export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
   const { t, time, language } = useWords();
   const phase = phaseOf(sale);
   const { clock } = client;

@@ -1,8 +1,8 @@
-import { listSales, refusalText, type Client, type Refusal, type Result } from '@floodgate/client';
+import { listSales, refusalText, type Client, type Refusal, type Result, type SaleSummary } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
-import { isOpen, isOver, SaleLink, withCurrentSessions, type ListedSale } from './sale-link.js';
+import { isOpen, isOver, SaleLink, withCurrentSessions } from './sale-link.js';
 import type { Shop } from './shop-frame.js';
 
 /**
@@ -82,18 +82,18 @@ export function SaleListPage({ client, merchantId, onShop }: Props): JSX.Element
 }
 
 interface Sales {
-  sales: ListedSale[] | null;
+  sales: SaleSummary[] | null;
   refusal: Refusal | null;
   /** Where the next page begins; null if there is none. */
   cursor: string | null;
   more: () => void;
 }
 
-type SalePage = { items: ListedSale[]; nextCursor: string | null };
+type SalePage = { items: SaleSummary[]; nextCursor: string | null };
 
 /** Loads pages until one has a sale that has not ended. Ended sales come first, because the list is sorted by opening time. */
 async function currentSales(client: Client, merchantId: string | undefined): Promise<Result<SalePage>> {
-  const items: ListedSale[] = [];
+  const items: SaleSummary[] = [];
   for (let cursor: string | null = null; ;) {
     const page: Result<SalePage> = await listSales(client, cursor, { merchantId, limit: pageOfSales });
     if (!page.ok) return page;

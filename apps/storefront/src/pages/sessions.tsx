@@ -1,10 +1,10 @@
-import { listSales, refusalText, type Client, type Refusal } from '@floodgate/client';
+import { listSales, refusalText, type Client, type Refusal, type SaleSummary } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import css from '../look/sessions.css?inline';
 import { useWords } from '../texts/words.js';
 import { linkTo } from './route.js';
-import { phaseOf, withCurrentSessions, type ListedSale } from './sale-link.js';
+import { phaseOf, withCurrentSessions } from './sale-link.js';
 
 /** How often the sessions are loaded again. Up to half of this time is added at random, because many pages are opened at the same time. */
 const lookAgainMs = 30_000;
@@ -23,16 +23,14 @@ export interface ShownActivity {
   saleId: string;
 }
 
-/** Links to the sessions of an activity, each with its time and state. */
-export function Sessions({
-  client,
-  activity,
-  saleId,
-}: {
+interface Props {
   client: Client;
   activity: ShownActivity;
   saleId: string;
-}): JSX.Element | null {
+}
+
+/** Links to the sessions of an activity, each with its time and state. */
+export function Sessions({ client, activity, saleId }: Props): JSX.Element | null {
   const { t, time } = useWords();
   const { sessions } = useSessions(client, activity.id);
   const list = useRef<HTMLUListElement>(null);
@@ -86,8 +84,8 @@ export function ActivityPage({ client, activityId }: { client: Client; activityI
 }
 
 /** Loads the sessions again and again. Between two answers, they open and end by the platform's clock. */
-function useSessions(client: Client, activityId: string): { sessions: ListedSale[] | null; refusal: Refusal | null } {
-  const [listed, setListed] = useState<ListedSale[] | null>(null);
+function useSessions(client: Client, activityId: string): { sessions: SaleSummary[] | null; refusal: Refusal | null } {
+  const [listed, setListed] = useState<SaleSummary[] | null>(null);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const [, setTurn] = useState(0);
   useEffect(() => {
@@ -116,7 +114,7 @@ function useSessions(client: Client, activityId: string): { sessions: ListedSale
   return { sessions: listed && listed.map((sale) => ({ ...sale, state: stateAt(sale, nowMs) })), refusal };
 }
 
-function stateAt({ state, opensAt, closesAt }: ListedSale, nowMs: number): ListedSale['state'] {
+function stateAt({ state, opensAt, closesAt }: SaleSummary, nowMs: number): SaleSummary['state'] {
   if (Date.parse(closesAt) <= nowMs && state !== 'WITHDRAWN') return 'ENDED';
   return state === 'ARMED' && Date.parse(opensAt) <= nowMs ? 'OPEN' : state;
 }

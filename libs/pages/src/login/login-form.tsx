@@ -1,7 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { LoginOffer } from './login-offer.js';
-import type { LoginStore } from './login-store.js';
+import type { LoginOffer, LoginStore } from './login-store.js';
 import { useLoginTexts } from './login-texts.js';
 
 /** The same characters as in the gateway's account ids. */

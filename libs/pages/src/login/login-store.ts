@@ -1,6 +1,8 @@
-import { createClient, type Client, type Result } from '@floodgate/client';
+import { createClient, type Client, type Result, type Schemas } from '@floodgate/client';
 import { fetchEarly } from './early.js';
-import type { LoginOffer } from './login-offer.js';
+
+/** How people log in, from the gateway. */
+export type LoginOffer = Schemas['LoginOffer'];
 
 /** A token, and the name to show. */
 export interface Login {

@@ -1,6 +1,5 @@
 import { UserManager, WebStorageStateStore, type User } from 'oidc-client-ts';
-import type { LoginOffer } from './login-offer.js';
-import type { Login, LoginStore } from './login-store.js';
+import type { Login, LoginOffer, LoginStore } from './login-store.js';
 
 /** Sends somebody from this page to the identity provider. @param mustAsk also if this browser is logged in there already */
 export async function startLogin(logins: LoginStore, offer: LoginOffer, mustAsk = false): Promise<void> {
