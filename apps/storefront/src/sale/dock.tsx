@@ -2,49 +2,42 @@ import {
   formatDuration,
   formatMoney,
   refusalText,
-  type Refusal,
-  type ReservationItem,
-  type Sale,
-  type ServerClock,
   type MyReservation,
+  type Sale,
+  type SaleView,
+  type ServerClock,
 } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useCountdown } from '../look/countdown.js';
 import { useWords } from '../texts/words.js';
 import { useTabTitle } from './call-buyer.js';
+import { selection, type Purchase } from './use-purchase.js';
 
 interface Props {
   sale: Sale;
   clock: ServerClock;
-  toPay: MyReservation | null;
-  isPaying: boolean;
-  isPaidInShop: boolean;
-  onPay: () => void;
-  chosen: readonly ReservationItem[];
-  /** Whether the chosen items can be reserved now. */
-  canReserve: boolean;
-  isReserving: boolean;
-  /** Why the chosen items were not reserved. */
-  refusal: Refusal | null;
-  onReserve: () => void;
-  onClear: () => void;
+  view: SaleView;
+  purchase: Purchase;
 }
 
 /** The bar at the bottom of the screen: the payment, on phones, and the selected items. */
 export function Dock(props: Props): JSX.Element | null {
-  const { toPay, chosen } = props;
-  if (!toPay && chosen.length === 0) return null;
+  const { toPay, phase } = props.view;
+  const hasChoice = phase !== 'ended' && props.purchase.chosen.length > 0;
+  if (!toPay && !hasChoice) return null;
   return (
-    <div class={`dock ${chosen.length > 0 ? 'has-choice' : ''}`}>
+    <div class={`dock ${hasChoice ? 'has-choice' : ''}`}>
       {toPay && <PayBar {...props} toPay={toPay} />}
-      {chosen.length > 0 && <ChoiceBar {...props} />}
+      {hasChoice && <ChoiceBar {...props} />}
     </div>
   );
 }
 
-function PayBar({ clock, toPay, isPaying, isPaidInShop, onPay }: Props & { toPay: MyReservation }): JSX.Element {
+function PayBar({ clock, view, purchase, toPay }: Props & { toPay: MyReservation }): JSX.Element {
   const { t, time, language } = useWords();
   const leftMs = useCountdown(clock, toPay.payBy ? Date.parse(toPay.payBy) : null);
+  const amount = toPay.amount ? formatMoney(toPay.amount, language) : '';
+  const isPaying = view.busy === 'paying';
   useTabTitle(toPay.payBy && t.payBy(time(toPay.payBy)));
   return (
     <div class="dock-row pay-row">
@@ -52,34 +45,33 @@ function PayBar({ clock, toPay, isPaying, isPaidInShop, onPay }: Props & { toPay
         <b aria-hidden="true">{leftMs === null ? '' : formatDuration(leftMs, language)}</b>
         <small>{t.payIn}</small>
       </span>
-      <button class="primary" aria-disabled={isPaying} onClick={() => isPaying || onPay()}>
-        {isPaying
-          ? t.paying
-          : isPaidInShop
-            ? t.checkout
-            : t.pay(toPay.amount ? formatMoney(toPay.amount, language) : '')}
+      <button class="primary" aria-disabled={isPaying} onClick={() => isPaying || purchase.act(toPay.id, 'pay')}>
+        {isPaying ? t.paying : purchase.isPaidInShop ? t.checkout : t.pay(amount)}
       </button>
     </div>
   );
 }
 
-function ChoiceBar({ sale, chosen, canReserve, isReserving, refusal, onReserve, onClear }: Props): JSX.Element {
+function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
   const { t, language } = useWords();
+  const { chosen, press } = purchase;
+  const refusal = purchase.refusalOf(selection);
   const prices = new Map(sale.items.map(({ id, price }) => [id, price]));
   const amount = chosen.reduce((sum, { itemId, quantity }) => sum + (prices.get(itemId)?.amount ?? 0) * quantity, 0);
   const currency = sale.items[0]?.price.currency ?? '';
-  const isReady = canReserve && !isReserving;
+  const isReserving = view.busy === 'reserving' && press?.of === selection;
+  const isReady = view.canReserve !== null && !isReserving;
   return (
     <div class="dock-row">
       <span role="status">
         <b>{formatMoney({ amount, currency }, language)}</b>
         <small>{t.chosen(chosen.reduce((sum, { quantity }) => sum + quantity, 0))}</small>
       </span>
-      <button class="link" onClick={onClear}>
+      <button class="link" onClick={purchase.clear}>
         {t.clear}
       </button>
-      <button class="primary" aria-disabled={!isReady} onClick={() => isReady && onReserve()}>
-        {isReserving ? t.buying : canReserve ? t.reserveAll : t.notYet}
+      <button class="primary" aria-disabled={!isReady} onClick={() => isReady && purchase.buy(selection, chosen)}>
+        {isReserving ? t.buying : view.canReserve ? t.reserveAll : t.notYet}
       </button>
       {refusal && (
         <p class="fault" role="alert">

@@ -47,7 +47,7 @@ export function LineCard(props: Props): JSX.Element {
           </button>
         </p>
       )}
-      {state !== 'over' && view.wanted !== null && <Wanted {...props} wanted={view.wanted} />}
+      {state !== 'over' && <Wanted {...props} />}
       {view.canReserve === 'at-turn' && view.wanted === null && <p class="line-hint">{t.chooseNow}</p>}
       {isWaiting && <Sound />}
     </div>
@@ -55,13 +55,9 @@ export function LineCard(props: Props): JSX.Element {
 }
 
 /** What will be reserved at the buyer's turn. */
-function Wanted({
-  sale,
-  wanted,
-  session,
-  pictureBase,
-}: Props & { wanted: NonNullable<SaleView['wanted']> }): JSX.Element {
+function Wanted({ sale, view: { wanted }, session, pictureBase }: Props): JSX.Element | null {
   const { t } = useWords();
+  if (wanted === null) return null;
   const items = new Map(sale.items.map((item) => [item.id, item]));
   return (
     <div class="wanted">

@@ -4,8 +4,8 @@ import {
   refusalText,
   stateText,
   type Client,
-  type Refusal,
   type Sale,
+  type SaleView,
   type MyReservation,
 } from '@floodgate/client';
 import { useLater } from '@floodgate/pages';
@@ -14,28 +14,21 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { useCountdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
 import { useWords } from '../texts/words.js';
-
-export type ReservationAction = 'pay' | 'cancel';
+import type { Purchase } from './use-purchase.js';
 
 interface Props {
   reservation: MyReservation;
   sale: Sale;
   client: Client;
-  /** The action under way for this reservation. */
-  busy: ReservationAction | null;
-  refusal: Refusal | null;
-  /** Whether the buyer has just made this reservation. It then gets the focus. */
-  isNew: boolean;
-  /** Whether a phone shows the payment of this reservation at the bottom of the page, too. */
-  isInDock: boolean;
-  /** Whether the shop's page takes the payment. */
-  isPaidInShop: boolean;
-  onAct: (action: ReservationAction) => void;
+  view: SaleView;
+  purchase: Purchase;
 }
 
 /** What the buyer has reserved, its state in words, and what to do next. */
 export function ReservationCard(props: Props): JSX.Element {
-  const { reservation, sale, client, refusal, isNew } = props;
+  const { reservation, sale, client, purchase } = props;
+  const refusal = purchase.refusalOf(reservation.id);
+  const isNew = reservation.id === purchase.newest;
   const { state } = reservation;
   const { t, language } = useWords();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -123,8 +116,12 @@ function Next({ reservation, sale, client }: Props): JSX.Element {
 }
 
 /** The time left to pay, and the buttons. */
-function ToPay({ reservation, sale, client, busy, isInDock, isPaidInShop, onAct }: Props): JSX.Element {
+function ToPay({ reservation, sale, client, view, purchase }: Props): JSX.Element {
   const { t, time, language } = useWords();
+  const { press, act, isPaidInShop } = purchase;
+  const busy = view.busy && press?.of === reservation.id ? press.action : null;
+  const isInDock = reservation.id === view.toPay?.id;
+  const amount = reservation.amount ? formatMoney(reservation.amount, language) : '';
   const [isSure, setSure] = useState(false);
   const leftMs = useCountdown(client.clock, reservation.payBy ? Date.parse(reservation.payBy) : null);
   const isPickup = reservation.payment === 'at-pickup';
@@ -148,7 +145,7 @@ function ToPay({ reservation, sale, client, busy, isInDock, isPaidInShop, onAct 
         <div class="row">
           <span>{t.cancelHint}</span>
           <button onClick={() => setSure(false)}>{t.keep}</button>
-          <button class="danger" aria-disabled={busy !== null} onClick={() => busy ?? onAct('cancel')}>
+          <button class="danger" aria-disabled={busy !== null} onClick={() => busy ?? act(reservation.id, 'cancel')}>
             {busy === 'cancel' ? t.cancelling : t.cancelSure}
           </button>
         </div>
@@ -158,13 +155,9 @@ function ToPay({ reservation, sale, client, busy, isInDock, isPaidInShop, onAct 
             <button
               class={`primary pay ${isInDock ? 'in-dock' : ''}`}
               aria-disabled={busy !== null}
-              onClick={() => busy ?? onAct('pay')}
+              onClick={() => busy ?? act(reservation.id, 'pay')}
             >
-              {busy === 'pay'
-                ? t.paying
-                : isPaidInShop
-                  ? t.checkout
-                  : t.pay(reservation.amount ? formatMoney(reservation.amount, language) : '')}
+              {busy === 'pay' ? t.paying : isPaidInShop ? t.checkout : t.pay(amount)}
             </button>
           )}
           <button class="link" onClick={() => setSure(true)}>

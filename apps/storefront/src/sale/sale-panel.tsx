@@ -21,7 +21,7 @@ import { ReservationCard } from './reservation-card.js';
 import { ReservationList } from './reservation-list.js';
 import { SaleStatus } from './sale-status.js';
 import { beginSteps, tellStates, type TellStep } from './sale-steps.js';
-import { selection, usePurchase, type Purchase } from './use-purchase.js';
+import { usePurchase, type Purchase } from './use-purchase.js';
 import { useWish, type Wishing } from './use-wish.js';
 
 interface Props {
@@ -48,29 +48,14 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   const wish = useLater(!!wishing?.waiting, () => import('./wish-card.js'));
   const code = useLater(view.needsCode, () => import('./code-form.js'));
   useEffect(() => tellStates(view.reservations, tell), [view.reservations]);
-  const { sale, phase, toPay, reservations } = view;
+  const { sale, phase, reservations } = view;
   useTellShown(sale, tell);
   if (!sale || phase === 'loading') return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
-  const { press, chosen } = purchase;
-  const refusalOf = (id: string): Refusal | null => (press?.of === id ? view.refusal : null);
   const place = shownPlace(view);
   return (
     <section class="sale">
       <ReservationList reservations={reservations} nowMs={client.clock.now()}>
-        {(reservation) => (
-          <ReservationCard
-            key={reservation.id}
-            reservation={reservation}
-            sale={sale}
-            client={client}
-            busy={view.busy && press?.of === reservation.id && press.action !== 'buy' ? press.action : null}
-            refusal={refusalOf(reservation.id)}
-            isNew={reservation.id === purchase.newest}
-            isInDock={reservation.id === toPay?.id}
-            isPaidInShop={isPaidInShop}
-            onAct={(action) => purchase.act(reservation.id, action)}
-          />
-        )}
+        {(reservation) => <ReservationCard key={reservation.id} {...{ reservation, sale, client, view, purchase }} />}
       </ReservationList>
       <SaleStatus
         sale={sale}
@@ -82,23 +67,10 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
       />
       {place && <LineCard place={place} sale={sale} view={view} session={session} pictureBase={client.url} />}
       {wish && wishing?.waiting && <wish.WishCard wish={wishing.waiting} sale={sale} onRemove={wishing.remove} />}
-      {!isLoggedIn && logins instanceof LoginStore && <Login logins={logins} phase={phase} purchase={purchase} />}
+      {!isLoggedIn && logins instanceof LoginStore && <Login logins={logins} view={view} purchase={purchase} />}
       {code && view.needsCode && <code.CodeForm session={session} onDone={purchase.again} />}
-      <Offer {...{ view, sale, purchase, wishing }} pictureBase={client.url} refusalOf={refusalOf} />
-      <Dock
-        sale={sale}
-        clock={client.clock}
-        toPay={toPay}
-        isPaying={view.busy === 'paying'}
-        isPaidInShop={isPaidInShop}
-        onPay={() => toPay && purchase.act(toPay.id, 'pay')}
-        chosen={phase === 'ended' ? [] : chosen}
-        canReserve={view.canReserve !== null}
-        isReserving={view.busy === 'reserving' && press?.of === selection}
-        refusal={refusalOf(selection)}
-        onReserve={() => purchase.buy(selection, chosen)}
-        onClear={purchase.clear}
-      />
+      <Offer {...{ view, sale, purchase, wishing }} pictureBase={client.url} />
+      <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
     </section>
   );
 }
@@ -117,12 +89,11 @@ interface OfferProps {
   purchase: Purchase;
   wishing: Wishing | null;
   pictureBase: string;
-  refusalOf: (id: string) => Refusal | null;
 }
 
 /** The items, each with what this buyer can do with it. */
-function Offer({ view, sale, purchase, wishing, pictureBase, refusalOf }: OfferProps): JSX.Element {
-  const { press, chosen, buy, choose } = purchase;
+function Offer({ view, sale, purchase, wishing, pictureBase }: OfferProps): JSX.Element {
+  const { press, chosen, buy, choose, refusalOf } = purchase;
   const isAlone = sale.items.length === 1;
   const card = (item: SaleItem, index: number): JSX.Element => (
     <ItemCard
@@ -153,15 +124,8 @@ function wishOf({ id }: SaleItem, { waiting, busyWith, wish }: Wishing): ItemCar
 }
 
 /** The login in the page; above the page, if the buyer has pressed a button that needs it. */
-function Login({
-  logins,
-  phase,
-  purchase,
-}: {
-  logins: LoginStore;
-  phase: SaleView['phase'];
-  purchase: Purchase;
-}): JSX.Element {
+function Login({ logins, view, purchase }: { logins: LoginStore; view: SaleView; purchase: Purchase }): JSX.Element {
+  const { phase } = view;
   const { t } = useWords();
   if (purchase.needsLogin)
     return <LoginSheet logins={logins} reason={t.logInToReserve} onClose={purchase.forgetLogin} />;

@@ -2,8 +2,9 @@ import type { Refusal, ReservationItem, SaleSession, SaleView } from '@floodgate
 import { LoginStore, useStoredState } from '@floodgate/pages';
 import { useEffect, useState } from 'preact/hooks';
 import type { Logins } from '../login/logins.js';
-import type { ReservationAction } from './reservation-card.js';
 import { beginSteps, type TellStep } from './sale-steps.js';
+
+type ReservationAction = 'pay' | 'cancel';
 
 /** A press on a button of an item or a reservation, by its id, or of all selected items. */
 export interface Press {
@@ -31,6 +32,10 @@ export interface Purchase {
   chosen: readonly ReservationItem[];
   /** Whether the buyer has pressed a button that needs a login. */
   needsLogin: boolean;
+  /** Whether the shop's page takes the payment. */
+  isPaidInShop: boolean;
+  /** Why the last press failed, if it was for this item, this reservation or the selection. */
+  refusalOf: (id: string) => Refusal | null;
   buy: (of: string, items: readonly ReservationItem[]) => void;
   choose: (itemId: string, quantity: number) => void;
   clear: () => void;
@@ -40,18 +45,17 @@ export interface Purchase {
   forgetLogin: () => void;
 }
 
+interface Options {
+  saleId: string;
+  logins: Logins;
+  isLoggedIn: boolean;
+  tell: TellStep;
+  isPaidInShop: boolean;
+}
+
 /** What the buyer selects and presses in a sale. A press without a login continues after the login. */
-export function usePurchase(
-  session: SaleSession,
-  view: SaleView,
-  {
-    saleId,
-    logins,
-    isLoggedIn,
-    tell,
-    isPaidInShop,
-  }: { saleId: string; logins: Logins; isLoggedIn: boolean; tell: TellStep; isPaidInShop: boolean },
-): Purchase {
+export function usePurchase(session: SaleSession, view: SaleView, options: Options): Purchase {
+  const { saleId, logins, isLoggedIn, tell, isPaidInShop } = options;
   const [press, setPress] = useState<Press | null>(null);
   const [newest, setNewest] = useState<string | null>(null);
   const [chosen, setChosen] = useStoredState<readonly ReservationItem[]>(`floodgate selection ${saleId}`, []);
@@ -91,6 +95,8 @@ export function usePurchase(
     newest,
     chosen,
     needsLogin: early !== null && !isLoggedIn,
+    isPaidInShop,
+    refusalOf: (id) => (press?.of === id ? view.refusal : null),
     buy,
     choose: (itemId, quantity) => {
       const others = chosen.filter((one) => one.itemId !== itemId);
