@@ -27,7 +27,6 @@ export const useFrameTexts = textsOf({
     logIn: 'Log in with your account at work.',
     logInByName: 'Log in with any name.',
     logInAgain: 'Your login has ended. Log in again, and this page continues where it was. Nothing you typed is lost.',
-    logInBeside: 'Log in in a new window',
     noLogin: 'This platform has no login for people yet. Set LOGIN_ISSUER and LOGIN_CLIENT_ID at the gateway.',
     noRole: (name: string) => `${name} has no role here`,
     noRoleHint:
@@ -75,7 +74,6 @@ export const useFrameTexts = textsOf({
     logIn: '请用工作账号登录。',
     logInByName: '用任意名字登录。',
     logInAgain: '登录已过期。重新登录后，此页面会接着继续，已填写的内容不会丢失。',
-    logInBeside: '在新窗口中登录',
     noLogin: '此平台尚未设置登录方式。请在网关设置 LOGIN_ISSUER 和 LOGIN_CLIENT_ID。',
     noRole: (name) => `${name} 在这里没有岗位`,
     noRoleHint: '请向账号管理员申请以下岗位之一：商家、审批人、运营、客服、审计。',

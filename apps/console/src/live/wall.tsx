@@ -21,7 +21,7 @@ interface Props {
 /** For a screen on the wall: no controls, and digits that people read from the other end of the room. */
 export function Wall({ sale, ageMs, onLeave }: Props): JSX.Element {
   const t = useLiveTexts();
-  const items = useUrgentItems(sale, itemsShown).slice(0, itemsShown);
+  const items = useUrgentItems(sale, itemsShown);
   useKeys({ Escape: { does: t.leave, press: onLeave } });
   useEffect(() => {
     // A screen that nobody touches would go dark.

@@ -35,8 +35,8 @@ export function Exports({ place }: { place: Place }): JSX.Element {
     Object.entries(given)
       .map(([name, value]) => textOf(name as keyof typeof filters, value ?? ''))
       .join(' · ') || t.all;
-  const start = (format: 'csv' | 'xlsx', since?: string): Promise<unknown> =>
-    run('POST', '/v1/admin/order-exports', { format, ...filters, ...(since && { since }) });
+  const start = (format: 'csv' | 'xlsx'): Promise<unknown> =>
+    run('POST', '/v1/admin/order-exports', { format, ...filters });
   return (
     <>
       <div class="head">

@@ -8,7 +8,6 @@ export const useOrdersTexts = textsOf({
   en: {
     title: 'Orders',
     order: (id: string) => `Order …${id}`,
-    count: orders,
     standings: {
       unpaid: 'Not paid yet',
       released: 'Released',
@@ -31,7 +30,6 @@ export const useOrdersTexts = textsOf({
     items: 'Items',
     amount: 'Amount',
     state: 'State',
-    paid: 'Paid',
     paidAt: 'Paid',
     noRecipient: 'No recipient yet',
     loading: 'Loading…',
@@ -92,7 +90,6 @@ export const useOrdersTexts = textsOf({
     copied: 'Copied.',
     reference: 'Reference',
     account: 'Account',
-    parcels: 'Parcels',
     parcel: (number: number) => `Parcel ${number}`,
     anotherParcel: 'Another parcel',
     happened: 'What happened',
@@ -134,7 +131,6 @@ export const useOrdersTexts = textsOf({
   'zh-CN': {
     title: '订单',
     order: (id) => `订单 …${id}`,
-    count: zhOrders,
     standings: {
       unpaid: '待付款',
       released: '已释放',
@@ -156,7 +152,6 @@ export const useOrdersTexts = textsOf({
     items: '商品',
     amount: '金额',
     state: '状态',
-    paid: '已付款',
     paidAt: '付款时间',
     noRecipient: '尚无收件人',
     loading: '正在加载…',
@@ -214,7 +209,6 @@ export const useOrdersTexts = textsOf({
     copied: '已复制。',
     reference: '参考号',
     account: '账号',
-    parcels: '包裹',
     parcel: (number) => `包裹 ${number}`,
     anotherParcel: '添加包裹',
     happened: '经过',

@@ -41,8 +41,6 @@ interface ConfirmProps {
   isDangerous?: boolean;
   /** Whether the button is the main one of its page. */
   isPrimary?: boolean;
-  /** Why the button cannot be used now. */
-  disabled?: string | false;
   /** The dialog closes after a success. It shows a refusal, and stays. */
   onConfirm: () => Promise<Result<unknown> | void> | void;
   /** The consequence, in present numbers. It is rendered when the dialog opens. */
@@ -50,7 +48,7 @@ interface ConfirmProps {
 }
 
 /** A button that first asks in a dialog. */
-export function Confirm({ title, action, isDangerous, isPrimary, disabled, ...dialog }: ConfirmProps): JSX.Element {
+export function Confirm({ title, action, isDangerous, isPrimary, ...dialog }: ConfirmProps): JSX.Element {
   const t = usePartsTexts();
   const [isOpen, setOpen] = useState(false);
   const [isBusy, setBusy] = useState(false);
@@ -70,12 +68,7 @@ export function Confirm({ title, action, isDangerous, isPrimary, disabled, ...di
   };
   return (
     <>
-      <button
-        class={style}
-        aria-disabled={Boolean(disabled)}
-        title={disabled || undefined}
-        onClick={() => !disabled && setOpen(true)}
-      >
+      <button class={style} onClick={() => setOpen(true)}>
         {action}
       </button>
       {isOpen && (

@@ -40,7 +40,3 @@ export function Fault({ fault, onRetry }: Props): JSX.Element | null {
     </div>
   );
 }
-
-/** What the gateway says about one field of the body, for `<Field fault>`. @param path such as `/title` */
-export const faultAt = (fault: Refusal | null, path: string): string | undefined =>
-  fault && 'errors' in fault ? fault.errors.find((error) => error.path === path)?.message : undefined;

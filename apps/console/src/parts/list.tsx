@@ -8,8 +8,6 @@ export interface Column<Row> {
   show: (row: Row) => ComponentChildren;
   /** Numbers and amounts stand on the right, with their digits below each other. */
   isNumber?: boolean;
-  /** The name of this column in `sort`. Without it, nobody can sort by the column. */
-  sortBy?: string;
 }
 
 export interface Selection {
@@ -24,19 +22,15 @@ interface Props<Row> {
   columns: readonly Column<Row>[];
   rows: readonly Row[];
   idOf: (row: Row) => string;
-  /** The address that a row opens, such as `place.link([row.id])`. Better than `onOpen`, because people can copy it. */
+  /** The address that a row opens, such as `place.link([row.id])`. */
   linkOf?: (row: Row) => string;
-  onOpen?: (row: Row) => void;
   /** The id of the row that is open beside the list. */
   current?: string | undefined;
   selection?: Selection;
-  /** `by` is the name of a column; with `-` before it, the largest value comes first. */
-  sort?: { by: string; change: (by: string) => void };
 }
 
 /** A table; on a phone, cards. `j` and `k` move, `x` selects, Enter opens. */
-export function List<Row>(props: Props<Row>): JSX.Element {
-  const { title, columns, rows, idOf, current, selection } = props;
+export function List<Row>({ title, columns, rows, idOf, linkOf, current, selection }: Props<Row>): JSX.Element {
   const t = usePartsTexts();
   const body = useRef<HTMLTableSectionElement>(null);
   const lastChosen = useRef(0);
@@ -69,7 +63,9 @@ export function List<Row>(props: Props<Row>): JSX.Element {
             </th>
           )}
           {columns.map((column) => (
-            <Head key={column.title} column={column} sort={props.sort} />
+            <th key={column.title} class={column.isNumber ? 'number' : ''}>
+{column.title}
+</th>
           ))}
         </tr>
       </thead>
@@ -78,7 +74,7 @@ export function List<Row>(props: Props<Row>): JSX.Element {
           <tr
             key={idOf(row)}
             tabIndex={-1}
-            class={props.linkOf || props.onOpen ? 'opens' : ''}
+            class={linkOf ? 'opens' : ''}
             aria-current={idOf(row) === current || undefined}
             onClick={openRow}
           >
@@ -94,7 +90,7 @@ export function List<Row>(props: Props<Row>): JSX.Element {
             )}
             {columns.map((column, at) => (
               <td key={column.title} class={column.isNumber ? 'number' : ''} data-title={column.title}>
-                {at === 0 ? <Opener {...props} row={row} content={column.show(row)} /> : column.show(row)}
+                {at === 0 && linkOf ? <Opener href={linkOf(row)}>{column.show(row)}</Opener> : column.show(row)}
               </td>
             ))}
           </tr>
@@ -104,42 +100,8 @@ export function List<Row>(props: Props<Row>): JSX.Element {
   );
 }
 
-/** The name of a row, as the link or button that opens it. */
-function Opener<Row>({
-  linkOf,
-  onOpen,
-  row,
-  content,
-}: Pick<Props<Row>, 'linkOf' | 'onOpen'> & { row: Row; content: ComponentChildren }): JSX.Element {
-  if (linkOf)
-    return (
-      <a class="opener" href={linkOf(row)}>
-        {content}
-      </a>
-    );
-  if (onOpen)
-    return (
-      <button class="opener" onClick={() => onOpen(row)}>
-        {content}
-      </button>
-    );
-  return <>{content}</>;
-}
-
-function Head<Row>({ column, sort }: { column: Column<Row>; sort: Props<Row>['sort'] }): JSX.Element {
-  const { title, isNumber, sortBy } = column;
-  const style = isNumber ? 'number' : '';
-  if (!sort || sortBy === undefined) return <th class={style}>{title}</th>;
-  const isUp = sort.by === sortBy;
-  const isDown = sort.by === `-${sortBy}`;
-  return (
-    <th class={style} aria-sort={isUp ? 'ascending' : isDown ? 'descending' : undefined}>
-      <button class="sort" onClick={() => sort.change(isUp ? `-${sortBy}` : sortBy)}>
-        {title}
-      </button>
-    </th>
-  );
-}
+/** The name of a row, as the link that opens it. */
+const Opener = (props: { href: string; children: ComponentChildren }): JSX.Element => <a class="opener" {...props} />;
 
 /** The whole row opens it, but not its own buttons, and not while somebody selects text to copy it. */
 function openRow({ target, currentTarget }: TargetedMouseEvent<HTMLTableRowElement>): void {

@@ -1,14 +1,11 @@
-import { formatCount, type Language, type RefusalCode } from '@floodgate/client';
+import type { Language, RefusalCode } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
 
 export const usePartsTexts = textsOf({
   en: {
-    loading: 'Loading…',
     retry: 'Try again',
     logIn: 'Log in',
     undo: 'Undo',
-    close: 'Close',
-    back: 'Back',
     cancel: 'Cancel',
     select: (name: string) => `Select ${name}`,
     selectAll: 'Select all on this page',
@@ -22,21 +19,14 @@ export const usePartsTexts = textsOf({
     filterName: 'Name',
     filterHint: 'Only you see it, in this browser.',
     save: 'Save',
-    ascending: 'ascending',
-    descending: 'descending',
-    ago: (count: number, unit: 's' | 'min' | 'h' | 'd') => `${formatCount(count)} ${unit} ago`,
-    moment: 'just now',
     other: 'This did not work.',
     /** When something was only read. */
     noRead: 'There is no connection to the platform. This page tries again by itself.',
   },
   'zh-CN': {
-    loading: '正在加载…',
     retry: '重试',
     logIn: '登录',
     undo: '撤销',
-    close: '关闭',
-    back: '返回',
     cancel: '取消',
     select: (name) => `选择 ${name}`,
     selectAll: '全选本页',
@@ -50,10 +40,6 @@ export const usePartsTexts = textsOf({
     filterName: '名称',
     filterHint: '仅在此浏览器中可见。',
     save: '保存',
-    ascending: '升序',
-    descending: '降序',
-    ago: (count, unit) => `${formatCount(count)} ${{ s: '秒', min: '分钟', h: '小时', d: '天' }[unit]}前`,
-    moment: '刚刚',
     other: '操作未成功。',
     noRead: '与平台的连接已断开，此页面会自动重试。',
   },

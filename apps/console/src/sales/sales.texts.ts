@@ -38,7 +38,6 @@ export const useSalesTexts = textsOf({
     nextMonth: 'Next month',
     today: 'This month',
     noSalesInMonth: 'No sale opens in this month.',
-    allOf: (count: number) => one(count, 'product', 'products'),
 
     /** What the merchant can do next, by state. */
     next: {
@@ -157,7 +156,6 @@ export const useSalesTexts = textsOf({
     nextMonth: '下个月',
     today: '本月',
     noSalesInMonth: '本月没有活动开始。',
-    allOf: (count) => `${formatCount(count)} 种商品`,
 
     next: {
       DRAFT: '草稿只有您能看到。完成后请提交审批。',

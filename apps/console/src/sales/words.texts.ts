@@ -9,7 +9,6 @@ interface Words {
   /** What a check is about, if it is fine, and what to do if it is not. */
   checks: Readonly<Record<string, readonly [fine: string, bad: string]>>;
   accounts: (count: number) => string;
-  yes: string;
   none: string;
 }
 
@@ -77,7 +76,6 @@ const en: Words = {
     'lost-data': ['Nothing is lost', 'This removes data'],
   },
   accounts: (count) => `${count} accounts`,
-  yes: 'yes',
   none: '–',
 };
 
@@ -145,7 +143,6 @@ const zh: Words = {
     'lost-data': ['没有数据丢失', '此修改会删除数据'],
   },
   accounts: (count) => `${count} 个账号`,
-  yes: '是',
   none: '–',
 };
 

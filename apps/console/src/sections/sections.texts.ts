@@ -5,16 +5,12 @@ export const useSectionTexts = textsOf({
   en: {
     show: 'Show',
     reason: 'Reason',
-    yes: 'Yes',
-    no: 'No',
     /** A length of time in its largest unit. */
     duration: (seconds: number) => spoken(seconds, ['s', 'min', 'h', 'days']),
   },
   'zh-CN': {
     show: '显示',
     reason: '原因',
-    yes: '是',
-    no: '否',
     duration: (seconds) => spoken(seconds, ['秒', '分钟', '小时', '天']),
   },
 });

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
+import { addressOf } from '../frame/place.js';
 import './sections.css';
 
 /** One of several pages of an area. */
@@ -12,13 +13,10 @@ export interface Section {
   show: (props: PageProps) => JSX.Element;
 }
 
+type Props = PageProps & { title: string; rows: readonly Section[] };
+
 /** An area that consists of several simple pages. The first one is open at the beginning. */
-export function Sections({
-  title,
-  rows,
-  me,
-  place,
-}: PageProps & { title: string; rows: readonly Section[] }): JSX.Element {
+export function Sections({ title, rows, me, place }: Props): JSX.Element {
   const current = rows.find(({ path }) => path === place.parts[0]) ?? rows[0]!;
   const links = useRef<HTMLElement>(null);
   // On a phone, not all links fit beside each other.
@@ -29,8 +27,9 @@ export function Sections({
     <>
       <h1>{title}</h1>
       <nav ref={links} class="sections" aria-label={title}>
+        {/* These links keep no filters. */}
         {rows.map(({ path, title: name }) => (
-          <a key={path} href={`#/${areaOf(place)}/${path}`} aria-current={path === current.path ? 'page' : undefined}>
+          <a key={path} href={addressOf(place.area, [path])} aria-current={path === current.path ? 'page' : undefined}>
             {name}
           </a>
         ))}
@@ -40,6 +39,3 @@ export function Sections({
     </>
   );
 }
-
-/** Links between the sections keep no filters. */
-const areaOf = (place: PageProps['place']): string => /^#\/([^/?]*)/.exec(place.link([]))![1]!;

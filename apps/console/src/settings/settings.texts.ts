@@ -107,7 +107,6 @@ export const useSettingsTexts = textsOf({
     copied: 'The command is in the clipboard.',
     noSales: 'No sale is planned',
     noSalesNext: 'A sale can be rehearsed when it is approved.',
-    opens: 'Opens',
   },
   'zh-CN': {
     title: '设置',
@@ -211,6 +210,5 @@ export const useSettingsTexts = textsOf({
     copied: '命令已复制到剪贴板。',
     noSales: '没有计划中的活动',
     noSalesNext: '活动获批后即可演练。',
-    opens: '开始时间',
   },
 });

@@ -53,9 +53,8 @@ describe('the check of an assortment', () => {
     expect([amount(rowsOf(one), { mark: ',' }), amount(rowsOf(one), { mark: '.' })]).toEqual([100_000, 100]);
     expect(amount(rowsOf(one, ['b', 'Two', '49,90', '', 1]))).toBe(100_000);
     expect(amount(rowsOf(one, ['b', 'Two', '49.90', '', 1]))).toBe(100);
-    expect(check(rowsOf(one, ['b', 'Two', '49.90', '', 1], ['c', 'Three', '4,99', '', 1]), rules).isAmbiguous).toBe(
-      true,
-    );
+    const mixed = rowsOf(one, ['b', 'Two', '49.90', '', 1], ['c', 'Three', '4,99', '', 1]);
+    expect(faultsIn(mixed)).toEqual(['2 price ambiguous']);
   });
 
   it('leaves out headings, sums and notes, and says which', () => {

@@ -59,8 +59,6 @@ export interface Checked {
   faults: readonly CellFault[];
   /** Rows that are no products: headings, sums, notes. */
   leftOut: readonly number[];
-  /** Whether somebody must say what `1.000` means. */
-  isAmbiguous: boolean;
   isTooLong: boolean;
 }
 
@@ -113,7 +111,6 @@ export function check(rows: readonly ProductRow[], rules: Rules): Checked {
     products,
     faults,
     leftOut: leftOut!.map(({ number }) => number),
-    isAmbiguous: faults.some(({ kind }) => kind === 'ambiguous'),
     isTooLong: own!.length > itemsMax,
   };
 }

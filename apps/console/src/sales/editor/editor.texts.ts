@@ -47,7 +47,6 @@ export const useEditorTexts = textsOf({
     noPrice: 'Which column has the prices? Choose it above.',
     skuFromTitle: 'No column has SKUs, so the titles are used instead.',
     next: 'Continue',
-    back: 'Back',
 
     summary: (products: number, units: number) =>
       `${one(products, 'product', 'products')}, ${one(units, 'unit', 'units')}`,
@@ -115,7 +114,6 @@ export const useEditorTexts = textsOf({
     noCurrency: 'Choose the currency first.',
     correctFirst: 'Correct the marked cells first, or remove their rows.',
     earlierSales: 'Your latest sales',
-    keysHint: 'Enter: next fault',
   },
   'zh-CN': {
     newSale: '新建活动',
@@ -159,7 +157,6 @@ export const useEditorTexts = textsOf({
     noPrice: '哪一列是售价？请在上方选择。',
     skuFromTitle: '没有 SKU 列，将使用标题代替。',
     next: '继续',
-    back: '返回',
 
     summary: (products, units) => `${formatCount(products)} 种商品，共 ${formatCount(units)} 件`,
     faults: (count) => `${formatCount(count)} 处需要处理`,
@@ -225,6 +222,5 @@ export const useEditorTexts = textsOf({
     noCurrency: '请先选择货币。',
     correctFirst: '请先修改标出的单元格，或删除这些行。',
     earlierSales: '最近的活动',
-    keysHint: '按 Enter 跳到下一处',
   },
 });

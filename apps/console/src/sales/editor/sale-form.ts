@@ -60,11 +60,7 @@ export const isoOf = (local: string): string => new Date(local).toISOString();
 
 const countFields = ['perAccount', 'perIp', 'attemptsPerMinute', 'paymentMinutes'] as const;
 const isPicture = (url: string): boolean => /^(?:https:\/\/\S+|\/\S*)$/i.test(url);
-const linesOf = (text: string): string[] =>
-  text
-    .split(/\s+/)
-    .map((line) => line.trim())
-    .filter(Boolean);
+const linesOf = (text: string): string[] => text.split(/\s+/).filter(Boolean);
 
 /** What is missing or cannot be. @param openedBefore whether the sale has opened, so that its opening may be over */
 export function formFaults(values: FormValues, nowMs: number, openedBefore = false): FormFaults {
