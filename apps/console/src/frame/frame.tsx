@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { areas } from '../areas.js';
+import { useBrowserValue } from '../parts/browser-value.js';
 import { Empty } from '../parts/empty.js';
 import { useKeys, type Key } from '../parts/keys.js';
 import { useLanguage } from '../parts/values.js';
@@ -12,7 +13,6 @@ import { OpenSale } from './open-sale.js';
 import type { Area, Me } from './page.js';
 import { addressOf, placeAt, useAddress } from './place.js';
 import { Search } from './search.js';
-import { useOffline } from './use-offline.js';
 
 const mayOpen = ({ roles }: Area, me: Me): boolean => roles.some((role) => me.roles.includes(role));
 
@@ -20,7 +20,7 @@ const mayOpen = ({ roles }: Area, me: Me): boolean => roles.some((role) => me.ro
 export function Frame({ me, onLanguage }: { me: Me; onLanguage: () => void }): JSX.Element {
   const t = useFrameTexts();
   const address = useAddress();
-  const isOffline = useOffline();
+  const isOffline = useBrowserValue(() => !navigator.onLine, window, 'online', 'offline');
   const main = useRef<HTMLElement>(null);
   const own = areas.filter((area) => mayOpen(area, me));
   const area = areas.find(({ path }) => path === address.area);

@@ -1,6 +1,5 @@
-import { LanguageContext } from '@floodgate/pages';
 import type { JSX } from 'preact';
-import { useContext } from 'preact/hooks';
+import { useLanguage } from '../parts/values.js';
 import { useFrameTexts } from './frame.texts.js';
 import { Icon } from './icon.js';
 import { logins } from './login.js';
@@ -22,7 +21,7 @@ interface Props {
 /** A column on a desktop, a bar at the bottom of a phone. */
 export function Navigation({ areas, current, me, onLanguage, onDialog }: Props): JSX.Element {
   const t = useFrameTexts();
-  const language = useContext(LanguageContext);
+  const language = useLanguage();
   const entry = ({ path, title }: Area): JSX.Element => (
     <a key={path} href={addressOf(path)} aria-current={path === current ? 'page' : undefined}>
       <Icon name={path} />

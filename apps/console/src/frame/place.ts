@@ -1,4 +1,5 @@
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
+import { useBrowserValue } from '../parts/browser-value.js';
 
 /** Changes of the part after `?`. An empty or absent text removes the key. */
 export type QueryChange = Readonly<Record<string, string | null | undefined>>;
@@ -67,11 +68,6 @@ export function placeAt({ area, parts, query }: Address): Place {
 
 /** The page's address, after each change. */
 export function useAddress(): Address {
-  const [hash, setHash] = useState(location.hash);
-  useEffect(() => {
-    const changed = (): void => setHash(location.hash);
-    addEventListener('hashchange', changed);
-    return () => removeEventListener('hashchange', changed);
-  }, []);
+  const hash = useBrowserValue(() => location.hash, window, 'hashchange');
   return useMemo(() => readAddress(hash), [hash]);
 }

@@ -27,14 +27,13 @@ export function Items({ sale, isOperator }: { sale: LiveSale; isOperator: boolea
   const t = useLiveTexts();
   const [count, setCount] = useState(pageSize);
   const rows = useUrgentItems(sale, count);
-  const columns: Column<LiveItem>[] = [
+  const mayAdd = isOperator && sale.condition.is !== 'over';
+  const columns: (Column<LiveItem> | false)[] = [
     { title: t.item, show: ({ title }) => <b>{title}</b> },
     { title: t.itemLeft, isNumber: true, show: (item) => <Stock item={item} /> },
     { title: t.unpaid, isNumber: true, show: ({ unpaid }) => (unpaid > 0 ? formatCount(unpaid) : '') },
     { title: t.soldOutIn, show: (item) => <SoldOutIn item={item} nowMs={sale.atMs} /> },
-    ...(isOperator && sale.condition.is !== 'over'
-      ? [{ title: t.stock, show: (item: LiveItem) => <AddUnits saleId={sale.saleId} item={item} /> }]
-      : []),
+    mayAdd && { title: t.stock, show: (item) => <AddUnits saleId={sale.saleId} item={item} /> },
   ];
   return (
     <section class="live-items">

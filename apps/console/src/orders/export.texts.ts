@@ -20,7 +20,6 @@ export const useExportTexts = textsOf({
       FAILED: (_orders: string) => 'could not be made',
       EXPIRED: (orders: string) => `${orders} orders, deleted after a day`,
     },
-    more: 'Show more',
   },
   'zh-CN': {
     title: '订单文件',
@@ -40,6 +39,5 @@ export const useExportTexts = textsOf({
       FAILED: () => '未能生成',
       EXPIRED: (orders) => `${orders} 个订单，一天后已删除`,
     },
-    more: '显示更多',
   },
 });

@@ -7,6 +7,7 @@ import { useAction } from '../parts/action.js';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
+import { More } from '../parts/more.js';
 import { Time } from '../parts/values.js';
 import { useExportTexts } from './export.texts.js';
 import { filtersIn } from './order.js';
@@ -74,11 +75,7 @@ export function Exports({ place }: { place: Place }): JSX.Element {
           />
         ))}
       </ul>
-      {more && (
-        <button class="more" onClick={more}>
-          {t.more}
-        </button>
-      )}
+      {more && <More onClick={more} />}
     </>
   );
 }

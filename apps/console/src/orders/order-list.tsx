@@ -7,6 +7,7 @@ import { useAnswer, usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { List, type Column } from '../parts/list.js';
+import { More } from '../parts/more.js';
 import { SavedFilters } from '../parts/saved-filters.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
 import { BulkBar } from './bulk-bar.js';
@@ -81,11 +82,7 @@ export function OrderList({ me, place }: { me: Me; place: Place }): JSX.Element 
           selection={{ chosen: ids, choose }}
         />
       )}
-      {more && (
-        <button class="more" onClick={more}>
-          {t.more}
-        </button>
-      )}
+      {more && <More onClick={more} />}
     </section>
   );
 }

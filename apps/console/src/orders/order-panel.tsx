@@ -7,9 +7,9 @@ import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
-import { say } from '../parts/notice.js';
+import { copy } from '../parts/notice.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
-import { shortId, standingOf, type Order, type Parcel } from './order.js';
+import { addressLines, shortId, standingOf, type Order, type Parcel, type Recipient } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { moveParcels, type ParcelInput, type ParcelRow, type ParcelStep } from './parcels.js';
 import { RefundDialog } from './refund-dialog.js';
@@ -70,10 +70,6 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
     ...(isPaid ? { r: { does: t.keys.refund, press: () => setOpen('refund') } } : {}),
     p: { does: t.keys.print, press: print },
   });
-  const copyLink = async (): Promise<void> => {
-    await navigator.clipboard.writeText(location.href);
-    say(t.copied);
-  };
   return (
     <>
       <div class="row">
@@ -96,7 +92,7 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
         {mayShip && isPaid && isLeft && <button onClick={() => setOpen('parcel')}>{t.anotherParcel}</button>}
         {order.state === 'ORDERED' && <CancelOrder order={order} />}
         {isPaid && <button onClick={print}>{t.print}</button>}
-        <button onClick={() => void copyLink()}>{t.copyLink}</button>
+        <button onClick={() => copy(location.href, t.copied)}>{t.copyLink}</button>
       </div>
       <Fault fault={fault} />
       {(open === 'ship' || open === 'parcel') && (
@@ -126,11 +122,8 @@ export function CancelOrder({ order }: { order: Order }): JSX.Element {
       title={t.cancelTitle(shortId(order.id))}
       action={t.cancelOrder}
       isDangerous
-      onConfirm={async () => {
-        const answer = await run('POST', `/v1/admin/orders/${order.id}/cancel`, { reason: t.cancelReason });
-        if (answer.ok) say(t.cancelled);
-        return answer;
-      }}
+      onConfirm={() => run('POST', `/v1/admin/orders/${order.id}/cancel`, { reason: t.cancelReason })}
+      done={t.cancelled}
     >
       <p>{t.cancelHint}</p>
     </Confirm>
@@ -199,18 +192,9 @@ function ParcelFacts({ parcel }: { parcel: Parcel }): JSX.Element {
   );
 }
 
-const linesOf = ({ name, lines = [], postalCode, city, region, country }: NonNullable<Order['recipient']>): string[] =>
-  [name, ...lines, [postalCode, city].filter(Boolean).join(' '), region, country].filter((line): line is string =>
-    Boolean(line),
-  );
-
-export function Address({ recipient }: { recipient: NonNullable<Order['recipient']> }): JSX.Element {
+function Address({ recipient }: { recipient: Recipient }): JSX.Element {
   const t = useOrdersTexts();
-  const lines = linesOf(recipient);
-  const copy = async (): Promise<void> => {
-    await navigator.clipboard.writeText(lines.join('\n'));
-    say(t.copied);
-  };
+  const lines = addressLines(recipient);
   return (
     <>
       <address dir="auto">
@@ -218,7 +202,7 @@ export function Address({ recipient }: { recipient: NonNullable<Order['recipient
           <span key={at}>{line}</span>
         ))}
       </address>
-      <button class="link" onClick={() => void copy()}>
+      <button class="link" onClick={() => copy(lines.join('\n'), t.copied)}>
         {t.copyAddress}
       </button>
     </>

@@ -2,6 +2,7 @@ import { currencyDecimals, type Money, type Schemas } from '@floodgate/client';
 
 export type Order = Schemas['OrderDocument'];
 export type Parcel = NonNullable<Order['parcels']>[number];
+export type Recipient = NonNullable<Order['recipient']>;
 
 /** What somebody has to do with an order, or what became of it. Each has a text and a colour. */
 export type Standing = 'unpaid' | 'released' | 'refunding' | 'refunded' | 'codes' | 'open' | Parcel['state'];
@@ -16,6 +17,12 @@ export function standingOf({ state, refunding, paidAt, parcel }: Order): Standin
 
 /** The end of an order's number, by which people tell orders apart. */
 export const shortId = (id: string): string => id.slice(-6);
+
+/** An address as it stands on a parcel. */
+export function addressLines({ name, lines = [], postalCode, city, region, country }: Recipient): string[] {
+  const place = [postalCode, city].filter(Boolean).join(' ');
+  return [name, ...lines, place, region, country].flatMap((line) => line || []);
+}
 
 /** What can still be refunded. */
 export const moneyLeft = ({ amount, refunds }: Order): Money => ({

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
+import { useBrowserValue } from '../parts/browser-value.js';
 import { CourierFile } from './courier-file.js';
 import { Exports } from './exports.js';
 import { OrderList } from './order-list.js';
@@ -9,10 +9,13 @@ import './orders.css';
 import './slips.css';
 import { Slips } from './slips.js';
 
+/** Below this width, an order does not fit beside the list. */
+const narrow = matchMedia('(max-width: 1199px)');
+
 /** Paid orders: find, pack, ship, refund and export them. */
 export default function OrdersPage({ me, place }: PageProps): JSX.Element {
   const [first] = place.parts;
-  const isNarrow = useNarrow();
+  const isNarrow = useBrowserValue(() => narrow.matches, narrow, 'change');
   if (first === 'file') return <CourierFile place={place} />;
   if (first === 'exports') return <Exports place={place} />;
   if (first === 'slips') return <Slips place={place} />;
@@ -24,17 +27,4 @@ export default function OrdersPage({ me, place }: PageProps): JSX.Element {
       {first && <OrderPanel key={first} id={first} me={me} place={place} />}
     </div>
   );
-}
-
-/** Below this width, an order does not fit beside the list. */
-const narrow = matchMedia('(max-width: 1199px)');
-
-function useNarrow(): boolean {
-  const [isNarrow, setNarrow] = useState(narrow.matches);
-  useEffect(() => {
-    const changed = (): void => setNarrow(narrow.matches);
-    narrow.addEventListener('change', changed);
-    return () => narrow.removeEventListener('change', changed);
-  }, []);
-  return isNarrow;
 }

@@ -7,7 +7,7 @@ import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
 import { Time } from '../parts/values.js';
 import { collect, ordersOf } from './collect.js';
-import { filtersIn, type Order } from './order.js';
+import { addressLines, filtersIn, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 
 /** More pages would keep the browser busy for minutes. */
@@ -61,13 +61,7 @@ export function Slips({ place }: { place: Place }): JSX.Element {
 function Slip({ order }: { order: Order }): JSX.Element {
   const t = useOrdersTexts();
   const { recipient, reference, paidAt, sale, id } = order;
-  const lines = recipient
-    ? [
-        ...[recipient.name, ...(recipient.lines ?? [])],
-        [recipient.postalCode, recipient.city].filter(Boolean).join(' '),
-        ...[recipient.region, recipient.country],
-      ].filter(Boolean)
-    : [t.noRecipient];
+  const lines = recipient ? addressLines(recipient) : [t.noRecipient];
   return (
     <section class="slip">
       <header>

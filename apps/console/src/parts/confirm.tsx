@@ -2,6 +2,7 @@ import type { Result } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Fault } from './fault.js';
+import { say } from './notice.js';
 import { usePartsTexts } from './parts.texts.js';
 
 interface DialogProps {
@@ -42,7 +43,9 @@ interface ConfirmProps {
   /** Whether the button is the main one of its page. */
   isPrimary?: boolean;
   /** The dialog closes after a success. It shows a refusal, and stays. */
-  onConfirm: () => Promise<Result<unknown> | void> | void;
+  onConfirm: () => Promise<Result<unknown>>;
+  /** The notice after a success. */
+  done?: string;
   /** The consequence, in present numbers. It is rendered when the dialog opens. */
   children: ComponentChildren;
 }
@@ -52,7 +55,7 @@ export function Confirm({ title, action, isDangerous, isPrimary, ...dialog }: Co
   const t = usePartsTexts();
   const [isOpen, setOpen] = useState(false);
   const [isBusy, setBusy] = useState(false);
-  const [answer, setAnswer] = useState<Result<unknown> | void>();
+  const [answer, setAnswer] = useState<Result<unknown>>();
   const style = isDangerous ? 'danger' : isPrimary ? 'primary' : '';
   const close = (): void => {
     setOpen(false);
@@ -64,7 +67,9 @@ export function Confirm({ title, action, isDangerous, isPrimary, ...dialog }: Co
     const result = await dialog.onConfirm();
     setBusy(false);
     setAnswer(result);
-    if (!result || result.ok) close();
+    if (!result.ok) return;
+    if (dialog.done) say(dialog.done);
+    close();
   };
   return (
     <>

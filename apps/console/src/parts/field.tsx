@@ -31,3 +31,14 @@ export function Field({ label, hint, fault, children }: Props): JSX.Element {
     </div>
   );
 }
+
+type Option = readonly [value: string | number, text: string | number];
+
+/** The choices of a `select`. */
+export function Options({ of }: { of: readonly Option[] }): JSX.Element[] {
+  return of.map(([value, text]) => (
+    <option key={value} value={value}>
+      {text}
+    </option>
+  ));
+}

@@ -18,8 +18,8 @@ export interface Selection {
 interface Props<Row> {
   /** What the rows are, for screen readers. */
   title: string;
-  /** The first column names the row, and opens it. */
-  columns: readonly Column<Row>[];
+  /** The first column names the row, and opens it. `false` stands for a column that is not shown. */
+  columns: readonly (Column<Row> | false)[];
   rows: readonly Row[];
   idOf: (row: Row) => string;
   /** The address that a row opens, such as `place.link([row.id])`. */
@@ -30,7 +30,8 @@ interface Props<Row> {
 }
 
 /** A table; on a phone, cards. `j` and `k` move, `x` selects, Enter opens. */
-export function List<Row>({ title, columns, rows, idOf, linkOf, current, selection }: Props<Row>): JSX.Element {
+export function List<Row>({ title, rows, idOf, linkOf, current, selection, ...props }: Props<Row>): JSX.Element {
+  const columns = props.columns.filter((column) => column !== false);
   const t = usePartsTexts();
   const body = useRef<HTMLTableSectionElement>(null);
   const lastChosen = useRef(0);
@@ -64,8 +65,8 @@ export function List<Row>({ title, columns, rows, idOf, linkOf, current, selecti
           )}
           {columns.map((column) => (
             <th key={column.title} class={column.isNumber ? 'number' : ''}>
-{column.title}
-</th>
+              {column.title}
+            </th>
           ))}
         </tr>
       </thead>

@@ -19,6 +19,11 @@ export function say(text: string, { undo }: { undo?: () => unknown } = {}): void
   notices.value = [...notices.value.slice(-2), { id: ++last, text, undo }];
 }
 
+/** Puts a text into the clipboard, and then shows a notice. */
+export function copy(text: string, notice: string): void {
+  void navigator.clipboard.writeText(text).then(() => say(notice));
+}
+
 const remove = (id: number): void => {
   notices.value = notices.value.filter((notice) => notice.id !== id);
 };

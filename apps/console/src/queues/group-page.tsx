@@ -7,8 +7,7 @@ import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
-import { Field } from '../parts/field.js';
-import { say } from '../parts/notice.js';
+import { Field, Options } from '../parts/field.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../sections/facts.js';
 import { ListSection } from '../sections/list-section.js';
@@ -85,11 +84,7 @@ function Decisions({ group, place }: { group: Group; place: PageProps['place'] }
     if (answer.ok) place.go(['run', answer.value.id]);
     return answer;
   };
-  const prolong = async () => {
-    const answer = await run('POST', '/v1/admin/dead-letter-groups/prolong', { queue, error, minutes });
-    if (answer.ok) say(t.prolonged);
-    return answer;
-  };
+  const prolong = () => run('POST', '/v1/admin/dead-letter-groups/prolong', { queue, error, minutes });
   return (
     <>
       {forecast === 'fails' && (
@@ -108,15 +103,11 @@ function Decisions({ group, place }: { group: Group; place: PageProps['place'] }
           <p>{t.replayEffect(letters)}</p>
         </Confirm>
         {group.closesAt && (
-          <Confirm title={t.prolongTitle} action={t.prolongAction} onConfirm={prolong}>
+          <Confirm title={t.prolongTitle} action={t.prolongAction} onConfirm={prolong} done={t.prolonged}>
             <p>{t.prolongEffect(orders)}</p>
             <Field label={t.prolongBy}>
               <select value={minutes} onChange={({ currentTarget }) => setMinutes(Number(currentTarget.value))}>
-                {minuteChoices.map((choice) => (
-                  <option key={choice} value={choice}>
-                    {duration(choice * 60)}
-                  </option>
-                ))}
+                <Options of={minuteChoices.map((choice) => [choice, duration(choice * 60)])} />
               </select>
             </Field>
           </Confirm>

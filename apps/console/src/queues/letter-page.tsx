@@ -6,7 +6,6 @@ import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { Field } from '../parts/field.js';
-import { say } from '../parts/notice.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../sections/facts.js';
 import { useSectionTexts } from '../sections/sections.texts.js';
@@ -61,14 +60,10 @@ function Decisions({ letter, path }: { letter: Letter; path: string }): JSX.Elem
   const { reason: reasonLabel } = useSectionTexts();
   const { run } = useAction();
   const [reason, setReason] = useState('');
-  const replay = async () => {
-    const answer = await run('POST', `${path}/replay`);
-    if (answer.ok) say(t.sentAgain);
-    return answer;
-  };
+  const replay = () => run('POST', `${path}/replay`);
   return (
     <div class="row">
-      <Confirm title={t.replayTitle(1)} action={t.replayAction(1)} isPrimary onConfirm={replay}>
+      <Confirm title={t.replayTitle(1)} action={t.replayAction(1)} isPrimary onConfirm={replay} done={t.sentAgain}>
         <p>{t.replayEffect(1)}</p>
       </Confirm>
       {letter.state === 'waiting' && (

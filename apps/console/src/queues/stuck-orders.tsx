@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import type { Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
-import { Field } from '../parts/field.js';
+import { Field, Options } from '../parts/field.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
 import { useSectionTexts } from '../sections/sections.texts.js';
@@ -61,11 +61,7 @@ function SettleRefund({ order }: { order: Stuck }): JSX.Element | null {
       <p>{t.settleEffect}</p>
       <Field label={t.settleBy}>
         <select value={by} onChange={({ currentTarget }) => setBy(currentTarget.value as typeof by)}>
-          {ways.map((way) => (
-            <option key={way} value={way}>
-              {t.settleWays[way]}
-            </option>
-          ))}
+          <Options of={ways.map((way) => [way, t.settleWays[way]])} />
         </select>
       </Field>
       <Field label={reasonLabel}>

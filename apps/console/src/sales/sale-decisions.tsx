@@ -5,7 +5,6 @@ import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Field } from '../parts/field.js';
-import { say } from '../parts/notice.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { ChangeTable } from './change-table.js';
 import { useSalesTexts } from './sales.texts.js';
@@ -27,29 +26,17 @@ export function Approval({ sale, me }: Props): JSX.Element {
   const path = `/v1/admin/sales/${sale.id}`;
   const amount = sale.items.reduce((sum, { price, quota }) => sum + price.amount * quota, 0);
   const value = formatMoney({ amount, currency: sale.items[0]!.price.currency }, language);
-  const decide = async (action: 'approve' | 'reject', done: string) => {
-    const answer = await run(
-      'POST',
-      `${path}/${action}?version=${sale.version}`,
-      action === 'reject' ? { reason } : undefined,
-    );
-    if (answer.ok) say(done);
-    return answer;
-  };
+  const approve = () => run('POST', `${path}/approve?version=${sale.version}`);
+  const reject = () => run('POST', `${path}/reject?version=${sale.version}`, { reason });
   if (sale.submittedBy === me.accountId) return <p class="notice">{t.ownSale}</p>;
   return (
     <section class="card decision" aria-label={t.approval}>
       <h2>{t.approval}</h2>
       <div class="row">
-        <Confirm
-          title={t.approveTitle(sale.title)}
-          action={t.approve}
-          isPrimary
-          onConfirm={() => decide('approve', t.approved)}
-        >
+        <Confirm title={t.approveTitle(sale.title)} action={t.approve} isPrimary onConfirm={approve} done={t.approved}>
           <p>{t.approveHint(timeText(sale.opensAt, language), unitsOf(sale), value)}</p>
         </Confirm>
-        <Confirm title={t.rejectTitle(sale.title)} action={t.reject} onConfirm={() => decide('reject', t.rejected)}>
+        <Confirm title={t.rejectTitle(sale.title)} action={t.reject} onConfirm={reject} done={t.rejected}>
           <Field label={t.reason}>
             <textarea name="reason" required value={reason} onInput={(event) => setReason(event.currentTarget.value)} />
           </Field>

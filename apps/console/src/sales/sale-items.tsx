@@ -2,11 +2,11 @@ import { formatCount, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { List } from '../parts/list.js';
+import { More } from '../parts/more.js';
 import { Amount } from '../parts/values.js';
 import { AddCodes } from './add-codes.js';
 import { useSalesTexts } from './sales.texts.js';
 
-type Item = Schemas['SaleItem'];
 /** More rows appear when somebody asks for them, so that a sale with thousands of products opens quickly. */
 const rowsAtFirst = 50;
 
@@ -17,7 +17,7 @@ export function SaleItems({ sale, mayAddCodes }: { sale: Schemas['Sale']; mayAdd
   const { items } = sale;
   const hasOldPrices = items.some(({ listPrice }) => listPrice);
   const hasLimits = items.some(({ perAccount }) => perAccount);
-  const hasVouchers = items.some(({ kind }) => kind === 'voucher');
+  const hasCodes = mayAddCodes && items.some(({ kind }) => kind === 'voucher');
   return (
     <section class="sale-items" aria-label={t.products}>
       <h2>
@@ -40,33 +40,21 @@ export function SaleItems({ sale, mayAddCodes }: { sale: Schemas['Sale']; mayAdd
               </span>
             ),
           },
-          { title: t.price, isNumber: true, show: ({ price }: Item) => <Amount value={price} /> },
-          ...(hasOldPrices
-            ? [
-                {
-                  title: t.oldPrice,
-                  isNumber: true,
-                  show: ({ listPrice }: Item) => listPrice && <Amount value={listPrice} />,
-                },
-              ]
-            : []),
-          { title: t.units, isNumber: true, show: ({ quota }: Item) => formatCount(quota) },
-          ...(hasLimits ? [{ title: t.perAccount, isNumber: true, show: ({ perAccount }: Item) => perAccount }] : []),
-          ...(hasVouchers && mayAddCodes
-            ? [
-                {
-                  title: t.codes,
-                  show: (item: Item) => item.kind === 'voucher' && <AddCodes saleId={sale.id} item={item} />,
-                },
-              ]
-            : []),
+          { title: t.price, isNumber: true, show: ({ price }) => <Amount value={price} /> },
+          hasOldPrices && {
+            title: t.oldPrice,
+            isNumber: true,
+            show: ({ listPrice }) => listPrice && <Amount value={listPrice} />,
+          },
+          { title: t.units, isNumber: true, show: ({ quota }) => formatCount(quota) },
+          hasLimits && { title: t.perAccount, isNumber: true, show: ({ perAccount }) => perAccount },
+          hasCodes && {
+            title: t.codes,
+            show: (item) => item.kind === 'voucher' && <AddCodes saleId={sale.id} item={item} />,
+          },
         ]}
       />
-      {count < items.length && (
-        <button class="more" onClick={() => setCount(count * 4)}>
-          {t.more}
-        </button>
-      )}
+      {count < items.length && <More onClick={() => setCount(count * 4)} />}
     </section>
   );
 }

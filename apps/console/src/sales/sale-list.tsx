@@ -4,11 +4,13 @@ import type { PageProps } from '../frame/page.js';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
+import { Options } from '../parts/field.js';
 import { List } from '../parts/list.js';
+import { More } from '../parts/more.js';
 import { Time } from '../parts/values.js';
 import { SaleCalendar } from './sale-calendar.js';
 import { useSalesTexts } from './sales.texts.js';
-import { StateChip, type SaleState } from './state-chip.js';
+import { StateChip } from './state-chip.js';
 
 export type ListedSale = Schemas['SaleSummary'];
 
@@ -42,7 +44,7 @@ export function SaleListPage(props: PageProps): JSX.Element {
 
 function SaleTable({ me, place }: PageProps): JSX.Element {
   const t = useSalesTexts();
-  const state = place.query['state'] as SaleState | undefined;
+  const state = place.query['state'];
   const path = `/v1/admin/sales?brief=true&limit=50${state ? `&state=${state}` : ''}`;
   const { items, more, fault, reload } = usePages<ListedSale>(path);
   const isStaff = me.roles.some((role) => role !== 'merchant');
@@ -52,11 +54,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
         {t.state}
         <select value={state ?? ''} onChange={(event) => place.go({ state: event.currentTarget.value })}>
           <option value="">{t.allStates}</option>
-          {(Object.keys(t.states) as SaleState[]).map((one) => (
-            <option key={one} value={one}>
-              {t.states[one]}
-            </option>
-          ))}
+          <Options of={Object.entries(t.states)} />
         </select>
       </label>
       <Fault fault={fault} onRetry={reload} />
@@ -72,7 +70,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
           linkOf={({ id }) => place.link([id])}
           columns={[
             { title: t.sale, show: ({ title }) => title },
-            ...(isStaff ? [{ title: t.merchant, show: ({ merchantId }: ListedSale) => merchantId }] : []),
+            isStaff && { title: t.merchant, show: ({ merchantId }) => merchantId },
             { title: t.state, show: (sale) => <StateChip state={sale.state} /> },
             { title: t.opens, show: ({ opensAt }) => <Time iso={opensAt} /> },
             { title: t.products, isNumber: true, show: ({ itemCount = 0 }) => formatCount(itemCount) },
@@ -80,11 +78,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
           ]}
         />
       )}
-      {more && (
-        <button class="more" onClick={more}>
-          {t.more}
-        </button>
-      )}
+      {more && <More onClick={more} />}
     </>
   );
 }

@@ -7,8 +7,8 @@ import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
-import { say } from '../parts/notice.js';
 import { Time, useLanguage } from '../parts/values.js';
+import { Facts, type FactRow } from '../sections/facts.js';
 import { CopySale } from './copy-sale.js';
 import { SaleChanges, SaleChecks } from './sale-checks.js';
 import { Approval, Proposal, unitsOf } from './sale-decisions.js';
@@ -52,7 +52,7 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       <Actions {...{ sale, me, place, isOwn }} />
       {isApprover && <Approval {...{ sale, me }} />}
       <Proposal {...{ sale, me }} />
-      <Facts sale={sale} />
+      <Terms sale={sale} />
       {mayCheck && isOneOf(beforeOpening, state) && <SaleChecks saleId={sale.id} />}
       {mayCheck && isOneOf('DRAFT SUBMITTED', state) && <SaleChanges saleId={sale.id} />}
       <SaleItems sale={sale} mayAddCodes={isOwn && isOneOf(`${editable} SUBMITTED`, state)} />
@@ -60,26 +60,17 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
   );
 }
 
-function Facts({ sale }: { sale: Sale }): JSX.Element {
+function Terms({ sale }: { sale: Sale }): JSX.Element {
   const t = useSalesTexts();
   const { limits, recipient = 'none' } = sale;
-  const facts: [string, JSX.Element | string | number][] = [
+  const rows: FactRow[] = [
     [t.opens, <Time key="opens" iso={sale.opensAt} />],
     [t.closes, <Time key="closes" iso={sale.closesAt} />],
     [t.perAccount, limits.perAccount ?? t.noLimit],
     [t.payment, t.minutes(Math.round(sale.paymentWindowSeconds / 6) / 10)],
     [t.recipient, t.recipients[recipient]],
   ];
-  return (
-    <dl class="card facts">
-      {facts.map(([name, value]) => (
-        <div key={name}>
-          <dt>{name}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
-  );
+  return <Facts rows={rows} />;
 }
 
 /** What a withdrawal would do now. */
@@ -105,11 +96,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
   const { run } = useAction();
   const { state, title, version } = sale;
   const path = `/v1/admin/sales/${sale.id}`;
-  const act = async (method: 'POST' | 'DELETE', end: string, done: string) => {
-    const answer = await run(method, path + end);
-    if (answer.ok) say(done);
-    return answer;
-  };
+  const act = (method: 'POST' | 'DELETE', end: string) => run(method, path + end);
   const live = areas.find((area) => area.path === 'live' && area.roles.some((role) => me.roles.includes(role)));
   return (
     <div class="row actions">
@@ -118,7 +105,8 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           title={t.submitTitle(title)}
           action={t.submit}
           isPrimary
-          onConfirm={() => act('POST', `/submit?version=${version}`, t.submitted)}
+          onConfirm={() => act('POST', `/submit?version=${version}`)}
+          done={t.submitted}
         >
           <p>{t.submitHint(sale.items.length, unitsOf(sale))}</p>
         </Confirm>
@@ -140,10 +128,11 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           action={t.delete}
           isDangerous
           onConfirm={async () => {
-            const answer = await act('DELETE', '', t.deleted);
+            const answer = await act('DELETE', '');
             if (answer.ok) place.go([]);
             return answer;
           }}
+          done={t.deleted}
         >
           <p>{t.deleteHint}</p>
         </Confirm>
@@ -153,7 +142,8 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           title={t.withdrawTitle(title)}
           action={t.withdraw}
           isDangerous
-          onConfirm={() => act('POST', '/withdraw', t.withdrawn)}
+          onConfirm={() => act('POST', '/withdraw')}
+          done={t.withdrawn}
         >
           <Withdrawal saleId={sale.id} />
         </Confirm>

@@ -4,8 +4,8 @@ import { useState } from 'preact/hooks';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
-import { Field } from '../parts/field.js';
-import { say } from '../parts/notice.js';
+import { Field, Options } from '../parts/field.js';
+import { copy } from '../parts/notice.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { useSettingsTexts } from './settings.texts.js';
 
@@ -31,11 +31,7 @@ export function Rehearsal(): JSX.Element {
     <div class="form card">
       <Field label={t.sale}>
         <select value={sale} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
-          {sales.map(({ id, title, opensAt }) => (
-            <option key={id} value={id}>
-              {title} · {timeText(opensAt, language)}
-            </option>
-          ))}
+          <Options of={sales.map(({ id, title, opensAt }) => [id, `${title} · ${timeText(opensAt, language)}`])} />
         </select>
       </Field>
       <Field label={t.buyers}>
@@ -60,10 +56,7 @@ export function Rehearsal(): JSX.Element {
         ))}
       </code>
       <div class="row end">
-        <button
-          class="primary"
-          onClick={() => void navigator.clipboard.writeText(parts.join(' ')).then(() => say(t.copied))}
-        >
+        <button class="primary" onClick={() => copy(parts.join(' '), t.copied)}>
           {t.copy}
         </button>
       </div>

@@ -12,7 +12,7 @@ import { useAnswer } from '../parts/answer.js';
 import { Fault } from '../parts/fault.js';
 import { Field } from '../parts/field.js';
 import { useKeys } from '../parts/keys.js';
-import { say } from '../parts/notice.js';
+import { copy } from '../parts/notice.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { answerFor, answerWithoutOrder, type Reader } from './answer.texts.js';
 import type { Person } from './find-persons.js';
@@ -130,11 +130,7 @@ function AnswerBox({
   const language = chosen ?? reader.language;
   const other = language === 'en' ? 'zh-CN' : 'en';
   const text = write(language);
-  const copy = async (): Promise<void> => {
-    await navigator.clipboard.writeText(text);
-    say(t.copied);
-  };
-  useKeys(hasKey ? { c: { does: t.copyKey, press: () => void copy() } } : {});
+  useKeys(hasKey ? { c: { does: t.copyKey, press: () => copy(text, t.copied) } } : {});
   return (
     <div class="answer">
       <b>{t.answer}</b>
@@ -142,7 +138,7 @@ function AnswerBox({
         {text}
       </p>
       <div class="row">
-        <button class="primary copy" onClick={() => void copy()}>
+        <button class="primary copy" onClick={() => copy(text, t.copied)}>
           {t.copy}
         </button>
         <button class="link" onClick={() => setChosen(other)}>

@@ -1,6 +1,6 @@
 import { currencyDecimals } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
-import { Field as Labelled } from '../../parts/field.js';
+import { Field as Labelled, Options } from '../../parts/field.js';
 import { fields, type Field } from '../../spreadsheet/columns.js';
 import { encodings, type Encoding, type Sheet } from '../../spreadsheet/sheet.js';
 import { withColumn, withSheet, type Assortment, type OpenedFile } from './assortment.js';
@@ -92,11 +92,7 @@ function FileSettings({ assortment, onChange, onEncoding }: Props): JSX.Element 
             value={sheet}
             onChange={(event) => onChange(withSheet(assortment, Number(event.currentTarget.value)))}
           >
-            {book.sheets.map(({ name }, at) => (
-              <option key={name} value={at}>
-                {name}
-              </option>
-            ))}
+            <Options of={book.sheets.map(({ name }, at) => [at, name])} />
           </select>
         </Labelled>
       )}
@@ -107,11 +103,7 @@ function FileSettings({ assortment, onChange, onEncoding }: Props): JSX.Element 
             onChange({ ...assortment, file: { ...file, header: { ...header, at: Number(value) } } })
           }
         >
-          {book.sheets[sheet]!.rows.slice(0, rowsAboveMax).map(({ number }, at) => (
-            <option key={number} value={at}>
-              {number}
-            </option>
-          ))}
+          <Options of={book.sheets[sheet]!.rows.slice(0, rowsAboveMax).map(({ number }, at) => [at, number])} />
         </select>
       </Labelled>
       {book.encoding && book.encoding !== 'utf-8' && onEncoding && (
@@ -155,11 +147,7 @@ function Preview({ sheet, file: { header }, onField }: PreviewProps): JSX.Elemen
                   onChange={(event) => onField(column, event.currentTarget.value as Field | '')}
                 >
                   <option value="">{t.notUsed}</option>
-                  {fields.map((field) => (
-                    <option key={field} value={field}>
-                      {t.fields[field]}
-                    </option>
-                  ))}
+                  <Options of={fields.map((field) => [field, t.fields[field]])} />
                 </select>
                 <span>{nameOf(column)}</span>
               </th>

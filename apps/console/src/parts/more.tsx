@@ -1,0 +1,11 @@
+import type { JSX } from 'preact';
+import { usePartsTexts } from './parts.texts.js';
+
+/** The button below a list that shows further rows. */
+export function More({ onClick }: { onClick: () => void }): JSX.Element {
+  return (
+    <button class="more" onClick={onClick}>
+      {usePartsTexts().more}
+    </button>
+  );
+}
