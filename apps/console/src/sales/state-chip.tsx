@@ -18,5 +18,5 @@ const looks: Record<SaleState, 'good' | 'warn' | 'bad' | 'muted'> = {
 
 export function StateChip({ state }: { state: SaleState }): JSX.Element {
   const t = useSalesTexts();
-  return <span class={`chip is-${looks[state]}`}>{t.states[state]}</span>;
+  return <span class={`chip ${looks[state]}`}>{t.states[state]}</span>;
 }
