@@ -123,7 +123,7 @@ export class OrderAnnouncer {
       ({ saleId }) => saleId,
     );
     const bodies = [...sales].flatMap(([saleId, group]) =>
-      chunks(group).map((chunk) => ({ saleId, orders: chunk.map(notice) })),
+      chunks(group).map((chunk) => ({ saleId, orders: chunk.map((order) => notice(order)) })),
     );
     if (bodies.length > 0) await this.outbox.add(tx, 'order.changed', bodies);
   }

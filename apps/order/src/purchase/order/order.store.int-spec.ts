@@ -66,6 +66,15 @@ describe.each(Object.entries(steps))('%s', (_, { from, take }) => {
   });
 });
 
+it('announces orders that are refunded together without an earlier refund', async () => {
+  const own = await at.sale();
+  const rids = (await at.place(own, [at.reservation(own), at.reservation(own)])).map(({ rid }) => rid);
+  await at.tx((tx) => at.arbiter.markPaid(tx, own, rids));
+  await at.tx((tx) => at.orders.startRefunding(tx, own, rids, 'sale-withdrawn'));
+  const notices = (await at.messages('order.changed', own)).flatMap(({ orders }) => orders);
+  expect(notices.map(({ returnedBefore }) => returnedBefore)).toEqual([undefined, undefined]);
+});
+
 it('are so many that Postgres counts their values often, so it reads few of them', async () => {
   const busy = await at.sale({ items: [{ quota: 300 }] });
   await at.place(
