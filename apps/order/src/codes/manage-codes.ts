@@ -1,13 +1,14 @@
 import { createHash } from 'node:crypto';
 import {
-  merchantOf,
   accept,
   codeText,
+  merchantOf,
   refuse,
+  type Actor,
+  type Answer,
   type Ask,
   type Outcome,
   type Refusal,
-  type View,
 } from '@floodgate/contracts';
 import { Answers, Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Controller, Injectable } from '@nestjs/common';
@@ -22,7 +23,7 @@ import { CodeReader } from './code-reader.js';
 import { CodeOwnerStore, type OwnedCode } from './code-owner.store.js';
 import { CodeFinder } from './till/code-finder.js';
 
-/** The stores for reading an order's codes. */
+/** Finds the codes of an order, and records their use. */
 @Injectable()
 export class OrderCodes {
   constructor(
@@ -30,6 +31,7 @@ export class OrderCodes {
     readonly reader: CodeReader,
     readonly sales: SaleStore,
     readonly finder: CodeFinder,
+    private readonly acts: AdminActs,
   ) {}
 
   /** Finds the order's codes with these texts. All must be valid; a repeated code counts once. */
@@ -58,6 +60,12 @@ export class OrderCodes {
         })
       : { picked: known, owned };
   }
+
+  /** Records who has redeemed codes of an order: in the history of its codes, and in the audit log. */
+  async noteRedeemed(tx: Transaction, { accountId }: Actor, rid: string, codeIds: readonly number[]): Promise<void> {
+    await this.owners.record(tx, 'redeemed', { actor: accountId, owner: rid, codeIds });
+    await this.acts.note(tx, { accountId, action: 'redeem-codes', subject: rid, after: { redeemed: codeIds.length } });
+  }
 }
 
 /**
@@ -79,31 +87,17 @@ export class ManageCodes {
    * longer valid.
    */
   @Answers('redeem-codes')
-  async redeem({ actor, rid, codes }: Ask<'redeem-codes'>): Promise<Outcome<View.RedemptionView>> {
+  async redeem({ actor, rid, codes }: Ask<'redeem-codes'>): Promise<Answer<'redeem-codes'>> {
     return this.withOrder(rid, async (tx, order) => {
       const sale = await this.codes.sales.read(tx, order.saleId);
       if (sale?.merchantId !== merchantOf(actor)) return notFound();
       const found = await this.codes.pick(tx, order, codes);
       if ('ok' in found) return found;
-      await this.codes.owners.redeem(
-        tx,
-        found.picked.map(({ codeId }) => codeId),
-      );
-      await this.codes.owners.record(tx, 'redeemed', {
-        actor: actor.accountId,
-        owner: rid,
-        codeIds: found.picked.map(({ codeId }) => codeId),
-      });
-      await this.acts.note(tx, {
-        accountId: actor.accountId,
-        action: 'redeem-codes',
-        subject: rid,
-        reason: null,
-        before: null,
-        after: { redeemed: found.picked.length },
-      });
-      const left = found.owned.filter(({ state }) => state === 'ISSUED').length - found.picked.length;
-      return accept({ orderId: rid, redeemed: found.picked.length, left, redeemedAt: isoTime(sale.readAtMs) });
+      const codeIds = found.picked.map(({ codeId }) => codeId);
+      await this.codes.owners.redeem(tx, codeIds);
+      await this.codes.noteRedeemed(tx, actor, rid, codeIds);
+      const left = found.owned.filter(({ state }) => state === 'ISSUED').length - codeIds.length;
+      return accept({ orderId: rid, redeemed: codeIds.length, left, redeemedAt: isoTime(sale.readAtMs) });
     });
   }
 
@@ -112,13 +106,7 @@ export class ManageCodes {
    * too few.
    */
   @Answers('reissue-codes')
-  async reissue({
-    actor,
-    rid,
-    key,
-    codes,
-    reason,
-  }: Ask<'reissue-codes'>): Promise<Outcome<{ replayed: boolean; reissued: View.ReissueView }>> {
+  async reissue({ actor, rid, key, codes, reason }: Ask<'reissue-codes'>): Promise<Answer<'reissue-codes'>> {
     const scope: KeyScope = { accountId: actor.accountId, route: 'reissue-codes', subject: rid, key };
     // Store only a digest of the request: the idempotency record must not show the codes.
     const fingerprint = createHash('sha256')
@@ -156,14 +144,8 @@ export class ManageCodes {
     const old = found.picked.map(({ codeId }) => codeId);
     await this.codes.owners.burn(tx, old);
     await this.codes.owners.record(tx, 'reissued', { actor, owner: order.rid, reason, codeIds: [...old, ...taken] });
-    await this.acts.note(tx, {
-      accountId: actor,
-      action: 'reissue-codes',
-      subject: order.rid,
-      reason,
-      before: null,
-      after: { replaced: old.length },
-    });
+    const after = { replaced: old.length };
+    await this.acts.note(tx, { accountId: actor, action: 'reissue-codes', subject: order.rid, reason, after });
     return old.length;
   }
 

@@ -64,7 +64,7 @@ export class HandOverOrder {
     await this.shipments.add(tx, saleId, [rid]);
     await this.announcer.sync(tx, [handedOver!]);
     await this.announcer.tell(tx, [handedOver!], undefined, { handedOver: true });
-    const act = { accountId, action: 'hand-over-order', subject: rid, reason: null };
+    const act = { accountId, action: 'hand-over-order', subject: rid };
     await this.acts.note(tx, { ...act, before: { state }, after: { state: 'FULFILLED' } });
     return handedOver!;
   }

@@ -31,7 +31,6 @@ export class CodePolicy {
         accountId: actor.accountId,
         action: 'set-code-policy',
         subject: itemId,
-        reason: null,
         before: { onRefund: before.onRefund },
         after: { onRefund },
       });

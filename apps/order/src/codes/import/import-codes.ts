@@ -42,8 +42,6 @@ export class ImportCodes {
           accountId: actor.accountId,
           action: 'import-codes',
           subject: itemId,
-          reason: null,
-          before: null,
           after: { saleId, importId, firstChunk: { added: result.added, duplicates: result.duplicates } },
         });
       return result;

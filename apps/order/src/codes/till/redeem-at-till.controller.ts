@@ -10,7 +10,6 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { AdminActs } from '../../audit-log/admin-acts.js';
 import { OrderListStore } from '../../purchase/order/order-list.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
@@ -30,7 +29,6 @@ export class RedeemAtTillController {
     private readonly orders: OrderStore,
     private readonly lists: OrderListStore,
     private readonly codes: OrderCodes,
-    private readonly acts: AdminActs,
   ) {}
 
   /** Redeems all of these codes, or none: then `errors` names the code. Refusals: NOT_FOUND, INVALID_TRANSITION. */
@@ -39,16 +37,10 @@ export class RedeemAtTillController {
     return this.database.transaction(async (tx) => {
       const picked = await this.pick(tx, merchantOf(actor), codes);
       if ('ok' in picked) return picked;
-      await this.codes.owners.redeem(
-        tx,
-        picked.map(({ code }) => code.codeId),
-      );
-      for (const [owner, ofOrder] of Map.groupBy(picked, ({ order }) => order.rid)) {
-        const codeIds = [...new Set(ofOrder.map(({ code }) => code.codeId))];
-        await this.codes.owners.record(tx, 'redeemed', { actor: actor.accountId, owner, codeIds });
-        const act = { accountId: actor.accountId, action: 'redeem-codes', subject: owner, reason: null, before: null };
-        await this.acts.note(tx, { ...act, after: { redeemed: codeIds.length } });
-      }
+      const codeIdsOf = (some: readonly PickedCode[]) => [...new Set(some.map(({ code }) => code.codeId))];
+      await this.codes.owners.redeem(tx, codeIdsOf(picked));
+      for (const [owner, ofOrder] of Map.groupBy(picked, ({ order }) => order.rid))
+        await this.codes.noteRedeemed(tx, actor, owner, codeIdsOf(ofOrder));
       return accept(await this.view(tx, picked));
     });
   }
@@ -80,11 +72,9 @@ export class RedeemAtTillController {
   }
 
   private async view(tx: Transaction, picked: readonly PickedCode[]): Promise<View.TillRedemptionView> {
-    const facts = await this.lists.itemFacts(
-      picked.map(({ order }) => order),
-      tx,
-    );
-    const sale = await this.codes.sales.read(tx, picked[0]!.order.saleId);
+    const orders = picked.map(({ order }) => order);
+    const facts = await this.lists.itemFacts(orders, tx);
+    const sale = await this.codes.sales.read(tx, orders[0]!.saleId);
     return {
       redeemedAt: isoTime(sale!.readAtMs),
       codes: picked.map(({ order, code: { itemId } }) => {

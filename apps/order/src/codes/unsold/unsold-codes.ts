@@ -81,7 +81,7 @@ export class UnsoldCodes {
     after: Record<string, unknown>,
   ): Promise<void> {
     if (part > 0) return;
-    await this.acts.note(tx, { accountId: actor.accountId, action, subject, reason: null, before: null, after });
+    await this.acts.note(tx, { accountId: actor.accountId, action, subject, after });
   }
 
   /**

@@ -66,7 +66,8 @@ export class DeadLetterDesk {
         return refuse('UNAVAILABLE', 'the broker did not take the message; try again');
       }
       await this.letters.settle(tx, id, 'replayed', actor, null);
-      await this.noteAct(tx, letter, { state: 'replayed' }, actor, 'replay-dead-letter', null);
+      const change = changeOf(letter, { state: 'replayed' });
+      await this.acts.note(tx, { accountId: actor, action: 'replay-dead-letter', ...change });
       this.log.info({ letter: id, queue: letter.queue, actor: hashForLog(actor) }, 'a dead letter was sent again');
       return accept({ id, dryRun: false, outcome: 'republished' });
     });
@@ -88,7 +89,8 @@ export class DeadLetterDesk {
     return this.decide(id, async (tx, letter) => {
       if (letter.state !== 'waiting') return accept(viewOf(letter));
       const closed = await this.giveUp(tx, letter, actor, reason);
-      await this.noteAct(tx, letter, { state: 'discarded', closed }, actor, 'discard-dead-letter', reason);
+      const change = changeOf(letter, { state: 'discarded', closed });
+      await this.acts.note(tx, { accountId: actor, action: 'discard-dead-letter', reason, ...change });
       return accept({ ...viewOf(letter), state: 'discarded' as const });
     });
   }
@@ -109,24 +111,6 @@ export class DeadLetterDesk {
     return closed;
   }
 
-  private noteAct(
-    tx: Transaction,
-    { id, state, queue }: LetterRow,
-    after: Record<string, unknown>,
-    accountId: string,
-    action: string,
-    reason: string | null,
-  ): Promise<void> {
-    return this.acts.note(tx, {
-      accountId,
-      action,
-      subject: id,
-      reason,
-      before: { state, queue },
-      after: { queue, ...after },
-    });
-  }
-
   private decide<T>(
     id: string,
     decision: (tx: Transaction, letter: LetterRow) => Promise<Outcome<T>>,
@@ -139,6 +123,13 @@ export class DeadLetterDesk {
 }
 
 export const replayable = (letter: LetterRow) => ({ ...letter, occurredAtMs: letter.occurredAt.getTime() });
+
+/** A decision about a letter, for the audit log. */
+const changeOf = ({ id, state, queue }: LetterRow, after: Record<string, unknown>) => ({
+  subject: id,
+  before: { state, queue },
+  after: { queue, ...after },
+});
 
 const viewOf = (row: LetterRow): View.DeadLetterView => ({
   id: row.id,

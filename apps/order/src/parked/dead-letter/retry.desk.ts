@@ -70,7 +70,6 @@ export class RetryDesk {
           accountId: actor,
           action: 'replay-dead-letter',
           subject: id,
-          reason: null,
           before: { state: 'retrying' },
           after: { state: 'replayed', messages: sent },
         }),

@@ -54,12 +54,17 @@ export class LetterGroupDesk {
         });
       if (!isNew) return accept(run);
       if (action === 'replay') await this.groups.prolong(tx, group, parkedMaxMinutes);
-      await this.note(tx, actor, `${action}-dead-letters`, group, reason, { letters });
+      const after = { error: group.cause, letters };
+      await this.acts.note(tx, { accountId, action: `${action}-dead-letters`, subject: group.queue, reason, after });
       return accept(run);
     });
   }
 
-  async prolong(actor: Actor, named: Named, minutes: number): Promise<Outcome<{ letters: number; closesAt: string }>> {
+  async prolong(
+    { accountId }: Actor,
+    named: Named,
+    minutes: number,
+  ): Promise<Outcome<{ letters: number; closesAt: string }>> {
     return this.withGroup(named, async (tx, group) => {
       const { letters, closesAt } = await this.groups.prolong(tx, group, minutes);
       if (!closesAt)
@@ -67,7 +72,8 @@ export class LetterGroupDesk {
           state: 'waiting',
         });
       const value = { letters, closesAt: isoTime(closesAt.getTime()) };
-      await this.note(tx, actor, 'prolong-dead-letters', group, null, value);
+      const after = { error: group.cause, ...value };
+      await this.acts.note(tx, { accountId, action: 'prolong-dead-letters', subject: group.queue, after });
       return accept(value);
     });
   }
@@ -88,24 +94,6 @@ export class LetterGroupDesk {
   private async rehearse(group: GroupRow): Promise<string | null> {
     const [first] = await this.groups.next(group, 1);
     return first ? this.replays.rehearse(replayable(first)) : null;
-  }
-
-  private note(
-    tx: Transaction,
-    { accountId }: Actor,
-    action: string,
-    { queue, cause }: LetterGroup,
-    reason: string | null,
-    after: Record<string, unknown>,
-  ): Promise<void> {
-    return this.acts.note(tx, {
-      accountId,
-      action,
-      subject: queue,
-      reason,
-      before: null,
-      after: { error: cause, ...after },
-    });
   }
 }
 

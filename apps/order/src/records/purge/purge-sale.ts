@@ -47,21 +47,12 @@ export class PurgeSale {
       const begun = await this.purges.find(tx, saleId);
       if (begun) return proof && !hasChain(proof, begun.chain) ? refused('other-export') : accept(begun);
       if (!sale) return refuse('NOT_FOUND', 'There is no such sale, or it was never approved.');
-      let made: Certificate | null = null;
-      const certify = async () => (made ??= (await this.exporter.certify(tx, saleId))!);
       const underWay = await this.purges.underWay(tx, saleId);
       if (underWay) return refused(underWay);
-      if (!proof || !proves(proof, await certify())) return refused('other-export');
-      const { entries, head } = (await certify()).chain;
-      const purge = await this.purges.add(tx, saleId, { entries, head });
-      await this.acts.note(tx, {
-        accountId: actor.accountId,
-        action: 'purge',
-        subject: saleId,
-        reason: null,
-        before: null,
-        after: { chain: purge.chain },
-      });
+      if (!proof || !proves(proof, (await this.exporter.certify(tx, saleId))!)) return refused('other-export');
+      const purge = await this.purges.add(tx, saleId, proof.chain);
+      const after = { chain: purge.chain };
+      await this.acts.note(tx, { accountId: actor.accountId, action: 'purge', subject: saleId, after });
       return accept(purge);
     });
   }

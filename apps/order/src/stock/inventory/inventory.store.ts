@@ -159,7 +159,6 @@ export class InventoryStore {
         accountId: actor,
         action: 'set-inventory',
         subject: skuId,
-        reason: null,
         before: unitsBefore === null ? null : { units: unitsBefore },
         after: { units },
       });
