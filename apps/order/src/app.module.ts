@@ -50,7 +50,6 @@ import { OrderListStore } from './purchase/order/order-list.store.js';
 import { OrderAnnouncer } from './purchase/order/order.announcer.js';
 import { OrderController } from './purchase/order/order.controller.js';
 import { OrderStore } from './purchase/order/order.store.js';
-import { VoucherOrders } from './purchase/order/voucher-orders.js';
 import { AccountUsageStore } from './purchase/place-order/account-usage.store.js';
 import { Arbiter } from './purchase/place-order/arbiter.js';
 import { CheckInventory } from './purchase/place-order/check-inventory.js';
@@ -60,7 +59,6 @@ import { PlaceOrderConsumer } from './purchase/place-order/place-order.consumer.
 import { PurchaseSaga } from './purchase/place-order/purchase.saga.js';
 import { WriteOff } from './purchase/place-order/write-off.js';
 import { SetReference } from './purchase/reference/set-reference.js';
-import { ForgetWishesConsumer } from './purchase/wish/forget-wishes.consumer.js';
 import { ServeWishes } from './purchase/wish/serve-wishes.js';
 import { SessionBuyersController } from './purchase/sessions/session-buyers.controller.js';
 import { WishController } from './purchase/wish/wish.controller.js';
@@ -104,7 +102,6 @@ const controllers = [
   SetReference,
   WishController,
   SessionBuyersController,
-  ForgetWishesConsumer,
   InventoryController,
   StockChangeController,
   CancelController,
@@ -127,7 +124,6 @@ const providers = [
   OrderStore,
   OrderListStore,
   OrderAnnouncer,
-  VoucherOrders,
   AccountUsageStore,
   HoldStock,
   CheckInventory,

@@ -8,7 +8,6 @@ import { ParkedOrders } from './dead-letter/parked-orders.js';
 import { ReplayRehearsal } from './dead-letter/replay-rehearsal.js';
 import { RetryDesk } from './dead-letter/retry.desk.js';
 import { LetterGroupController } from './letter-group/letter-group.controller.js';
-import { LetterGroupDesk } from './letter-group/letter-group.desk.js';
 import { LetterGroupStore } from './letter-group/letter-group.store.js';
 import { LetterRunStore } from './letter-group/letter-run.store.js';
 import { LetterRunsJob } from './letter-group/letter-runs.job.js';
@@ -29,7 +28,6 @@ export const parkedParts = {
     DeadLetterTimer,
     LetterReplayer,
     LetterGroupStore,
-    LetterGroupDesk,
     LetterRunStore,
     LetterRunsJob,
     StuckSagaStore,

@@ -4,7 +4,6 @@ import { WaitingLineConsumer } from './waiting-line/waiting-line.consumer.js';
 import { WaitingLineStore } from './waiting-line/waiting-line.store.js';
 import { DescribeOrdersController } from './documents/describe-orders.controller.js';
 import { OrderDocumentStore } from './documents/order-document.store.js';
-import { SoldOrderStore } from './documents/sold-order.store.js';
 import { SoldOrdersController } from './documents/sold-orders.controller.js';
 import { PersonController } from './person/person.controller.js';
 import { PersonStore } from './person/person.store.js';
@@ -48,7 +47,6 @@ export const recordParts = {
     ArchiveJob,
     WaitingLineStore,
     OrderDocumentStore,
-    SoldOrderStore,
     PersonStore,
     SealStore,
     SealTimer,

@@ -43,7 +43,7 @@ export class CheckStockController {
   }
 
   private async copyOf(saleId: string): Promise<StockCheck['copy']> {
-    const sale = await this.sales.read(this.database, saleId);
+    const sale = await this.sales.find(saleId);
     if (!sale) return null;
     const items = await this.database.query<NonNullable<StockCheck['copy']>['items'][number]>(
       `SELECT item_id AS "itemId", max(per_account) AS "perAccount", sum(allotment)::int AS allotment, sum(free)::int AS free FROM (

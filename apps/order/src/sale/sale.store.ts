@@ -1,12 +1,16 @@
 import {
   laterWaves,
+  maySeeSale,
+  refuse,
   unitsOfWaves,
+  type Actor,
   type LaneLoad,
   type MessageBody,
+  type Refusal,
   type SaleDocument,
   type StoredSaleState,
 } from '@floodgate/contracts';
-import type { Database, Transaction } from '@floodgate/platform';
+import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { lockStock } from '../stock/ledger/lane-stock.js';
 import { withVersion, type SaleVersion } from './sale-versions.js';
@@ -61,9 +65,14 @@ export class SaleMissingError extends Error {
   }
 }
 
+export const noSuchSale = (): Refusal =>
+  refuse('NOT_FOUND', 'The sale does not exist, was never approved, or its records were deleted.');
+
 /** Copies of approved sales, and their lanes. */
 @Injectable()
 export class SaleStore {
+  constructor(private readonly database: Database) {}
+
   /** Null if this service does not have the sale yet. */
   async read(from: Transaction | Database, saleId: string): Promise<SaleCopy | null> {
     const rows = await from.query<SaleCopy>({
@@ -72,6 +81,12 @@ export class SaleStore {
       values: [saleId],
     });
     return rows[0] ?? null;
+  }
+
+  /** Reads a sale outside of a transaction. With `actor`, another merchant's sale is null too. */
+  async find(saleId: string, actor?: Actor): Promise<SaleCopy | null> {
+    const sale = await this.read(this.database, saleId);
+    return sale && (!actor || maySeeSale(actor, sale)) ? sale : null;
   }
 
   /**

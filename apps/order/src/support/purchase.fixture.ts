@@ -67,7 +67,7 @@ export class PurchaseFixture {
     await dataSource.destroy();
     const database = new Database(options);
     const [sales, orders, ledger, inventory] = [
-      new SaleStore(),
+      new SaleStore(database),
       new OrderStore(database, new OrderAnnouncer(new Outbox())),
       new LedgerStore(),
       new InventoryStore(

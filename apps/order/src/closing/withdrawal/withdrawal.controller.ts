@@ -1,22 +1,20 @@
-import { accept, maySeeSale, refuse, type Answer, type Ask } from '@floodgate/contracts';
-import { Answers, Database } from '@floodgate/platform';
+import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { SaleStore } from '../../sale/sale.store.js';
+import { noSuchSale, SaleStore } from '../../sale/sale.store.js';
 import { WithdrawalStore } from './withdrawal.store.js';
 
 @Controller()
 export class WithdrawalController {
   constructor(
-    private readonly database: Database,
     private readonly sales: SaleStore,
     private readonly withdrawals: WithdrawalStore,
   ) {}
 
   @Answers('get-withdrawal')
   async progress({ actor, saleId, withdrawn = false }: Ask<'get-withdrawal'>): Promise<Answer<'get-withdrawal'>> {
-    const sale = await this.sales.read(this.database, saleId);
-    if (!sale || !maySeeSale(actor, sale))
-      return refuse('NOT_FOUND', 'The sale does not exist, was never approved, or its records were deleted.');
+    const sale = await this.sales.find(saleId, actor);
+    if (!sale) return noSuchSale();
     const isKnown = sale.state === 'WITHDRAWN';
     if (!isKnown && !withdrawn)
       return refuse('INVALID_TRANSITION', 'This sale is not withdrawn.', { state: sale.state });

@@ -1,30 +1,61 @@
-import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
-import { Answers } from '@floodgate/platform';
+import {
+  accept,
+  refuse,
+  refuseCursor,
+  type Actor,
+  type Answer,
+  type Ask,
+  type Outcome,
+  type View,
+} from '@floodgate/contracts';
+import { Answers, causeOf, Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { LetterGroupDesk } from './letter-group.desk.js';
-import { LetterRunStore } from './letter-run.store.js';
+import { AdminActs } from '../../audit-log/admin-acts.js';
+import { replayable } from '../dead-letter/dead-letter.desk.js';
+import { parkedMaxMinutes } from '../dead-letter/dead-letter.timer.js';
+import { ReplayRehearsal } from '../dead-letter/replay-rehearsal.js';
+import { LetterGroupStore, type GroupRow, type LetterGroup } from './letter-group.store.js';
+import { LetterRunStore, type WaitingRun } from './letter-run.store.js';
 
-/** Requests of the gateway for operators; the gateway has checked their role. */
+/** A rehearsal locks the lane of its orders. So a list with many groups has predictions only for those that fit into this time. */
+const rehearseWithinMs = 1_000;
+
+/** A group as an operator names it: with its cause, or with the complete error of a letter. */
+interface Named {
+  queue: string;
+  error: string;
+}
+
+/** The operators' actions on dead letters with the same cause. The gateway has checked their role. */
 @Controller()
 export class LetterGroupController {
   constructor(
-    private readonly desk: LetterGroupDesk,
+    private readonly database: Database,
+    private readonly groups: LetterGroupStore,
     private readonly runs: LetterRunStore,
+    private readonly replays: ReplayRehearsal,
+    private readonly acts: AdminActs,
   ) {}
 
   @Answers('list-dead-letter-groups')
-  list({ limit, cursor }: Ask<'list-dead-letter-groups'>): Promise<Answer<'list-dead-letter-groups'>> {
-    return this.desk.list(limit, cursor);
+  async list({ limit, cursor }: Ask<'list-dead-letter-groups'>): Promise<Answer<'list-dead-letter-groups'>> {
+    if (cursor !== null && !/^\d{1,15}$/.test(cursor)) return refuseCursor();
+    const rows = await this.groups.page(limit + 1, Number(cursor ?? 0));
+    const endMs = performance.now() + rehearseWithinMs;
+    const items: View.DeadLetterGroupView[] = [];
+    for (const row of rows.slice(0, limit))
+      items.push(viewOf(row, performance.now() < endMs ? await this.rehearse(row) : null));
+    return accept({ items, nextCursor: rows.length > limit ? String(rows[limit - 1]!.seq) : null });
   }
 
   @Answers('replay-dead-letter-group')
   replay({ actor, ...group }: Ask<'replay-dead-letter-group'>): Promise<Answer<'replay-dead-letter-group'>> {
-    return this.desk.start(actor, 'replay', group, null);
+    return this.start(actor, 'replay', group, null);
   }
 
   @Answers('discard-dead-letter-group')
   discard({ actor, reason, ...group }: Ask<'discard-dead-letter-group'>): Promise<Answer<'discard-dead-letter-group'>> {
-    return this.desk.start(actor, 'discard', group, reason);
+    return this.start(actor, 'discard', group, reason);
   }
 
   @Answers('get-dead-letter-run')
@@ -34,11 +65,71 @@ export class LetterGroupController {
   }
 
   @Answers('prolong-dead-letter-group')
-  prolong({
-    actor,
-    minutes,
-    ...group
-  }: Ask<'prolong-dead-letter-group'>): Promise<Answer<'prolong-dead-letter-group'>> {
-    return this.desk.prolong(actor, group, minutes);
+  prolong(ask: Ask<'prolong-dead-letter-group'>): Promise<Answer<'prolong-dead-letter-group'>> {
+    const { accountId } = ask.actor;
+    return this.withGroup(ask, async (tx, group) => {
+      const { letters, closesAt } = await this.groups.prolong(tx, group, ask.minutes);
+      if (!closesAt)
+        return refuse('INVALID_TRANSITION', 'No order waits for these dead letters, so they have no time limit.', {
+          state: 'waiting',
+        });
+      const value = { letters, closesAt: isoTime(closesAt.getTime()) };
+      const after = { error: group.cause, ...value };
+      await this.acts.note(tx, { accountId, action: 'prolong-dead-letters', subject: group.queue, after });
+      return accept(value);
+    });
+  }
+
+  /** Begins a replay or a discard. A replay also gives the orders of the group the usual time again. */
+  private async start(
+    { accountId }: Actor,
+    action: WaitingRun['action'],
+    named: Named,
+    reason: string | null,
+  ): Promise<Outcome<View.DeadLetterRunView>> {
+    return this.withGroup(named, async (tx, group, letters) => {
+      const { isNew, run } = await this.runs.add(tx, { ...group, action, accountId, reason, letters });
+      if (run.action !== action)
+        return refuse('INVALID_TRANSITION', `A ${run.action} of these dead letters is under way.`, {
+          state: run.action,
+        });
+      if (!isNew) return accept(run);
+      if (action === 'replay') await this.groups.prolong(tx, group, parkedMaxMinutes);
+      const after = { error: group.cause, letters };
+      await this.acts.note(tx, { accountId, action: `${action}-dead-letters`, subject: group.queue, reason, after });
+      return accept(run);
+    });
+  }
+
+  private async withGroup<T>(
+    { queue, error }: Named,
+    work: (tx: Transaction, group: LetterGroup, letters: number) => Promise<Outcome<T>>,
+  ): Promise<Outcome<T>> {
+    const group = { queue, cause: causeOf(error) };
+    return this.database.transaction(async (tx) => {
+      const letters = await this.groups.count(tx, group);
+      return letters > 0
+        ? work(tx, group, letters)
+        : refuse('NOT_FOUND', 'No dead letter of this queue waits with this error.');
+    });
+  }
+
+  private async rehearse(group: GroupRow): Promise<string | null> {
+    const [first] = await this.groups.next(group, 1);
+    return first ? this.replays.rehearse(replayable(first)) : null;
   }
 }
+
+const viewOf = (
+  { queue, cause, letters, orders, since, closesAt, runId }: GroupRow,
+  replay: string | null,
+): View.DeadLetterGroupView => ({
+  queue,
+  error: cause,
+  letters,
+  orders,
+  since: isoTime(since.getTime()),
+  closesAt: closesAt && isoTime(closesAt.getTime()),
+  replay,
+  runId,
+});

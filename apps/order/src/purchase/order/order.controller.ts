@@ -1,6 +1,5 @@
 import {
   accept,
-  maySeeSale,
   refuse,
   refuseCursor,
   type Answer,
@@ -9,15 +8,16 @@ import {
   type Refusal,
   type ReservationView,
 } from '@floodgate/contracts';
-import { Answers, Database, isoTime } from '@floodgate/platform';
+import { Answers, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { CodeReader } from '../../codes/code-reader.js';
+import { VoucherItems } from '../../codes/voucher-items.js';
 import { SaleStore } from '../../sale/sale.store.js';
 import { OrderListStore, type ExplainedEntry } from './order-list.store.js';
 import { OrderStore } from './order.store.js';
 import type { OrderRow } from './order.row.js';
 import { isSold, publicState } from './order.transitions.js';
 import { reservationView, withCodes } from './order.views.js';
-import { VoucherOrders } from './voucher-orders.js';
 
 const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');
 
@@ -28,8 +28,8 @@ export class OrderController {
     private readonly orders: OrderStore,
     private readonly lists: OrderListStore,
     private readonly sales: SaleStore,
-    private readonly database: Database,
-    private readonly vouchers: VoucherOrders,
+    private readonly vouchers: VoucherItems,
+    private readonly codes: CodeReader,
   ) {}
 
   @Answers('get-reservation')
@@ -45,13 +45,8 @@ export class OrderController {
   }
 
   @Answers('list-reservations')
-  async listReservations({
-    accountId,
-    saleId,
-    limit,
-    cursor,
-  }: Ask<'list-reservations'>): Promise<Answer<'list-reservations'>> {
-    const page = await this.lists.ofAccount(accountId, saleId, { limit, cursor });
+  async listReservations(ask: Ask<'list-reservations'>): Promise<Answer<'list-reservations'>> {
+    const page = await this.lists.ofAccount(ask.accountId, ask.saleId, ask);
     if (page === 'invalid-cursor') return refuseCursor();
     return accept({ items: await this.reservationViews(page.orders), nextCursor: page.nextCursor });
   }
@@ -61,8 +56,7 @@ export class OrderController {
     const order = await this.orders.find(rid, accountId);
     if (!order) return notFound();
     const view = (await this.lists.views([order]))[0]!;
-    const codes = await this.vouchers.codesOf(order);
-    return accept(codes ? withCodes(view, codes) : view);
+    return accept(order.state === 'FULFILLED' ? withCodes(view, await this.codes.codesOf(rid)) : view);
   }
 
   @Answers('list-orders')
@@ -74,8 +68,7 @@ export class OrderController {
 
   @Answers('list-sale-orders')
   async listSaleOrders({ actor, saleId, ...query }: Ask<'list-sale-orders'>): Promise<Answer<'list-sale-orders'>> {
-    const sale = await this.sales.read(this.database, saleId);
-    if (!sale || !maySeeSale(actor, sale)) return refuse('NOT_FOUND', 'There is no such sale.');
+    if (!(await this.sales.find(saleId, actor))) return refuse('NOT_FOUND', 'There is no such sale.');
     const page = await this.lists.ofSale(saleId, query);
     if (page === 'invalid-cursor') return refuseCursor();
     const views = await this.lists.views(page.orders);
@@ -101,7 +94,7 @@ export class OrderController {
     const later = await this.lists.later(orders.filter(mayChangeLater));
     return Promise.all(
       orders.map(async (order) => ({
-        ...reservationView(order, await this.vouchers.itemsOf(order)),
+        ...reservationView(order, await this.vouchers.ofSale(order.saleId)),
         ...later.get(order.rid),
       })),
     );

@@ -1,13 +1,13 @@
 import { merchantOf, accept, refuse, type Actor, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { VoucherItems } from '../../codes/voucher-items.js';
 import { SaleStore } from '../../sale/sale.store.js';
 import { OrderAnnouncer } from '../order/order.announcer.js';
 import { orderColumns, type OrderRow } from '../order/order.row.js';
 import { OrderStore } from '../order/order.store.js';
 import { publicState } from '../order/order.transitions.js';
 import { reservationView } from '../order/order.views.js';
-import { VoucherOrders } from '../order/voucher-orders.js';
 
 /** Stores a shop's own reference with an order. The buyer and the merchant of the sale may do this. */
 @Controller()
@@ -16,7 +16,7 @@ export class SetReference {
     private readonly database: Database,
     private readonly orders: OrderStore,
     private readonly sales: SaleStore,
-    private readonly vouchers: VoucherOrders,
+    private readonly vouchers: VoucherItems,
     private readonly announcer: OrderAnnouncer,
   ) {}
 
@@ -34,7 +34,7 @@ export class SetReference {
     });
     // A closed order never changes, so it gets no reference.
     return changed
-      ? accept(reservationView(changed, await this.vouchers.itemsOf(changed)))
+      ? accept(reservationView(changed, await this.vouchers.ofSale(changed.saleId)))
       : refuse('INVALID_TRANSITION', 'A released reservation gets no reference.', {
           state: publicState('CLOSED', order.payBy),
         });
@@ -43,6 +43,6 @@ export class SetReference {
   private async mayRefer(actor: Actor, order: OrderRow): Promise<boolean> {
     if (actor.roles.includes('buyer') && order.accountId === actor.accountId) return true;
     if (!actor.roles.includes('merchant')) return false;
-    return (await this.sales.read(this.database, order.saleId))?.merchantId === merchantOf(actor);
+    return (await this.sales.find(order.saleId))?.merchantId === merchantOf(actor);
   }
 }

@@ -7,7 +7,7 @@ import {
   type Refusal,
   type WishView,
 } from '@floodgate/contracts';
-import { Answers, Database, isoTime, type Transaction } from '@floodgate/platform';
+import { Answers, Consume, Database, isoTime, type DeliveryOf, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleStore, type SaleCopy } from '../../sale/sale.store.js';
 import { OrderStore } from '../order/order.store.js';
@@ -56,6 +56,13 @@ export class WishController {
   async remove({ saleId, accountId }: Ask<'remove-wish'>): Promise<Answer<'remove-wish'>> {
     await this.wishes.withdraw(this.database, saleId, accountId);
     return accept(null);
+  }
+
+  /** Removes the wishes of accounts that were put on the block list, because blocked accounts may not buy. */
+  @Consume('order.forget-wishes')
+  async forget([message]: DeliveryOf<'order.forget-wishes'>[]): Promise<void> {
+    const blocked = message!.body.entries.filter((entry) => entry.blocked).map(({ accountId }) => accountId);
+    if (blocked.length > 0) await this.wishes.withdrawAll(this.database, blocked);
   }
 
   private async refusal(tx: Transaction, sale: SaleCopy, wish: NewWish): Promise<Refusal | null> {

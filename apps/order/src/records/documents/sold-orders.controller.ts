@@ -1,43 +1,82 @@
-import type { Answer, Ask } from '@floodgate/contracts';
-import { Answers } from '@floodgate/platform';
+import {
+  personOf,
+  soldPartSql,
+  soldSumSql,
+  type Answer,
+  type Ask,
+  type SoldOrder,
+  type SoldSale,
+  type SoldSum,
+} from '@floodgate/contracts';
+import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderDocumentStore } from './order-document.store.js';
-import { nextOrder, nextSale, SoldOrderStore } from './sold-order.store.js';
 
-/** Answers the fulfilment service, which has a list of all paid orders and compares it with the orders here. */
+const salesMax = 500;
+const ordersMax = 1_000;
+
+const soldStateSql = `CASE WHEN o.state = 'CLOSED' THEN 'RELEASED' ELSE o.state END`;
+const salesSql = `SELECT sale_id AS "saleId", merchant_id AS "merchantId", archived_at IS NOT NULL AS "isArchived" FROM sale s`;
+
+/**
+ * Answers the fulfilment service, which has a list of all paid orders and compares it with the orders here. Every
+ * statement uses the key of a table, because `orders` has no index for lists.
+ */
 @Controller()
 export class SoldOrdersController {
   constructor(
-    private readonly orders: SoldOrderStore,
+    private readonly database: Database,
     private readonly documents: OrderDocumentStore,
   ) {}
 
+  /** The newest orders of an account, or the order of a payment. */
   @Answers('find-paid-orders')
   async find({ text }: Ask<'find-paid-orders'>): Promise<Answer<'find-paid-orders'>> {
-    return { rids: await this.orders.find(text) };
+    const rows = await this.database.query<{ rid: string }>(
+      `SELECT rid FROM payment WHERE payment_id = $1
+       UNION (SELECT rid FROM orders WHERE account_id = ANY ($2::text[]) AND paid_at IS NOT NULL ORDER BY created_at DESC LIMIT ${ordersMax})`,
+      [text, [text, personOf(text)]],
+    );
+    return { rids: rows.map(({ rid }) => rid) };
   }
 
+  /** Sales that have opened. Without `archived`, an index finds the few that are still in Redis. */
   @Answers('list-sold-sales')
   async sales({ archived, after }: Ask<'list-sold-sales'>): Promise<Answer<'list-sold-sales'>> {
-    const sales = await this.orders.sales(archived, after);
-    return { sales, next: nextSale(sales) };
+    const sales = await this.database.query<SoldSale>(
+      `${salesSql} WHERE sale_id > $1 AND opens_at_ms <= extract(epoch FROM clock_timestamp()) * 1000
+       ${archived ? '' : 'AND archived_at IS NULL'}
+         AND NOT EXISTS (SELECT FROM sale_purge p WHERE p.sale_id = s.sale_id) ORDER BY sale_id LIMIT ${salesMax}`,
+      [after],
+    );
+    return { sales, next: sales.length < salesMax ? null : sales.at(-1)!.saleId };
   }
 
   @Answers('find-sold-sales')
   async findSales({ saleIds }: Ask<'find-sold-sales'>): Promise<Answer<'find-sold-sales'>> {
     const purged = await this.documents.purgedOf(saleIds);
-    const sales = await this.orders.salesOf(saleIds);
+    const sales = await this.database.query<SoldSale>(`${salesSql} WHERE sale_id = ANY ($1::text[])`, [saleIds]);
     return { sales: sales.filter(({ saleId }) => !purged.has(saleId)), purged: [...purged] };
   }
 
   @Answers('sum-sold-orders')
   async sums({ saleId, paidBeforeMs }: Ask<'sum-sold-orders'>): Promise<Answer<'sum-sold-orders'>> {
-    return { sums: await this.orders.sums(saleId, paidBeforeMs) };
+    const sums = await this.database.query<SoldSum>(
+      `SELECT ${soldPartSql} AS part, ${soldSumSql(soldStateSql)} FROM orders o
+       WHERE o.sale_id = $1 AND o.paid_at < to_timestamp($2::float8 / 1000) GROUP BY 1`,
+      [saleId, paidBeforeMs],
+    );
+    return { sums };
   }
 
+  /** The paid orders of a part whose ids come after `after`. */
   @Answers('read-sold-orders')
   async read({ saleId, part, after }: Ask<'read-sold-orders'>): Promise<Answer<'read-sold-orders'>> {
-    const orders = await this.orders.page(saleId, part, after);
-    return { orders, next: nextOrder(orders) };
+    const orders = await this.database.page<SoldOrder>(
+      `SELECT o.rid, ${soldStateSql} AS state, o.version, (extract(epoch FROM o.paid_at) * 1000)::float8 AS "paidAtMs", o.items, o.reference FROM orders o
+       WHERE o.sale_id = $1 AND o.rid > $2 AND o.rid < $3 AND o.paid_at IS NOT NULL ORDER BY o.rid LIMIT ${ordersMax}`,
+      [saleId, after || `${saleId}.${part}`, `${saleId}.${part}~`],
+    );
+    return { orders, next: orders.length < ordersMax ? null : orders.at(-1)!.rid };
   }
 }

@@ -72,12 +72,8 @@ export class PersonStore {
     return found;
   }
 
-  hindranceOf(accountId: string): Promise<Hindrance | null> {
-    return this.hindrance(this.database, accountId);
-  }
-
   /** What prevents an erasure, or null. If an order has just changed, messages about it may still be on their way. */
-  private async hindrance(from: Transaction | Database, accountId: string): Promise<Hindrance | null> {
+  async hindranceOf(accountId: string, from: Transaction | Database = this.database): Promise<Hindrance | null> {
     const [row] = await from.query<{ hindrance: Hindrance | null }>(
       `SELECT CASE
          WHEN bool_or(o.state IN ('PENDING', 'CLOSING', 'STUCK')) THEN 'order-open'
@@ -96,7 +92,7 @@ export class PersonStore {
   /** @returns what prevents the erasure (then nothing was changed), or null */
   erase(accountId: string, name: string): Promise<Hindrance | null> {
     return this.database.transaction(async (tx) => {
-      const hindrance = await this.hindrance(tx, accountId);
+      const hindrance = await this.hindranceOf(accountId, tx);
       if (hindrance) return hindrance;
       for (const [, { where, erase }] of entries())
         // Every statement gets both values, and Postgres needs to know the type of each.

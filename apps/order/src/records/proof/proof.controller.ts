@@ -1,6 +1,7 @@
 import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { noSuchSale } from '../../sale/sale.store.js';
 import { SaleExporter } from './sale.exporter.js';
 
 /** Requests of the gateway for auditors; the gateway has checked their role. */
@@ -12,9 +13,7 @@ export class ProofController {
   async exportSale({ saleId, cursor }: Ask<'export-sale'>): Promise<Answer<'export-sale'>> {
     if (cursor === null) {
       const first = await this.exporter.make(saleId);
-      return first
-        ? accept(first)
-        : refuse('NOT_FOUND', 'The sale does not exist, was never approved, or its records were deleted.');
+      return first ? accept(first) : noSuchSale();
     }
     const page = await this.exporter.page(saleId, cursor);
     return page ? accept(page) : refuse('NOT_FOUND', 'There is no such page: an export is kept for a day.');

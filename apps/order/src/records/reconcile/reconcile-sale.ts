@@ -2,6 +2,7 @@ import { accept, refuse, type Outcome, type ReconciliationView } from '@floodgat
 import { Database, isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { setTimeout as wait } from 'node:timers/promises';
+import { noSuchSale } from '../../sale/sale.store.js';
 import { AuditSale, type Reading } from './audit-sale.js';
 import { itemFaults, type Drift } from './compare.js';
 import { DifferenceMender } from './difference.mender.js';
@@ -34,7 +35,7 @@ export class ReconcileSale {
   /** Refusals: NOT_FOUND; UNAVAILABLE if one of the records cannot be read, since then no difference is certain. */
   async list(saleId: string): Promise<Outcome<ReconciliationView>> {
     const first = await this.audit.once(saleId, false);
-    if (!first) return refuse('NOT_FOUND', 'The sale does not exist, was never approved, or its records were deleted.');
+    if (!first) return noSuchSale();
     if (!isReadable(first)) return unreadable();
     if (first.result.differences.length === 0) return accept(view(saleId, first, [], 0));
     await wait(betweenReadingsMs);

@@ -1,6 +1,7 @@
-import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, QueueInspector } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { noSuchSale } from '../../sale/sale.store.js';
 import { AuditSale } from './audit-sale.js';
 import { ReconcileSale } from './reconcile-sale.js';
 import { SyncRowStore } from './sync-row.store.js';
@@ -18,9 +19,7 @@ export class ReconcileController {
   @Answers('audit-sale')
   async audit({ saleId }: Ask<'audit-sale'>): Promise<Answer<'audit-sale'>> {
     const audit = await this.auditSale.audit(saleId);
-    return audit
-      ? accept(audit)
-      : refuse('NOT_FOUND', 'The sale does not exist, was never approved, or its records were deleted.');
+    return audit ? accept(audit) : noSuchSale();
   }
 
   @Answers('reconcile-sale')

@@ -1,22 +1,20 @@
-import { accept, maySeeSale, refuse, type Answer, type Ask } from '@floodgate/contracts';
-import { Answers, Database } from '@floodgate/platform';
+import { accept, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { SaleStore } from '../../sale/sale.store.js';
+import { noSuchSale, SaleStore } from '../../sale/sale.store.js';
 import { ReportStore } from './report.store.js';
 
 @Controller()
 export class ReportController {
   constructor(
-    private readonly database: Database,
     private readonly sales: SaleStore,
     private readonly reports: ReportStore,
   ) {}
 
   @Answers('get-sale-report')
   async report({ actor, saleId }: Ask<'get-sale-report'>): Promise<Answer<'get-sale-report'>> {
-    const sale = await this.sales.read(this.database, saleId);
-    if (!sale || !maySeeSale(actor, sale))
-      return refuse('NOT_FOUND', 'The sale does not exist, was never approved, or its records were deleted.');
+    const sale = await this.sales.find(saleId, actor);
+    if (!sale) return noSuchSale();
     return accept(await this.reports.read(saleId, sale.currency));
   }
 

@@ -1,9 +1,9 @@
-import { accept, maySeeSale, refuse, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
-import { Answers, Database } from '@floodgate/platform';
+import { accept, refuse, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderListStore } from '../../purchase/order/order-list.store.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { SaleStore } from '../../sale/sale.store.js';
+import { noSuchSale, SaleStore } from '../../sale/sale.store.js';
 import { StoryStore } from './story.store.js';
 
 /** The newest orders of a person that are told. */
@@ -13,7 +13,6 @@ const ordersMax = 20;
 @Controller()
 export class StoryController {
   constructor(
-    private readonly database: Database,
     private readonly sales: SaleStore,
     private readonly orders: OrderStore,
     private readonly lists: OrderListStore,
@@ -23,8 +22,8 @@ export class StoryController {
   @Answers('tell-order')
   async ofOrder({ actor, rid }: Ask<'tell-order'>): Promise<Answer<'tell-order'>> {
     const saleId = saleOfReservation(rid) ?? '';
-    const [sale, order] = await Promise.all([this.sales.read(this.database, saleId), this.orders.find(rid)]);
-    if (!sale || !order || !maySeeSale(actor, sale)) return refuse('NOT_FOUND', 'There is no such order.');
+    const [sale, order] = await Promise.all([this.sales.find(saleId, actor), this.orders.find(rid)]);
+    if (!sale || !order) return refuse('NOT_FOUND', 'There is no such order.');
     const { accountId } = order;
     const line = await this.stories.inLine(saleId, accountId);
     return accept({ accountId, events: [...line, ...(await this.stories.ofOrders([order]))] });
@@ -33,8 +32,7 @@ export class StoryController {
   /** With `saleId`, also tells why the person may have got nothing in this sale. */
   @Answers('tell-person')
   async ofPerson({ accountId, saleId }: Ask<'tell-person'>): Promise<Answer<'tell-person'>> {
-    if (saleId !== null && !(await this.sales.read(this.database, saleId)))
-      return refuse('NOT_FOUND', 'The sale does not exist, was never approved, or its records were deleted.');
+    if (saleId !== null && !(await this.sales.find(saleId))) return noSuchSale();
     const page = await this.lists.ofAccount(accountId, saleId, { limit: ordersMax, cursor: null });
     const orders = page === 'invalid-cursor' ? [] : page.orders;
     const events = await this.stories.ofOrders(orders);

@@ -49,7 +49,7 @@ export class ChangeStock {
   async change(ask: Ask<'change-stock'>): Promise<Outcome<StockChanged>> {
     const { saleId, itemId, delta, reason, nowMs } = ask;
     const accountId = ask.actor.accountId;
-    const [sale, item] = await Promise.all([this.sales.read(this.database, saleId), this.changes.item(saleId, itemId)]);
+    const [sale, item] = await Promise.all([this.sales.find(saleId), this.changes.item(saleId, itemId)]);
     if (!sale || !item)
       return refuse(
         'NOT_FOUND',
