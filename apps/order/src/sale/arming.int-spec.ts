@@ -2,8 +2,8 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Answer, MessageBody, SaleDocument, StoredSaleState, SyncRow } from '@floodgate/contracts';
 import { Broker, QueueInspector } from '@floodgate/platform';
 import { eventually, type Heard } from '@floodgate/platform/testing';
+import { allotmentOf } from '../stock/ledger/lane-stock.js';
 import { OrderHarness } from '../support/order.harness.js';
-import { allotmentOf } from './copy-sale.consumer.js';
 
 let at: OrderHarness;
 beforeAll(async () => {

@@ -10,7 +10,7 @@ import {
 import { Controller } from '@nestjs/common';
 import { InventoryStore, StockShortError } from '../stock/inventory/inventory.store.js';
 import type { LedgerEntry } from '../stock/ledger/entries.js';
-import { lockStock } from '../stock/ledger/lane-stock.js';
+import { allotmentOf, lockAllLanes } from '../stock/ledger/lane-stock.js';
 import { LedgerStore } from '../stock/ledger/ledger.store.js';
 import { ArmingMessages } from './arming.messages.js';
 import { SaleMissingError, SaleStore } from './sale.store.js';
@@ -51,56 +51,31 @@ export class CopySaleConsumer {
   }
 
   private async stock(tx: Transaction, sale: SaleDocument): Promise<void> {
-    const lanes = Array.from({ length: sale.lanes }, (_, lane) => lane);
-    if (!(await this.sales.copy(tx, sale))) return this.repeat(tx, sale.saleId, lanes);
-    const stock = await lockStock(
-      tx,
-      sale.saleId,
-      new Map(lanes.map((lane) => [lane, sale.items.map((item) => item.itemId)])),
-    );
-    const entries = lanes.flatMap((lane) =>
-      sale.items.map((item): LedgerEntry => ({
-        lane,
-        operationId: `arm:${lane}`,
-        itemId: item.itemId,
-        entry: 'STOCK_IN',
-        quantity: allotmentOf(unitsAtOpening(item), lane, sale.lanes),
-      })),
-    );
-    const { readAtMs } = (await this.sales.read(tx, sale.saleId))!;
-    await this.ledger.record(
-      tx,
-      stock,
-      entries.filter((entry) => entry.quantity > 0),
-      readAtMs,
-    );
+    const { saleId, items } = sale;
+    const lanes = Array.from({ length: sale.lanes }, (_, lane) => ({ saleId, lane }));
+    if (!(await this.sales.copy(tx, sale))) {
+      // Promotion repeats its message until it learns that the sale is armed, so a lost message is sent again here.
+      const copy = await this.sales.read(tx, saleId);
+      return copy?.armed ? this.messages.armed(tx, saleId) : this.messages.load(tx, 'arm', lanes);
+    }
+    const itemIds = items.map((item) => item.itemId);
+    const stock = await lockAllLanes(tx, sale, itemIds);
+    const entries = lanes
+      .flatMap(({ lane }) =>
+        items.map((item): LedgerEntry => ({
+          lane,
+          operationId: `arm:${lane}`,
+          itemId: item.itemId,
+          entry: 'STOCK_IN',
+          quantity: allotmentOf(unitsAtOpening(item), lane, sale.lanes),
+        })),
+      )
+      .filter((entry) => entry.quantity > 0);
+    const { readAtMs } = (await this.sales.read(tx, saleId))!;
+    await this.ledger.record(tx, stock, entries, readAtMs);
+    const skuIds = items.map((item) => item.skuId);
     // A rehearsal has no real stock, and no warehouse may deliver any for it.
-    if (!isRehearsal(sale.saleId))
-      await this.inventory.setAside(
-        tx,
-        sale.merchantId,
-        sale.items.map((item) => item.skuId),
-      );
-    await this.messages.load(
-      tx,
-      'arm',
-      lanes.map((lane) => ({ saleId: sale.saleId, lane })),
-    );
-  }
-
-  /** Promotion repeats its message until it learns that the sale is armed, so a lost message is sent again here. */
-  private async repeat(tx: Transaction, saleId: string, lanes: readonly number[]): Promise<void> {
-    const copy = await this.sales.read(tx, saleId);
-    if (copy?.armed) await this.messages.armed(tx, saleId);
-    else
-      await this.messages.load(
-        tx,
-        'arm',
-        lanes.map((lane) => ({ saleId, lane })),
-      );
+    if (!isRehearsal(saleId)) await this.inventory.setAside(tx, sale.merchantId, skuIds);
+    await this.messages.load(tx, 'arm', lanes);
   }
 }
-
-/** Splits the quota into equal shares; the remainder goes to the first lanes. */
-export const allotmentOf = (quota: number, lane: number, lanes: number): number =>
-  Math.floor(quota / lanes) + (lane < quota % lanes ? 1 : 0);

@@ -12,7 +12,7 @@ import {
 } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { lockStock } from '../stock/ledger/lane-stock.js';
+import { lockAllLanes } from '../stock/ledger/lane-stock.js';
 import { withVersion, type SaleVersion } from './sale-versions.js';
 
 /**
@@ -178,7 +178,7 @@ export class SaleStore {
     const { saleId, version, prices = [] } = change;
     const before = (await this.read(tx, saleId))!;
     if (before.version >= version || !withVersion(before, change, new Map(), 0)) return null;
-    await lockStock(tx, saleId, new Map(Array.from({ length: before.lanes }, (_, lane) => [lane, []])));
+    await lockAllLanes(tx, before);
     const sale = (await this.read(tx, saleId))!;
     if (sale.version >= version) return null;
     const rows = await tx.query<{ itemId: string; price: number }>(

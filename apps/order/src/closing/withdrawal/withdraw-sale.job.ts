@@ -1,6 +1,6 @@
 import { crashPoint, createLogger, Database, isolateFailures, Job, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { lockStock } from '../../stock/ledger/lane-stock.js';
+import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
@@ -38,9 +38,7 @@ export class WithdrawSaleJob {
   private async withdraw(saleId: string, lanes: number, stopping: AbortSignal): Promise<void> {
     // A transaction that has read the sale's old state holds the lock of its lane. Once this job has held every lock,
     // all later transactions see WITHDRAWN.
-    await this.database.transaction((tx) =>
-      lockStock(tx, saleId, new Map(Array.from({ length: lanes }, (_, lane) => [lane, []]))),
-    );
+    await this.database.transaction((tx) => lockAllLanes(tx, { saleId, lanes }));
     let seen = 0;
     for (let after: string | undefined = ''; after !== undefined;) {
       if (stopping.aborted) return;

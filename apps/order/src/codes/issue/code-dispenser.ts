@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import type { DispensedCodes, ItemQuantity, PoolCursor } from '@floodgate/contracts';
+import type { DispensedCodes, ItemQuantity, Outcome, PoolCursor } from '@floodgate/contracts';
 import { InfrastructureError, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { chunks } from '../../chunks.js';
 import type { CodeClaim } from './code-claim.store.js';
 import { CodePoolStore } from '../import/code-pool.store.js';
 
@@ -39,7 +40,9 @@ export class CodeDispenser {
     const result: Dispensed = { issued: new Map(), short: new Map() };
     let open = claims.map(({ rid, items }) => ({ rid, items }));
     for (let round = 0; open.length > 0 && round < roundsMax; round++) {
-      const answers = await this.ask(saleId, open);
+      const answers: DispensedCodes[] = [];
+      for (const orders of chunks(open, togetherMax))
+        answers.push(...value(await this.client.ask('issue-codes', { saleId, orders })));
       const dry = new Map<string, PoolCursor>();
       for (const answer of answers) {
         if (answer.word === 'issued') result.issued.set(answer.rid, answer.items);
@@ -57,64 +60,30 @@ export class CodeDispenser {
   /** Clears an item's pool in Redis and loads it again with the codes that are free in Postgres. */
   async refill(saleId: string, itemId: string): Promise<void> {
     const codeIds = await this.pools.freePage(saleId, itemId, 0, pageSize);
-    value(
-      await this.client.ask('load-codes', {
-        saleId,
-        itemId,
-        mode: 'anew',
-        load: randomBytes(9).toString('base64url'),
-        after: 0,
-        upTo: codeIds.at(-1) ?? 0,
-        codeIds,
-      }),
-    );
+    const place = { load: randomBytes(9).toString('base64url'), after: 0, upTo: codeIds.at(-1) ?? 0 };
+    value(await this.client.ask('load-codes', { saleId, itemId, mode: 'anew', ...place, codeIds }));
   }
 
   async settle(
     saleId: string,
     orders: readonly { rid: string; what: 'forget' | 'return'; items: readonly ItemQuantity[] }[],
   ): Promise<void> {
-    for (let at = 0; at < orders.length; at += togetherMax) {
-      const some = orders
-        .slice(at, at + togetherMax)
-        .map(({ rid, what, items }) => ({ rid, what, itemIds: items.map(({ itemId }) => itemId) }));
+    const settled = orders.map(({ rid, what, items }) => ({ rid, what, itemIds: items.map(({ itemId }) => itemId) }));
+    for (const some of chunks(settled, togetherMax))
       value(await this.client.ask('settle-codes', { saleId, orders: some }));
-    }
-  }
-
-  private async ask(
-    saleId: string,
-    orders: readonly { rid: string; items: ItemQuantity[] }[],
-  ): Promise<DispensedCodes[]> {
-    const answers: DispensedCodes[] = [];
-    for (let at = 0; at < orders.length; at += togetherMax) {
-      answers.push(
-        ...value(await this.client.ask('issue-codes', { saleId, orders: orders.slice(at, at + togetherMax) })),
-      );
-    }
-    return answers;
   }
 
   /** Loads the next free codes into Redis. Returns false if Postgres has none after the last one that was loaded. */
   private async fill(saleId: string, itemId: string, { load, upTo }: PoolCursor): Promise<boolean> {
     const codeIds = await this.pools.freePage(saleId, itemId, upTo, pageSize);
     if (codeIds.length === 0) return false;
-    value(
-      await this.client.ask('load-codes', {
-        saleId,
-        itemId,
-        mode: 'append',
-        load,
-        after: upTo,
-        upTo: codeIds.at(-1)!,
-        codeIds,
-      }),
-    );
+    const place = { load, after: upTo, upTo: codeIds.at(-1)! };
+    value(await this.client.ask('load-codes', { saleId, itemId, mode: 'append', ...place, codeIds }));
     return true;
   }
 }
 
-function value<T>(outcome: { ok: true; value: T } | { ok: false; detail: string }): T {
+function value<T>(outcome: Outcome<T>): T {
   if (!outcome.ok) throw new InfrastructureError(outcome.detail);
   return outcome.value;
 }

@@ -8,6 +8,7 @@ import {
 } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { chunks } from '../../chunks.js';
 import { refundIdOf, type RefundKey } from '../../payment/refund/refund-id.js';
 import { countOrders } from './order.metrics.js';
 import type { OrderRow } from './order.row.js';
@@ -42,14 +43,14 @@ export class OrderAnnouncer {
   async sync(tx: Transaction, orders: readonly OrderRow[], allotments: readonly Allotment[] = []): Promise<void> {
     const lanes = Map.groupBy(orders, (order) => `${order.saleId}/${order.lane}`);
     const bodies = [...lanes.values()].flatMap((group) =>
-      chunks(group).map((chunk, index) => ({
+      chunks(group, rowsMax).map((chunk, index) => ({
         saleId: chunk[0]!.saleId,
         lane: chunk[0]!.lane,
         rows: chunk.map(syncRow),
         ...(index === 0 && allotments.length > 0 ? { allotments: [...allotments] } : {}),
       })),
     );
-    if (bodies.length > 0) await this.outbox.add(tx, 'sync-stock', bodies);
+    await this.outbox.add(tx, 'sync-stock', bodies);
   }
 
   /** As {@link sync}, but always in one message, in this order. All orders belong to one lane. */
@@ -75,7 +76,7 @@ export class OrderAnnouncer {
     const { saleId, lane } = newest;
     const numbers = orders.map(({ number }) => number).sort((a, b) => a - b);
     const rows = orders.filter((order) => order === newest || order.state !== 'PENDING').map(syncRow);
-    const bodies = chunks(rows).map((chunk, index) => ({
+    const bodies = chunks(rows, rowsMax).map((chunk, index) => ({
       saleId,
       lane,
       rows: chunk,
@@ -98,34 +99,16 @@ export class OrderAnnouncer {
   ): Promise<void> {
     const announced = orders.filter(({ state }) => Object.hasOwn(events, state));
     if (announced.length > 0) tx.afterCommit(() => countOrders(announced));
-    for (const [state, event] of Object.entries(events) as [
-      keyof typeof events,
-      (typeof events)[keyof typeof events],
-    ][]) {
-      const sales = Map.groupBy(
-        orders.filter((order) => order.state === state),
-        (order) => order.saleId,
-      );
-      const bodies = [...sales.values()].flatMap((group) =>
-        chunks(group).map((chunk) => ({
-          saleId: chunk[0]!.saleId,
-          orders: chunk.map((order) => ({ ...notice(order, returnedBefore.get(order.rid)), ...more })),
-        })),
-      );
-      if (bodies.length > 0) await this.outbox.add(tx, event, bodies);
+    for (const [state, event] of Object.entries(events)) {
+      const inState = orders.filter((order) => order.state === state);
+      const bodies = bodiesOf(inState, (order) => ({ ...notice(order, returnedBefore.get(order.rid)), ...more }));
+      await this.outbox.add(tx, event, bodies);
     }
   }
 
   /** Sends order.changed. Ignores orders that were never paid. */
   async changed(tx: Transaction, orders: readonly OrderRow[]): Promise<void> {
-    const sales = Map.groupBy(
-      orders.filter(({ paidAt }) => paidAt !== null),
-      ({ saleId }) => saleId,
-    );
-    const bodies = [...sales].flatMap(([saleId, group]) =>
-      chunks(group).map((chunk) => ({ saleId, orders: chunk.map((order) => notice(order)) })),
-    );
-    if (bodies.length > 0) await this.outbox.add(tx, 'order.changed', bodies);
+    await this.outbox.add(tx, 'order.changed', bodiesOf(orders.filter(({ paidAt }) => paidAt !== null)));
   }
 
   /** Sends order.replaced: the buyer's late payment bought the units again, as order `newRid`. */
@@ -137,11 +120,7 @@ export class OrderAnnouncer {
 
   /** Sends order.kept: the buyers keep what they have, although their sale was withdrawn. */
   async kept(tx: Transaction, saleId: string, orders: readonly OrderRow[]): Promise<void> {
-    await this.outbox.add(
-      tx,
-      'order.kept',
-      chunks(orders).map((chunk) => ({ saleId, orders: chunk.map((order) => notice(order)) })),
-    );
+    await this.outbox.add(tx, 'order.kept', bodiesOfSale(saleId, orders));
   }
 
   /**
@@ -165,8 +144,7 @@ export class OrderAnnouncer {
 
   /** Sends refund.wanted: the shop gets an event with the order, whose `refunds` say what it must return. All orders belong to one sale. */
   async refundWanted(tx: Transaction, saleId: string, orders: readonly OrderRow[]): Promise<void> {
-    const bodies = chunks(orders).map((chunk) => ({ saleId, orders: chunk.map((order) => notice(order)) }));
-    await this.outbox.add(tx, 'refund.wanted', bodies);
+    await this.outbox.add(tx, 'refund.wanted', bodiesOfSale(saleId, orders));
   }
 
   /**
@@ -174,10 +152,16 @@ export class OrderAnnouncer {
    * sale.
    */
   async returned(tx: Transaction, saleId: string, orders: readonly OrderRow[]): Promise<void> {
-    const bodies = chunks(orders).map((chunk) => ({ saleId, orders: chunk.map((order) => notice(order)) }));
-    if (bodies.length > 0) await this.outbox.add(tx, 'payment.returned', bodies);
+    await this.outbox.add(tx, 'payment.returned', bodiesOfSale(saleId, orders));
   }
 }
+
+/** The bodies of the messages about these orders. Each is about one sale. */
+const bodiesOf = (orders: readonly OrderRow[], noticeOf?: (order: OrderRow) => OrderNotice) =>
+  [...Map.groupBy(orders, ({ saleId }) => saleId)].flatMap(([saleId, some]) => bodiesOfSale(saleId, some, noticeOf));
+
+const bodiesOfSale = (saleId: string, orders: readonly OrderRow[], noticeOf = notice) =>
+  chunks(orders, rowsMax).map((chunk) => ({ saleId, orders: chunk.map((order) => noticeOf(order)) }));
 
 /** What Redis has to store for this order. */
 export function syncRow(order: OrderRow): SyncRow {
@@ -214,10 +198,4 @@ function notice(order: OrderRow, returnedBefore?: number): OrderNotice {
     ...(order.state === 'REFUNDING' ? { refunding: true } : {}),
     ...(order.paidAt === null ? {} : { paidAtMs: order.paidAt.getTime() }),
   };
-}
-
-function chunks<T>(rows: readonly T[]): T[][] {
-  const result: T[][] = [];
-  for (let at = 0; at < rows.length; at += rowsMax) result.push(rows.slice(at, at + rowsMax));
-  return result;
 }

@@ -1,7 +1,7 @@
 import { isRehearsalSql } from '@floodgate/contracts';
 import { Database, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { lockStock } from '../../stock/ledger/lane-stock.js';
+import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 
 /** What the last comparison read from Redis before the sale left it. It found no difference: otherwise the sale stays. */
 export interface LastReading {
@@ -78,7 +78,7 @@ export class ArchiveStore {
   async add({ saleId, lanes }: EndedSale, last: LastReading): Promise<boolean> {
     return this.database.transaction(async (tx) => {
       // Every decision about an order or a payment holds the lane's lock, so the next one sees that the sale is archived.
-      await lockStock(tx, saleId, new Map(Array.from({ length: lanes }, (_, lane) => [lane, []])));
+      await lockAllLanes(tx, { saleId, lanes });
       const archived = await tx.query(
         `WITH archived AS (
            UPDATE sale SET archived_at = clock_timestamp() WHERE sale_id = $1 AND archived_at IS NULL AND (state <> 'WITHDRAWN' OR withdrawal_done)

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { accept, refuse, type Answer, type Ask, type PersonalRecords, type Refusal } from '@floodgate/contracts';
 import { Answers, RequestClient, RequestError } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { chunks } from '../../chunks.js';
 import { PersonStore, type Hindrance, type PersonOrder } from './person.store.js';
 
 const ordersAtOnce = 1_000;
@@ -86,11 +87,7 @@ async function orUnavailable<T>(run: () => Promise<T>): Promise<T | Refusal> {
 
 /** The orders of each lane, in pieces that fit into one request. */
 function groupsOf(orders: readonly PersonOrder[]): { saleId: string; lane: number; rids: string[] }[] {
-  return [...Map.groupBy(orders, ({ saleId, lane }) => `${saleId}:${lane}`).values()].flatMap((group) =>
-    Array.from({ length: Math.ceil(group.length / ordersAtOnce) }, (_, at) => ({
-      saleId: group[0]!.saleId,
-      lane: group[0]!.lane,
-      rids: group.slice(at * ordersAtOnce, (at + 1) * ordersAtOnce).map(({ rid }) => rid),
-    })),
-  );
+  return [...Map.groupBy(orders, ({ saleId, lane }) => `${saleId}:${lane}`).values()]
+    .flatMap((ofLane) => chunks(ofLane, ordersAtOnce))
+    .map((some) => ({ saleId: some[0]!.saleId, lane: some[0]!.lane, rids: some.map(({ rid }) => rid) }));
 }

@@ -2,6 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { drawKey, drawnNumber, drawSeed, pseudonymOf, type Draw, type View } from '@floodgate/contracts';
 import { Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { chunks } from '../../chunks.js';
 import type { SaleVersion } from '../../sale/sale-versions.js';
 import { WaitingLineStore } from '../waiting-line/waiting-line.store.js';
 import { genesisHash } from './entry-hash.js';
@@ -115,8 +116,8 @@ async function digestOf(
   const digest = createHash('sha256');
   const sizes = { lines: 0, bytes: 0 };
   for await (const rows of source) {
-    for (let at = 0; at < rows.length; at += linesAtOnce) {
-      const lines = rows.slice(at, at + linesAtOnce).map((row) => `${JSON.stringify(shownRow(row))}\n`);
+    for (const page of chunks(rows, linesAtOnce)) {
+      const lines = page.map((row) => `${JSON.stringify(shownRow(row))}\n`);
       const text = lines.join('');
       digest.update(text);
       sizes.lines += lines.length;

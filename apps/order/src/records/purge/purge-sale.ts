@@ -11,7 +11,7 @@ import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../audit-log/admin-acts.js';
 import { SaleStore } from '../../sale/sale.store.js';
-import { lockStock } from '../../stock/ledger/lane-stock.js';
+import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { SaleExporter, type Certificate } from '../proof/sale.exporter.js';
 import { PurgeStore } from './purge.store.js';
 
@@ -42,8 +42,7 @@ export class PurgeSale {
     return this.database.transaction(async (tx) => {
       const sale = await this.sales.read(tx, saleId);
       // Every decision about an order or a payment holds its lane's lock, so the records stay as they are checked here.
-      const lanes = Array.from({ length: sale?.lanes ?? 0 }, (_, lane) => lane);
-      await lockStock(tx, saleId, new Map(lanes.map((lane) => [lane, []])));
+      if (sale) await lockAllLanes(tx, sale);
       const begun = await this.purges.find(tx, saleId);
       if (begun) return proof && !hasChain(proof, begun.chain) ? refused('other-export') : accept(begun);
       if (!sale) return refuse('NOT_FOUND', 'There is no such sale, or it was never approved.');

@@ -1,6 +1,7 @@
-import { recallMax, type Allotment, type LaneRecord, type RecalledRow } from '@floodgate/contracts';
+import { recallMax, type Allotment, type Answer, type LaneRecord, type RecalledRow } from '@floodgate/contracts';
 import { InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { chunks } from '../../chunks.js';
 
 /** Redis's records of one lane: its counters, and whether each reservation holds units. */
 export interface RedisLane {
@@ -29,7 +30,11 @@ export class RedisRecordsClient {
     return this.orUnreachable(async () => {
       const holds = new Map<string, boolean>();
       for (let cursor: string | null = '0'; cursor !== null;) {
-        const answer: Awaited<ReturnType<typeof this.page>> = await this.page(saleId, lane, cursor);
+        const answer: Answer<'list-holds'> = await this.client.ask(
+          'list-holds',
+          { saleId, lane, cursor },
+          { timeoutMs },
+        );
         if (!answer.ok) return 'unreachable';
         for (const row of answer.value.rows) holds.set(row.rid, row.holds);
         cursor = answer.value.cursor;
@@ -48,11 +53,8 @@ export class RedisRecordsClient {
     return this.orUnreachable(async () => {
       const rows: RecalledRow[] = [];
       for (let from = 0; ; from += recallMax) {
-        const answer = await this.client.ask(
-          'recall-reservations',
-          { saleId, lane, rids: rids.slice(from, from + recallMax) },
-          { timeoutMs },
-        );
+        const some = rids.slice(from, from + recallMax);
+        const answer = await this.client.ask('recall-reservations', { saleId, lane, rids: some }, { timeoutMs });
         if (!answer.ok) return 'unreachable';
         rows.push(...answer.value.rows);
         if (from + recallMax >= rids.length) return { rows, allotments: answer.value.allotments };
@@ -63,22 +65,14 @@ export class RedisRecordsClient {
   /** Asks seckill to publish overdue reservations again. Returns the reservations that the broker has confirmed. */
   async republish(saleId: string, lane: number, rids: readonly string[]): Promise<string[]> {
     const republished: string[] = [];
-    for (let from = 0; from < rids.length; from += recallMax) {
+    for (const some of chunks(rids, recallMax)) {
       const answer = await this.orUnreachable(() =>
-        this.client.ask(
-          'republish-reservations',
-          { saleId, lane, rids: rids.slice(from, from + recallMax) },
-          { timeoutMs },
-        ),
+        this.client.ask('republish-reservations', { saleId, lane, rids: some }, { timeoutMs }),
       );
       // The others are still listed as differences.
       if (answer !== 'unreachable' && answer.ok) republished.push(...answer.value.republished);
     }
     return republished;
-  }
-
-  private page(saleId: string, lane: number, cursor: string) {
-    return this.client.ask('list-holds', { saleId, lane, cursor }, { timeoutMs });
   }
 
   private async orUnreachable<T>(ask: () => Promise<T | 'unreachable'>): Promise<T | 'unreachable'> {

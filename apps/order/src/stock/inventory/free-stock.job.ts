@@ -1,7 +1,7 @@
 import { Database, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AuditSale } from '../../records/reconcile/audit-sale.js';
-import { lockStock } from '../ledger/lane-stock.js';
+import { lockAllLanes } from '../ledger/lane-stock.js';
 import { InventoryStore } from './inventory.store.js';
 
 const everyMs = 1_000;
@@ -48,7 +48,7 @@ export class FreeStockJob {
   private async free({ saleId, merchantId, lanes }: EndedSale): Promise<void> {
     await this.database.transaction(async (tx) => {
       // After all lanes were locked, every later order of this sale sees `stock_freed`, and checks the real stock.
-      await lockStock(tx, saleId, new Map(Array.from({ length: lanes }, (_, lane) => [lane, []])));
+      await lockAllLanes(tx, { saleId, lanes });
       const freed = await tx.query(
         `UPDATE sale SET stock_freed = true WHERE sale_id = $1 AND NOT stock_freed AND ${isOver} RETURNING 1`,
         [saleId],

@@ -61,6 +61,10 @@ export class LaneStock {
 export const freeUnits = (item: Record<Counter, number>): number =>
   item.allotment - item.held - item.sold - item.burned;
 
+/** Splits the quota into equal shares; the remainder goes to the first lanes. */
+export const allotmentOf = (quota: number, lane: number, lanes: number): number =>
+  Math.floor(quota / lanes) + (lane < quota % lanes ? 1 : 0);
+
 /**
  * Locks the lanes (advisory locks, so one transaction at a time decides for a lane), then their stock rows by item id.
  * Every transaction locks in the same order, which prevents deadlocks: lanes, stock rows, inventory rows by SKU,
@@ -96,5 +100,12 @@ export async function lockStock(
   });
   return new LaneStock(saleId, items);
 }
+
+/** Locks all lanes of a sale like {@link lockStock}, and in each of them these items. */
+export const lockAllLanes = (
+  tx: Transaction,
+  { saleId, lanes }: { saleId: string; lanes: number },
+  itemIds: readonly string[] = [],
+): Promise<LaneStock> => lockStock(tx, saleId, new Map(Array.from({ length: lanes }, (_, lane) => [lane, itemIds])));
 
 const keyOf = (lane: number, itemId: string): string => `${lane}/${itemId}`;

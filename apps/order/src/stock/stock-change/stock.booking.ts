@@ -3,7 +3,7 @@ import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InventoryStore } from '../inventory/inventory.store.js';
 import type { LedgerEntry } from '../ledger/entries.js';
-import { freeUnits, lockStock, type LaneStock } from '../ledger/lane-stock.js';
+import { allotmentOf, freeUnits, lockAllLanes, lockStock, type LaneStock } from '../ledger/lane-stock.js';
 import { LedgerStore } from '../ledger/ledger.store.js';
 import { SaleMissingError, SaleStore } from '../../sale/sale.store.js';
 import { StockChangeStore, takeBackRow, type NewStockChange, type StockChange } from './stock-change.store.js';
@@ -28,28 +28,20 @@ export class StockBooking {
    */
   async add(tx: Transaction, change: NewStockChange, lanes: number): Promise<StockChange> {
     const { saleId, itemId, rid, delta } = change;
-    const all = Array.from({ length: lanes }, (_, lane) => lane);
-    const stock = await lockStock(tx, saleId, new Map(all.map((lane) => [lane, [itemId]])));
+    const stock = await lockAllLanes(tx, { saleId, lanes }, [itemId]);
     await this.changes.write(tx, change);
     const row = (await this.changes.lock(tx, saleId, rid))!;
     if (row.state !== 'ASKED' || row.delta !== delta || row.reason !== change.reason) return row;
-    const shares = all
-      .map((lane) => ({ lane, units: Math.floor(delta / lanes) + (lane < delta % lanes ? 1 : 0) }))
-      .filter(({ units }) => units > 0);
-    const entries = shares.map(({ lane, units }): LedgerEntry => ({
+    const entries = Array.from({ length: lanes }, (_, lane): LedgerEntry => ({
       lane,
       operationId: lane === 0 ? rid : `${rid}#${lane}`,
       itemId,
       entry: 'STOCK_IN',
-      quantity: units,
-    }));
-    const answer = await this.book(
-      tx,
-      stock,
-      { ...row, isWave: change.isWave, isPassedOn: change.isPassedOn },
-      entries,
-    );
-    for (const { lane } of shares) {
+      quantity: allotmentOf(delta, lane, lanes),
+    })).filter(({ quantity }) => quantity > 0);
+    const { isWave, isPassedOn } = change;
+    const answer = await this.book(tx, stock, { ...row, isWave, isPassedOn }, entries);
+    for (const { lane } of entries) {
       await this.outbox.add(tx, 'sync-stock', [
         { saleId, lane, rows: [], allotments: [await this.changes.allotment(tx, saleId, lane, itemId)] },
       ]);
@@ -95,15 +87,8 @@ export class StockBooking {
   ): Promise<StockChange> {
     const row = await this.changes.lock(tx, saleId, rid);
     if (row) return { ...row, lane, delta: -quantity };
-    const lost = {
-      saleId,
-      rid,
-      lane,
-      itemId,
-      delta: -quantity,
-      accountId: 'platform',
-      reason: 'no record of who asked for it',
-    };
+    const reason = 'no record of who asked for it';
+    const lost = { saleId, rid, lane, itemId, delta: -quantity, accountId: 'platform', reason };
     await this.changes.write(tx, lost);
     const written = { ...lost, state: 'ASKED', answer: null } satisfies StockChange;
     await this.changes.decide(tx, written, { state: 'REJECTED', answer: null, taken: { number, reservedAtMs } });
