@@ -29,8 +29,7 @@ export class LanesConsumer {
   async rebuild([message]: DeliveryOf<'order.rebuild-lanes'>[]): Promise<void> {
     const { seen } = message!.body;
     await this.database.transaction(async (tx) => {
-      const raised = await this.sales.raiseEpochs(tx, seen);
-      if (raised.length > 0) await this.messages.load(tx, 'rebuild', seen);
+      if (await this.sales.raiseEpochs(tx, seen)) await this.messages.load(tx, 'rebuild', seen);
       crashPoint('rebuild.before-commit');
     });
     crashPoint('rebuild.after-commit');

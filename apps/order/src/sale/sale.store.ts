@@ -16,7 +16,7 @@ import { lockAllLanes } from '../stock/ledger/lane-stock.js';
 import { withVersion, type SaleVersion } from './sale-versions.js';
 
 /**
- * The order service's copy of a sale. Only `version`, `state`, the times, the payment window, `armed`, `withdrawalDone`, `stockFreed` and
+ * The order service's copy of a sale. Only `version`, `state`, the times, the payment window, `armed`, `stockFreed` and
  * `versions` change.
  */
 export interface SaleCopy {
@@ -36,7 +36,6 @@ export interface SaleCopy {
   /** Who gets units that come back: the buyers on the page, or those who wished for them. */
   returns: 'line' | 'list';
   armed: boolean;
-  withdrawalDone: boolean;
   /** The sale is over, and its unsold units are free for other sales. */
   stockFreed: boolean;
   /** Null if its times and prices have never changed. */
@@ -45,15 +44,8 @@ export interface SaleCopy {
   readAtMs: number;
 }
 
-export interface LaneRow {
-  saleId: string;
-  lane: number;
-  epoch: number;
-  loadedEpoch: number;
-}
-
-const columns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
-  payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", lanes, collect_by_ms::float8 AS "collectByMs", returns, armed, withdrawal_done AS "withdrawalDone", stock_freed AS "stockFreed", versions,
+export const saleColumns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
+  payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", lanes, collect_by_ms::float8 AS "collectByMs", returns, armed, stock_freed AS "stockFreed", versions,
   (extract(epoch FROM clock_ms()) * 1000)::float8 AS "readAtMs"`;
 
 /** Thrown if this service does not have the sale yet. The sale follows within moments, so the caller tries again. */
@@ -77,7 +69,7 @@ export class SaleStore {
   async read(from: Transaction | Database, saleId: string): Promise<SaleCopy | null> {
     const rows = await from.query<SaleCopy>({
       name: 'sale-read',
-      text: `SELECT ${columns} FROM sale WHERE sale_id = $1`,
+      text: `SELECT ${saleColumns} FROM sale WHERE sale_id = $1`,
       values: [saleId],
     });
     return rows[0] ?? null;
@@ -251,23 +243,23 @@ export class SaleStore {
   }
 
   /**
-   * Raises the epoch of each lane that still has the epoch in `seen`, except those of archived sales. Returns these
-   * lanes. A lane has an older epoch than `seen` if a backup was restored: its next epoch must be new to seckill, too.
+   * Raises the epoch of each lane that still has the epoch in `seen`, except those of archived sales. Returns false if
+   * there is none. A lane has an older epoch than `seen` if a backup was restored: its next epoch must be new to seckill, too.
    */
   async raiseEpochs(
     tx: Transaction,
     seen: readonly { saleId: string; lane: number; epoch: number }[],
-  ): Promise<LaneRow[]> {
-    return tx.query<LaneRow>(
+  ): Promise<boolean> {
+    const raised = await tx.query(
       `WITH due AS (
          SELECT l.sale_id, l.lane, seen.epoch FROM lane l JOIN (
              SELECT sale_id, lane, max(epoch) AS epoch FROM unnest($1::text[], $2::int[], $3::int[]) AS one (sale_id, lane, epoch)
              GROUP BY sale_id, lane) seen ON seen.sale_id = l.sale_id AND seen.lane = l.lane AND seen.epoch >= l.epoch
            JOIN sale s ON s.sale_id = l.sale_id WHERE s.archived_at IS NULL
          ORDER BY l.sale_id, l.lane FOR UPDATE OF l)
-       UPDATE lane l SET epoch = due.epoch + 1 FROM due WHERE l.sale_id = due.sale_id AND l.lane = due.lane
-       RETURNING l.sale_id AS "saleId", l.lane, l.epoch, l.loaded_epoch AS "loadedEpoch"`,
+       UPDATE lane l SET epoch = due.epoch + 1 FROM due WHERE l.sale_id = due.sale_id AND l.lane = due.lane RETURNING 1`,
       [seen.map((lane) => lane.saleId), seen.map((lane) => lane.lane), seen.map((lane) => lane.epoch)],
     );
+    return raised.length > 0;
   }
 }

@@ -23,16 +23,8 @@ export class DeadLetterConsumer {
       // Park the orders first: the letter's deadline depends on whether orders are parked for it.
       if (placing) await this.parked.park(placing);
       await this.letters.keep(letter, affected, parkedMaxMinutes);
-      this.log.error(
-        {
-          queue: letter.queue,
-          message: letter.name,
-          messageId: letter.messageId,
-          reason: letter.reason,
-          lastError: letter.lastError,
-        },
-        'a message became a dead letter',
-      );
+      const { queue, name, messageId, reason, lastError } = letter;
+      this.log.error({ queue, message: name, messageId, reason, lastError }, 'a message became a dead letter');
     }
   }
 }

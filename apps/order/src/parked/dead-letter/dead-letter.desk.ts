@@ -1,4 +1,4 @@
-import { accept, refuse, refuseCursor, type Outcome, type View } from '@floodgate/contracts';
+import { accept, refuse, refuseCursor, type Answer, type Outcome, type View } from '@floodgate/contracts';
 import { createLogger, Database, hashForLog, isoTime, PublishError, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../audit-log/admin-acts.js';
@@ -6,12 +6,6 @@ import { readableBody } from './affected-orders.js';
 import { DeadLetterStore, type LetterFilter, type LetterRow } from './dead-letter.store.js';
 import { ParkedOrders } from './parked-orders.js';
 import { ReplayRehearsal } from './replay-rehearsal.js';
-
-interface Replay {
-  id: string;
-  dryRun: boolean;
-  outcome: string;
-}
 
 /**
  * The operators' actions on dead letters. Each letter is decided once; a repeated request changes nothing and returns
@@ -30,19 +24,11 @@ export class DeadLetterDesk {
   ) {}
 
   /** Newest first. Lists leave out the bodies (null). */
-  async list(
-    limit: number,
-    cursor: string | null,
-    filter: LetterFilter,
-  ): Promise<Outcome<View.Page<View.DeadLetterView>>> {
+  async list(limit: number, cursor: string | null, filter: LetterFilter): Promise<Answer<'list-dead-letters'>> {
     if (cursor !== null && !/^\d{1,15}$/.test(cursor)) return refuseCursor();
     const rows = await this.letters.page(limit + 1, cursor === null ? null : Number(cursor), filter);
-    const page = rows.slice(0, limit);
-    const more = rows.length > limit;
-    return accept({
-      items: page.map((row) => ({ ...viewOf(row), body: null })),
-      nextCursor: more ? String(page.at(-1)?.seq) : null,
-    });
+    const items = rows.slice(0, limit).map((row) => ({ ...viewOf(row), body: null }));
+    return accept({ items, nextCursor: rows.length > limit ? String(rows[limit - 1]!.seq) : null });
   }
 
   async get(id: string): Promise<Outcome<View.DeadLetterView>> {
@@ -54,8 +40,8 @@ export class DeadLetterDesk {
    * Sends the unchanged message to its queue again, under its own id, with a new attempt count. The letter's row stays
    * locked until the broker confirms, so that two operators cannot send it at the same time.
    */
-  async replay(id: string, actor: string): Promise<Outcome<Replay>> {
-    return this.decide<Replay>(id, async (tx, letter) => {
+  async replay(id: string, actor: string): Promise<Answer<'replay-dead-letter'>> {
+    return this.decide(id, async (tx, letter) => {
       if (letter.state !== 'waiting') return accept({ id, dryRun: false, outcome: `already-${letter.state}` });
       try {
         await this.replays.send(replayable(letter));
@@ -74,14 +60,11 @@ export class DeadLetterDesk {
   }
 
   /** Predicts what {@link replay} would do now. Changes nothing and does not lock the letter. */
-  async rehearse(id: string): Promise<Outcome<Replay>> {
+  async rehearse(id: string): Promise<Answer<'replay-dead-letter'>> {
     const letter = await this.letters.find(id);
     if (!letter) return refuse('NOT_FOUND', 'no such dead letter');
-    return accept({
-      id,
-      dryRun: true,
-      outcome: letter.state === 'waiting' ? await this.replays.rehearse(replayable(letter)) : `already-${letter.state}`,
-    });
+    if (letter.state !== 'waiting') return accept({ id, dryRun: true, outcome: `already-${letter.state}` });
+    return accept({ id, dryRun: true, outcome: await this.replays.rehearse(replayable(letter)) });
   }
 
   /** Gives up the message: closes the orders parked for it and releases their units, once. */

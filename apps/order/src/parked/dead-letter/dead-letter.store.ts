@@ -3,8 +3,7 @@ import { causeOf, Database, type DeadLetter, type Transaction } from '@floodgate
 import { Injectable } from '@nestjs/common';
 import type { Affected } from './affected-orders.js';
 
-export const letterStates = ['waiting', 'replayed', 'discarded'] as const;
-export type LetterState = (typeof letterStates)[number];
+export type LetterState = 'waiting' | 'replayed' | 'discarded';
 
 /** Null: any. `error`: the cause, or an error with this cause. */
 export interface LetterFilter {
@@ -169,15 +168,6 @@ export class DeadLetterStore {
       values: [olderThanMinutes, limit],
     });
     return rows.map((row) => row.rid);
-  }
-
-  async waitingCount(): Promise<number> {
-    const rows = await this.database.query<{ count: number }>({
-      name: 'dead-letter-count',
-      text: `SELECT count(*)::int AS count FROM dead_letter WHERE state = 'waiting'`,
-      values: [],
-    });
-    return rows[0]?.count ?? 0;
   }
 
   async waitingByQueue(): Promise<Map<string, number>> {

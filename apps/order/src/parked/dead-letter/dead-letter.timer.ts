@@ -31,21 +31,19 @@ export class DeadLetterTimer {
   async run(stopping: AbortSignal): Promise<void> {
     for (const id of await this.letters.overdue(batchMax)) {
       if (stopping.aborted) return;
-      await this.alone({ id }, async () => void (await this.desk.discard(id, 'system', 'no operator decided in time')));
+      await this.alone({ id }, () => this.desk.discard(id, 'system', 'no operator decided in time'));
     }
     for (const rid of await this.letters.withoutLetter(parkedMaxMinutes, batchMax)) {
       if (stopping.aborted) return;
       this.log.error({ rid }, 'an order is parked without a dead letter; it is closed');
-      await this.alone(
-        { rid },
-        async () => void (await this.database.transaction((tx) => this.parked.close(tx, [rid]))),
-      );
+      await this.alone({ rid }, () => this.database.transaction((tx) => this.parked.close(tx, [rid])));
     }
-    waitingGauge.set(await this.letters.waitingCount());
+    const counts = [...(await this.letters.waitingByQueue()).values()];
+    waitingGauge.set(counts.reduce((sum, count) => sum + count, 0));
   }
 
   /** Runs one decision. If it fails, the others still run, and the next tick tries it again. */
-  private async alone(which: { id: string } | { rid: string }, work: () => Promise<void>): Promise<void> {
+  private async alone(which: { id: string } | { rid: string }, work: () => Promise<unknown>): Promise<void> {
     try {
       await work();
     } catch (error) {

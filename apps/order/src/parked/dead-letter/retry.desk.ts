@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { accept, refuse, type Outcome, type View } from '@floodgate/contracts';
+import { accept, refuse, type Answer, type Outcome, type View } from '@floodgate/contracts';
 import {
   createLogger,
   Database,
@@ -58,7 +58,7 @@ export class RetryDesk {
   }
 
   /** Sends one message, or all with {@link allRetrying}, to its queue now. */
-  async replay(id: string, actor: string): Promise<Outcome<{ id: string; dryRun: boolean; outcome: string }>> {
+  async replay(id: string, actor: string): Promise<Answer<'replay-dead-letter'>> {
     return reachable(async () => {
       const { sent, all } = await this.waiting.retryNow(
         (letter) => id === allRetrying || idOf(letter) === id,
@@ -76,15 +76,12 @@ export class RetryDesk {
       );
       this.log.info({ id, sent, actor: hashForLog(actor) }, 'waiting messages were sent again');
       const rest = all || id !== allRetrying ? '' : '; others wait: repeat the command';
-      return accept({
-        id,
-        dryRun: false,
-        outcome: `republished: ${sent} ${sent === 1 ? 'message' : 'messages'}${rest}`,
-      });
+      const messages = `${sent} ${sent === 1 ? 'message' : 'messages'}`;
+      return accept({ id, dryRun: false, outcome: `republished: ${messages}${rest}` });
     });
   }
 
-  async rehearse(id: string): Promise<Outcome<{ id: string; dryRun: boolean; outcome: string }>> {
+  async rehearse(id: string): Promise<Answer<'replay-dead-letter'>> {
     return reachable(async () => {
       const letter = id === allRetrying ? (await this.waiting.list(1))[0] : await this.find(id);
       if (letter) return accept({ id, dryRun: true, outcome: await this.replays.rehearse(letter) });

@@ -13,8 +13,6 @@ export interface GroupRow extends LetterGroup {
   orders: number;
   since: Date;
   closesAt: Date | null;
-  /** The letter that a replay tries first. */
-  first: string;
   /** The place of the group in the list. */
   seq: number;
   runId: string | null;
@@ -36,8 +34,7 @@ export class LetterGroupStore {
            SELECT count(DISTINCT rid)::int FROM dead_letter o, unnest(o.reservation_ids) AS rid WHERE o.state = 'waiting' AND o.queue = g.queue AND o.cause = g.cause
          ) AS orders
        FROM (
-         SELECT queue, cause, count(*)::int AS letters, min(created_at) AS since, min(close_at) AS "closesAt", min(seq)::float8 AS seq,
-           (array_agg(id ORDER BY updated_at, seq))[1] AS first
+         SELECT queue, cause, count(*)::int AS letters, min(created_at) AS since, min(close_at) AS "closesAt", min(seq)::float8 AS seq
          FROM dead_letter WHERE state = 'waiting' GROUP BY queue, cause HAVING min(seq) > $1 ORDER BY min(seq) LIMIT $2
        ) AS g LEFT JOIN letter_run r ON r.state = 'WAITING' AND r.queue = g.queue AND r.cause = g.cause ORDER BY g.seq`,
       [afterSeq, limit],

@@ -1,4 +1,4 @@
-import type { ReleaseReason, View } from '@floodgate/contracts';
+import type { View } from '@floodgate/contracts';
 import { Database, isoTime, neverSql, packCursor, unpackCursor } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { refundIdSql } from '../../payment/refund/refund-id.js';
@@ -11,17 +11,10 @@ export const stuckKinds = [
 ] as const satisfies readonly View.StuckSagaView['kind'][];
 export type StuckKind = (typeof stuckKinds)[number];
 
-interface Row {
-  kind: StuckKind;
+interface Row extends Omit<View.StuckSagaView, 'orderId' | 'refundId' | 'nextAttemptAt' | 'since'> {
   rid: string;
-  saleId: string;
-  paymentId: string | null;
   refundId: string | null;
-  orderState: string;
-  reason: ReleaseReason | null;
-  attempts: number;
   nextAttemptAt: Date | null;
-  lastError: string | null;
   since: Date;
 }
 

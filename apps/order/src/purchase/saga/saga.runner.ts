@@ -1,6 +1,11 @@
 import { crashPoint } from '@floodgate/platform';
 import { isWaiting, type Failure, type Step } from './saga.js';
 
+interface Result<Subject, Reason> {
+  reached: Subject[];
+  undone: Failure<Subject, Reason>[];
+}
+
 /**
  * Runs subjects, such as purchases, through the steps of a saga. saga.ts has the rules. `Work` is the data that all
  * steps of one transaction use, above all the transaction itself.
@@ -23,19 +28,12 @@ export class SagaRunner<Subject, Work, Reason> {
   }
 
   /** Runs new subjects up to the first step that waits. Subjects that fail a step are undone before this returns. */
-  async start(
-    work: Work,
-    subjects: readonly Subject[],
-  ): Promise<{ reached: Subject[]; undone: Failure<Subject, Reason>[] }> {
+  async start(work: Work, subjects: readonly Subject[]): Promise<Result<Subject, Reason>> {
     return this.forward(work, subjects, 0);
   }
 
   /** Runs the steps after the step that waits for `event`. */
-  async happened(
-    event: string,
-    work: Work,
-    subjects: readonly Subject[],
-  ): Promise<{ reached: Subject[]; undone: Failure<Subject, Reason>[] }> {
+  async happened(event: string, work: Work, subjects: readonly Subject[]): Promise<Result<Subject, Reason>> {
     return this.forward(work, subjects, this.indexOf((step) => isWaiting(step) && step.until === event, event) + 1);
   }
 
@@ -57,12 +55,8 @@ export class SagaRunner<Subject, Work, Reason> {
       if (failures.length === 0) continue;
       if (at >= this.pointOfNoReturn) throw new Error(`${step.name}: failed after the point of no return`);
       for (const [reason, group] of Map.groupBy(failures, (failure) => failure.reason)) {
-        await this.back(
-          work,
-          group.map((failure) => failure.subject),
-          at,
-          reason,
-        );
+        const failed = group.map((failure) => failure.subject);
+        await this.back(work, failed, at, reason);
       }
       undone.push(...failures);
       const gone = new Set(failures.map((failure) => failure.subject));

@@ -1,7 +1,7 @@
 import type { View } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { SaleVersion } from '../../sale/sale-versions.js';
+import { saleColumns, type SaleCopy } from '../../sale/sale.store.js';
 
 /** The counters of one item, summed over all lanes. `price` in minor units. */
 export interface ItemUnits {
@@ -16,22 +16,10 @@ export interface ItemUnits {
   burned: number;
 }
 
-/** The published terms of a sale. Times are epoch milliseconds. */
-export interface SalePolicy {
-  version: number;
-  state: string;
-  opensAtMs: number;
-  closesAtMs: number;
-  paymentWindowMs: number;
+/** A sale with the terms and the secret that only its export needs. */
+export interface SalePolicy extends SaleCopy {
   latePayment: string;
-  currency: string;
-  perAccount: number | null;
-  perIp: number | null;
-  lanes: number;
   ridSecret: string;
-  versions: SaleVersion[] | null;
-  /** The database's clock. */
-  nowMs: number;
 }
 
 /** The rows of each file, in the file's order. `$1` is the sale. */
@@ -63,8 +51,7 @@ export class ExportStore {
   /** Null: no such sale. */
   async policy(tx: Transaction, saleId: string): Promise<SalePolicy | null> {
     const [policy] = await tx.query<SalePolicy>(
-      `SELECT version, state, opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs", payment_window_ms::float8 AS "paymentWindowMs", late_payment AS "latePayment",
-         currency, per_account AS "perAccount", per_ip AS "perIp", lanes, rid_secret AS "ridSecret", versions, (extract(epoch FROM clock_ms()) * 1000)::float8 AS "nowMs" FROM sale WHERE sale_id = $1`,
+      `SELECT ${saleColumns}, late_payment AS "latePayment", rid_secret AS "ridSecret" FROM sale WHERE sale_id = $1`,
       [saleId],
     );
     return policy ?? null;

@@ -95,7 +95,7 @@ export class SaleExporter {
     const isSecond = !isRepriced && (await this.store.needsSecondFormat(tx, saleId));
     const format = formats[isRepriced ? 'third' : isSecond ? 'second' : 'first'];
     const line = toKey && { line: { ...toKey, seed: drawSeed(policy.ridSecret) } };
-    return { format, ...certificate(saleId, policy, items, head, digests), ...line };
+    return { format, ...certificate(policy, items, head, digests), ...line };
   }
 
   /** Stores an export of this transaction's snapshot. False: no such sale. */
@@ -153,34 +153,21 @@ function shown(
 }
 
 function certificate(
-  saleId: string,
   policy: SalePolicy,
   items: readonly ItemUnits[],
   head: ChainHead,
   digests: Record<string, FileDigest>,
 ): Certificate {
-  const {
-    opensAtMs,
-    closesAtMs,
-    paymentWindowMs,
-    latePayment,
-    currency,
-    perAccount,
-    perIp,
-    lanes,
-    state,
-    version,
-    nowMs,
-  } = policy;
+  const { saleId, state, latePayment, currency, perAccount, perIp, lanes } = policy;
   return {
     saleId,
-    exportedAt: isoTime(nowMs),
-    versions: { chain: 1, sale: version },
+    exportedAt: isoTime(policy.readAtMs),
+    versions: { chain: 1, sale: policy.version },
     policy: {
       state,
-      opensAt: isoTime(opensAtMs),
-      closesAt: isoTime(closesAtMs),
-      paymentWindowSeconds: paymentWindowMs / 1_000,
+      opensAt: isoTime(policy.opensAtMs),
+      closesAt: isoTime(policy.closesAtMs),
+      paymentWindowSeconds: policy.paymentWindowMs / 1_000,
       latePayment,
       currency,
       limits: { perAccount, perIp },

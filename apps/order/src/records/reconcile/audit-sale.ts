@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import type { AuditView, LaneRecord, QueueName } from '@floodgate/contracts';
 import { InfrastructureError, isoTime, QueueInspector } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
@@ -62,15 +63,14 @@ export class AuditSale {
       const stable = differences === '' || differences === before;
       if (stable || result.settling > 0 || readings === readingsMax) return { records, result, stable };
       before = differences;
-      await new Promise((resolve) => {
-        setTimeout(resolve, pauseMs);
-      });
+      await wait(pauseMs);
     }
   }
 
   /** Reads and compares the records once. Data in transit looks like a difference. Null: no such sale. */
   async once(saleId: string, withBook: boolean): Promise<Reading | null> {
-    const records = await this.read(saleId, withBook);
+    const last = await this.archives.find(saleId);
+    const records = await (last ? this.readArchived(saleId, withBook, last) : this.readLive(saleId, withBook));
     return records && { records, result: compare(records) };
   }
 
@@ -79,11 +79,6 @@ export class AuditSale {
     const lanes = await this.counters(saleId, await this.postgres.lanes(saleId));
     if (lanes.some((lane) => lane === 'unreachable' || lane.relayLength > 0)) return true;
     return (await this.messages('order.place-order', 'order.book-take-back', 'seckill.sync-stock')) !== 0;
-  }
-
-  private async read(saleId: string, withBook: boolean): Promise<Records | null> {
-    const last = await this.archives.find(saleId);
-    return last ? this.readArchived(saleId, withBook, last) : this.readLive(saleId, withBook);
   }
 
   private async readArchived(saleId: string, withBook: boolean, redis: LastReading): Promise<Records | null> {

@@ -121,7 +121,6 @@ function compareRedis(
   const differs = (kind: DriftKind, lane: number | null, subject: string, text: string): void =>
     void found.differences.push({ kind, lane, subject, text });
   const seen = new Set<string>();
-  const holding = new Set<string>();
   for (const { lane, holds } of lanes) {
     for (const [rid, holdsUnits] of holds) {
       if (seen.has(rid)) {
@@ -129,34 +128,23 @@ function compareRedis(
         differs('in-two-lanes', lane, rid, `${rid} is in two lanes`);
       }
       seen.add(rid);
-      if (holdsUnits) holding.add(rid);
       const ordered = postgres.holds.get(rid);
       if (ordered === undefined && holdsUnits) {
         found.lost.add(rid);
         differs('no-order', lane, rid, `${rid} is reserved and has no order`);
       } else if (ordered !== undefined && ordered !== holdsUnits) {
-        differs(
-          holdsUnits ? 'held-in-redis' : 'held-in-postgres',
-          lane,
-          rid,
-          `${rid} ${holdsUnits ? 'holds units in Redis, its order does not' : 'holds no units in Redis, its order does'}`,
-        );
+        if (holdsUnits) differs('held-in-redis', lane, rid, `${rid} holds units in Redis, its order does not`);
+        else differs('held-in-postgres', lane, rid, `${rid} holds no units in Redis, its order does`);
       }
     }
   }
   for (const [rid, holdsUnits] of postgres.holds)
     if (holdsUnits && !seen.has(rid)) differs('not-in-redis', null, rid, `${rid} has an order and is not in Redis`);
   for (const { lane, itemId, free } of postgres.free) {
-    const available = lanes
-      .find((other) => other.lane === lane)
-      ?.record.stock.find((item) => item.itemId === itemId)?.available;
-    if (available !== free)
-      differs(
-        'available',
-        lane,
-        itemId,
-        `${itemId} in lane ${lane}: ${available ?? 'nothing'} available in Redis, ${free} free in Postgres`,
-      );
+    const inRedis = lanes.find((other) => other.lane === lane);
+    const available = inRedis && availableIn(inRedis, itemId);
+    const text = `${itemId} in lane ${lane}: ${available ?? 'nothing'} available in Redis, ${free} free in Postgres`;
+    if (available !== free) differs('available', lane, itemId, text);
   }
 }
 
@@ -182,18 +170,10 @@ function compareBook(postgres: PostgresRecords, book: BookedPayment[], unexplain
     )
       report(order.rid, `paid, and ${order.returned} refunded, the provider has refunded ${payment.refunded}`);
   }
-  for (const payment of book) {
+  for (const { paymentId, orderId, captured, refunded } of book) {
     // Payments that are being refunded or reacquire units count as settling.
-    if (
-      !standing.has(payment.paymentId) &&
-      !postgres.underWay.has(payment.paymentId) &&
-      payment.captured > payment.refunded
-    ) {
-      report(
-        payment.orderId,
-        `the provider captured ${payment.captured} and refunded ${payment.refunded}, no order stands for it`,
-      );
-    }
+    if (!standing.has(paymentId) && !postgres.underWay.has(paymentId) && captured > refunded)
+      report(orderId, `the provider captured ${captured} and refunded ${refunded}, no order stands for it`);
   }
   return faults;
 }
@@ -225,8 +205,8 @@ function settlingOf(records: Records): { settling: number; open: string[] } {
 function redisAvailable(lanes: Records['redis'], itemId: string): number {
   if (lanes === 'unreachable') return 0;
   if (!Array.isArray(lanes)) return lanes.available[itemId] ?? 0;
-  return lanes.reduce(
-    (sum, { record }) => sum + (record.stock.find((item) => item.itemId === itemId)?.available ?? 0),
-    0,
-  );
+  return lanes.reduce((sum, lane) => sum + (availableIn(lane, itemId) ?? 0), 0);
 }
+
+const availableIn = ({ record }: RedisLane, itemId: string): number | undefined =>
+  record.stock.find((item) => item.itemId === itemId)?.available;

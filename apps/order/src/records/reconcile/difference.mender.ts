@@ -37,10 +37,7 @@ export class DifferenceMender {
     found: readonly Difference[],
     by: { accountId: string; reason: string },
   ): Promise<Difference[]> {
-    const [resend, republish] = [
-      found.filter(({ mend }) => mend === 'resend'),
-      found.filter(({ mend }) => mend === 'republish'),
-    ];
+    const { resend = [], republish = [] } = Object.groupBy(found, ({ mend }) => mend);
     await this.database.transaction(async (tx) => {
       await this.resend(tx, saleId, resend);
       const after = { resend: named(resend), republish: named(republish) };
@@ -54,13 +51,10 @@ export class DifferenceMender {
       });
     });
     const confirmed = new Set<string>();
-    for (const [lane, differences] of byLane(republish)) {
-      for (const rid of await this.redis.republish(
-        saleId,
-        lane,
-        differences.map(({ subject }) => subject),
-      ))
-        confirmed.add(rid);
+    for (const [lane, differences] of Map.groupBy(republish, (one) => one.lane)) {
+      if (lane === null) continue;
+      const rids = differences.map(({ subject }) => subject);
+      for (const rid of await this.redis.republish(saleId, lane, rids)) confirmed.add(rid);
     }
     const mended = [...resend, ...republish.filter(({ subject }) => confirmed.has(subject))];
     this.log.info(
@@ -73,11 +67,8 @@ export class DifferenceMender {
   /** Sends the present state in Postgres to Redis. It may be newer than the state that was compared. */
   private async resend(tx: Transaction, saleId: string, differences: readonly Difference[]): Promise<void> {
     if (differences.length === 0) return;
-    const rows = await this.rows.ofReservations(
-      tx,
-      saleId,
-      differences.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject),
-    );
+    const rids = differences.filter(({ kind }) => kind !== 'available').map(({ subject }) => subject);
+    const rows = await this.rows.ofReservations(tx, saleId, rids);
     const allotments = (await this.rows.allotments(tx, saleId)).filter(({ version }) => version > 0);
     const changed = new Set(
       differences.filter(({ kind }) => kind === 'available').map(({ lane, subject }) => `${lane}/${subject}`),
@@ -100,19 +91,10 @@ export class DifferenceMender {
         });
       }
     }
-    await this.outbox.add(
-      tx,
-      'sync-stock',
-      bodies.filter(({ rows, allotments = [] }) => rows.length + allotments.length > 0),
-    );
+    const needed = bodies.filter(({ rows, allotments = [] }) => rows.length + allotments.length > 0);
+    await this.outbox.add(tx, 'sync-stock', needed);
   }
 }
-
-const byLane = (differences: readonly Difference[]): Map<number, (Difference & { lane: number })[]> =>
-  Map.groupBy(
-    differences.filter((one): one is Difference & { lane: number } => one.lane !== null),
-    ({ lane }) => lane,
-  );
 
 const counted = (differences: readonly Difference[]): Record<string, number> =>
   Object.fromEntries([...Map.groupBy(differences, ({ kind }) => kind)].map(([kind, group]) => [kind, group.length]));

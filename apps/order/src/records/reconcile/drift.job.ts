@@ -40,14 +40,7 @@ export class DriftJob {
   ) {
     driftCount.read = () =>
       driftKinds.map((kind) => [{ kind }, [...this.seen.values()].filter((one) => one.kind === kind).length]);
-    driftOldest.read = () => [
-      [
-        {},
-        this.seen.size === 0
-          ? 0
-          : (performance.now() - Math.min(...[...this.seen.values()].map(({ sinceMs }) => sinceMs))) / 1_000,
-      ],
-    ];
+    driftOldest.read = () => [[{}, this.oldestSeconds()]];
     driftUnread.read = () => [[{}, this.unread]];
   }
 
@@ -85,6 +78,11 @@ export class DriftJob {
     this.seen = seen;
     this.unread = unread;
     this.restUntilMs = performance.now() + restShare * (performance.now() - startedMs);
+  }
+
+  private oldestSeconds(): number {
+    const agesMs = [...this.seen.values()].map(({ sinceMs }) => performance.now() - sinceMs);
+    return Math.max(0, ...agesMs) / 1_000;
   }
 
   private hasSeen(saleId: string): boolean {

@@ -67,12 +67,8 @@ const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly 
   'no-order': ({ subject: rid, lane }, evidence) => {
     const [row, order] = [redisRow(evidence, lane, rid), evidence.postgres.get(rid)];
     if (!row?.holds || order) return null;
-    return {
-      mend: row.version > 0 ? 'operator' : row.overdue ? 'republish' : 'wait',
-      lane,
-      redis: rowText(row),
-      postgres: rowText(order),
-    };
+    const mend = row.version > 0 ? 'operator' : row.overdue ? 'republish' : 'wait';
+    return { mend, lane, redis: rowText(row), postgres: rowText(order) };
   },
   'held-in-redis': byVersion,
   'held-in-postgres': byVersion,
@@ -87,24 +83,16 @@ const plans: Record<DriftKind, (drift: Drift, evidence: Evidence, all: readonly 
     if (!allotment || available === allotment.free) return null;
     const redis = `${available ?? 'nothing'} available, ${known ? `${known.allotment} in all (version ${known.version})` : 'never told how many in all'}`;
     const postgres = `${allotment.free} free, ${allotment.allotment} in all (version ${allotment.version})`;
-    return {
-      mend: counterMend(available, known, allotment, heldMore(itemId, lane!, evidence, all), evidence),
-      lane,
-      redis,
-      postgres,
-    };
+    const mend = counterMend(available, known, allotment, heldMore(itemId, lane!, evidence, all), evidence);
+    return { mend, lane, redis, postgres };
   },
 };
 
 function byVersion({ subject: rid, lane }: Drift, evidence: Evidence): Plan | null {
   const [row, order] = [redisRow(evidence, lane, rid), evidence.postgres.get(rid)];
   if (!row || !order || row.holds === order.holds) return null;
-  return {
-    mend: order.version > row.version && order.lane === lane ? 'resend' : 'reload',
-    lane,
-    redis: rowText(row),
-    postgres: rowText(order),
-  };
+  const mend = order.version > row.version && order.lane === lane ? 'resend' : 'reload';
+  return { mend, lane, redis: rowText(row), postgres: rowText(order) };
 }
 
 /** @param heldMore units of the item that are held in Redis but not in Postgres */

@@ -2,13 +2,6 @@ import type { OrderCounts, ReportView } from '@floodgate/contracts';
 import { Database, isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
-interface Percentiles {
-  orderedP50: number | null;
-  orderedP99: number | null;
-  paidP50: number | null;
-  paidP99: number | null;
-}
-
 /** The report covers this many seconds. After them, a flash sale has only payments that time out. */
 const secondsMax = 600;
 
@@ -17,30 +10,24 @@ const secondsMax = 600;
 export class ReportStore {
   constructor(private readonly database: Database) {}
 
-  /** `currency` is the sale's. `percentiles` are in milliseconds; those without data are left out. */
+  /** `currency` is the sale's. */
   async read(saleId: string, currency: string): Promise<ReportView> {
-    const [counts, refunded, reasons, items, times, seconds] = await Promise.all([
+    const [counts, refunded, reasons, items, percentiles, seconds] = await Promise.all([
       this.counts(saleId),
       this.refunded(saleId),
       this.reasons(saleId),
       this.soldOut(saleId),
-      this.times(saleId),
+      this.percentiles(saleId),
       this.perSecond(saleId),
     ]);
     const { amount, asOfMs: _, ...funnel } = counts;
-    const measured = Object.entries({
-      'reservation to order p50 ms': times.orderedP50,
-      'reservation to order p99 ms': times.orderedP99,
-      'order to payment p50 ms': times.paidP50,
-      'order to payment p99 ms': times.paidP99,
-    }).filter((entry): entry is [string, number] => entry[1] !== null);
     return {
       saleId,
       funnel: { ...funnel, ...reasons },
       soldOutAt: lastOf(items),
       amount: { amount, currency },
       refunded: { amount: refunded, currency },
-      percentiles: Object.fromEntries(measured.map(([name, ms]) => [name, Math.round(ms)])),
+      percentiles,
       items,
       ...seconds,
     };
@@ -107,15 +94,21 @@ export class ReportStore {
     };
   }
 
-  private async times(saleId: string): Promise<Percentiles> {
-    const rows = await this.database.query<Percentiles>(
-      `SELECT percentile_cont(0.5) WITHIN GROUP (ORDER BY ordered) AS "orderedP50", percentile_cont(0.99) WITHIN GROUP (ORDER BY ordered) AS "orderedP99",
-         percentile_cont(0.5) WITHIN GROUP (ORDER BY paid) AS "paidP50", percentile_cont(0.99) WITHIN GROUP (ORDER BY paid) AS "paidP99"
+  /** In milliseconds; those without data are left out. */
+  private async percentiles(saleId: string): Promise<ReportView['percentiles']> {
+    const [row] = await this.database.query<Record<string, number | null>>(
+      `SELECT percentile_cont(0.5) WITHIN GROUP (ORDER BY ordered) AS "reservation to order p50 ms",
+         percentile_cont(0.99) WITHIN GROUP (ORDER BY ordered) AS "reservation to order p99 ms",
+         percentile_cont(0.5) WITHIN GROUP (ORDER BY paid) AS "order to payment p50 ms",
+         percentile_cont(0.99) WITHIN GROUP (ORDER BY paid) AS "order to payment p99 ms"
        FROM (SELECT (extract(epoch FROM created_at - reserved_at) * 1000)::float8 AS ordered, (extract(epoch FROM paid_at - created_at) * 1000)::float8 AS paid
          FROM orders WHERE sale_id = $1 AND pay_by IS NOT NULL) AS times`,
       [saleId],
     );
-    return rows[0]!;
+    const measured = Object.entries(row!).flatMap(([name, ms]) =>
+      ms === null ? [] : [[name, Math.round(ms)] as const],
+    );
+    return Object.fromEntries(measured);
   }
 }
 

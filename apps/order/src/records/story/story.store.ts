@@ -47,27 +47,19 @@ export class StoryStore {
 
   /** Refused attempts leave no record. So this says when the items of the sale were sold out, which explains most of them. */
   async withoutOrder(saleId: string): Promise<View.StoryEvent[]> {
-    const titles = new Map(
-      (
-        await this.database.query<{ itemId: string; title: string }>(
-          'SELECT item_id AS "itemId", title FROM sale_item WHERE sale_id = $1',
-          [saleId],
-        )
-      ).map(({ itemId, title }) => [itemId, title]),
+    const items = await this.database.query<{ itemId: string; title: string }>(
+      'SELECT item_id AS "itemId", title FROM sale_item WHERE sale_id = $1',
+      [saleId],
     );
+    const titles = new Map(items.map(({ itemId, title }) => [itemId, title]));
     const soldOut = (await this.reports.soldOut(saleId)).map(({ itemId, soldOutAt }): View.StoryEvent => {
       const title = titles.get(itemId) ?? itemId;
       const text = `${title} was ${soldOutAt ? 'sold out for the first time' : 'never sold out'}`;
       const about = { kind: soldOutAt ? ('sold-out' as const) : ('never-sold-out' as const), title };
       return { at: soldOutAt, saleId, orderId: null, text, about };
     });
-    return [
-      {
-        ...{ at: null, saleId, orderId: null, about: { kind: 'no-order' as const } },
-        text: 'has no order in this sale. Refused attempts leave no record',
-      },
-      ...soldOut,
-    ];
+    const text = 'has no order in this sale. Refused attempts leave no record';
+    return [{ at: null, saleId, orderId: null, about: { kind: 'no-order' }, text }, ...soldOut];
   }
 
   /** The payments of these orders with their refunds, by order. */

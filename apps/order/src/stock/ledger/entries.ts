@@ -15,8 +15,7 @@ export const entries = {
 } as const satisfies Record<string, Partial<Record<Counter, 1 | -1>>>;
 
 export type Entry = keyof typeof entries;
-export const counters = ['allotment', 'held', 'sold', 'burned'] as const;
-export type Counter = (typeof counters)[number];
+export type Counter = 'allotment' | 'held' | 'sold' | 'burned';
 
 /** `operationId` is the id of the reservation, or of the operator's change. */
 export interface LedgerEntry {

@@ -14,11 +14,10 @@ import { Injectable } from '@nestjs/common';
 import { StockShortError } from '../inventory/inventory.store.js';
 import { unitsMax } from '../warehouse/warehouse.js';
 import { SaleStore, type SaleCopy } from '../../sale/sale.store.js';
-import { changeId, StockChangeStore, type StockChange } from './stock-change.store.js';
+import { changeId, StockChangeStore, type NewStockChange, type StockChange } from './stock-change.store.js';
 import { StockBooking } from './stock.booking.js';
 
 export type StockChanged = { replayed: boolean; change: StockChangeView };
-type Wanted = Omit<StockChange, 'state' | 'answer'>;
 
 /**
  * Time limit for holding units in Redis. After this time, Redis ignores the request, and we do not wait for the answer
@@ -50,16 +49,14 @@ export class ChangeStock {
     const { saleId, itemId, delta, reason, nowMs } = ask;
     const accountId = ask.actor.accountId;
     const [sale, item] = await Promise.all([this.sales.find(saleId), this.changes.item(saleId, itemId)]);
-    if (!sale || !item)
-      return refuse(
-        'NOT_FOUND',
-        sale ? 'The sale has no such item.' : 'There is no such sale, or it was never approved.',
-      );
+    if (!sale) return refuse('NOT_FOUND', 'There is no such sale, or it was never approved.');
+    if (!item) return refuse('NOT_FOUND', 'The sale has no such item.');
     const rid = changeId(saleId, itemId, item.ridSecret, accountId, ask.key);
     const known = await this.changes.find(this.database, saleId, rid);
     const bound = known && known.state !== 'REFUSED' ? boundAnswer(known, ask) : null;
     if (bound) return bound;
-    const wanted: Wanted = { saleId, rid, lane: known?.lane ?? item.fullestLane, itemId, delta, accountId, reason };
+    const lane = known?.lane ?? item.fullestLane;
+    const wanted: NewStockChange = { saleId, rid, lane, itemId, delta, accountId, reason };
     // Redis may hold the units already, so the change is finished whatever the state of the sale is now.
     if (known?.state === 'ASKED') return this.takeBack(wanted, nowMs, true);
     const state = stateOf(sale, nowMs);
@@ -68,7 +65,7 @@ export class ChangeStock {
     return delta > 0 ? this.add(wanted, item.lanes) : this.takeBack(wanted, nowMs, false);
   }
 
-  private async add(wanted: Wanted, lanes: number): Promise<Outcome<StockChanged>> {
+  private async add(wanted: NewStockChange, lanes: number): Promise<Outcome<StockChanged>> {
     const [item] = await this.database.query<{ quota: number }>(
       'SELECT quota FROM sale_item WHERE sale_id = $1 AND item_id = $2',
       [wanted.saleId, wanted.itemId],
@@ -85,7 +82,7 @@ export class ChangeStock {
     }
   }
 
-  private async takeBack(wanted: Wanted, nowMs: number, wasAsked: boolean): Promise<Outcome<StockChanged>> {
+  private async takeBack(wanted: NewStockChange, nowMs: number, wasAsked: boolean): Promise<Outcome<StockChanged>> {
     const { saleId, rid, lane, itemId } = wanted;
     const asked = await this.changes.ask(wanted);
     // A parallel request with this key was faster, and either had another body or is finished.
@@ -109,7 +106,7 @@ export class ChangeStock {
     return refusalOf(result);
   }
 
-  private async hold({ saleId, lane, rid, itemId, delta }: Wanted, nowMs: number): Promise<AttemptResult> {
+  private async hold({ saleId, lane, rid, itemId, delta }: NewStockChange, nowMs: number): Promise<AttemptResult> {
     try {
       const ask = { saleId, lane, rid, itemId, quantity: -delta, deadlineAtMs: nowMs + holdTimeoutMs };
       return (await this.client.ask('hold-take-back', ask, { timeoutMs: holdTimeoutMs })).result;

@@ -1,4 +1,11 @@
-import { stockAccount, stockChangeId, type StockChangeView, type SyncRow } from '@floodgate/contracts';
+import {
+  stockAccount,
+  stockChangeId,
+  type Allotment,
+  type StockChangeView,
+  type SyncRow,
+  type TakeBack,
+} from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
@@ -51,7 +58,8 @@ interface ChangedQuota {
   received: number;
 }
 
-const columns = `sale_id AS "saleId", rid, lane, item_id AS "itemId", delta, account_id AS "accountId", reason, state, answer`;
+const changeSql = `SELECT sale_id AS "saleId", rid, lane, item_id AS "itemId", delta, account_id AS "accountId", reason, state, answer
+  FROM stock_change WHERE sale_id = $1 AND rid = $2`;
 
 export const changeId = (saleId: string, itemId: string, ridSecret: string, accountId: string, key: string): string =>
   stockChangeId(saleId, ridSecret, itemId, accountId, key);
@@ -72,27 +80,21 @@ export class StockChangeStore {
   }
 
   async find(from: Database | Transaction, saleId: string, rid: string): Promise<StockChange | null> {
-    const rows = await from.query<StockChange>(`SELECT ${columns} FROM stock_change WHERE sale_id = $1 AND rid = $2`, [
-      saleId,
-      rid,
-    ]);
-    return rows[0] ?? null;
+    const [row] = await from.query<StockChange>(changeSql, [saleId, rid]);
+    return row ?? null;
   }
 
   /** Locks the row. Call it after locking lanes, stock rows and inventory rows. */
   async lock(tx: Transaction, saleId: string, rid: string): Promise<StockChange | null> {
-    const rows = await tx.query<StockChange>(
-      `SELECT ${columns} FROM stock_change WHERE sale_id = $1 AND rid = $2 FOR UPDATE`,
-      [saleId, rid],
-    );
-    return rows[0] ?? null;
+    const [row] = await tx.query<StockChange>(`${changeSql} FOR UPDATE`, [saleId, rid]);
+    return row ?? null;
   }
 
   /**
    * Stores a change before the request to Redis. A refused change can be asked again, also with another number of
    * units. Returns the stored row.
    */
-  async ask(change: Omit<StockChange, 'state' | 'answer'>): Promise<StockChange> {
+  async ask(change: NewStockChange): Promise<StockChange> {
     return this.database.transaction(async (tx) => {
       await this.write(tx, change);
       return (await this.find(tx, change.saleId, change.rid))!;
@@ -100,7 +102,7 @@ export class StockChangeStore {
   }
 
   /** Stores a change like {@link ask}, but in a transaction that also decides the change. */
-  async write(tx: Transaction, change: Omit<StockChange, 'state' | 'answer'>): Promise<void> {
+  async write(tx: Transaction, change: NewStockChange): Promise<void> {
     await tx.query(
       `INSERT INTO stock_change AS c (sale_id, rid, lane, item_id, delta, account_id, reason, state) VALUES ($1, $2, $3, $4, $5, $6, $7, 'ASKED')
        ON CONFLICT (sale_id, rid) DO UPDATE SET state = 'ASKED', lane = excluded.lane, delta = excluded.delta, reason = excluded.reason, asked_at = clock_timestamp()
@@ -143,17 +145,10 @@ export class StockChangeStore {
   /** Stores units that move to another lane. The result is final at once, because no operator waits for an answer. */
   async addTransfer(
     tx: Transaction,
-    transfer: TakenInRedis & {
-      saleId: string;
-      rid: string;
-      lane: number;
-      toLane: number;
-      itemId: string;
-      quantity: number;
-    },
+    { saleId, lane }: Pick<StockChange, 'saleId' | 'lane'>,
+    { rid, toLane, itemId, quantity, number, reservedAtMs }: TakeBack & { toLane: number },
     state: 'BOOKED' | 'REJECTED',
   ): Promise<void> {
-    const { saleId, rid, lane, toLane, itemId, quantity, number, reservedAtMs } = transfer;
     await tx.query(
       `INSERT INTO stock_change (sale_id, rid, lane, to_lane, item_id, delta, account_id, reason, state, number, reserved_at, decided_at)
        VALUES ($1, $2, $3, $4, $5, $6, 'platform', 'another lane had none left', $7, $8, $9, clock_timestamp())`,
@@ -195,43 +190,25 @@ export class StockChangeStore {
     values: unknown[],
     setSql: string,
   ): Promise<Omit<ChangedQuota, 'quotaBefore'>> {
-    const rows = await tx.query<
-      Omit<ItemFacts, 'price' | 'listPrice'> &
-        Pick<ChangedQuota, 'wavesAddedAtMs' | 'received'> & {
-          price: number;
-          listPrice: number | null;
-          currency: string;
-        }
-    >(
+    const [row] = await tx.query<ItemFacts & Pick<ChangedQuota, 'wavesAddedAtMs' | 'received'>>(
       `UPDATE sale_item i SET ${setSql}, stock_version = i.stock_version + 1 FROM sale s WHERE s.sale_id = i.sale_id AND i.sale_id = $1 AND i.item_id = $2
-       RETURNING i.item_id AS id, i.sku_id AS "skuId", i.title, i.image_url AS "imageUrl", i.kind, i.price::float8 AS price, i.list_price::float8 AS "listPrice", s.currency,
-         i.quota + i.later_units AS quota, i.per_account AS "perAccount", i.stock_version AS "stockVersion", i.waves_added_at_ms AS "wavesAddedAtMs", i.received`,
+       RETURNING i.item_id AS id, i.sku_id AS "skuId", i.title, i.image_url AS "imageUrl", i.kind,
+         i.quota + i.later_units AS quota, i.per_account AS "perAccount", i.stock_version AS "stockVersion", i.waves_added_at_ms AS "wavesAddedAtMs", i.received,
+         json_build_object('amount', i.price, 'currency', s.currency) AS price,
+         CASE WHEN i.list_price IS NOT NULL THEN json_build_object('amount', i.list_price, 'currency', s.currency) END AS "listPrice"`,
       values,
     );
-    const { currency, price, listPrice, wavesAddedAtMs, received, ...rest } = rows[0]!;
-    return {
-      item: {
-        ...rest,
-        price: { amount: price, currency },
-        listPrice: listPrice === null ? null : { amount: listPrice, currency },
-      },
-      wavesAddedAtMs,
-      received,
-    };
+    const { wavesAddedAtMs, received, ...item } = row!;
+    return { item, wavesAddedAtMs, received };
   }
 
   /** The allotment of an item in one lane for Redis, as this transaction leaves it. */
-  async allotment(
-    tx: Transaction,
-    saleId: string,
-    lane: number,
-    itemId: string,
-  ): Promise<{ itemId: string; version: number; allotment: number }> {
-    const rows = await tx.query<{ version: number; allotment: number }>(
+  async allotment(tx: Transaction, saleId: string, lane: number, itemId: string): Promise<Allotment> {
+    const [row] = await tx.query<Omit<Allotment, 'itemId'>>(
       'SELECT allotment_version AS version, allotment - written_off AS allotment FROM lane_item WHERE sale_id = $1 AND lane = $2 AND item_id = $3',
       [saleId, lane, itemId],
     );
-    return { itemId, ...rows[0]! };
+    return { itemId, ...row! };
   }
 }
 

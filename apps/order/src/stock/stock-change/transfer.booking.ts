@@ -28,21 +28,14 @@ export class TransferBooking {
    */
   async book(tx: Transaction, saleId: string, lane: number, transfer: Transfer): Promise<'BOOKED' | 'REJECTED'> {
     const { rid, itemId, quantity, toLane } = transfer;
-    const stock = await lockStock(
-      tx,
-      saleId,
-      new Map([
-        [lane, [itemId]],
-        [toLane, [itemId]],
-      ]),
-    );
+    const stock = await lockStock(tx, saleId, new Map([lane, toLane].map((one) => [one, [itemId]])));
     const sale = await this.sales.read(tx, saleId);
     const from = stock.find(lane, itemId);
     if (!sale || !from) throw new SaleMissingError(saleId);
     const known = await this.changes.lock(tx, saleId, rid);
     const state = known ? (known.state as 'BOOKED' | 'REJECTED') : freeUnits(from) >= quantity ? 'BOOKED' : 'REJECTED';
     if (!known) {
-      await this.changes.addTransfer(tx, { saleId, lane, ...transfer }, state);
+      await this.changes.addTransfer(tx, { saleId, lane }, transfer, state);
       const moved = { operationId: rid, itemId, quantity };
       if (state === 'BOOKED')
         await this.ledger.record(
@@ -55,10 +48,8 @@ export class TransferBooking {
           sale.readAtMs,
         );
     }
-    const [left, grown] = [
-      await this.changes.allotment(tx, saleId, lane, itemId),
-      await this.changes.allotment(tx, saleId, toLane, itemId),
-    ];
+    const left = await this.changes.allotment(tx, saleId, lane, itemId);
+    const grown = await this.changes.allotment(tx, saleId, toLane, itemId);
     // One message for both lanes: the other lane has to receive the units before this one releases them, or they would
     // be missing for a moment.
     await this.outbox.add(tx, 'sync-stock', [

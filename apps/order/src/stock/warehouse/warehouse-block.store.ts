@@ -85,14 +85,6 @@ export class WarehouseBlockStore {
     return new Map(rows.map(({ skuId, units }) => [skuId, units]));
   }
 
-  /** The number of open requests and the age of the oldest, null if there are none. */
-  async waiting(): Promise<{ count: number; oldestSeconds: number | null }> {
-    const rows = await this.database.query<{ count: number; oldestSeconds: number | null }>(
-      `SELECT count(*)::int AS count, extract(epoch FROM clock_timestamp() - min(asked_at))::float8 AS "oldestSeconds" FROM warehouse_block WHERE state = 'WAITING'`,
-    );
-    return rows[0]!;
-  }
-
   /**
    * Gives units that no sale needs back to the outside warehouse, but no more than it has granted. Units that an
    * operator has counted stay here.
