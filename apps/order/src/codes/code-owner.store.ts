@@ -78,10 +78,8 @@ export class CodeOwnerStore {
         [poolId, missing],
       );
       if (found.length < missing) return 'short';
-      const given = await this.give(
-        tx,
-        found.map(({ codeId }) => ({ codeId, owner })),
-      );
+      const wanted = found.map(({ codeId }) => ({ codeId, owner }));
+      const given = await this.give(tx, wanted);
       taken.push(...given.map(({ codeId }) => codeId));
     }
     return taken;

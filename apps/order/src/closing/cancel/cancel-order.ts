@@ -17,6 +17,7 @@ import { publicState } from '../../purchase/order/order.transitions.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
 import { oneAfterTheOther, OrderCloser } from '../order.closer.js';
 
+type WithoutKey = Omit<Ask<'cancel-order'>, 'key'>;
 export type Cancelled = { replayed: boolean; cancelled: { id: string; state: string } };
 
 const reason: ReleaseReason = 'cancelled-by-buyer';
@@ -63,10 +64,7 @@ export class CancelOrder {
    * Does the same for a request without a key. Returns null once the units are released.
    * @param started is called in the transaction that starts the cancellation, but not if it was started before
    */
-  async release(
-    ask: Omit<Ask<'cancel-order'>, 'key'>,
-    started = async (_: Transaction) => {},
-  ): Promise<Refusal | null> {
+  async release(ask: WithoutKey, started = async (_: Transaction) => {}): Promise<Refusal | null> {
     for (let round = 0; round < roundsMax; round++) {
       const order = await this.orders.find(ask.rid, ask.accountId);
       if (order?.state === 'CLOSED' && order.reason === reason) return null;
@@ -114,11 +112,7 @@ export class CancelOrder {
    * Cancels an order that does not exist yet: writes a CLOSED row, so that the place-order message cannot create the
    * order later. Returns NOT_FOUND if Redis has no such reservation of this account either.
    */
-  private async cancelUnplaced({
-    rid,
-    accountId,
-    reservation,
-  }: Omit<Ask<'cancel-order'>, 'key'>): Promise<Refusal | null> {
+  private async cancelUnplaced({ rid, accountId, reservation }: WithoutKey): Promise<Refusal | null> {
     const saleId = saleOfReservation(rid);
     if (saleId === null || reservation?.rid !== rid || reservation.accountId !== accountId)
       return refuse('NOT_FOUND', 'no such order');

@@ -31,12 +31,8 @@ export class CancelController {
 
   /** Cancels an order for a buyer who asks the staff. */
   @Answers('cancel-buyers-order')
-  async cancelForBuyer({
-    actor,
-    rid,
-    reason,
-    dayMax,
-  }: Ask<'cancel-buyers-order'>): Promise<Answer<'cancel-buyers-order'>> {
+  async cancelForBuyer(ask: Ask<'cancel-buyers-order'>): Promise<Answer<'cancel-buyers-order'>> {
+    const { actor, rid, reason, dayMax } = ask;
     const found = await this.staffOrders.find(actor, rid);
     if ('ok' in found) return found;
     const { accountId, state } = found.order;

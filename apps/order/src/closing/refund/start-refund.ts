@@ -95,11 +95,8 @@ export class StartRefund {
       const left = item.quantity - unitsOf(earlier, itemId);
       if (quantity > left) {
         const detail = `The order has ${left} of ${itemId} that ${left === 1 ? 'is' : 'are'} not refunded.`;
-        return refuse('INVALID_TRANSITION', detail, {
-          state: publicState(order.state, order.payBy),
-          itemId,
-          remaining: left,
-        });
+        const state = publicState(order.state, order.payBy);
+        return refuse('INVALID_TRANSITION', detail, { state, itemId, remaining: left });
       }
       sum += quantity * item.price.amount;
     }
@@ -114,21 +111,14 @@ export class StartRefund {
   ): Refusal | null {
     if (amount > rest) {
       const left = { amount: rest, currency };
-      return refuse('INVALID_TRANSITION', `Only ${moneyText(left)} of this order can still be refunded.`, {
-        state,
-        rest: left,
-      });
+      const detail = `Only ${moneyText(left)} of this order can still be refunded.`;
+      return refuse('INVALID_TRANSITION', detail, { state, rest: left });
     }
     if (amount === 0) return refuseField('', 'must be worth something', 'These items cost nothing.');
     const step = this.providers.find(provider ?? '')?.amounts(currency)?.step ?? 1;
-    const steps = moneyText({ amount: step, currency });
-    return amount % step === 0
-      ? null
-      : refuseField(
-          '/amount/amount',
-          `must be a multiple of ${step}`,
-          `${provider} returns only multiples of ${steps}.`,
-        );
+    if (amount % step === 0) return null;
+    const detail = `${provider} returns only multiples of ${moneyText({ amount: step, currency })}.`;
+    return refuseField('/amount/amount', `must be a multiple of ${step}`, detail);
   }
 }
 

@@ -33,11 +33,8 @@ export class ShipmentController {
           return isWithdrawn ? [{ rid, state: 'WITHDRAWN' }] : [];
         });
         const unable = new Set(faults.map(({ rid }) => rid));
-        await this.shipments.add(
-          tx,
-          saleId,
-          ofSale.filter((rid) => !unable.has(rid)),
-        );
+        const able = ofSale.filter((rid) => !unable.has(rid));
+        await this.shipments.add(tx, saleId, able);
         refused.push(...faults);
       });
     return { refused };

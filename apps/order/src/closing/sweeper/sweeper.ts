@@ -34,7 +34,7 @@ export class Sweeper {
     () => this.closing.waiting(),
   );
 
-  private readonly pauses: PaymentPauses;
+  private readonly pauses = new PaymentPauses(this.database);
 
   constructor(
     private readonly database: Database,
@@ -42,9 +42,7 @@ export class Sweeper {
     private readonly closing: ClosingStore,
     private readonly closer: OrderCloser,
     private readonly fallback: Fallback,
-  ) {
-    this.pauses = new PaymentPauses(database);
-  }
+  ) {}
 
   @Job({ name: 'sweeper', everyMs: 500 })
   async sweep(stopping: AbortSignal): Promise<void> {
@@ -63,13 +61,9 @@ export class Sweeper {
     await this.pauses.end();
     const due = await this.closing.due(dueMax);
     for (const [saleId, group] of Map.groupBy(due, (order) => order.saleId)) {
+      const rids = group.map((order) => order.rid);
       await this.database.transaction(async (tx) => {
-        await this.orders.startClosing(
-          tx,
-          saleId,
-          group.map((order) => order.rid),
-          'payment-timeout',
-        );
+        await this.orders.startClosing(tx, saleId, rids, 'payment-timeout');
         crashPoint('sweep.before-commit');
       });
       crashPoint('sweep.after-commit');

@@ -81,30 +81,18 @@ export class WithdrawSaleJob {
 
   private async moveAllOut(tx: Transaction, saleId: string, page: readonly OpenOrder[]): Promise<void> {
     const rids = (fits: (order: OpenOrder) => boolean) => page.filter(fits).map((order) => order.rid);
-    await this.arbiter.closeOrders(
-      tx,
-      saleId,
-      rids(({ state, paying }) => state === 'STUCK' || (state === 'PENDING' && !paying)),
-      'sale-withdrawn',
-    );
-    await this.orders.startClosing(
-      tx,
-      saleId,
-      rids(({ state, paying }) => state === 'PENDING' && paying),
-      'sale-withdrawn',
-    );
+    const unpaid = rids(({ state, paying }) => state === 'STUCK' || (state === 'PENDING' && !paying));
+    await this.arbiter.closeOrders(tx, saleId, unpaid, 'sale-withdrawn');
+    const beingPaid = rids(({ state, paying }) => state === 'PENDING' && paying);
+    await this.orders.startClosing(tx, saleId, beingPaid, 'sale-withdrawn');
     // An order may have been shipped since it was read.
     const paid = rids(({ state }) => state === 'PAID' || state === 'FULFILLED');
     const shipped = await this.withdrawals.lockShipped(tx, saleId, paid);
     // Orders are refunded only from the state that was read, so an order that has received its vouchers meanwhile keeps
     // them.
-    for (const from of ['PAID', 'FULFILLED'] as const)
-      await this.orders.startRefunding(
-        tx,
-        saleId,
-        rids(({ rid, state }) => state === from && !shipped.has(rid)),
-        'sale-withdrawn',
-        [from],
-      );
+    for (const from of ['PAID', 'FULFILLED'] as const) {
+      const refunded = rids(({ rid, state }) => state === from && !shipped.has(rid));
+      await this.orders.startRefunding(tx, saleId, refunded, 'sale-withdrawn', [from]);
+    }
   }
 }

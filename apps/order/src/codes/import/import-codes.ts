@@ -20,16 +20,9 @@ export class ImportCodes {
    * number.
    */
   @Answers('import-codes')
-  async take({
-    importId,
-    chunk,
-    actor,
-    saleId,
-    itemId,
+  async take(ask: Ask<'import-codes'>): Promise<ChunkResult> {
     // Only merchants import codes, each for their own sales.
-    merchantId = merchantOf(actor),
-    codes,
-  }: Ask<'import-codes'>): Promise<ChunkResult> {
+    const { importId, chunk, actor, saleId, itemId, merchantId = merchantOf(actor), codes } = ask;
     return this.database.transaction(async (tx) => {
       const pool = await this.pools.open(tx, saleId, itemId, merchantId);
       const before = await this.pools.beginChunk(tx, { importId, chunk, poolId: pool.poolId, actor: actor.accountId });

@@ -6,6 +6,11 @@ import { CodeOwnerStore } from '../code-owner.store.js';
 import { MissingCodesStore } from './missing-codes.store.js';
 import { VoucherItems } from '../voucher-items.js';
 
+interface LostUnits {
+  rid: string;
+  missing: ItemQuantity[];
+}
+
 /**
  * The saga's step `issue codes`. It records which codes a paid order must get (a claim), in the transaction that marks
  * the order as paid, so no claim is lost. CodeIssuer gets the codes later, because the lane is locked during this
@@ -20,18 +25,13 @@ export class ClaimCodes {
     private readonly missing: MissingCodesStore,
   ) {}
 
-  async claim(work: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
-    const vouchers = await this.vouchers.ofSale(work.sale.saleId, work.tx);
+  async claim({ tx, sale }: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
+    const vouchers = await this.vouchers.ofSale(sale.saleId, tx);
     if (vouchers.size === 0) return;
-    const claims = purchases.map(({ order }) => ({
-      rid: order.rid,
-      items: order.items.filter(({ itemId }) => vouchers.has(itemId)),
-    }));
-    await this.claims.add(
-      work.tx,
-      work.sale.saleId,
-      claims.filter(({ items }) => items.length > 0),
-    );
+    const claims = purchases
+      .map(({ order }) => ({ rid: order.rid, items: order.items.filter(({ itemId }) => vouchers.has(itemId)) }))
+      .filter(({ items }) => items.length > 0);
+    await this.claims.add(tx, sale.saleId, claims);
   }
 
   /**
@@ -39,31 +39,19 @@ export class ClaimCodes {
    * policy returns them to the pool.
    * @returns orders with units that cannot be sold again, because their codes are lost and there are no others
    */
-  async giveBack(
-    work: PurchaseWork,
-    purchases: readonly Purchase[],
-  ): Promise<{ rid: string; missing: ItemQuantity[] }[]> {
+  async giveBack(work: PurchaseWork, purchases: readonly Purchase[]): Promise<LostUnits[]> {
     if (purchases.length === 0 || (await this.vouchers.ofSale(work.sale.saleId, work.tx)).size === 0) return [];
-    const refunded = await this.owners.refund(
-      work.tx,
-      purchases.map(({ order }) => order.rid),
-    );
+    const rids = purchases.map(({ order }) => order.rid);
+    const refunded = await this.owners.refund(work.tx, rids);
     for (const [owner, codes] of Map.groupBy(refunded, (code) => code.owner)) {
       const event = codes[0]!.now === 'FREE' ? 'returned' : 'burned';
-      await this.owners.record(work.tx, event, {
-        actor: 'system',
-        owner,
-        reason: 'refunded',
-        codeIds: codes.map(({ codeId }) => codeId),
-      });
+      const codeIds = codes.map(({ codeId }) => codeId);
+      await this.owners.record(work.tx, event, { actor: 'system', owner, reason: 'refunded', codeIds });
     }
     return this.withoutCode(work, purchases);
   }
 
-  private async withoutCode(
-    { tx, sale }: PurchaseWork,
-    purchases: readonly Purchase[],
-  ): Promise<{ rid: string; missing: ItemQuantity[] }[]> {
+  private async withoutCode({ tx, sale }: PurchaseWork, purchases: readonly Purchase[]): Promise<LostUnits[]> {
     // A withdrawn sale sells nothing again. The missing units are recorded already if the order lacked a code, or if staff
     // have written its units off.
     const orders = purchases

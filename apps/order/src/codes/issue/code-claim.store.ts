@@ -36,13 +36,12 @@ export class CodeClaimStore {
     });
   }
 
-  async putOff(saleId: string, rids: readonly string[], delaySeconds: number): Promise<void> {
-    if (rids.length === 0) return;
+  async putOff(saleId: string, claims: readonly CodeClaim[], delaySeconds: number): Promise<void> {
     await this.database.query({
       name: 'code-claim-put-off',
       text: `UPDATE code_claim SET next_attempt_at = clock_timestamp() + make_interval(secs => $3), updated_at = clock_timestamp()
         WHERE sale_id = $1 AND rid = ANY($2) AND ${stateIs('state', 'WAITING')}`,
-      values: [saleId, texts(rids), delaySeconds],
+      values: [saleId, texts(claims.map(({ rid }) => rid)), delaySeconds],
     });
   }
 

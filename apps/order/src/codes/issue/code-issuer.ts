@@ -50,11 +50,7 @@ export class CodeIssuer {
         { saleId, orders: claims.length, delaySeconds, problem: errorText(error) },
         'codes could not be issued, they will be tried again',
       );
-      await this.claims.putOff(
-        saleId,
-        claims.map(({ rid }) => rid),
-        delaySeconds,
-      );
+      await this.claims.putOff(saleId, claims, delaySeconds);
     }
   }
 
@@ -80,10 +76,6 @@ export class CodeIssuer {
       );
       await this.dispenser.refill(saleId, itemId);
     }
-    await this.claims.putOff(
-      saleId,
-      again.map(({ rid }) => rid),
-      0,
-    );
+    await this.claims.putOff(saleId, again, 0);
   }
 }

@@ -41,22 +41,14 @@ export class IssueCodes {
 
   /** One transaction for claims of one sale. Locks orders, then codes. */
   async commit(saleId: string, claims: readonly CodeClaim[], dispensed: Dispensed): Promise<Map<string, ClaimOutcome>> {
+    const rids = claims.map(({ rid }) => rid);
     const outcomes = await this.database.transaction(async (tx) => {
-      const locked = await this.orders.lockAll(
-        tx,
-        saleId,
-        claims.map(({ rid }) => rid),
-      );
+      const locked = await this.orders.lockAll(tx, saleId, rids);
       const paid = new Set(locked.filter(({ state }) => state === 'PAID').map(({ rid }) => rid));
       const found = new Map<string, ClaimOutcome>(claims.map(({ rid }) => [rid, paid.has(rid) ? 'later' : 'void']));
       const open = claims.filter(({ rid }) => paid.has(rid));
-      for (const rid of await this.give(
-        tx,
-        open.filter(({ rid }) => dispensed.issued.has(rid)),
-        dispensed,
-        found,
-      ))
-        found.set(rid, 'issued');
+      const withCodes = open.filter(({ rid }) => dispensed.issued.has(rid));
+      await this.give(tx, withCodes, dispensed, found);
       for (const { rid, items } of open) {
         const itemId = dispensed.short.get(rid);
         const needed = items.find((item) => item.itemId === itemId)?.quantity;
@@ -64,11 +56,8 @@ export class IssueCodes {
         const free = await this.stores.pools.countFree(tx, saleId, itemId, needed);
         found.set(rid, free < needed ? 'short' : 'behind');
       }
-      await this.refund(
-        tx,
-        saleId,
-        open.filter(({ rid }) => found.get(rid) === 'short'),
-      );
+      const withoutCodes = open.filter(({ rid }) => found.get(rid) === 'short');
+      await this.refund(tx, saleId, withoutCodes);
       await this.write(tx, saleId, found);
       return found;
     });
@@ -78,32 +67,22 @@ export class IssueCodes {
     return outcomes;
   }
 
-  /**
-   * Assigns all codes of an order or none: if one has another owner, the rest is freed again. Returns the orders that
-   * have all codes.
-   */
+  /** Assigns all codes of an order or none: if one has another owner, the rest is freed again. Notes this in `found`. */
   private async give(
     tx: Transaction,
     claims: readonly CodeClaim[],
     { issued }: Dispensed,
     found: Map<string, ClaimOutcome>,
-  ): Promise<string[]> {
+  ): Promise<void> {
     const idsOf = (rid: string) => (issued.get(rid) ?? []).flatMap(({ codeIds }) => codeIds);
     const wanted = claims.flatMap(({ rid }) => idsOf(rid).map((codeId) => ({ codeId, owner: rid })));
     const given = Map.groupBy(await this.stores.owners.give(tx, wanted), ({ owner }) => owner);
-    const complete: string[] = [];
     for (const { rid } of claims) {
-      const got = given.get(rid) ?? [];
-      if (got.length === idsOf(rid).length) complete.push(rid);
-      else {
-        await this.stores.owners.free(
-          tx,
-          got.map(({ codeId }) => codeId),
-        );
-        found.set(rid, 'owned');
-      }
+      const got = (given.get(rid) ?? []).map(({ codeId }) => codeId);
+      const isComplete = got.length === idsOf(rid).length;
+      if (!isComplete) await this.stores.owners.free(tx, got);
+      found.set(rid, isComplete ? 'issued' : 'owned');
     }
-    return complete;
   }
 
   /** An order without all of its codes is refunded as a whole. Only the units without a code are written off. */
@@ -111,11 +90,8 @@ export class IssueCodes {
     const missing = await this.stores.missing.ofOrders(tx, saleId, claims);
     const rids = claims.map(({ rid }) => rid);
     await this.announcer.sync(tx, await this.orders.startRefunding(tx, saleId, rids, 'out-of-inventory'));
-    await this.orders.noteMissing(
-      tx,
-      saleId,
-      rids.map((rid) => ({ rid, missing: missing.get(rid) ?? [] })),
-    );
+    const lost = rids.map((rid) => ({ rid, missing: missing.get(rid) ?? [] }));
+    await this.orders.noteMissing(tx, saleId, lost);
   }
 
   private async write(tx: Transaction, saleId: string, found: ReadonlyMap<string, ClaimOutcome>): Promise<void> {

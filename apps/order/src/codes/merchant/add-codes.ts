@@ -31,11 +31,8 @@ export class AddCodes {
     const shown = new Map(fingerprints.map((fingerprint, at) => [fingerprint, shownText(imported[at]!)]));
     const poolOf = await this.findOld(tx, merchantId, texts);
     const unknown = [...texts].filter(([fingerprint]) => !poolOf.has(fingerprint));
-    const repeated = await this.codes.add(
-      tx,
-      pool,
-      unknown.map(([fingerprint]) => this.cipher.seal(pool.poolId, shown.get(fingerprint)!, fingerprint)),
-    );
+    const sealed = unknown.map(([fingerprint]) => this.cipher.seal(pool.poolId, shown.get(fingerprint)!, fingerprint));
+    const repeated = await this.codes.add(tx, pool, sealed);
     for (const known of await this.codes.find(tx, pool.merchantNo, repeated))
       poolOf.set(known.fingerprint, known.poolId);
     const added = unknown.length - repeated.length;

@@ -36,19 +36,11 @@ export class ParkedOrders {
     for (const [saleId, group] of Map.groupBy(seen, (order) => order.saleId)) {
       await lockStock(tx, saleId, new Map(group.map((order) => [order.lane, []])));
       // Read again: an order can leave STUCK until its lane is locked.
-      const parked = await this.letters.parked(
-        tx,
-        group.map((order) => order.rid),
-      );
-      closed += (
-        await this.arbiter.closeOrders(
-          tx,
-          saleId,
-          parked.map((order) => order.rid),
-          'order-rejected',
-        )
-      ).length;
+      const parked = await this.letters.parked(tx, ridsOf(group));
+      closed += (await this.arbiter.closeOrders(tx, saleId, ridsOf(parked), 'order-rejected')).length;
     }
     return closed;
   }
 }
+
+const ridsOf = (orders: readonly { rid: string }[]): string[] => orders.map(({ rid }) => rid);

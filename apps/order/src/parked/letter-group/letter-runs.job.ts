@@ -52,11 +52,8 @@ export class LetterRunsJob {
   private async replay(run: WaitingRun, limit: number): Promise<Step> {
     const letters = await this.groups.next(run, limit);
     const results = await this.replayer.replay(letters.map(replayable), answerMs);
-    const processed = letters.filter((_, index) => results[index] === 'processed');
-    await this.groups.settleReplayed(
-      processed.map(({ id }) => id),
-      run.accountId,
-    );
+    const processed = letters.filter((_, index) => results[index] === 'processed').map(({ id }) => id);
+    await this.groups.settleReplayed(processed, run.accountId);
     const done = processed.length;
     const failures = results.flatMap((result) => (typeof result === 'object' ? [result.failed] : []));
     if (done < letters.length)

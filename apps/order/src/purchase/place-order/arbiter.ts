@@ -9,7 +9,7 @@ import { OrderStore } from '../order/order.store.js';
 import type { OrderState } from '../order/order.transitions.js';
 import { SagaRunner } from '../saga/saga.runner.js';
 import { ServeWishes, servesWishes } from '../wish/serve-wishes.js';
-import { newPurchase, purchaseOf, type Purchase, type PurchaseWork } from './purchase.js';
+import { newPurchase, ordersOf, purchaseOf, type Purchase, type PurchaseWork } from './purchase.js';
 import { PurchaseSaga } from './purchase.saga.js';
 
 /**
@@ -219,11 +219,8 @@ export class Arbiter {
     lane: number,
     reservations: readonly Reservation[],
   ): Promise<{ work: PurchaseWork; fresh: Reservation[]; existing: OrderRow[] }> {
-    const work = await this.lockLanes(
-      tx,
-      saleId,
-      reservations.map(({ items }) => ({ lane, items })),
-    );
+    const wanted = reservations.map(({ items }) => ({ lane, items }));
+    const work = await this.lockLanes(tx, saleId, wanted);
     const byRid = new Map(reservations.map((reservation) => [reservation.rid, reservation]));
     const existing = await this.orders.read(tx, saleId, [...byRid.keys()]);
     for (const order of existing) byRid.delete(order.rid);
@@ -241,11 +238,8 @@ export class Arbiter {
     const candidates = (await this.orders.read(tx, saleId, rids)).filter(isWanted);
     if (candidates.length === 0) return null;
     const work = await this.lockLanes(tx, saleId, candidates);
-    const locked = await this.orders.lockAll(
-      tx,
-      saleId,
-      candidates.map((order) => order.rid),
-    );
+    const candidateRids = candidates.map((order) => order.rid);
+    const locked = await this.orders.lockAll(tx, saleId, candidateRids);
     return { work, purchases: locked.filter(isWanted).map(purchaseOf) };
   }
 
@@ -272,5 +266,3 @@ export class Arbiter {
 const hasValidItems = (work: PurchaseWork, lane: number, { items }: Reservation): boolean =>
   items.every((item) => work.stock.find(lane, item.itemId)) &&
   new Set(items.map((item) => item.itemId)).size === items.length;
-
-const ordersOf = (purchases: readonly Purchase[]): OrderRow[] => purchases.map((purchase) => purchase.order);

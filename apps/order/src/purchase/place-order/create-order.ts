@@ -37,10 +37,8 @@ export class CreateOrder {
     if (refused.length === 0) return;
     for (const { subject, reason } of refused)
       subject.order = { ...subject.order, state: 'CLOSED', reason, payBy: null };
-    await this.create(
-      work,
-      refused.map(({ subject }) => subject),
-    );
+    const purchases = refused.map(({ subject }) => subject);
+    await this.create(work, purchases);
   }
 
   /** Ignores purchases without a row. */

@@ -5,7 +5,7 @@ import { freeUnits } from '../../stock/ledger/lane-stock.js';
 import { LedgerStore } from '../../stock/ledger/ledger.store.js';
 import type { Failure } from '../saga/saga.js';
 import { AccountUsageStore, type AccountItems, type Limits } from './account-usage.store.js';
-import { missingUnits, type Purchase, type PurchaseWork } from './purchase.js';
+import { missingUnits, ordersOf, type Purchase, type PurchaseWork } from './purchase.js';
 import { WriteOff } from './write-off.js';
 
 /**
@@ -29,18 +29,12 @@ export class HoldStock {
     if (work.sale.state === 'WITHDRAWN') return purchases.map((subject) => ({ subject, reason: 'sale-withdrawn' }));
     const { lane } = purchases[0]!.order;
     const limits = limitsOf(work, lane);
-    const orders = purchases.map((purchase) => purchase.order);
+    const orders = ordersOf(purchases);
     const used = await this.usage.read(work.tx, work.sale.saleId, limits, orders);
     const granted = grantUnits(orders, { free: (itemId) => freeUnits(work.stock.get(lane, itemId)), limits, used });
     const winners = purchases.filter((_, index) => granted[index]);
     await this.record(work, winners, (entry) => [{ ...entry, entry: 'HOLD' }]);
-    await this.usage.move(
-      work.tx,
-      work.sale.saleId,
-      limits,
-      winners.map((purchase) => purchase.order),
-      1,
-    );
+    await this.usage.move(work.tx, work.sale.saleId, limits, ordersOf(winners), 1);
     for (const purchase of winners) purchase.holdsStock = 'held';
     return purchases.flatMap((subject, index) =>
       granted[index] ? [] : [{ subject, reason: 'order-rejected' as const }],
@@ -71,10 +65,8 @@ export class HoldStock {
     for (const [lane, ofLane] of Map.groupBy(counted, (order) => order.lane)) {
       await this.usage.move(work.tx, work.sale.saleId, limitsOf(work, lane), ofLane, -1);
     }
-    await this.writeOff.announce(
-      work,
-      holding.filter(({ order }) => order.missing !== null),
-    );
+    const incomplete = holding.filter(({ order }) => order.missing !== null);
+    await this.writeOff.announce(work, incomplete);
     for (const purchase of holding) purchase.holdsStock = 'no';
   }
 

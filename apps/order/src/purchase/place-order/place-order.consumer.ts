@@ -85,11 +85,8 @@ function groupsOf(messages: readonly Message[]): Group[] {
   const open = new Map<string, Group>();
   const all: Group[] = [];
   for (const message of messages) {
-    const {
-      attempt,
-      body: { saleId, lane, epoch, reservations },
-    } = message;
-    const key = `${saleId}/${lane}/${epoch}/${attempt > 1}`;
+    const { saleId, lane, epoch, reservations } = message.body;
+    const key = `${saleId}/${lane}/${epoch}/${message.attempt > 1}`;
     let group = open.get(key);
     if (!group || group.reservations.length + reservations.length > reservationsMax) {
       group = { saleId, lane, epoch, messages: [], reservations: [] };
@@ -121,14 +118,6 @@ function verdictOn({ body }: Message, failures: ReadonlyMap<Reservation, unknown
   if (failed.length === 0) return 'done';
   const [error, ...others] = new Set(failed.map((reservation) => failures.get(reservation)));
   if (failed.length === body.reservations.length && others.length === 0) return { failed: error };
-  return {
-    failed: new SplitError(
-      new Map(
-        failed.map((reservation) => [
-          reservation.rid,
-          { body: { ...body, reservations: [reservation] }, error: failures.get(reservation) },
-        ]),
-      ),
-    ),
-  };
+  const pieceOf = (one: Reservation) => ({ body: { ...body, reservations: [one] }, error: failures.get(one) });
+  return { failed: new SplitError(new Map(failed.map((one) => [one.rid, pieceOf(one)]))) };
 }

@@ -17,12 +17,9 @@ export class WriteOff {
    */
   async announce(work: PurchaseWork, purchases: readonly Purchase[]): Promise<void> {
     for (const [lane, ofLane] of Map.groupBy(purchases, ({ order }) => order.lane)) {
-      const allotments = await this.reduceAllotments(
-        work,
-        lane,
-        ofLane.flatMap(({ order }) => order.missing ?? []),
-      );
       const orders = ofLane.map(({ order }) => order);
+      const missing = orders.flatMap((order) => order.missing ?? []);
+      const allotments = await this.reduceAllotments(work, lane, missing);
       if (work.together && work.allotments) {
         work.together.push(...orders);
         work.allotments.push(...allotments);

@@ -53,11 +53,8 @@ export class InventoryStore {
    */
   async balance(tx: Transaction, merchantId: string, skuIds: readonly string[]): Promise<StockPosition[]> {
     const positions = await this.review(tx, merchantId, skuIds);
-    await this.warehouse.balance(
-      tx,
-      merchantId,
-      positions.filter(({ counted }) => counted),
-    );
+    const counted = positions.filter((position) => position.counted);
+    await this.warehouse.balance(tx, merchantId, counted);
     return positions;
   }
 

@@ -24,11 +24,8 @@ export class HttpWarehouse extends Warehouse {
   async balance(tx: Transaction, merchantId: string, stock: readonly { skuId: string; free: number }[]): Promise<void> {
     const uneven = stock.filter(({ free }) => free !== 0);
     if (uneven.length === 0) return;
-    const requested = await this.blocks.requested(
-      tx,
-      merchantId,
-      uneven.map(({ skuId }) => skuId),
-    );
+    const skuIds = uneven.map(({ skuId }) => skuId);
+    const requested = await this.blocks.requested(tx, merchantId, skuIds);
     for (const { skuId, free } of uneven) {
       const underWay = requested.get(skuId) ?? 0;
       if (free + underWay < 0) await this.blocks.add(tx, { merchantId, skuId }, 'take', -free - underWay);
