@@ -98,12 +98,7 @@ export class MakeExportsJob {
     }
     const around = isLast ? format.container?.(next) : undefined;
     const piece = around ? Buffer.concat([body, around.after]) : body;
-    const isStored = await this.exports.addPiece(
-      id,
-      piece,
-      next,
-      isLast ? { before: around?.before ?? null } : undefined,
-    );
-    return isStored ? next : null;
+    const last = isLast ? { before: around?.before ?? null } : undefined;
+    return (await this.exports.addPiece(id, piece, next, last)) ? next : null;
   }
 }

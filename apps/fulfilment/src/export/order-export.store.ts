@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Actor, ExportFormat, OrderExportView } from '@floodgate/contracts';
 import { Database, isoTime, LeasedRows, Outbox, type TextCipher, type Transaction } from '@floodgate/platform';
 import { Inject, Injectable } from '@nestjs/common';
+import { adminAct } from '../audit-log/admin-act.js';
 import type { Position, SoldOrderQuery } from '../sold-orders/sold-order.store.js';
 import type { Compressed } from './format/file-format.js';
 
@@ -108,12 +109,8 @@ export class OrderExportStore {
           ...[earlier?.id ?? null, earlier?.coversUntil ?? null, ordersExpected, coversUntil],
         ],
       );
-      await this.outbox.add(tx, 'admin.acted', [
-        {
-          ...{ actId: randomUUID(), atMs: Date.now(), accountId: actor.accountId, action: 'export-orders' },
-          ...{ subject: added!.id, reason: null, before: null, after: { format, orders: ordersExpected } },
-        },
-      ]);
+      const after = { format, orders: ordersExpected };
+      await this.outbox.add(tx, 'admin.acted', [adminAct(actor, 'export-orders', added!.id, { after })]);
       return added!;
     });
   }
@@ -142,16 +139,14 @@ export class OrderExportStore {
    * @param last completes the file. `before`: its first bytes, if it does not begin with its pieces
    */
   addPiece(id: string, piece: Buffer, next: Progress, last?: { before: Buffer | null }): Promise<boolean> {
+    const isLast = last !== undefined;
     return this.database.transaction(async (tx) => {
       const moved = await tx.query(
         `UPDATE order_export SET orders = $3, rows = $4, pieces = $2, position = $5, bytes = $6, crc = $7, text_bytes = $8, attempts = 0,
            next_attempt_at = clock_timestamp() + interval '30 seconds', updated_at = clock_timestamp(),
            state = CASE WHEN $9 THEN 'DONE' ELSE state END, rids = CASE WHEN $9 THEN NULL ELSE rids END
          WHERE export_id = $1 AND pieces = $2 - 1 AND state = 'WAITING' RETURNING 1`,
-        [
-          ...[id, next.pieces, next.orders, next.rows, next.position, next.bytes, next.crc, next.textBytes],
-          last !== undefined,
-        ],
+        [id, next.pieces, next.orders, next.rows, next.position, next.bytes, next.crc, next.textBytes, isLast],
       );
       if (moved.length === 0) return false;
       await this.put(tx, id, next.pieces, piece);

@@ -1,16 +1,14 @@
-import { randomUUID } from 'node:crypto';
 import {
   accept,
   maySeeSale,
   saleOfReservation,
-  type Actor,
   type Answer,
   type Ask,
   type MovedParcelView,
-  type ParcelStep,
 } from '@floodgate/contracts';
 import { Answers, Database, Outbox, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { adminAct } from '../audit-log/admin-act.js';
 import { RecipientStore } from '../recipient/recipient.store.js';
 import { isDelivered, isShipped, moveAll, type Parcels } from './parcel.steps.js';
 import { ParcelStore, type DeliveredOrder } from './parcel.store.js';
@@ -49,12 +47,10 @@ export class ParcelController {
     const isLeaving = !isPreview && (step === 'shipped' || step === 'delivered');
     const leaving = isLeaving ? own.filter(({ parcels }) => !isShipped(parcels)).map(({ rid }) => rid) : [];
     const withheld = leaving.length > 0 ? await this.doubts.announce(leaving) : [];
+    const rids = own.map(({ rid }) => rid);
     const faults = new Map(withheld.map(({ rid, state }) => [rid, faultOf(state)]));
     return this.database.transaction(async (tx) => {
-      const orders = await this.parcels.lock(
-        tx,
-        own.map(({ rid }) => rid),
-      );
+      const orders = await this.parcels.lock(tx, rids);
       const { results, changed } = moveOrders(ask, orders, faults);
       if (!isPreview) await this.store(tx, ask, leaving, orders, changed);
       return accept({ results });
@@ -68,13 +64,8 @@ export class ParcelController {
     orders: readonly DeliveredOrder[],
     changed: ReadonlyMap<string, Parcels>,
   ): Promise<void> {
-    if (
-      !(await this.doubts.remove(
-        tx,
-        leaving.filter((rid) => changed.has(rid)),
-      ))
-    )
-      throw new Error('the order service may not know these parcels any more');
+    const left = leaving.filter((rid) => changed.has(rid));
+    if (!(await this.doubts.remove(tx, left))) throw new Error('the order service may not know these parcels any more');
     if (changed.size === 0) return;
     await this.parcels.put(tx, changed);
     /** The orders that have become so, or are so no longer. */
@@ -87,21 +78,10 @@ export class ParcelController {
     if (returned.length > 0) await this.doubts.add(tx, returned, 0);
     await this.recipients.deliver(tx, turned(isDelivered, true));
     await this.recipients.deliver(tx, turned(isDelivered, false), false);
-    await this.note(tx, actor, step, [...changed.keys()]);
-  }
-
-  /** Adds an entry to the audit log: about one order, or about several of a sale. */
-  private async note(tx: Transaction, { accountId }: Actor, step: ParcelStep, rids: readonly string[]): Promise<void> {
-    const acts = [...Map.groupBy(rids, saleOfReservation)].map(([saleId, ofSale]) => ({
-      actId: randomUUID(),
-      atMs: Date.now(),
-      accountId,
-      action: 'move-parcels',
-      subject: ofSale.length === 1 ? ofSale[0]! : saleId!,
-      reason: null,
-      before: null,
-      after: { step, orders: ofSale.length },
-    }));
+    // The audit log gets an entry about one order, or about several of a sale.
+    const acts = [...Map.groupBy(changed.keys(), saleOfReservation)].map(([saleId, rids]) =>
+      adminAct(actor, 'move-parcels', rids.length === 1 ? rids[0]! : saleId!, { after: { step, orders: rids.length } }),
+    );
     await this.outbox.add(tx, 'admin.acted', acts);
   }
 }

@@ -37,11 +37,8 @@ export class TellBuyersJob {
         ({ rid, parcel }) => parcel.state === 'delivered' && isComplete(documents.get(rid)),
       );
       await this.outbox.add(tx, 'order.shipped', noticesOf(documents, shipped));
-      await this.outbox.add(
-        tx,
-        'order.delivered',
-        noticesOf(documents, [...new Map(delivered.map((one) => [one.rid, one])).values()]),
-      );
+      const completed = [...new Map(delivered.map((one) => [one.rid, one])).values()];
+      await this.outbox.add(tx, 'order.delivered', noticesOf(documents, completed));
     });
   }
 }

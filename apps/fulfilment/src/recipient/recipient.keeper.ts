@@ -22,13 +22,8 @@ export class RecipientKeeper {
     }
   }
 
-  private async noteSale({
-    saleId,
-    version,
-    state,
-    recipient,
-    opensAtMs,
-  }: Pick<MessageBody<'sale.changed'>, 'saleId' | 'version' | 'state' | 'recipient' | 'opensAtMs'>): Promise<void> {
+  private async noteSale(sale: MessageBody<'sale.approved' | 'sale.changed'>): Promise<void> {
+    const { saleId, version, state, recipient, opensAtMs } = sale;
     await this.database.query(
       `INSERT INTO sale_recipient AS s (sale_id, version, asked, opens_at) VALUES ($1, $2, $3, to_timestamp($4::float8 / 1000))
        ON CONFLICT (sale_id) DO UPDATE SET version = $2, asked = $3, opens_at = excluded.opens_at WHERE s.version < $2`,

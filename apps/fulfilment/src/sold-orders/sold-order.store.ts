@@ -86,13 +86,13 @@ export class SoldOrderStore {
       after?.rid ?? '',
       limit,
     ];
-    const where = conditionsOf(query).map(([condition, value]) => condition.replace('?', `$${values.push(value)}`));
+    const filters = filtersSql(query, values);
     return this.database.query<Position>(
       `SELECT o.rid, (extract(epoch FROM o.paid_at) * 1000)::float8 AS "paidAtMs"
        FROM unnest($1::text[]) AS s (state), unnest($2::text[]) AS d (delivery), LATERAL (
          SELECT o.rid, o.paid_at FROM sold_order o WHERE o.state = s.state AND o.delivery = d.delivery
            AND o.paid_at <= to_timestamp($3::float8 / 1000) AND (o.paid_at, o.rid) < (to_timestamp($3::float8 / 1000), $4)
-           ${where.map((condition) => `AND ${condition}`).join(' ')}
+           ${filters}
          ORDER BY o.paid_at DESC, o.rid DESC LIMIT $5) AS o ORDER BY o.paid_at DESC, o.rid DESC LIMIT $5`,
       values,
     );
@@ -104,11 +104,11 @@ export class SoldOrderStore {
     countMax: number | null = null,
   ): Promise<number> {
     const values: unknown[] = [state ?? null, delivery ?? null, countMax];
-    const where = conditionsOf(query).map(([condition, value]) => condition.replace('?', `$${values.push(value)}`));
+    const filters = filtersSql(query, values);
     const [row] = await this.database.query<{ count: number }>(
       `SELECT count(*)::int AS count FROM (
          SELECT FROM sold_order o WHERE ($1::text IS NULL OR o.state = $1) AND ($2::text IS NULL OR o.delivery = $2)
-         ${where.map((condition) => `AND ${condition}`).join(' ')} LIMIT $3) AS counted`,
+         ${filters} LIMIT $3) AS counted`,
       values,
     );
     return row!.count;
@@ -145,7 +145,8 @@ export class SoldOrderStore {
   }
 }
 
-function conditionsOf(query: Omit<SoldOrderQuery, 'limit' | 'after'>): [condition: string, value: unknown][] {
+/** An `AND` for each filter of the query. Adds their parameters to `values`. */
+function filtersSql(query: Omit<SoldOrderQuery, 'limit' | 'after'>, values: unknown[]): string {
   const { merchantId, itemId, rids, paidFromMs, paidUntilMs, changedSince } = query;
   // An item's id begins with the id of its sale.
   const saleId = query.saleId ?? itemId?.replace(/-\d+$/, '');
@@ -159,5 +160,6 @@ function conditionsOf(query: Omit<SoldOrderQuery, 'limit' | 'after'>): [conditio
     [`?::text = 'missing' AND ${awaitsRecipientSql}`, query.recipient],
     ['o.changed_at >= ?::timestamptz', changedSince],
   ];
-  return all.filter(([, value]) => value !== undefined && value !== null);
+  const given = all.filter(([, value]) => value !== undefined && value !== null);
+  return given.map(([condition, value]) => `AND ${condition.replace('?', `$${values.push(value)}`)}`).join(' ');
 }

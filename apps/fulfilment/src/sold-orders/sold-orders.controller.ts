@@ -20,13 +20,8 @@ export class SoldOrdersController {
   ) {}
 
   @Answers('list-sold-orders')
-  async list({
-    actor,
-    limit,
-    cursor,
-    isCounted,
-    ...filters
-  }: Ask<'list-sold-orders'>): Promise<Answer<'list-sold-orders'>> {
+  async list(ask: Ask<'list-sold-orders'>): Promise<Answer<'list-sold-orders'>> {
+    const { actor, limit, cursor, isCounted, ...filters } = ask;
     const after = cursor === null ? null : positionIn(cursor);
     if (after === undefined) return refuseCursor();
     const query = await this.search.queryFor(actor, filters, '/query');
@@ -38,7 +33,7 @@ export class SoldOrdersController {
     const page = found.slice(0, limit);
     const last = page.at(-1);
     return accept({
-      items: page.length === 0 ? [] : await this.documents.of(page.map(({ rid }) => rid)),
+      items: await this.documents.of(page.map(({ rid }) => rid)),
       nextCursor: found.length > limit && last ? packCursor([last.paidAtMs, last.rid]) : null,
       ...(total === null ? {} : { total }),
     });

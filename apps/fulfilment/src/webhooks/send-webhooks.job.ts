@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import { createLogger, errorText, Job, Jobs, Shutdown } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { EventDocuments } from '../events/event-documents.js';
@@ -24,7 +25,9 @@ export class SendWebhooksJob {
     shutdown: Shutdown,
   ) {
     // What is not finished then is sent again by another instance.
-    shutdown.onDrain('webhooks', () => Promise.race([Promise.all(this.underWay), pause(stopMs)]).then(() => undefined));
+    shutdown.onDrain('webhooks', async () => {
+      await Promise.race([Promise.all(this.underWay), pause(stopMs, undefined, { ref: false })]);
+    });
   }
 
   @Job({ name: 'send-webhooks', everyMs: 1_000 })
@@ -53,7 +56,7 @@ export class SendWebhooksJob {
   }
 
   private async sendAll(webhook: DueWebhook, events: readonly DueEvent[]): Promise<Sent[]> {
-    const views = events.length === 0 ? [] : await this.documents.of(events);
+    const views = await this.documents.of(events);
     const sent: Sent[] = [];
     let next = 0;
     const sendSome = async (): Promise<void> => {
@@ -64,8 +67,3 @@ export class SendWebhooksJob {
     return sent;
   }
 }
-
-const pause = (ms: number): Promise<void> =>
-  new Promise((resolve) => {
-    setTimeout(resolve, ms).unref();
-  });

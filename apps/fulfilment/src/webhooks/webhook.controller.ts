@@ -2,7 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { accept, refuse, refuseField, merchantFor, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
 import { Answers, Database, isoTime, OutboundClient, Outbox, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { WebhookSecrets } from './webhook.secrets.js';
+import { adminAct, type Change } from '../audit-log/admin-act.js';
+import { WebhookSender } from './webhook.sender.js';
 import { WebhookStore, viewOf, type StoredWebhook } from './webhook.store.js';
 
 /** The most webhooks of a merchant. */
@@ -16,7 +17,7 @@ export class WebhookController {
   constructor(
     private readonly database: Database,
     private readonly webhooks: WebhookStore,
-    private readonly secrets: WebhookSecrets,
+    private readonly sender: WebhookSender,
     private readonly outbound: OutboundClient,
     private readonly outbox: Outbox,
   ) {}
@@ -46,7 +47,7 @@ export class WebhookController {
           `A merchant can have at most ${webhooksMax} webhooks. Remove one first.`,
         );
       if (before) await this.webhooks.change(tx, before, wanted);
-      await this.note(tx, { actor, name }, 'save-webhook', before && { url: before.url }, { url });
+      await this.note(tx, { actor, name }, 'save-webhook', { before: before && { url: before.url }, after: { url } });
       return accept(viewOf((await this.webhooks.find(owner, name, tx))!, secret));
     });
   }
@@ -55,7 +56,7 @@ export class WebhookController {
   remove(one: Ask<'remove-webhook'>): Promise<Answer<'remove-webhook'>> {
     return this.change(one, async (tx, webhook) => {
       await this.webhooks.remove(tx, webhook);
-      await this.note(tx, one, 'remove-webhook', { url: webhook.url }, null);
+      await this.note(tx, one, 'remove-webhook', { before: { url: webhook.url } });
       return accept(null);
     });
   }
@@ -63,11 +64,23 @@ export class WebhookController {
   @Answers('change-webhook-secret')
   changeSecret(one: Ask<'change-webhook-secret'>): Promise<Answer<'change-webhook-secret'>> {
     return this.change(one, async (tx, webhook) => {
-      const { secret, untilMs, ...sealed } = this.secrets.change(webhook, Date.now());
-      await this.webhooks.keepSecret(webhook, sealed, tx);
-      await this.note(tx, one, 'change-webhook-secret', null, null);
-      return accept({ secret, untilAt: isoTime(untilMs) });
+      const changed = await this.webhooks.changeSecret(tx, webhook);
+      await this.note(tx, one, 'change-webhook-secret');
+      return accept(changed);
     });
+  }
+
+  /** Sends a test message to a merchant's server, once, and returns its answer. No transaction waits for the server. */
+  @Answers('test-webhook')
+  async test({ actor, merchantId, name }: Ask<'test-webhook'>): Promise<Answer<'test-webhook'>> {
+    const owner = merchantFor(actor, merchantId);
+    if (typeof owner !== 'string') return owner;
+    const webhook = await this.webhooks.find(owner, name);
+    if (!webhook) return refuse('NOT_FOUND', 'There is no such webhook.');
+    const message = { type: 'test', timestamp: isoTime(Date.now()), data: { webhook: name } };
+    const { isAccepted: accepted, status, answer } = await this.sender.send(webhook, `test_${randomUUID()}`, message);
+    await this.database.transaction((tx) => this.note(tx, { actor, name }, 'test-webhook', { after: { accepted } }));
+    return accept({ accepted, status, answer });
   }
 
   @Answers('list-webhook-failures')
@@ -83,7 +96,7 @@ export class WebhookController {
       if (!(await this.webhooks.sendAgain(tx, webhook, after, sinceMs)))
         return refuseField('/after', 'there is no such event yet', `There is no event ${after} yet.`);
       const now = (await this.webhooks.find(webhook.merchantId, webhook.name, tx))!;
-      await this.note(tx, one, 'send-events-again', { after: webhook.after }, { after: now.after });
+      await this.note(tx, one, 'send-events-again', { before: { after: webhook.after }, after: { after: now.after } });
       return accept(viewOf(now));
     });
   }
@@ -101,14 +114,12 @@ export class WebhookController {
   }
 
   /** Adds an entry to the audit log. */
-  private async note(
+  private note(
     tx: Transaction,
-    { actor, name }: Pick<One, 'actor' | 'name'>,
+    { actor, name }: Omit<One, 'merchantId'>,
     action: string,
-    before: Record<string, unknown> | null,
-    after: Record<string, unknown> | null,
+    change?: Change,
   ): Promise<void> {
-    const act = { action, accountId: actor.accountId, subject: name, reason: null, before, after };
-    await this.outbox.add(tx, 'admin.acted', [{ ...act, actId: randomUUID(), atMs: Date.now() }]);
+    return this.outbox.add(tx, 'admin.acted', [adminAct(actor, action, name, change)]);
   }
 }

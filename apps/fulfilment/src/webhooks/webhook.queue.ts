@@ -124,7 +124,7 @@ export class WebhookQueue {
            due_at = least(due_at, CASE WHEN $7 THEN clock_timestamp() + make_interval(secs => $8) ELSE
              (SELECT min(next_attempt_at) FROM webhook_failure f WHERE f.merchant_no = $1 AND f.name = $2 AND state = 'WAITING') END)
          WHERE merchant_no = $1 AND name = $2`,
-        [...[...key, webhook.position, position, failures, accepted.length, continues, waitSeconds]],
+        [...key, webhook.position, position, failures, accepted.length, continues, waitSeconds],
       );
     });
   }

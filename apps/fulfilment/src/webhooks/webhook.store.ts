@@ -78,17 +78,11 @@ export class WebhookStore {
     await tx.query('DELETE FROM webhook WHERE merchant_no = $1 AND name = $2', [merchantNo, name]);
   }
 
-  async keepSecret(
-    { merchantNo, name }: Sealed,
-    { keyId, sealed }: SealedText,
-    from: Database | Transaction,
-  ): Promise<void> {
-    await from.query('UPDATE webhook SET key_id = $3, sealed = $4 WHERE merchant_no = $1 AND name = $2', [
-      merchantNo,
-      name,
-      keyId,
-      sealed,
-    ]);
+  /** Gives the webhook a new secret. The previous one signs too, until `untilAt`. */
+  async changeSecret(tx: Transaction, webhook: Sealed): Promise<{ secret: string; untilAt: string }> {
+    const { secret, untilMs, ...sealed } = this.secrets.change(webhook, Date.now());
+    await keepSecret(tx, webhook, sealed);
+    return { secret, untilAt: isoTime(untilMs) };
   }
 
   /** Continues after this number, or with the first event since this time. False: there is no such number yet. */
@@ -133,8 +127,13 @@ export class WebhookStore {
       'SELECT merchant_no AS "merchantNo", name, key_id AS "keyId", sealed FROM webhook WHERE key_id <> $1',
       [this.secrets.keyId],
     );
-    for (const webhook of old) await this.keepSecret(webhook, this.secrets.sealAgain(webhook), this.database);
+    for (const webhook of old) await keepSecret(this.database, webhook, this.secrets.sealAgain(webhook));
   }
+}
+
+async function keepSecret(from: Database | Transaction, webhook: Sealed, { keyId, sealed }: SealedText): Promise<void> {
+  const values = [webhook.merchantNo, webhook.name, keyId, sealed];
+  await from.query('UPDATE webhook SET key_id = $3, sealed = $4 WHERE merchant_no = $1 AND name = $2', values);
 }
 
 export interface Wanted {
