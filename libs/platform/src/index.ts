@@ -80,6 +80,7 @@ export { isRetryable, sqlState } from './postgres/postgres.errors.js';
 export { PostgresModule, type PostgresOptions } from './postgres/postgres.module.js';
 export { numbers, texts } from './postgres/sql-array.js';
 export { stateIs, stateIsAny } from './postgres/state-is.js';
+export { storableJson } from './postgres/storable-json.js';
 export { RetentionJob } from './retention/retention.job.js';
 export { retention, type RetentionRule } from './retention/retention.js';
 export { searchQuery, searchWords } from './search-words.js';

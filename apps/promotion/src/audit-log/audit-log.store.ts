@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { AuditLogEntryView } from '@floodgate/contracts';
-import { Database, isoTime, type Transaction } from '@floodgate/platform';
+import { Database, isoTime, storableJson, type Transaction } from '@floodgate/platform';
 import { accountsIn, renamed } from './named-accounts.js';
 import { PseudonymStore } from './pseudonym.store.js';
 
@@ -61,7 +61,16 @@ export class AuditLogStore {
     await tx.query(
       `INSERT INTO audit_log (source_id, at, account_id, action, subject, reason, before, after) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
        ON CONFLICT (source_id) DO NOTHING`,
-      [sourceId, new Date(atMs), accountId, action, subject, reason, storable(before), storable(after)],
+      [
+        sourceId,
+        new Date(atMs),
+        accountId,
+        action,
+        subject,
+        reason,
+        before && storableJson(before),
+        after && storableJson(after),
+      ],
     );
   }
 
@@ -135,10 +144,6 @@ const viewOf = ({ id, at, ...entry }: EntryRow): AuditLogEntryView => ({
   at: isoTime(at.getTime()),
   ...entry,
 });
-
-/** Postgres does not store U+0000 in JSON, but every entry of another service must be stored. So this character is replaced. */
-const storable = (value: Record<string, unknown> | null): string | null =>
-  value && JSON.stringify(value).replaceAll('\\u0000', '\\ufffd');
 
 /** The fields of two objects that differ as JSON. */
 export function differences(

@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { causeOf, Database, type DeadLetter, type Transaction } from '@floodgate/platform';
+import { causeOf, Database, storableJson, type DeadLetter, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Affected } from './affected-orders.js';
 
@@ -35,7 +35,6 @@ export const letterColumns = `d.id, d.seq::float8 AS seq, d.queue, d.name, d.mes
 
 /** Postgres does not accept NUL in text. Without this, such a letter would fail again and again. */
 const clean = (text: string): string => text.replaceAll('\u0000', '\uFFFD');
-const cleanJson = (value: unknown): string => JSON.stringify(value).replaceAll('\\u0000', '\\ufffd');
 
 /** A message without an id is identified by its content. */
 export const letterKey = (letter: DeadLetter): string =>
@@ -72,7 +71,7 @@ export class DeadLetterStore {
         clean(letter.name),
         letterKey(letter),
         letter.body,
-        cleanJson(letter.headers),
+        storableJson(letter.headers),
         letter.reason,
         clean(letter.firstError),
         clean(letter.lastError),
