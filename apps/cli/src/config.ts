@@ -7,8 +7,6 @@ export interface CliConfig {
   readonly url: string | undefined;
   readonly token: string | undefined;
   readonly tokenFile: string | undefined;
-  /** Disables colours if set (no-color.org). */
-  readonly noColor: boolean;
   /** The platform on this machine, which is used if neither an address nor a token is given. */
   readonly local: Connection | null;
 }
@@ -17,11 +15,5 @@ export function loadCliConfig(environment: Readonly<Record<string, string | unde
   const settings = cleanSettings(environment);
   const { FLOODGATE_URL: url, FLOODGATE_TOKEN: token, FLOODGATE_TOKEN_FILE: tokenFile } = settings;
   const isGiven = url !== undefined || token !== undefined || tokenFile !== undefined;
-  return {
-    url,
-    token,
-    tokenFile,
-    noColor: settings['NO_COLOR'] !== undefined,
-    local: isGiven ? null : localPlatform(settings['FLOODGATE_DATA']),
-  };
+  return { url, token, tokenFile, local: isGiven ? null : localPlatform(settings['FLOODGATE_DATA']) };
 }

@@ -12,7 +12,7 @@ async function run(
 ): Promise<{ exit: number; out: string; err: string }> {
   const written = { out: '', err: '' };
   const exit = await runCli(line.split(' ').filter(Boolean), {
-    config: { url: undefined, token: undefined, tokenFile: undefined, noColor: true, local: null },
+    config: { url: undefined, token: undefined, tokenFile: undefined, local: null },
     columns: null,
     ask: null,
     stop: new AbortController().signal,

@@ -7,7 +7,6 @@ const config = (changes: Partial<CliConfig> = {}): CliConfig => ({
   url: 'https://sales.example',
   token: 'head.body.sign',
   tokenFile: undefined,
-  noColor: false,
   local: null,
   ...changes,
 });

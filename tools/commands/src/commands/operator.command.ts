@@ -15,7 +15,7 @@ export function runningPlatform(): RunFile {
   return run;
 }
 
-const noAddress = { url: undefined, token: undefined, tokenFile: undefined, noColor: true };
+const noAddress = { url: undefined, token: undefined, tokenFile: undefined };
 
 /** The settings for the running platform of this clone. @throws a one-sentence error if there is none */
 export function cloneConfig(): CliConfig {
