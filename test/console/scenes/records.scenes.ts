@@ -72,7 +72,7 @@ export const scenes: Scenes = {
         },
       ),
     },
-    shows: '.changes',
+    shows: '.changed-fields',
   },
   settlement: {
     roles,

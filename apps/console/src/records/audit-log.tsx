@@ -68,7 +68,7 @@ function Changes({ before, after }: { before: Values; after: Values }): JSX.Elem
   );
   if (names.length === 0) return null;
   return (
-    <ul class="changes quoted">
+    <ul class="changed-fields quoted">
       {names.slice(0, changesMax).map((name) => (
         <li key={name}>
           {name}: {before && name in before && `${text(before[name])} → `}
