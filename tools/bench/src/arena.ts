@@ -32,8 +32,8 @@ export interface Profile {
 }
 
 /**
- * Runs all measured subjects on the same private servers: the platform with production settings, and either other designs (the peers and
- * the floor) or another version of the platform.
+ * Runs all measured subjects on the same private servers: the platform with production settings, the floor, and either other designs
+ * (the peers) or another version of the platform.
  */
 export class BenchArena implements Arena {
   /** Exists after the start. */
@@ -67,7 +67,7 @@ export class BenchArena implements Arena {
 
   /** @throws if a process does not start, or if the servers were started by others and cannot be measured */
   async start(): Promise<void> {
-    const built = this.otherDist === null ? this.buildPeers() : Promise.resolve();
+    const built = this.buildPeers();
     built.catch(() => undefined); // Awaited below.
     await this.platform.start();
     const { redis, rabbitmq, postgres } = this.platform.run;
@@ -79,15 +79,10 @@ export class BenchArena implements Arena {
     await this.database.connect();
     this.floodgate = new FloodgateSubject(this.platform, this.database);
     this.subjects.set('floodgate', this.floodgate);
-    if (this.otherDist !== null) {
-      await this.startOther(this.otherDist, this.database);
-      return;
-    }
-    for (const subject of [
-      ...(await Promise.all(peerNames.map((name) => this.startPeer(name)))),
-      await this.startFloor(),
-    ])
-      this.subjects.set(subject.name, subject);
+    this.subjects.set('floor', await this.startFloor());
+    if (this.otherDist !== null) return this.startOther(this.otherDist, this.database);
+    for (const peer of await Promise.all(peerNames.map((name) => this.startPeer(name))))
+      this.subjects.set(peer.name, peer);
   }
 
   subject(name: string): Subject {
@@ -123,7 +118,8 @@ export class BenchArena implements Arena {
   private async startOther(distDir: string, database: Client): Promise<void> {
     const { stateDir, note } = this;
     const servers = (): Arena['servers'] => this.servers;
-    this.other = new OtherVersion({ stateDir, distDir, servers, overrides: productionSettings(null), note });
+    const floor = this.subject('floor');
+    this.other = new OtherVersion({ stateDir, distDir, servers, floor, overrides: productionSettings(null), note });
     await this.other.start(database);
     this.subjects.set(otherFloodgate, this.other.floodgate);
   }

@@ -21,6 +21,8 @@ export interface OtherVersionOptions extends Pick<PlatformOptions, 'overrides' |
   readonly distDir: string;
   /** Returns the servers that both versions use. A server that was started again has another process id. */
   readonly servers: () => Arena['servers'];
+  /** The bare HTTP server, which is the same for both versions. */
+  readonly floor: Subject;
 }
 
 /** The platform of another checkout. It uses the same servers, with its own databases. */
@@ -68,8 +70,9 @@ export class OtherVersion implements Arena {
     }));
   }
 
-  /** Always the platform, because the other version has no peers. */
-  subject(): Subject {
+  /** The floor or the platform, because the other version has no peers. */
+  subject(name: string): Subject {
+    if (name === 'floor') return this.options.floor;
     if (!this.floodgate) throw new Error('the other version has not started');
     return this.floodgate;
   }
