@@ -3,9 +3,10 @@ import { usePartsTexts } from './parts.texts.js';
 
 /** The button below a list that shows further rows. */
 export function More({ onClick }: { onClick: () => void }): JSX.Element {
+  const t = usePartsTexts();
   return (
     <button class="more" onClick={onClick}>
-      {usePartsTexts().more}
+      {t.more}
     </button>
   );
 }

@@ -9,7 +9,7 @@ import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { Field, Options } from '../parts/field.js';
 import { Time } from '../parts/values.js';
-import { Facts } from '../sections/facts.js';
+import { Facts } from '../parts/facts.js';
 import { ListSection } from '../sections/list-section.js';
 import { useSectionTexts } from '../sections/sections.texts.js';
 import { forecastOf } from './forecast.js';

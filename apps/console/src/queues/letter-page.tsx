@@ -7,7 +7,7 @@ import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { Field } from '../parts/field.js';
 import { Time } from '../parts/values.js';
-import { Facts } from '../sections/facts.js';
+import { Facts } from '../parts/facts.js';
 import { useSectionTexts } from '../sections/sections.texts.js';
 import type { Letter } from './letter.js';
 import { QueueName } from './overview.js';

@@ -7,7 +7,7 @@ import { useAnswer } from '../parts/answer.js';
 import { Fault } from '../parts/fault.js';
 import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
-import { Facts } from '../sections/facts.js';
+import { Facts } from '../parts/facts.js';
 import { readExport, type ExportPage, type ExportResult } from './export-files.js';
 import { useRecordsTexts } from './records.texts.js';
 

@@ -4,7 +4,7 @@ import type { PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
 import { Fault } from '../parts/fault.js';
 import { List } from '../parts/list.js';
-import { Facts } from '../sections/facts.js';
+import { Facts } from '../parts/facts.js';
 import { useProgress } from '../sections/progress.js';
 import { Filters } from '../sections/filters.js';
 import { useRecordsTexts } from './records.texts.js';

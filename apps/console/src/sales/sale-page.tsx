@@ -8,7 +8,7 @@ import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { Time, useLanguage } from '../parts/values.js';
-import { Facts, type FactRow } from '../sections/facts.js';
+import { Facts, type FactRow } from '../parts/facts.js';
 import { CopySale } from './copy-sale.js';
 import { SaleChanges, SaleChecks } from './sale-checks.js';
 import { Approval, Proposal, unitsOf } from './sale-decisions.js';

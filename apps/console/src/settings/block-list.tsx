@@ -10,7 +10,7 @@ import { Fault } from '../parts/fault.js';
 import { Field } from '../parts/field.js';
 import { say } from '../parts/notice.js';
 import { Time } from '../parts/values.js';
-import { Facts } from '../sections/facts.js';
+import { Facts } from '../parts/facts.js';
 import { Filters } from '../sections/filters.js';
 import { useSectionTexts } from '../sections/sections.texts.js';
 import { useSettingsTexts } from './settings.texts.js';

@@ -7,7 +7,7 @@ import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { Field } from '../parts/field.js';
-import { Facts } from '../sections/facts.js';
+import { Facts } from '../parts/facts.js';
 import { Filters } from '../sections/filters.js';
 import { useSettingsTexts } from './settings.texts.js';
 

@@ -9,7 +9,7 @@ import { Fault } from '../parts/fault.js';
 import { Field } from '../parts/field.js';
 import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
-import { Facts } from '../sections/facts.js';
+import { Facts } from '../parts/facts.js';
 import { useSettingsTexts } from './settings.texts.js';
 
 /** The waiting lines of all sales, and the pace that they share. */
