@@ -37,7 +37,7 @@ export class IdempotencyKeyStore {
       name: 'idempotency-find',
       text: `SELECT account_id AS "accountId", route, subject, key, fingerprint, status, body FROM idempotency_key
         JOIN unnest($1::text[], $2::text[], $3::text[], $4::text[]) AS w (account_id, route, subject, key) USING (account_id, route, subject, key)`,
-      values: columnsOf(scopes),
+      values: scopeColumns(scopes),
     });
     const found = new Map(
       rows.map(({ fingerprint, status, body, ...scope }) => [nameOf(scope), { fingerprint, status, body }]),
@@ -67,7 +67,7 @@ export class IdempotencyKeyStore {
         ON CONFLICT (account_id, route, subject, key) DO UPDATE SET key = k.key
         RETURNING account_id AS "accountId", route, subject, key, fingerprint, status, body, xmax = 0 AS first`,
       values: [
-        ...columnsOf(unique.map(({ scope }) => scope)),
+        ...scopeColumns(unique.map(({ scope }) => scope)),
         texts(unique.map(({ answer }) => answer.fingerprint)),
         numbers(unique.map(({ answer }) => answer.status)),
         texts(unique.map(({ answer }) => JSON.stringify(answer.body))),
@@ -89,7 +89,7 @@ export class IdempotencyKeyStore {
 
 const nameOf = ({ accountId, route, subject, key }: KeyScope): string =>
   JSON.stringify([accountId, route, subject, key]);
-const columnsOf = (scopes: readonly KeyScope[]): string[] => [
+const scopeColumns = (scopes: readonly KeyScope[]): string[] => [
   texts(scopes.map((s) => s.accountId)),
   texts(scopes.map((s) => s.route)),
   texts(scopes.map((s) => s.subject)),

@@ -112,8 +112,8 @@ export class PaymentStore {
 
   /** A page of the payments that were captured or refunded in this period, sorted by payment id. It begins after the payment `afterId`. */
   moved({ fromMs, untilMs }: MovedWithin, afterId: string, limit: number): Payment[] {
-    const sql = `payment_id > ? AND (refunded_at_ms >= ? AND refunded_at_ms < ?
-      OR state IN ('captured', 'refunded') AND settled_at_ms >= ? AND settled_at_ms < ?) ORDER BY payment_id LIMIT ?`;
+    const sql = `payment_id > ? AND ((refunded_at_ms >= ? AND refunded_at_ms < ?)
+      OR (state IN ('captured', 'refunded') AND settled_at_ms >= ? AND settled_at_ms < ?)) ORDER BY payment_id LIMIT ?`;
     return this.where(sql, afterId, fromMs, untilMs, fromMs, untilMs, limit);
   }
 

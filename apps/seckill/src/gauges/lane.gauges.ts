@@ -52,7 +52,7 @@ export class LaneGauges {
       if (ordered.closesAtMs > this.clock.now() - shownAfterCloseMs) closesAt.set(saleId, ordered.closesAtMs);
     }
     const firstToClose = [...closesAt].sort(([, a], [, b]) => a - b);
-    const shown = new Map(firstToClose.slice(0, salesMax));
+    const shown = new Set(firstToClose.slice(0, salesMax).map(([saleId]) => saleId));
     return this.lanes.all().filter((lane) => shown.has(lane.saleId));
   }
 }

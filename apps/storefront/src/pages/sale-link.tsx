@@ -38,6 +38,7 @@ export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
   const { t, time, language } = useWords();
   const phase = phaseOf(sale);
   const { clock } = client;
+  // Older gateways do not send these fields.
   const offer = [
     sale.priceFrom && t.fromPrice(formatMoney(sale.priceFrom, language)),
     sale.itemCount !== undefined && t.found(sale.itemCount),

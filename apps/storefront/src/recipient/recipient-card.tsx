@@ -62,13 +62,14 @@ export function RecipientCard({ orderId, asked, isPaid, client }: Props): JSX.El
 }
 
 function Given({ recipient }: { recipient: Recipient }): JSX.Element {
+  const t = useRecipientTexts();
   const { language } = useWords();
   const { name, lines = [], postalCode, city, region, country, phone, mail } = recipient;
   const place = [postalCode, city, region].filter(Boolean).join(' ');
   const land = country && new Intl.DisplayNames(language, { type: 'region' }).of(country);
   return (
     <>
-      <h4>{useRecipientTexts().goesTo}</h4>
+      <h4>{t.goesTo}</h4>
       <p dir="auto">{[name, ...lines, place, land, phone, mail].filter(Boolean).join('\n')}</p>
     </>
   );

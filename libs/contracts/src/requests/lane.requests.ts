@@ -34,9 +34,12 @@ export const laneRequests = {
     currency: z.string().optional(),
   }).answer<StockCheck>(),
   'list-lanes': toOrder({}).checkedAnswer({ lanes: z.array(laneLoadSchema.extend({ loadedEpoch: z.int().min(0) })) }),
-  'read-rows': toOrder({ saleId, lane: z.int(), after: z.string().nullable(), limit: z.int().max(2000) }).checkedAnswer(
-    { rows: z.array(syncRowSchema), next: z.string().nullable() },
-  ),
+  'read-rows': toOrder({
+    saleId,
+    lane: z.int(),
+    after: z.string().nullable(),
+    limit: z.int().max(2000),
+  }).checkedAnswer({ rows: z.array(syncRowSchema), next: z.string().nullable() }),
   /**
    * `place-order` messages in the queue and in this instance. Each instance counts only its own messages: the count is complete when as
    * many instances with `consumes: true` have answered as `instances` says. If `instances` is 0, nothing is known.

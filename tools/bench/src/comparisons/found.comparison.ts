@@ -44,6 +44,7 @@ export const found: Comparison = {
         latencies.get(question)!.add(tookMs);
         all.add(tookMs);
       }
+    // The rest of the sale does not count as the cost of the questions.
     const { cpuUs } = used();
     await sale;
     const p99 = [...latencies].map(([question, { latency }]): [string, number] => [question, latency.p99]);

@@ -73,6 +73,7 @@ export function readBody<T>(
   schema: z.ZodType<T>,
   translate: (value: T) => PartnerCall,
 ): PartnerCall | Refusal {
+  // As text, so that a wrong byte in a field that we do not read refuses no order.
   const read = schema.safeParse(parseJson(body.toString('utf8')));
   if (read.success) return translate(read.data);
   const errors = read.error.issues.map(({ path, message }) => ({

@@ -55,9 +55,9 @@ export class PaymentEffects {
       case 'refund':
         return this.giveBack(tx, saleId, payments);
       case 'late': {
-        const reacquired = payments.filter((one) => one.latePayment === 'reacquire' && !one.saleWithdrawn);
-        const refunded = payments.filter((one) => !reacquired.includes(one));
-        await this.reacquisitions.decide(tx, saleId, reacquired);
+        const isReacquired = (one: PaymentStanding): boolean => one.latePayment === 'reacquire' && !one.saleWithdrawn;
+        const refunded = payments.filter((one) => !isReacquired(one));
+        await this.reacquisitions.decide(tx, saleId, payments.filter(isReacquired));
         return this.giveBack(tx, saleId, refunded);
       }
       case 'decline': {

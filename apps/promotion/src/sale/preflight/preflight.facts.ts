@@ -77,9 +77,9 @@ export class PreflightFacts {
     return { stock, audienceEmpty };
   }
 
-  private async lanesOf({ id: saleId, lanes: length }: Sale): Promise<LaneRecord[] | null> {
+  private async lanesOf({ id: saleId, lanes: laneCount }: Sale): Promise<LaneRecord[] | null> {
     const lanes = await Promise.all(
-      Array.from({ length }, (_, lane) => unlessSilent(this.client.ask('audit-lane', { saleId, lane }))),
+      Array.from({ length: laneCount }, (_, lane) => unlessSilent(this.client.ask('audit-lane', { saleId, lane }))),
     );
     const records: LaneRecord[] = [];
     for (const lane of lanes) {
