@@ -57,11 +57,11 @@ describe('a deploy while a message is being sent', () => {
     await Promise.race([exit, eventually(() => expect(notification.log).toContain('stopping waits for the jobs'))]);
     answer.open();
     expect(await exit).toBe(0);
-    await notification.restart();
     // Ends the old instance's claims, so that the new instance sends every message that is not recorded as sent.
     await sql.query(
       `UPDATE buyer_message SET claimed_until = '-infinity'; UPDATE channel SET claimed_until = '-infinity'`,
     );
+    await notification.restart();
     await eventually(async () => {
       const { rows } = await sql.query('SELECT state FROM buyer_message UNION ALL SELECT state FROM team_message');
       expect(rows).toEqual([{ state: 'delivered' }, { state: 'sent' }]);
@@ -81,9 +81,9 @@ describe('a deploy while a message is being sent', () => {
     await eventually(() => expect(mail.mails.length).toBeGreaterThan(buyers / 5), 60_000);
     await notification.kill('SIGKILL');
     expect(mail.mails.length).toBeLessThan(buyers);
-    await notification.restart();
     // The claims of the killed instance would last half a minute.
     await sql.query("UPDATE buyer_message SET claimed_until = '-infinity' WHERE state = 'pending'");
+    await notification.restart();
     await eventually(async () => {
       const { rows } = await sql.query("SELECT count(*)::int FROM buyer_message WHERE state = 'pending'");
       expect(rows).toEqual([{ count: 0 }]);
