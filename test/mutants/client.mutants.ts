@@ -54,4 +54,26 @@ export const clientMutants: readonly Mutant[] = [
       name: 'shows numbers that are at most two seconds old while the sale sells',
     },
   },
+  {
+    name: 'reservations-asked-once',
+    guard: 'a page asks again for the reservations if the request has failed',
+    file: 'libs/client/src/session/my-reservations.ts',
+    find: 'if (isTemporary(answer)) again =',
+    replace: 'if (false) again =',
+    test: {
+      path: 'libs/client/src/session/sale-session.spec.ts',
+      name: 'shows the reservations of a buyer who comes back, although at first the request for them fails',
+    },
+  },
+  {
+    name: 'reservations-hidden-by-cache',
+    guard: 'only the clock of the platform decides that there can be no reservations yet',
+    file: 'libs/client/src/session/sale-session.ts',
+    find: 'await this.client.clock.sync();',
+    replace: 'void 0;',
+    test: {
+      path: 'libs/client/src/session/sale-session.spec.ts',
+      name: 'shows the reservations of a buyer who comes back, although at first a cache says',
+    },
+  },
 ];

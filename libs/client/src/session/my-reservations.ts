@@ -3,7 +3,7 @@ import type { Client } from '../client.js';
 import { follow } from '../follow/follow.js';
 import { listMyReservations } from '../orders.js';
 import type { Refusal } from '../http/refusal.js';
-import { pause } from '../http/retry.js';
+import { isTemporary, pause } from '../http/retry.js';
 import type { Accepted, MyReservation, Reservation, ReservationItem } from '../types.js';
 import { watchPayments } from './payment-watch.js';
 
@@ -11,6 +11,8 @@ import { watchPayments } from './payment-watch.js';
 const paymentWithinMs = 1_500;
 /** Paid orders change seldom, but the shop can refund a part of the money. Up to half of the pause is added at random. */
 const paidLookMs = 60_000;
+/** The pause after a request for the reservations has failed. Up to as much again is added at random. */
+const loadAgainMs = 3_000;
 
 export interface MyReservations {
   /** Loads the reservations of the account that is logged in. */
@@ -32,6 +34,7 @@ export function myReservations(
   const tabs = client.tabs.channel(`sale ${saleId}`, (id) => followOne(String(id)));
   let account: string | null = null;
   let stopped = new AbortController();
+  let again: ReturnType<typeof setTimeout> | undefined;
   const changed = (): void => {
     const all = [...shown.values()].sort((a, b) => b.number - a.number);
     onChange(all.map((one) => ({ ...one, payment: one.state === 'ORDERED' ? payments.of(one.id) : null })));
@@ -57,6 +60,7 @@ export function myReservations(
     follows.clear();
     payments.stop();
     paid.stop();
+    clearTimeout(again);
     stopped.abort();
     stopped = new AbortController();
   }
@@ -72,7 +76,13 @@ export function myReservations(
     const { signal } = stopped;
     const answer = await listMyReservations(client, saleId);
     onRefusal('reservations', answer.ok ? null : answer);
-    if (!answer.ok || signal.aborted) return;
+    if (signal.aborted) return;
+    clearTimeout(again);
+    if (!answer.ok) {
+      const pauseMs = Math.max(loadAgainMs, answer.retryAfterMs ?? 0) * (1 + Math.random());
+      if (isTemporary(answer)) again = setTimeout(() => void (isShown() && load()), pauseMs);
+      return;
+    }
     await lookAtPayments(payments, answer.value.items);
     if (!signal.aborted) answer.value.items.forEach(show);
   }

@@ -23,6 +23,8 @@ describe("a sale's session", () => {
   /** The title and the price of the sale, as the merchant has set them, and the answer that a cache keeps. */
   let description: { title: string; revision?: string };
   let cached: { title: string; revision?: string } | null;
+  /** Replaces the first answer for the path with this end. */
+  let once: { end: string; answer: (usual: any) => unknown } | null;
   const tabs = connectedTabs();
 
   beforeEach(() => {
@@ -37,6 +39,7 @@ describe("a sale's session", () => {
     aheadMs = 0;
     description = { title: 'Lamps' };
     cached = null;
+    once = null;
   });
   afterEach(() => void jest.useRealTimers());
 
@@ -50,7 +53,13 @@ describe("a sale's session", () => {
     terminal: false,
   });
   /** Answers like the gateway, for sale S1. */
-  function gateway({ path, method, account: asker, body }: Sent): unknown {
+  function gateway(sent: Sent): unknown {
+    if (!once || !sent.path.endsWith(once.end)) return usualAnswer(sent);
+    const { answer } = once;
+    once = null;
+    return answer(usualAnswer(sent));
+  }
+  function usualAnswer({ path, method, account: asker, body }: Sent): unknown {
     if (offline) throw new TypeError('fetch failed');
     const mine = (reservations[asker ?? ''] ??= []);
     if (path === '/v1/time') return { now: new Date(Date.now() - aheadMs).toISOString() };
@@ -190,6 +199,19 @@ describe("a sale's session", () => {
       session.close();
     },
   );
+
+  it.each([
+    ['the request for the sale fails', '/stock', () => problem(503, 'OVERLOADED')],
+    ['the request for them fails', '/reservations', () => problem(503, 'OVERLOADED')],
+    ['a cache says that the sale has not opened', '/stock', (usual: object) => ({ ...usual, state: 'ARMED' })],
+  ])('shows the reservations of a buyer who comes back, although at first %s', async (_, end, answer) => {
+    reservations['ann'] = [{ ...queued('R1'), state: 'PAID', terminal: true }];
+    once = { end, answer };
+    const session = open();
+    await after(7_000);
+    expect([once, states(session), session.view.outdated]).toEqual([null, ['PAID'], null]);
+    session.close();
+  });
 
   it('knows that the buyer has paid before the provider has confirmed it, and asks until that has changed', async () => {
     reservations = { ann: [{ ...queued('R1'), state: 'ORDERED', payBy: new Date(Date.now() + minute).toISOString() }] };

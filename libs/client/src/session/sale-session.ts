@@ -137,8 +137,9 @@ class Session implements SaleSession {
   readonly refresh = async (): Promise<void> => {
     await this.look();
     if (this.stopLine) void lineWatch(this.client, this.saleId).look();
-    // Before the opening there are no reservations.
-    if (this.view.phase !== 'loading' && this.view.phase !== 'upcoming') await this.reservations?.load();
+    // Before the opening there are no reservations. Only the platform's clock can tell, because the answer may be from a cache.
+    if (this.view.phase === 'upcoming' && !this.client.clock.isKnown) await this.client.clock.sync();
+    if (this.view.phase !== 'upcoming') await this.reservations?.load();
   };
 
   readonly close = (): void => {
