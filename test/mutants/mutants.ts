@@ -172,9 +172,9 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'refund-not-unique',
     guard: 'a payment is refunded only once',
-    file: 'apps/order/src/migrations/create-payment-tables.migration.ts',
-    find: 'payment_id text COLLATE "C" PRIMARY KEY REFERENCES payment,',
-    replace: 'payment_id text COLLATE "C" REFERENCES payment,',
+    file: 'apps/order/src/migrations/add-partial-refunds.migration.ts',
+    find: 'ALTER TABLE refund ADD PRIMARY KEY (payment_id, number);',
+    replace: '',
     test: { path: 'apps/order/src/migrations/last-line.int-spec.ts', name: 'is stored once' },
   },
   {

@@ -20,7 +20,7 @@ export const parcelMutants: readonly Mutant[] = [
     file: 'apps/order/src/closing/shipment/shipment.controller.ts',
     find: "state !== 'PAID' && state !== 'FULFILLED'",
     replace: 'state === undefined',
-    test: { path, name: 'of a parcel and a refund at the same time, one wins' },
+    test: { path, name: 'an order whose money goes back is not shipped' },
   },
   {
     name: 'preview-ships-orders',

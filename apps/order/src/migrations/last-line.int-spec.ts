@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { eventually } from '@floodgate/platform/testing';
 import { sqlState } from '@floodgate/platform';
 import { RefundStore } from '../payment/refund/refund.store.js';
 import { PurchaseFixture } from '../support/purchase.fixture.js';
@@ -61,9 +62,16 @@ describe('a refund that is requested several times at once', () => {
   it('is stored once', async () => {
     const paymentId = await payment(await order(), 'CAPTURED');
     const refunds = new RefundStore(at.database);
-    await Promise.all(
-      Array.from({ length: 8 }, (_, n) => at.tx((tx) => refunds.request(tx, [paymentId], `for reason ${n}`))),
-    );
+    let second: Promise<unknown> | undefined;
+    await at.tx(async (tx) => {
+      await refunds.request(tx, [paymentId], 'for one reason');
+      let hasEnded = false;
+      second = at.tx((other) => refunds.request(other, [paymentId], 'for another')).finally(() => (hasEnded = true));
+      // The first request is committed only after the second one has looked for earlier refunds.
+      const waiting = 'SELECT 1 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))';
+      await eventually(async () => expect(hasEnded || (await tx.query(waiting)).length > 0).toBe(true));
+    });
+    await second;
     expect(await at.database.query('SELECT state FROM refund WHERE payment_id = $1', [paymentId])).toEqual([
       { state: 'WAITING' },
     ]);

@@ -35,6 +35,14 @@ it('of a parcel and a refund at the same time, one wins', async () => {
     expect([refused.length, refunded.ok]).toEqual([refunded.ok ? 1 : 0, refunded.ok]);
 }, 60_000);
 
+it('an order whose money goes back is not shipped', async () => {
+  const order = await paid(await at.sale());
+  expect(await refund(order, 'sell')).toMatchObject({ ok: true });
+  expect(await ship(order)).toEqual({
+    refused: [{ rid: order.rid, state: expect.stringMatching(/^(?:REFUNDING|RELEASED)$/) }],
+  });
+}, 60_000);
+
 it('a shipped order is refunded without selling its units again, unless the parcel comes back', async () => {
   const sale = await at.sale();
   const [lost, stopped] = [await paid(sale), await paid(sale)];
@@ -57,13 +65,8 @@ it('a withdrawal refunds no order that is shipped while it runs', async () => {
     await shipments.add(tx, saleId, [shipped.rid]);
     await at.service.publisher.publish('sale.changed', { saleId, version: 9, state: 'WITHDRAWN' });
     // The withdrawal has read the order as open, and waits for its lock.
-    await eventually(async () =>
-      expect(
-        await at.database.query(
-          `SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`,
-        ),
-      ).not.toEqual([]),
-    );
+    const waiting = 'SELECT 1 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))';
+    await eventually(async () => expect(await tx.query(waiting)).not.toEqual([]));
   });
   await eventually(async () => expect(await at.state(open)).toBe('CLOSED sale-withdrawn'), 20_000);
   expect(await at.state(shipped)).toBe('PAID');
