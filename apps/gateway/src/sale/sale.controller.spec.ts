@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { BoardLane, SaleDocument } from '@floodgate/contracts';
+import { eventually } from '@floodgate/platform/testing';
 import { callOperation, type Given } from '../testing/contract.js';
 import { aLane, aSale, bearer, hour, startGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { StandInClient } from '../testing/stand-in.client.js';
@@ -196,8 +197,9 @@ describe('the list of sales', () => {
     expect(ids((await list('?q=Cr%C3%A8me')).json)).toEqual(['Over', 'Later']);
     expect(client.bodies('search-sales')).toEqual([{ text: 'Crème', merchantId: null }]);
     client.on('search-sales', () => new Promise(() => {}) as never);
-    const many = Array.from({ length: 17 }, (_, at) => list(`?q=word${at}`));
-    expect((await Promise.race(many)).json.code).toBe('OVERLOADED');
+    const codes: string[] = [];
+    for (let at = 0; at < 17; at++) void list(`?q=word${at}`).then(({ json }) => codes.push(json.code));
+    await eventually(() => expect(codes).toEqual(['OVERLOADED']));
   });
 
   it('has pages', async () => {
