@@ -58,11 +58,11 @@ export const clientMutants: readonly Mutant[] = [
     name: 'reservations-asked-once',
     guard: 'a page asks again for the reservations if the request has failed',
     file: 'libs/client/src/session/my-reservations.ts',
-    find: 'if (isTemporary(answer)) again =',
-    replace: 'if (false) again =',
+    find: 'reloads.after(answer);',
+    replace: '',
     test: {
       path: 'libs/client/src/session/sale-session.spec.ts',
-      name: 'shows the reservations of a buyer who comes back, although at first the request for them fails',
+      name: 'shows the reservations of a buyer who comes back, although at first',
     },
   },
   {
@@ -73,7 +73,7 @@ export const clientMutants: readonly Mutant[] = [
     replace: 'void 0;',
     test: {
       path: 'libs/client/src/session/sale-session.spec.ts',
-      name: 'shows the reservations of a buyer who comes back, although at first a cache says',
+      name: 'shows the reservations of a buyer who comes back, although at first',
     },
   },
 ];

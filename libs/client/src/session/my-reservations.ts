@@ -1,18 +1,14 @@
-import { isShown } from '../browser/wake.js';
 import type { Client } from '../client.js';
 import { follow } from '../follow/follow.js';
 import { listMyReservations } from '../orders.js';
 import type { Refusal } from '../http/refusal.js';
-import { isTemporary, pause } from '../http/retry.js';
+import { pause } from '../http/retry.js';
 import type { Accepted, MyReservation, Reservation, ReservationItem } from '../types.js';
 import { watchPayments } from './payment-watch.js';
+import { reloadsOf } from './reloads.js';
 
 /** A reservation appears after this time at the latest, even if the payment provider has not said how far its payment is. */
 const paymentWithinMs = 1_500;
-/** Paid orders change seldom, but the shop can refund a part of the money. Up to half of the pause is added at random. */
-const paidLookMs = 60_000;
-/** The pause after a request for the reservations has failed. Up to as much again is added at random. */
-const loadAgainMs = 3_000;
 
 export interface MyReservations {
   /** Loads the reservations of the account that is logged in. */
@@ -34,33 +30,29 @@ export function myReservations(
   const tabs = client.tabs.channel(`sale ${saleId}`, (id) => followOne(String(id)));
   let account: string | null = null;
   let stopped = new AbortController();
-  let again: ReturnType<typeof setTimeout> | undefined;
   const changed = (): void => {
     const all = [...shown.values()].sort((a, b) => b.number - a.number);
     onChange(all.map((one) => ({ ...one, payment: one.state === 'ORDERED' ? payments.of(one.id) : null })));
   };
   const payments = watchPayments(client, changed);
-  const paid = repeatedly(() => void load());
+  const reloads = reloadsOf(() => void load());
   function show(reservation: Reservation): void {
     // A slow answer may be older than what is shown.
     if (reservation.version >= (shown.get(reservation.id)?.version ?? 0)) shown.set(reservation.id, reservation);
     if (!reservation.terminal) followOne(reservation.id);
-    else if (reservation.state !== 'RELEASED') paid.start();
+    else if (reservation.state !== 'RELEASED') reloads.regularly();
     changed();
   }
   function followOne(id: string): void {
     if (follows.has(id)) return;
-    follows.set(
-      id,
-      follow(client, id, show, (refusal) => onRefusal(id, refusal)),
-    );
+    const end = follow(client, id, show, (refusal) => onRefusal(id, refusal));
+    follows.set(id, end);
   }
   function stop(): void {
     for (const end of follows.values()) end();
     follows.clear();
     payments.stop();
-    paid.stop();
-    clearTimeout(again);
+    reloads.stop();
     stopped.abort();
     stopped = new AbortController();
   }
@@ -77,12 +69,8 @@ export function myReservations(
     const answer = await listMyReservations(client, saleId);
     onRefusal('reservations', answer.ok ? null : answer);
     if (signal.aborted) return;
-    clearTimeout(again);
-    if (!answer.ok) {
-      const pauseMs = Math.max(loadAgainMs, answer.retryAfterMs ?? 0) * (1 + Math.random());
-      if (isTemporary(answer)) again = setTimeout(() => void (isShown() && load()), pauseMs);
-      return;
-    }
+    reloads.after(answer);
+    if (!answer.ok) return;
     await lookAtPayments(payments, answer.value.items);
     if (!signal.aborted) answer.value.items.forEach(show);
   }
@@ -110,20 +98,6 @@ async function lookAtPayments(
   const unpaid = reservations.filter(({ state }) => state === 'ORDERED');
   if (unpaid.length > 0)
     await Promise.race([Promise.all(unpaid.map(({ id }) => payments.look(id))), pause(paymentWithinMs)]);
-}
-
-/** Calls back from time to time, unless the page is hidden. Then it is loaded again when it is shown. */
-function repeatedly(callback: () => void): { start(): void; stop(): void } {
-  let timer: ReturnType<typeof setInterval> | undefined;
-  return {
-    start: () => {
-      timer ??= setInterval(() => isShown() && callback(), paidLookMs * (1 + Math.random() / 2));
-    },
-    stop: () => {
-      clearInterval(timer);
-      timer = undefined;
-    },
-  };
 }
 
 /** A reservation made from the gateway's 202 answer. It is shown until the first event arrives. */
