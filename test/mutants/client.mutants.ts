@@ -62,7 +62,7 @@ export const clientMutants: readonly Mutant[] = [
     replace: '',
     test: {
       path: 'libs/client/src/session/sale-session.spec.ts',
-      name: 'shows the reservations of a buyer who comes back, although at first',
+      name: 'shows the reservations after a page load',
     },
   },
   {
@@ -73,7 +73,7 @@ export const clientMutants: readonly Mutant[] = [
     replace: 'void 0;',
     test: {
       path: 'libs/client/src/session/sale-session.spec.ts',
-      name: 'shows the reservations of a buyer who comes back, although at first',
+      name: 'shows the reservations after a page load',
     },
   },
 ];

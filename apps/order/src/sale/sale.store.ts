@@ -75,7 +75,7 @@ export class SaleStore {
     return rows[0] ?? null;
   }
 
-  /** Reads a sale outside of a transaction. With `actor`, another merchant's sale is null too. */
+  /** Reads a sale outside of a transaction. With `actor`, returns null for another merchant's sale. */
   async find(saleId: string, actor?: Actor): Promise<SaleCopy | null> {
     const sale = await this.read(this.database, saleId);
     return sale && (!actor || maySeeSale(actor, sale)) ? sale : null;

@@ -201,10 +201,10 @@ describe("a sale's session", () => {
   );
 
   it.each([
-    ['the request for the sale fails', '/stock', () => problem(503, 'OVERLOADED')],
-    ['the request for them fails', '/reservations', () => problem(503, 'OVERLOADED')],
+    ['the first request for the sale fails', '/stock', () => problem(503, 'OVERLOADED')],
+    ['the first request for them fails', '/reservations', () => problem(503, 'OVERLOADED')],
     ['a cache says that the sale has not opened', '/stock', (usual: object) => ({ ...usual, state: 'ARMED' })],
-  ])('shows the reservations of a buyer who comes back, although at first %s', async (_, end, answer) => {
+  ])('shows the reservations after a page load if %s', async (_, end, answer) => {
     reservations['ann'] = [{ ...queued('R1'), state: 'PAID', terminal: true }];
     once = { end, answer };
     const session = open();
