@@ -1,4 +1,4 @@
-import { bundledPackages } from './test/support/bundled-packages.mjs';
+import { bundledPackages } from './test/support/jest/bundled-packages.mjs';
 
 /** Compiles decorators with metadata, as the bundler does: Nest's injection reads the types of constructor parameters. */
 const swc = {
@@ -15,7 +15,7 @@ const swc = {
 
 const common = {
   rootDir: import.meta.dirname,
-  testEnvironment: '<rootDir>/jest.environment.mjs',
+  testEnvironment: '<rootDir>/test/support/jest/environment.mjs',
   testEnvironmentOptions: { customExportConditions: ['@floodgate/source', 'node', 'node-addons'] },
   extensionsToTreatAsEsm: ['.ts'],
   transform: { '^.+\\.ts$': ['@swc/jest', swc] },
@@ -25,15 +25,15 @@ const common = {
 /** For projects with many small test files: all files of a worker share the loaded packages. */
 const shared = {
   ...common,
-  testEnvironment: '<rootDir>/jest.shared-environment.mjs',
-  runtime: '<rootDir>/jest.runtime.mjs',
+  testEnvironment: '<rootDir>/test/support/jest/shared-environment.mjs',
+  runtime: '<rootDir>/test/support/jest/runtime.mjs',
 };
 /** Drills that run alone, because they measure CPU time and rates. The others run two at a time. */
 const alone = ['bench', 'line'].map((name) => `**/${name}.drill-spec.ts`);
 const source = ['<rootDir>/apps', '<rootDir>/libs', '<rootDir>/tools', '<rootDir>/test'];
 
 export default {
-  testSequencer: '<rootDir>/jest.sequencer.mjs',
+  testSequencer: '<rootDir>/test/support/jest/sequencer.mjs',
   // Jest ignores the timeouts of projects, so this one is long enough for the slowest tests, which start the whole platform.
   testTimeout: 180_000,
   // Jest never frees the modules of a finished test file, about 20 MB each, so workers are replaced. Not earlier, because a new worker needs
@@ -48,7 +48,7 @@ export default {
       displayName: 'unit',
       roots: source,
       testMatch: ['**/*.spec.ts'],
-      setupFiles: ['<rootDir>/jest.setup.mjs'],
+      setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
     },
     // Tests with real servers. They are beside the source files.
     {
@@ -56,15 +56,15 @@ export default {
       displayName: 'integration',
       roots: source,
       testMatch: ['**/*.int-spec.ts'],
-      setupFiles: ['<rootDir>/jest.setup.mjs'],
+      setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
     },
     // Tests of the whole platform. Each file tests one promise to its users.
     {
       ...shared,
       displayName: 'e2e',
-      roots: ['<rootDir>/test/e2e'],
+      roots: source,
       testMatch: ['**/*.e2e-spec.ts'],
-      setupFiles: ['<rootDir>/jest.setup.mjs'],
+      setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
     },
     // Tests that take minutes: kills, chaos, sieges, rolling restarts, clusters. `npm run drills` runs them.
     {
@@ -72,14 +72,14 @@ export default {
       displayName: 'drill',
       roots: source,
       testMatch: ['**/*.drill-spec.ts', ...alone.map((pattern) => `!${pattern}`)],
-      setupFiles: ['<rootDir>/jest.setup.mjs'],
+      setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
     },
     {
       ...common,
       displayName: 'drill-alone',
       roots: source,
       testMatch: alone,
-      setupFiles: ['<rootDir>/jest.setup.mjs'],
+      setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
     },
   ],
 };

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { availabilityCells } from '../faults/availability.js';
+import { availabilityCells } from '../drills/faults/availability.js';
 import { files } from './source.js';
 
 it('docs/operations.md has the table of outages that the drill tries', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { faultMatrix } from '../faults/fault-matrix.js';
+import { faultMatrix } from '../drills/faults/fault-matrix.js';
 import { files } from './source.js';
 
 const rows = Object.values(faultMatrix).flat();

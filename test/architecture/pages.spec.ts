@@ -4,7 +4,7 @@ import { describe, expect, it } from '@jest/globals';
 import { retention } from '@floodgate/platform';
 import { dashboardJson } from '../../tools/local-platform/src/observe/dashboard-json.js';
 import { dashboards } from '../../tools/local-platform/src/observe/dashboards.js';
-import { faultMatrix, notCaused } from '../faults/fault-matrix.js';
+import { faultMatrix, notCaused } from '../drills/faults/fault-matrix.js';
 import { racePage, type RaceTables } from '../support/race-page.js';
 import { changesPage, faultPage, retentionPage } from '../support/table-pages.js';
 import { files, root } from './source.js';

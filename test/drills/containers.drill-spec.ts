@@ -9,8 +9,8 @@ import { floodgateDir, loadToolsConfig, repositoryRoot } from '../../tools/local
 import { PrivateInfra } from '../../tools/local-platform/src/infra/private-infra.js';
 import { loadSecrets } from '../../tools/local-platform/src/infra/secrets.js';
 import { freePort } from '../../tools/local-platform/src/process/free-port.js';
-import { Production } from '../production/production.js';
-import { productionTests } from '../production/sale.js';
+import { Production } from './production/production.js';
+import { productionTests } from './production/sale.js';
 import { Api, expectStatus } from '../support/api.js';
 import { Containers } from '../support/containers.js';
 import { eventually } from '../support/eventually.js';

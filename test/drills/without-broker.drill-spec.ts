@@ -5,7 +5,7 @@ import path from 'node:path';
 import pg from 'pg';
 import { loadScenario, type Scenario } from '../../tools/scenario/src/plan/scenario-file.js';
 import { play } from '../../tools/scenario/src/play.js';
-import { toldBuyers } from '../faults/acts.js';
+import { toldBuyers } from './faults/acts.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type OwnPlatform } from '../support/platform.js';
 

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { PartnerClient } from '../../tools/scenario/src/partner/partner-client.js';
 import { PretendPartner, troubled } from '../../tools/scenario/src/partner/pretend-partner.js';
 import { VoucherShop, type VoucherSale } from '../../tools/scenario/src/partner/voucher-shop.js';
-import { PretendDouyin } from '../partner/pretend-douyin.js';
+import { PretendDouyin } from '../integration/partner/pretend-douyin.js';
 import { Api } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { measureTraceCost } from '../load/trace-cost.js';
-import { TroubledMoney } from '../payments/troubled-money.js';
+import { measureTraceCost } from './surroundings/trace-cost.js';
+import { TroubledMoney } from '../support/payments/troubled-money.js';
 import { OtlpReceiver } from '../support/otlp-receiver.js';
-import { accountTests } from '../surroundings/accounts.js';
-import { stripeTests } from '../surroundings/stripe.js';
-import { Surroundings } from '../surroundings/surroundings.js';
-import { tlsTests } from '../surroundings/tls.js';
-import { traceTests } from '../surroundings/traces.js';
+import { accountTests } from './surroundings/accounts.js';
+import { stripeTests } from './surroundings/stripe.js';
+import { Surroundings } from './surroundings/surroundings.js';
+import { tlsTests } from './surroundings/tls.js';
+import { traceTests } from './surroundings/traces.js';
 
 /** The rounds of the measurement of what traces cost. Off by default, because it takes minutes. */
 const costRounds = Number(process.env['DRILL_TRACES'] ?? 0);

@@ -1,4 +1,4 @@
-/** The results of test/model. */
+/** The results of test/architecture/model. */
 export interface ModelResult {
   readonly worlds: { of: string; what: string; states: number }[];
   readonly guards: { guard: string; world: string; breaks: string; trace: readonly string[] }[];
@@ -9,10 +9,10 @@ export function modelPage({ worlds, guards }: ModelResult): string {
   return [
     '# The model',
     '',
-    'The protocol of [architecture.md](architecture.md) as a small program in [test/model](../test/model). A test explores every state that it can reach.',
-    '[reservation.model.ts](../test/model/reservation.model.ts) is the path from the reserve script to an order and back to Redis.',
-    '[payment.model.ts](../test/model/payment.model.ts) is the race between a payment and the end of the payment window. It uses the table of the order service ([payment-race.md](payment-race.md)).',
-    '[times.model.ts](../test/model/times.model.ts) is the way of a changed closing time from the merchant to Redis.',
+    'The protocol of [architecture.md](architecture.md) as a small program in [test/architecture/model](../test/architecture/model). A test explores every state that it can reach.',
+    '[reservation.model.ts](../test/architecture/model/reservation.model.ts) is the path from the reserve script to an order and back to Redis.',
+    '[payment.model.ts](../test/architecture/model/payment.model.ts) is the race between a payment and the end of the payment window. It uses the table of the order service ([payment-race.md](payment-race.md)).',
+    '[times.model.ts](../test/architecture/model/times.model.ts) is the way of a changed closing time from the merchant to Redis.',
     '`npm run docs` writes this page, and `npm test` checks that it is current. `npm run model` explores larger bounds and takes minutes.',
     '',
     '## Explored states',
@@ -40,7 +40,7 @@ export function modelPage({ worlds, guards }: ModelResult): string {
     'A buyer takes one unit. There is one lane, and all processes know the same epoch. A message reaches the broker, or by HTTP its commit, at once or never. Postgres loses nothing. There are no clocks.',
     'The model does not need the relay, because the reaper publishes the same messages, only later.',
     'Two other tests compare the real code with a model: [stock.model.int-spec.ts](../apps/seckill/src/stock/stock.model.int-spec.ts) the Lua scripts,',
-    'and [stock.model.int-spec.ts](../test/stock/stock.model.int-spec.ts) the scripts together with the transactions of Postgres, with late and repeated messages in any order.',
+    'and [stock.model.int-spec.ts](../test/integration/stock/stock.model.int-spec.ts) the scripts together with the transactions of Postgres, with late and repeated messages in any order.',
     '',
   ].join('\n');
 }

@@ -1,5 +1,5 @@
 import type { RetentionRule } from '@floodgate/platform';
-import type { FaultRow } from '../faults/fault-matrix.js';
+import type { FaultRow } from '../drills/faults/fault-matrix.js';
 
 const link = (file: string): string => `[${file.slice(file.lastIndexOf('/') + 1)}](../${file})`;
 
@@ -11,7 +11,7 @@ export function faultPage(
   return [
     '# Faults',
     '',
-    'Each fault of broker, database and processes, what holds then, and the test that causes it. Made by `npm run docs` of [fault-matrix.ts](../test/faults/fault-matrix.ts);',
+    'Each fault of broker, database and processes, what holds then, and the test that causes it. Made by `npm run docs` of [fault-matrix.ts](../test/drills/faults/fault-matrix.ts);',
     'a test sees that every test named here exists. What is run on purpose over a whole sale are the kills of [kills.drill-spec.ts](../test/drills/kills.drill-spec.ts).',
     ...Object.entries(matrix).flatMap(([part, rows]) => [
       '',

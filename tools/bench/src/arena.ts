@@ -192,10 +192,14 @@ export class BenchArena implements Arena {
   private async buildPeers(): Promise<void> {
     const root = repositoryRoot();
     const rolldown = path.join(root, 'node_modules', 'rolldown', 'bin', 'cli.mjs');
-    const child = spawn(process.execPath, [rolldown, '-c', path.join(root, 'test', 'load', 'rolldown.config.mjs')], {
-      cwd: '/',
-      stdio: ['ignore', 'ignore', 'inherit'],
-    });
+    const child = spawn(
+      process.execPath,
+      [rolldown, '-c', path.join(root, 'tools/bench/programs/rolldown.config.mjs')],
+      {
+        cwd: '/',
+        stdio: ['ignore', 'ignore', 'inherit'],
+      },
+    );
     const [code] = (await once(child, 'exit')) as [number | null];
     if (code !== 0) throw new Error(`the peers could not be built (exit ${String(code)})`);
   }

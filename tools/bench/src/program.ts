@@ -6,7 +6,7 @@ import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { startMeter, type Measurement } from './measurement.js';
 import type { Roots } from './process-cpu.js';
 
-/** A program in test/load/programs, with its environment. */
+/** A program in tools/bench/programs/parts, with its environment. */
 export interface Program {
   readonly name: string;
   readonly env: Readonly<Record<string, string>>;

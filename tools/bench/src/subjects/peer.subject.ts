@@ -12,7 +12,7 @@ const itemId = 'item';
 const readyWithinMs = 90_000;
 const pollMs = 100;
 
-/** A small implementation of a common design, for comparison; see test/load/peers. */
+/** A small implementation of a common design, for comparison; see tools/bench/programs/peers. */
 export class PeerSubject implements Subject {
   private round = 0;
   private readonly table: string;

@@ -9,7 +9,11 @@ import { tallyLine } from './tally.js';
 export async function docsCommand({ note, stop }: CommandContext): Promise<number> {
   const tally = await runJest({
     projects: ['unit'],
-    patterns: ['test/architecture/pages.spec', 'test/architecture/client-types.spec', 'test/model/model.spec'],
+    patterns: [
+      'test/architecture/pages.spec',
+      'test/architecture/client-types.spec',
+      'test/architecture/model/model.spec',
+    ],
     urls: null,
     workersMax: 1,
     stop,

@@ -35,7 +35,7 @@ export async function mutantsCommand(context: CommandContext): Promise<number> {
 
 /** Imported at run time, because the table belongs to the tests and is not compiled. Node strips its types. */
 async function readMutants(): Promise<readonly Mutant[]> {
-  const table = pathToFileURL(path.join(repositoryRoot(), 'test', 'mutants', 'mutants.ts')).href;
+  const table = pathToFileURL(path.join(repositoryRoot(), 'test/architecture/mutants/mutants.ts')).href;
   return ((await import(table)) as { mutants: readonly Mutant[] }).mutants;
 }
 

@@ -1,0 +1,48 @@
+import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
+
+const refunded = 'apps/order/src/codes/refunded-codes.int-spec.ts';
+
+/** Mutants of the code that sells and refunds redemption codes. */
+export const codeMutants: readonly Mutant[] = [
+  {
+    name: 'old-code-sold-twice',
+    guard: 'a code that was imported for two items goes to one buyer',
+    file: 'apps/order/src/codes/code-owner.store.ts',
+    find: 'const dropped = new Set(await this.oldCodes.dropRepeated(tx, old));',
+    replace: 'const dropped = new Set<number>();',
+    test: {
+      path: 'apps/order/src/codes/merchant/merchant-codes.int-spec.ts',
+      name: 'are issued to one buyer, although they are in two pools',
+    },
+  },
+  {
+    name: 'withdrawal-refunds-vouchers',
+    guard: 'a withdrawal refunds no voucher that was handed over',
+    file: 'apps/order/src/closing/withdrawal/withdrawal.store.ts',
+    find: ' AND NOT ${isKeptSql} ORDER BY',
+    replace: ' ORDER BY',
+    test: {
+      path: refunded,
+      name: 'refunds paid orders without codes, and leaves buyers the vouchers that they have, redeemed or not',
+    },
+  },
+  {
+    name: 'refunded-code-is-valid',
+    guard: 'a code of a refunded order cannot be redeemed',
+    file: 'apps/order/src/codes/manage-codes.ts',
+    find: 'if (await this.owners.isPaidBack(tx, order))',
+    replace: 'if (order.version < 0)',
+    test: { path: refunded, name: 'cannot be redeemed, from the moment at which the refund is requested' },
+  },
+  {
+    name: 'some-codes-of-a-till',
+    guard: 'a till redeems all codes of a request, or none',
+    file: 'apps/order/src/codes/till/redeem-at-till.controller.ts',
+    find: "if ('ok' in found) return refusalAt(at, found);",
+    replace: "if ('ok' in found) continue;",
+    test: {
+      path: 'apps/order/src/codes/till/redeem-at-till.int-spec.ts',
+      name: 'redeems none if one of them is unknown',
+    },
+  },
+];

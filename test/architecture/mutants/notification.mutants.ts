@@ -1,0 +1,60 @@
+import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
+
+/** Mutants of the code that sends messages to buyers and to the team. */
+export const notificationMutants: readonly Mutant[] = [
+  {
+    name: 'shutdown-forgets-jobs',
+    guard: 'the database stays open until the jobs under way have ended',
+    file: 'libs/platform/src/jobs/jobs.ts',
+    find: "shutdown.onDrain('jobs', () => this.stop());",
+    replace: '',
+    test: {
+      path: 'apps/notification/src/deploy.int-spec.ts',
+      name: 'does not send it twice, neither to a buyer nor to the team',
+    },
+  },
+  {
+    name: 'mails-out-of-order',
+    guard: 'a buyer gets the news of an order one after another',
+    file: 'apps/notification/src/tell-buyer/buyer-message.store.ts',
+    find: 'older.version < due.version',
+    replace: 'older.version < 0',
+    test: {
+      path: 'apps/notification/src/tell-buyer/tell-buyer.consumer.int-spec.ts',
+      name: 'later news of its order follow it',
+    },
+  },
+  {
+    name: 'refused-mail-is-repeated',
+    guard: 'a message that the receiver refuses for good is not sent again',
+    file: 'apps/notification/src/tell-buyer/deliver.job.ts',
+    find: 'if (error instanceof MessageRefusedError) {',
+    replace: 'if (error === null) {',
+    test: {
+      path: 'apps/notification/src/tell-buyer/tell-buyer.consumer.int-spec.ts',
+      name: 'that the receiver refuses is not sent again',
+    },
+  },
+  {
+    name: 'delivery-reads-all-waiting',
+    guard: 'a message is found by its key, however many wait',
+    file: 'apps/notification/src/tell-buyer/buyer-message.store.ts',
+    find: "const isPending = stateIs('state', 'pending');",
+    replace: 'const isPending = "state = \'pending\'";',
+    test: {
+      path: 'apps/notification/src/tell-buyer/backlog.int-spec.ts',
+      name: 'a delivery does not read the messages that wait, although Postgres expects none',
+    },
+  },
+  {
+    name: 'old-stock-wins',
+    guard: 'a message about an earlier change of the stock does not replace the later one',
+    file: 'apps/notification/src/sale/sale.store.ts',
+    find: '(stored?.stockVersion ?? 0) > (item.stockVersion ?? 0)',
+    replace: 'false',
+    test: {
+      path: 'apps/notification/src/digest/digest.int-spec.ts',
+      name: 'gets a digest when its stock changed',
+    },
+  },
+];

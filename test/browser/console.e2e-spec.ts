@@ -1,0 +1,106 @@
+import { gzipSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Browser, Page, Request } from 'playwright-core';
+import { Api } from '../support/api.js';
+import { startBrowser } from '../support/browser.js';
+import { sharedPlatform, type Platform } from '../support/platform.js';
+import { buyersWalk } from './console/walk/buyers.walk.js';
+import { steerSale } from './console/walk/live.walk.js';
+import { ordersWalk } from './console/walk/orders.walk.js';
+import { queuesWalk } from './console/walk/queues.walk.js';
+import { walk as salesWalk } from './console/walk/sales.walk.js';
+import { Stage, type Role } from './console/walk/stage.js';
+import { supportWalk } from './console/walk/support.walk.js';
+
+// Imported by a variable name, so that the compiler does not include the console, which is for browsers, in this project.
+const load = (name: string): Promise<any> => import(name);
+const { areas }: { areas: { path: string; roles: Role[]; title: { en: string } }[] } = await load(
+  '../../apps/console/src/areas.ts',
+);
+const { roles }: { roles: Role[] } = await load('../../apps/console/src/frame/page.ts');
+
+const firstViewBytesMax = 80_000;
+
+describe('promise: people run a sale in the browser, and see only what is theirs', () => {
+  let platform: Platform;
+  let browser: Browser;
+  let stage: Stage;
+  beforeAll(async () => {
+    [platform, browser] = await Promise.all([sharedPlatform(), startBrowser()]);
+    stage = new Stage(platform, new Api(platform.run), browser);
+  });
+  afterAll(async () => {
+    await browser?.close();
+    await platform?.stop();
+  });
+
+  /** Notes what a page must not show: refused requests and errors of its code. */
+  function watch(page: Page): string[] {
+    const faults: string[] = [];
+    page.on('response', (answer) => {
+      if ([401, 403, 500].includes(answer.status())) faults.push(`${answer.status()} ${answer.url()}`);
+    });
+    page.on('pageerror', (error) => faults.push(String(error)));
+    return faults;
+  }
+
+  it.each(roles)('%s: each page of the navigation opens, and nothing on it is forbidden', async (role) => {
+    const page = await stage.as(role);
+    const faults = watch(page);
+    const own = areas.filter((area) => area.roles.includes(role));
+    for (const { path, title } of own) {
+      await page.getByRole('link', { name: title.en, exact: true }).click();
+      await page.waitForURL(`**/#/${path}**`);
+      await page.locator('main h1').first().waitFor();
+      await page.waitForLoadState('networkidle');
+    }
+    expect(faults).toEqual([]);
+    const links = await page.locator('.side nav a').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
+    expect(links).toEqual(own.map(({ path }) => `#/${path}`));
+    const other = areas.find((area) => !area.roles.includes(role));
+    if (!other) return;
+    await stage.as(role, `#/${other.path}`);
+    await page.getByText('This page belongs to other roles').waitFor();
+    expect(faults).toEqual([]);
+  });
+
+  it('the first view loads at most 80 KB, only from the gateway', async () => {
+    const context = await browser.newContext({ locale: 'en-GB', viewport: { width: 390, height: 844 } });
+    const token = stage.api.as(stage.accountOf('merchant'), 'merchant');
+    const login = JSON.stringify({ token, name: 'Ann', expiresAtMs: Date.now() + 3_600_000 });
+    await context.addInitScript((text) => localStorage.setItem('floodgate console login ', text), login);
+    const page = await context.newPage();
+    const requests: Request[] = [];
+    page.on('requestfinished', (request) => requests.push(request));
+    await page.goto(`${platform.run.gatewayUrl}/console/`);
+    await page.locator('main h1').waitFor();
+    const sizes = await Promise.all(requests.map(sizeOf));
+    await context.close();
+    expect(new Set(requests.map((request) => new URL(request.url()).origin))).toEqual(
+      new Set([platform.run.gatewayUrl]),
+    );
+    const bytes = sizes.reduce((sum, size) => sum + size, 0);
+    expect(bytes).toBeGreaterThan(10_000);
+    expect(bytes).toBeLessThan(firstViewBytesMax);
+  });
+
+  // Each part continues where the last one ended.
+  it.each([
+    ['a spreadsheet of 2,000 products becomes a sale, and a second person approves it', salesWalk],
+    ['buyers buy in the storefront', buyersWalk],
+    ['the operator adds units, pauses and resumes', steerSale],
+    ['the merchant ships by file, and refunds one order', ordersWalk],
+    ['the support answers "I won but have nothing"', supportWalk],
+    ['an SRE replays a thousand messages that failed for one cause', queuesWalk],
+  ] as const)('without a terminal: %s', async (_what, walk) => {
+    await expect(walk(stage)).resolves.toBeUndefined();
+  });
+
+  /** The size of a compressed answer. The gateway compresses only files; a proxy in front of it compresses answers of the API. */
+  async function sizeOf(request: Request): Promise<number> {
+    const { responseBodySize, responseHeadersSize } = await request.sizes();
+    const isAnswer = new URL(request.url()).pathname.startsWith('/v1/');
+    const body = isAnswer ? await (await request.response())?.body() : undefined;
+    return responseHeadersSize + (body ? gzipSync(body).length : responseBodySize);
+  }
+});

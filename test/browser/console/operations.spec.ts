@@ -1,0 +1,101 @@
+import { describe, expect, it } from '@jest/globals';
+import { operations } from '../../../apps/gateway/src/openapi/openapi.document.js';
+import { files } from '../../architecture/source.js';
+import { mayBe, requestsIn, sentRequests } from './requests.js';
+
+const byProgram = 'for programs of shops, not for people (docs/shops.md)';
+const byDevelopers = 'developers connect a sales partner once, with the API (docs/partners.md)';
+const byTerminal = 'seldom, and with care: the command line explains each step (docs/cli.md)';
+const byFile = 'sent by the program that makes the file (docs/uploads.md)';
+const activities = 'sales with several sessions are planned by a program (docs/api.md)';
+const shown = (where: string): string => `the page shows the same from another operation: ${where}`;
+
+/** Operations for staff that the console does not offer, with the reason. */
+const elsewhere: Record<string, string> = {
+  getShop: 'a shop sets its profile once, with the API (docs/api.md)',
+  saveShop: 'a shop sets its profile once, with the API (docs/api.md)',
+  createActivity: activities,
+  getActivity: activities,
+  submitActivity: activities,
+  approveActivity: activities,
+  rejectActivity: activities,
+  startRehearsal: 'virtual buyers need a machine: the page shows the command for it',
+  endRehearsal: 'virtual buyers need a machine: the page shows the command for it',
+  removeCodes: byTerminal,
+  moveCodes: byTerminal,
+  getCodePool: byTerminal,
+  setCodePolicy: byTerminal,
+  reissueCodes: byTerminal,
+  getReconciliation: byTerminal,
+  reconcileSale: byTerminal,
+  purgeSale: byTerminal,
+  exportPerson: byTerminal,
+  erasePerson: byTerminal,
+  redeemCodes: 'for the program at the entrance or the cash desk',
+  redeemAtTill: 'for the program at the entrance or the cash desk',
+  handOverOrder: 'for the program at the counter, which scans the code',
+  importAudience: byFile,
+  addAudienceCodes: byFile,
+  listEvents: byProgram,
+  listWebhooks: byProgram,
+  saveWebhook: byProgram,
+  removeWebhook: byProgram,
+  testWebhook: byProgram,
+  changeWebhookSecret: byProgram,
+  listWebhookFailures: byProgram,
+  sendEventsAgain: byProgram,
+  reportMoney: byProgram,
+  listPartners: byDevelopers,
+  savePartner: byDevelopers,
+  removePartner: byDevelopers,
+  changePartnerSecret: byDevelopers,
+  getOrderExport: shown('listOrderExports'),
+  listSaleOrders: shown('listSoldOrders'),
+  countSoldItems: shown('getSaleReport'),
+  getWithdrawal: shown('listSoldOrders'),
+};
+
+/** Operations whose path the code puts together from parts, with the file and the part. */
+const composed: Record<string, [file: string, part: string]> = {
+  submitSale: ['sales/sale-page.tsx', "act('POST', `/submit"],
+  deleteSale: ['sales/sale-page.tsx', "act('DELETE', ''"],
+  withdrawSale: ['sales/sale-page.tsx', "act('POST', '/withdraw'"],
+};
+
+const staff = [...operations.values()].filter(({ path }) => path.startsWith('/v1/admin/'));
+
+describe('the operations for staff and the console', () => {
+  const requests = sentRequests();
+  const placed = new Set([
+    ...Object.keys(composed),
+    ...staff.filter((operation) => requests.some((one) => mayBe(one, operation))).map(({ id }) => id),
+  ]);
+
+  it('each operation has its place in the console, or a reason why not', () => {
+    expect(staff.map(({ id }) => id).filter((id) => !placed.has(id) && !(id in elsewhere))).toEqual([]);
+  });
+
+  it.each(Object.entries(composed))('%s is where the list says', (_id, [file, part]) => {
+    expect(files(`apps/console/src/${file}`)[0]?.text).toContain(part);
+  });
+
+  it('the reasons are only for operations that exist, and that the console lacks', () => {
+    expect(Object.keys(elsewhere).filter((id) => !operations.has(id) || placed.has(id))).toEqual([]);
+  });
+});
+
+it('requests are found in the source', () => {
+  const source = `
+    const path = \`/v1/admin/sales/\${encodeURIComponent(id)}\`;
+    const { value } = useAnswer<Sale>(path);
+    run('POST', \`\${path}/copy\`, body);
+    run<Sale>('DELETE', path);
+    usePages(\`/v1/admin/orders?\${query}\`);`;
+  expect(requestsIn(source)).toEqual([
+    ['POST', '/v1/admin/sales/{}/copy'],
+    ['DELETE', '/v1/admin/sales/{}'],
+    ['GET', '/v1/admin/sales/{}'],
+    ['GET', '/v1/admin/sales/{}/copy'],
+    ['GET', '/v1/admin/orders'],
+  ]);
+});

@@ -1,0 +1,69 @@
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { BrowserContext, Route } from 'playwright-core';
+import { pagePolicy } from '../../../apps/gateway/src/pages/page-files.js';
+import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
+import { noAnswer, refusalStatus, streamed, type Scene } from './scene.js';
+
+/** Pages of `localhost` may use web cryptography and locks, as pages with https may. */
+export const consoleUrl = 'http://localhost:8080/console/';
+
+const files = path.join(repositoryRoot(), 'dist/console');
+const types: Record<string, string> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
+};
+
+/** Answers a browser with the built console, under the gateway's content security policy, and with the data of a scene. */
+export async function pretendGateway(context: BrowserContext, { roles, answers = {} }: Scene): Promise<void> {
+  const me = { accountId: 'ann', roles, merchantId: 'ann' };
+  const login = roles && { token: tokenOf('ann'), name: 'Ann', expiresAtMs: Date.now() + 3.6e6 };
+  await context.addInitScript((text) => localStorage.setItem('floodgate console login ', text), JSON.stringify(login));
+  const given = {
+    'GET /v1/time': () => ({ now: new Date().toISOString() }),
+    'GET /v1/login': { kind: 'name' },
+    'GET /v1/me': me,
+    'POST /v1/dev/login': () => ({ token: tokenOf('ann'), expiresAt: new Date(Date.now() + 3.6e6).toISOString() }),
+    ...answers,
+  } as Readonly<Record<string, NonNullable<Scene['answers']>[string]>>;
+  await context.route('**/*', async (route) => {
+    const request = route.request();
+    const { pathname, searchParams: query } = new URL(request.url());
+    if (!pathname.startsWith('/v1/')) return serveFile(route, pathname);
+    const method = request.method();
+    const found = given[`${method} ${pathname}`];
+    const answer = typeof found === 'function' ? found({ method, query, body: bodyOf(request) }) : found;
+    if (answer === noAnswer) return route.abort('internetdisconnected');
+    const stream = (answer as { [streamed]?: object[] } | undefined)?.[streamed];
+    if (stream)
+      return route.fulfill({
+        contentType: 'text/event-stream; charset=utf-8',
+        body: stream.map((data) => `data: ${JSON.stringify(data)}\n\n`).join(''),
+      });
+    const json = answer ?? { [refusalStatus]: 404, code: 'NOT_FOUND', type: 'urn', detail: `no ${method} ${pathname}` };
+    await route.fulfill({ status: (json as { [refusalStatus]?: number })[refusalStatus] ?? 200, json });
+  });
+}
+
+function bodyOf(request: { postData(): string | null; postDataJSON(): unknown }): unknown {
+  try {
+    return request.postDataJSON();
+  } catch {
+    return request.postData(); // A file.
+  }
+}
+
+function serveFile(route: Route, pathname: string): Promise<void> {
+  const name = pathname.replace(/^\/console\//, '') || 'index.html';
+  const file = path.join(files, name);
+  if (!pathname.startsWith('/console/') || !existsSync(file)) return route.fulfill({ status: 404 });
+  const body = readFileSync(file, 'utf8');
+  const headers: Record<string, string> = { 'content-type': types[path.extname(name)] ?? 'text/plain' };
+  if (name === 'index.html') headers['content-security-policy'] = pagePolicy(body);
+  return route.fulfill({ headers, body });
+}
+
+const tokenOf = (account: string): string =>
+  `e30.${Buffer.from(JSON.stringify({ sub: account })).toString('base64url')}.x`;

@@ -1,0 +1,312 @@
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Browser, Page } from 'playwright-core';
+import { floodgateDir } from '../../../tools/local-platform/src/supervisor/clone-platform.js';
+import { accessibilityFaults, startBrowser } from '../../support/browser.js';
+import { eventually } from '../../support/eventually.js';
+import { oddRecipient, reservation, scene, scenes, wishFor, withList, withRecipient, type Scene } from './scenes.js';
+import { gatewayUrl, standIn } from './stand-in.js';
+
+const phone = { width: 390, height: 844 };
+const looks = [
+  { locale: 'en-GB', colorScheme: 'light', viewport: phone },
+  { locale: 'zh-CN', colorScheme: 'dark', viewport: { width: 1280, height: 900 } },
+] as const;
+const places: Record<string, string> = { list: '#/', orders: '#/orders', 'no-orders': '#/orders' };
+
+describe('the pages of the storefront', () => {
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await startBrowser();
+  });
+  afterAll(() => browser?.close());
+
+  async function open(made: Scene, look: object = looks[0], place = '#/sale/S1'): Promise<Page> {
+    const context = await browser.newContext({ ...look, reducedMotion: 'reduce' });
+    await standIn(context, made);
+    const page = await context.newPage();
+    await page.goto(`${gatewayUrl}/${place}`);
+    await page.locator('main h1').waitFor();
+    return page;
+  }
+  const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+
+  // Each picture is also written to `.floodgate/pages`, so that people can look at it.
+  it.each(Object.keys(scenes).map((name, index) => [name, looks[index % 2]] as const))(
+    'fit a phone and a desktop, and axe finds nothing: %s',
+    async (name, checked) => {
+      const folder = path.join(floodgateDir(), 'pages');
+      mkdirSync(folder, { recursive: true });
+      await Promise.all(
+        looks.map(async (look) => {
+          const page = await open(scenes[name]!(), look, places[name]);
+          await page.screenshot({ path: path.join(folder, `${name}-${look.viewport.width}.png`), fullPage: true });
+          // Slow, so the looks take turns.
+          if (look === checked) expect(await accessibilityFaults(page)).toEqual([]);
+          const width = await page.evaluate(() => (globalThis as any).document.documentElement.scrollWidth);
+          expect(width).toBe(look.viewport.width);
+          await page.context().close();
+        }),
+      );
+    },
+  );
+
+  it('the address of an activity leads to its open session, from which buyers go to the others by keyboard', async () => {
+    const page = await open(scenes['session']!(), looks[0], '#/activity/A1');
+    expect(page.url()).toBe(`${gatewayUrl}/#/sale/S1`);
+    const sessions = page.getByRole('navigation', { name: 'Lights every hour' });
+    const states = ['Ended', 'Open now', 'Coming up', 'Coming up'];
+    await eventually(async () => expect(await sessions.locator('.chip').allTextContents()).toEqual(states));
+    const current = sessions.locator('[aria-current]');
+    expect(await current.getAttribute('href')).toBe('#/sale/S1');
+    await current.focus();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Enter');
+    await page.waitForURL('**/#/sale/S2');
+    await eventually(async () => expect(await current.getAttribute('href')).toBe('#/sale/S2'));
+    await page.context().close();
+  });
+
+  it('the list has only the current session of an activity', async () => {
+    const made = scenes['session']!();
+    for (const [state, shown] of [
+      ['OPEN', 'S1'],
+      ['ENDED', 'S2'],
+    ] as const) {
+      made.sales[1]!.state = state;
+      const page = await open(made, looks[0], '#/');
+      const links = page.locator('.sales a');
+      await links.first().waitFor();
+      const places = await links.evaluateAll((all) => all.map((link) => link.getAttribute('href')));
+      expect(places).toEqual([`#/sale/${shown}`]);
+      await page.context().close();
+    }
+  });
+
+  it('a press without a login continues after the login', async () => {
+    const made = scene({}, { account: null });
+    const page = await open(made);
+    await button(page, 'Buy Stoneware mug').click();
+    await page.getByRole('dialog').getByLabel('Your name').fill('Ann');
+    await page.keyboard.press('Enter');
+    await page.getByText('Reserved for you. Please pay in time.').waitFor();
+    expect(made.reservations.map(({ items }) => items)).toEqual([[{ itemId: 'S1-2', quantity: 1 }]]);
+    await page.context().close();
+  });
+
+  it('several items are reserved with one press, and the bar at the bottom of a phone has the payment', async () => {
+    const made = scene();
+    const page = await open(made);
+    await page.getByLabel('Quantity of Stoneware mug').selectOption('2');
+    for (const item of ['Stoneware mug', 'Iron lantern']) await button(page, `Add ${item}`).click();
+    await page.getByText('3 items selected').waitFor();
+    await button(page, 'Reserve all').click();
+    await page.locator('.dock').getByRole('button', { name: 'Pay £' }).waitFor();
+    expect(made.reservations.map(({ items }) => items)).toEqual([
+      [
+        { itemId: 'S1-2', quantity: 2 },
+        { itemId: 'S1-3', quantity: 1 },
+      ],
+    ]);
+    await page.context().close();
+  });
+
+  it('an order with several items says to which each code belongs', async () => {
+    const page = await open(scenes['orders']!(), looks[0], '#/orders');
+    await button(page, 'Show the codes').click();
+    const codes = page.locator('.codes');
+    await codes.waitFor();
+    const texts = ['Your codes', 'Adult', 'KJ3-0012', 'Child', 'PQ7-0044', 'PQ7-0045'];
+    expect(await codes.locator('> *').allTextContents()).toEqual(texts);
+    await page.context().close();
+  });
+
+  it('what a buyer has reserved comes before the place in the waiting line', async () => {
+    const page = await open(scenes['reserved-in-line']!());
+    const topOf = async (text: string): Promise<number> => (await page.getByText(text).first().boundingBox())!.y;
+    await page.getByText('Your place').waitFor();
+    expect(await topOf('Reserved for you')).toBeLessThan(await topOf('Your place'));
+    await page.context().close();
+  });
+
+  it('a buyer who is not logged in can do so after the end, to pay what is reserved', async () => {
+    const page = await open(scenes['ended-logged-out']!());
+    await page.getByText('Have you reserved something here? Log in to see it.').waitFor();
+    expect(await page.getByText('still pay').count()).toBe(0);
+    await page.context().close();
+  });
+
+  it('items are found without accents, with words in any order, and by number; only a higher list price is struck out; a price of 0 is "Free"', async () => {
+    const made = scene();
+    const [star, mug] = made.sale.items;
+    for (let copy = 0; copy < 12; copy++) {
+      made.sale.items.push({ ...star!, id: `S1-c${copy}`, listPrice: star!.price });
+      made.stock.items.push({ ...made.stock.items[0]!, id: `S1-c${copy}` });
+    }
+    Object.assign(mug!, {
+      title: 'Crème mug, blue'.normalize('NFD'),
+      skuId: 'ART-77',
+      price: { amount: 0, currency: 'GBP' },
+    });
+    const page = await open(made);
+    expect(await page.locator('li.item s').count()).toBe(4);
+    for (const words of ['creme', 'CRÈME', 'blue mug', 'art-77']) {
+      await page.getByRole('searchbox').fill(words);
+      await eventually(async () => expect(await page.locator('li.item h2').allTextContents()).toEqual([mug!.title]));
+    }
+    expect(await page.locator('li.item strong').textContent()).toBe('Free');
+    await page.context().close();
+  });
+
+  it('a refund stays in sight until the money has arrived', async () => {
+    const page = await open(scenes['refunded']!());
+    await eventually(async () =>
+      expect(await page.locator('.reservation h3').textContent()).toMatch(
+        /^£19\.99 refunded on \d+ \w+ \d+\. It arrives by \d+ \w+ \d+\.$/,
+      ),
+    );
+    await page.context().close();
+  });
+
+  it('a buyer at the limit sees why nothing more can be bought', async () => {
+    const made = scenes['reserved']!();
+    made.sale.limits = { perAccount: 1 };
+    const page = await open(made);
+    const card = page.locator('li.item', { hasText: 'Stoneware mug' });
+    await card.getByText('You have yours: one per customer.').waitFor();
+    expect(await card.getByRole('button').getAttribute('aria-disabled')).toBe('true');
+    await page.context().close();
+  });
+
+  it('a buyer who comes too late gets on the list, off it again, and later an order', async () => {
+    const made = withList();
+    const page = await open(made);
+    const card = page.locator('li.item', { hasText: 'Stoneware mug' });
+    await card.getByRole('button', { name: 'Put me on the list' }).click();
+    await page.getByText('If others do not pay for Stoneware mug').waitFor();
+    expect(made.wish?.items).toEqual([{ itemId: 'S1-2', quantity: 1 }]);
+    await button(page, 'Take me off the list').click();
+    await card.getByRole('button', { name: 'Put me on the list' }).click();
+    await button(page, 'Take me off the list').waitFor();
+
+    made.reservations.push(reservation('ORDERED'));
+    made.wish = wishFor('S1-2', { state: 'SERVED', place: null, reservationId: 'S1.Kq7w2M' });
+    await page.evaluate(() => (globalThis as any).document.dispatchEvent(new Event('visibilitychange')));
+    await page.getByText('Reserved for you. Please pay in time.').waitFor();
+    expect(await button(page, 'Take me off the list').count()).toBe(0);
+    await page.context().close();
+  });
+
+  const labels = {
+    name: 'Full name',
+    lines: 'Street and number',
+    postalCode: 'Postal code',
+    city: 'City',
+    phone: 'Phone number (optional)',
+  };
+  async function typeAddress(page: Page): Promise<void> {
+    for (const [field, label] of Object.entries(labels)) {
+      const text = oddRecipient[field as keyof typeof labels]!;
+      await page.getByLabel(label).fill(typeof text === 'string' ? text : text.join('\n'));
+    }
+    await page.getByLabel('Country or region').selectOption('Germany');
+  }
+
+  it('the buyer says where an order goes by keyboard, and the first missing field gets the focus', async () => {
+    const made = withRecipient('ORDERED');
+    const page = await open(made);
+    await page.getByLabel('Full name').fill('Ann');
+    await page.keyboard.press('Enter');
+    const isInStreet = () => page.getByLabel('Street and number').evaluate((field) => (field as any).matches(':focus'));
+    await eventually(async () => expect(await isInStreet()).toBe(true));
+    expect(await page.getByText('Please fill this in.').count()).toBe(4);
+    await typeAddress(page);
+    await button(page, 'Save').press('Enter');
+    await page.getByText('Goes to').waitFor();
+    expect(made.recipient).toEqual(oddRecipient);
+    await button(page, 'Change').press('Enter');
+    await page.getByLabel('City').fill('Berlin');
+    await page.keyboard.press('Enter');
+    await page.getByText('01067 Berlin').waitFor();
+    await page.context().close();
+  });
+
+  it('an address is also stored if the buyer only leaves the form, and remembered for the next order if the buyer wants that', async () => {
+    const made = withRecipient('ORDERED');
+    const page = await open(made);
+    await page.getByLabel('Remember this').check();
+    await typeAddress(page);
+    await page.getByLabel('City').click();
+    await page.getByRole('heading', { level: 1 }).click();
+    await eventually(() => expect(made.recipient).toEqual(oddRecipient));
+    await button(page, 'Saved').waitFor();
+
+    made.reservations = [reservation('PAID', { id: 'S1.free', payBy: null })];
+    made.recipient = undefined;
+    await page.reload();
+    await page.getByText('Goes to').waitFor();
+    expect(made.recipient).toEqual(oddRecipient);
+    await page.context().close();
+  });
+
+  it('the buyer can pay while addresses cannot be stored, and what was typed is sent later', async () => {
+    let isAway = true;
+    const made = withRecipient('ORDERED', { offline: (pathname) => isAway && pathname.endsWith('/recipient') });
+    const page = await open(made);
+    await typeAddress(page);
+    await page.getByRole('heading', { level: 1 }).click();
+    expect(await button(page, 'Pay £19.99').first().getAttribute('aria-disabled')).toBe('false');
+    isAway = false;
+    made.reservations = [reservation('PAID')];
+    await page.reload();
+    await page.getByText('Goes to').waitFor();
+    expect(made.recipient).toEqual(oddRecipient);
+    await page.context().close();
+  });
+
+  it('a buyer without an invitation can enter a code, and the press continues', async () => {
+    const made = scene();
+    const { reserve } = made;
+    made.reserve = () => ({ code: 'NOT_ELIGIBLE' });
+    made.enterCode = (code) => {
+      if (code !== 'SPRING') return { code: 'NOT_ELIGIBLE' };
+      made.reserve = reserve;
+      return { saleId: 'S1' };
+    };
+    const page = await open(made);
+    await button(page, 'Buy Stoneware mug').click();
+    const field = page.getByLabel('Do you have an invitation code?');
+    for (const code of ['WINTER', 'SPRING']) {
+      await field.fill(code);
+      await page.keyboard.press('Enter');
+      if (code === 'WINTER') await page.getByText('This code is not valid.').waitFor();
+    }
+    await page.getByText('Reserved for you. Please pay in time.').waitFor();
+    expect(made.reservations).toHaveLength(1);
+    await page.context().close();
+  });
+
+  it("pictures come from https or the gateway's host; for others the page shows a letter, as for items without one", async () => {
+    const made = scene({ itemCount: 4 });
+    const urls = ['https://p.example/pictures/mug.svg', '/pictures/mug.svg', 'http://p.example/pictures/mug.svg', null];
+    for (const [index, imageUrl] of urls.entries()) made.sale.items[index]!.imageUrl = imageUrl;
+    const page = await open(made);
+    const cards = await page.locator('li.item').all();
+    const shown = await Promise.all(cards.map((card) => card.locator('img').count()));
+    expect(shown).toEqual([1, 1, 0, 0]);
+    await page.context().close();
+  });
+
+  it('each tab has the name of its sale, and the place in line', async () => {
+    for (const [name, title] of [
+      ['open', 'Winter lights · Hearth & Home'],
+      ['list', 'Sales · Hearth & Home'],
+      ['called', '● It is your turn'],
+    ] as const) {
+      const page = await open(scenes[name]!(), looks[0], places[name]);
+      await eventually(async () => expect(await page.title()).toBe(title));
+      await page.context().close();
+    }
+  });
+});

@@ -1,0 +1,95 @@
+import { existsSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Schemas } from '@floodgate/client';
+import type { BrowserContext, Route } from 'playwright-core';
+import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
+import { wishFor, type Scene } from './scenes.js';
+
+/** Pages of `localhost` may use web cryptography and locks, as pages with https may. */
+export const gatewayUrl = 'http://localhost:8080';
+export const shopUrl = 'http://shop.localhost:5173';
+
+const files = path.join(repositoryRoot(), 'dist/storefront');
+const types: Record<string, string> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+  '.svg': 'image/svg+xml',
+};
+
+/**
+ * Answers the requests of a browser with the built storefront and with the data of a scene, so that a test can show any state of a sale
+ * without a platform.
+ * @param shopPage the page of a shop on another host
+ */
+export async function standIn(context: BrowserContext, scene: Scene, shopPage = ''): Promise<void> {
+  const login = scene.account && {
+    token: tokenOf(scene.account),
+    name: scene.account,
+    expiresAtMs: Date.now() + 3.6e6,
+  };
+  await context.addInitScript((text) => localStorage.setItem('floodgate login ', text), JSON.stringify(login));
+  await context.route('**/*', async (route) => {
+    const { origin, pathname } = new URL(route.request().url());
+    if (origin === shopUrl) return route.fulfill({ contentType: types['.html']!, body: shopPage });
+    return pathname.startsWith('/v1/') ? answer(route, scene, pathname) : serveFile(route, pathname);
+  });
+}
+
+function serveFile(route: Route, pathname: string): Promise<void> {
+  const file = path.join(files, pathname === '/' ? 'index.html' : pathname);
+  if (!existsSync(file)) return route.fulfill({ status: 404 });
+  return route.fulfill({
+    headers: { 'content-type': types[path.extname(file)] ?? 'text/plain', 'access-control-allow-origin': '*' },
+    body: readFileSync(file),
+  });
+}
+
+async function answer(route: Route, scene: Scene, pathname: string): Promise<void> {
+  const body = scene.offline?.(pathname) ? undefined : bodyOf(route, scene, pathname.replace('/v1/', ''));
+  if (body === undefined) return route.abort('internetdisconnected');
+  await route.fulfill({
+    status: 'code' in body ? 403 : 200,
+    headers: { 'access-control-allow-origin': '*', 'access-control-expose-headers': '*' },
+    json: 'code' in body ? { ...body, type: 'urn:floodgate:problem' } : body,
+  });
+}
+
+function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
+  const [name, id, part] = place.split('/');
+  if (name === 'time') return { now: new Date().toISOString() };
+  if (name === 'login') return { kind: 'name' } satisfies Schemas['LoginOffer'];
+  if (name === 'dev') return { token: tokenOf('Ann'), expiresAt: new Date(Date.now() + 3.6e6).toISOString() };
+  if (name === 'orders' && part === 'payment') return { state: scene.payment ?? 'none' };
+  if (name === 'orders' && part === 'recipient') return recipientAnswer(route, scene, id!);
+  if (name === 'orders') return scene.orders?.find((one) => one.id === id) ?? { code: 'NOT_FOUND' };
+  if (name === 'me') return { items: scene.orders ?? [], nextCursor: null };
+  if (name === 'reservations') return scene.reservations.find((one) => one.id === id) ?? { code: 'NOT_FOUND' };
+  if (id === undefined) return { items: scene.sales, nextCursor: null };
+  if (part === 'description') return scene.sale;
+  if (part === 'stock') return scene.stock;
+  if (part === 'line') return scene.line;
+  if (part === 'audience') return scene.enterCode?.(route.request().postDataJSON().code);
+  if (part === 'wishes') return wishAnswer(route, scene);
+  if (part === 'entry-token')
+    return { token: 't', expiresAt: new Date(Date.now() + 3.6e6).toISOString(), line: scene.place ?? null };
+  if (route.request().method() === 'POST') return scene.reserve(route.request().postDataJSON().items);
+  return { items: scene.reservations, nextCursor: null };
+}
+
+function wishAnswer(route: Route, scene: Scene): object {
+  const method = route.request().method();
+  if (method === 'POST') scene.wish = wishFor(route.request().postDataJSON().items[0].itemId);
+  if (method === 'DELETE') scene.wish = undefined;
+  return scene.wish ?? (method === 'DELETE' ? {} : { code: 'NOT_FOUND' });
+}
+
+function recipientAnswer(route: Route, scene: Scene, orderId: string): Schemas['OrderRecipient'] {
+  if (route.request().method() === 'PUT') scene.recipient = route.request().postDataJSON();
+  const { recipient: asked = 'none' } = scene.sale;
+  return { orderId, asked, mayChange: true, recipient: scene.recipient ?? null };
+}
+
+/** The client reads only the account from a token. */
+const tokenOf = (account: string): string =>
+  `e30.${Buffer.from(JSON.stringify({ sub: account })).toString('base64url')}.x`;

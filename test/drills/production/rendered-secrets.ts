@@ -1,0 +1,109 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { named, ofKind, type Manifest } from '../../deploy/manifests.js';
+
+/** The keys of a Secret, with their values. */
+export type Secret = Record<string, string>;
+
+const usages: Record<string, string> = { 'server auth': 'serverAuth', 'client auth': 'clientAuth' };
+
+/** Creates the Secrets that rendered manifests ask for, as the operators in a cluster do. */
+export class RenderedSecrets {
+  private readonly certificates = new Map<string, Secret>();
+
+  /**
+   * @param folder for keys and certificates
+   * @param store the properties in the secret store
+   * @param accounts `USER:PASSWORD` of RabbitMQ and Postgres, which their operators choose
+   */
+  constructor(
+    private readonly manifests: Manifest[],
+    private readonly folder: string,
+    readonly store: Record<string, string>,
+    readonly accounts: Record<'rabbitmq' | 'postgres', string>,
+  ) {}
+
+  /** @throws if no manifest creates this Secret */
+  of(name: string): Secret {
+    const find = (kind: string, nameOf: (manifest: Manifest) => string): Manifest =>
+      ofKind(this.manifests, kind).find((manifest) => nameOf(manifest) === name);
+    const certificate = find('Certificate', ({ spec }) => spec.secretName);
+    if (certificate) return this.certificates.get(name) ?? this.certificate(certificate.spec);
+    const external = find('ExternalSecret', ({ spec }) => spec.target.name);
+    if (external) return this.external(external.spec);
+    const broker = find('RabbitmqCluster', ({ metadata }) => `${metadata.name}-default-user`);
+    if (broker) {
+      const { metadata, spec } = broker;
+      const [scheme, port] = spec.tls ? ['amqps', 5671] : ['amqp', 5672];
+      const host = `${metadata.name}.${metadata.namespace}.svc`;
+      return { connection_string: `${scheme}://${this.accounts.rabbitmq}@${host}:${port}/` };
+    }
+    const database = find('Cluster', ({ metadata }) => `${metadata.name}-app`);
+    if (!database) throw new Error(`no manifest creates the Secret ${name}`);
+    const host = `${database.metadata.name}-rw.${database.metadata.namespace}`;
+    return {
+      uri: `postgresql://${this.accounts.postgres}@${host}:5432/${database.spec.bootstrap.initdb.database}`,
+    };
+  }
+
+  private external({ data, target }: Manifest): Secret {
+    const values: Secret = Object.fromEntries(
+      data.map(({ secretKey, remoteRef }: Manifest) => {
+        const value = this.store[remoteRef.property];
+        if (value === undefined) throw new Error(`the secret store has no ${remoteRef.property}`);
+        return [secretKey, value];
+      }),
+    );
+    const templates: Secret = target.template?.data;
+    if (!templates) return values;
+    const fill = (text: string): string =>
+      text
+        .replaceAll(/\{\{ \.(\w+) \}\}/g, (_all, key: string) => values[key]!)
+        .replaceAll(/\{\{ \.(\w+) \| splitList "," \| first \}\}/g, (_all, key: string) => values[key]!.split(',')[0]!);
+    return Object.fromEntries(Object.entries(templates).map(([key, text]) => [key, fill(text)]));
+  }
+
+  private certificate(spec: Manifest): Secret {
+    const issuer: string | undefined = named(this.manifests, `Issuer/${spec.issuerRef.name}`).spec.ca?.secretName;
+    const names: string[] = spec.dnsNames ?? [];
+    return this.sign(spec.secretName, {
+      subject: spec.commonName ?? names[0],
+      names,
+      purposes: (spec.usages ?? []).map((usage: string) => usages[usage]),
+      ...(issuer ? { issuer } : {}),
+    });
+  }
+
+  /** @param issuer the Secret with the certificate authority; absent: the certificate signs itself */
+  sign(
+    name: string,
+    {
+      subject,
+      names,
+      purposes = [],
+      issuer,
+    }: { subject: string; names: string[]; purposes?: string[]; issuer?: string },
+  ): Secret {
+    const authority = issuer === undefined ? null : this.of(issuer)['tls.crt']!;
+    const file = (secret: string, ending: 'key' | 'crt'): string => path.join(this.folder, `${secret}.${ending}`);
+    const extensions = [
+      ...(names.length > 0 ? [`subjectAltName=${names.map((one) => `DNS:${one}`).join(',')}`] : []),
+      ...(purposes.length > 0 ? [`extendedKeyUsage=${purposes.join(',')}`] : []),
+    ];
+    execFileSync(
+      'openssl',
+      [
+        ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', '1'],
+        ...['-subj', `/CN=${subject}`, '-keyout', file(name, 'key'), '-out', file(name, 'crt')],
+        ...extensions.flatMap((extension) => ['-addext', extension]),
+        ...(issuer === undefined ? [] : ['-CA', file(issuer, 'crt'), '-CAkey', file(issuer, 'key')]),
+      ],
+      { stdio: 'ignore' },
+    );
+    const [key, certificate] = [readFileSync(file(name, 'key'), 'utf8'), readFileSync(file(name, 'crt'), 'utf8')];
+    const secret = { 'tls.key': key, 'tls.crt': certificate, 'ca.crt': authority ?? certificate };
+    this.certificates.set(name, secret);
+    return secret;
+  }
+}

@@ -1,0 +1,151 @@
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+
+import { pageAt, platformData, readRecording, releases, type Recording } from './released-data.js';
+import { read, type ReadAnswer } from './reads.js';
+import { Api, expectStatus } from '../support/api.js';
+import { eventually } from '../support/eventually.js';
+import { loadToolsConfig } from '../../tools/local-platform/src/config.js';
+import { PrivateInfra } from '../../tools/local-platform/src/infra/private-infra.js';
+import { loadSecrets } from '../../tools/local-platform/src/infra/secrets.js';
+import { Platform } from '../../tools/local-platform/src/supervisor/platform.js';
+import { infraUrls } from '../support/infra.js';
+
+const patience = { timeoutMs: 60_000 };
+
+/** Options for the servers of a data folder. They use the shared RabbitMQ; data-folder.int-spec.ts tests a move of its data. */
+const optionsFor = (stateDir: string) => ({
+  stateDir,
+  logDir: path.join(stateDir, 'logs'),
+  externalUrls: { rabbitmq: infraUrls().amqpUrl },
+  note: () => undefined,
+});
+
+/** Creates a data folder as the released version leaves it after a stop. */
+async function releasedFolder(stateDir: string, recording: Recording): Promise<void> {
+  const { secrets, restore } = platformData(recording);
+  mkdirSync(stateDir);
+  writeFileSync(path.join(stateDir, 'secrets.json'), JSON.stringify(secrets));
+  const servers = new PrivateInfra({
+    ...optionsFor(stateDir),
+    config: loadToolsConfig(),
+    passwords: loadSecrets(stateDir),
+    onEvent: () => undefined,
+  });
+  try {
+    await servers.start();
+    // The data contains the addresses of the original platform, which do not work for the copy.
+    await restore(stateDir, { ...servers.urls, gateway: 'http://127.0.0.1:1', sandbox: 'http://127.0.0.1:2' });
+  } finally {
+    await servers.stop();
+  }
+}
+
+describe.each(releases)(
+  'promise: a platform of this version starts on data of release %s, also in a copy of the folder',
+  (release) => {
+    const recording = readRecording(fileURLToPath(new URL(release, import.meta.url)));
+    const { underWay } = recording;
+    const parent = mkdtempSync(path.join(tmpdir(), 'floodgate-released-'));
+    /** The recorded answers of the released version, grouped by subject, such as `audit`, `orders` or `switches`. */
+    const answersBySubject = Map.groupBy(recording.answers, ({ path }) => {
+      const [first = '', , third] = path.replace(/^\/v1\/(?:admin\/)?/, '').split(/[/?]/);
+      return first === 'sales' ? (third ?? first) : first;
+    });
+    let platform: Platform;
+    let api: Api;
+    beforeAll(async () => {
+      const [original, copy] = [path.join(parent, 'original'), path.join(parent, 'copy')];
+      await releasedFolder(original, recording);
+      cpSync(original, copy, { recursive: true });
+      platform = new Platform({ ...optionsFor(copy), namespace: path.basename(parent), mode: 'test' });
+      await platform.start();
+      api = new Api(platform.run);
+    }, 300_000);
+    afterAll(async () => {
+      await platform?.stop();
+      rmSync(parent, { recursive: true, force: true });
+    });
+
+    /** The id of the last recorded audit entry. This version writes later ones with pseudonyms, so their hashes differ. */
+    const lastEntry = Number(/'promotion\.audit_log_id_seq', (\d+)/.exec(recording.postgres)![1]);
+    const expected = (body: unknown): object => {
+      const { items } = body as { items?: { id: string; hash?: string }[] };
+      const isNew = ({ id, hash }: { id: string; hash?: string }): boolean =>
+        hash !== undefined && Number(id) > lastEntry;
+      if (!items?.some(isNew)) return body as object;
+      return {
+        ...(body as object),
+        items: items.map((item) => (isNew(item) ? { ...item, hash: expect.any(String) } : item)),
+      };
+    };
+
+    /** Waits until the answer equals the recorded one. It may have new fields. */
+    async function expectSame({ path, accountId, role, status, body }: ReadAnswer): Promise<void> {
+      await eventually(
+        async () =>
+          expect({ path, ...(await read(api, { path, accountId, role })) }).toMatchObject({
+            path,
+            status,
+            body: expected(body),
+          }),
+        patience,
+      );
+    }
+
+    it.each([...answersBySubject])('answers like the released version: %s', async (_, answers) => {
+      const waiting = answers.values();
+      await Promise.all(
+        Array.from({ length: 8 }, async () => {
+          for (const answer of waiting) await expectSame(answer);
+        }),
+      );
+    });
+
+    it('continues to sell in the open sale', async () => {
+      const buyer = api.buyer();
+      const answer = await buyer.reserve(underWay.saleId, [{ itemId: underWay.itemId, quantity: 1 }]);
+      const { reservationId } = expectStatus(202, answer);
+      await buyer.until(reservationId, ['ORDERED']);
+      await buyer.pay(reservationId);
+    });
+
+    it('captures a payment that was open', async () => {
+      const { accountId, orderId, redirectUrl } = underWay.payment;
+      const buyer = api.buyer(accountId);
+      const page = pageAt(redirectUrl, platform.run.sandboxPayment.url);
+      expect((await buyer.startPayment(orderId)).body).toMatchObject({ redirectUrl: page }); // The page is at the new port.
+      expect(await buyer.settle(page, { outcome: 'capture' })).toBe(202);
+      await buyer.until(orderId, ['PAID']);
+    });
+
+    it('finds a captured payment whose callback was lost', async () => {
+      const { accountId, orderId } = underWay.notice;
+      const order = await api.buyer(accountId).until(orderId, ['PAID'], patience.timeoutMs);
+      expect(order).toMatchObject({ id: orderId, terminal: true });
+    });
+
+    it('creates the order of a reservation that was only in Redis', async () => {
+      const { accountId, orderId } = underWay.reservation;
+      const order = await api.buyer(accountId).until(orderId, ['ORDERED'], patience.timeoutMs);
+      expect(order).toMatchObject({ id: orderId, saleId: underWay.saleId });
+    });
+
+    it('processes a dead letter that an operator replays', async () => {
+      const { accountId, orderId, letterId } = underWay.parked;
+      expectStatus(200, await api.admin('operator', 'POST', `/dead-letters/${letterId}/replay`));
+      await api.buyer(accountId).until(orderId, ['ORDERED']);
+    });
+
+    it('accounts for every unit afterwards', async () => {
+      await eventually(
+        async () => expect(await api.audit(underWay.saleId)).toMatchObject({ verdict: 'clean' }),
+        patience,
+      );
+    });
+  },
+);

@@ -1,0 +1,74 @@
+// Jest loads and links every module anew for every test file. These packages have thousands of modules, which cost more than most
+// tests, so each is bundled into one file, once per installation.
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import path from 'node:path';
+
+import { entries, entryOf } from '../../../rolldown.packages.config.mjs';
+
+const packages = [
+  '@nestjs/common',
+  '@nestjs/core',
+  '@nestjs/microservices',
+  '@nestjs/platform-fastify',
+  '@nestjs/schedule',
+  '@nestjs/testing',
+  'ajv/dist/2020.js',
+  'ajv-formats',
+  'amqplib',
+  'fastify',
+  'ioredis',
+  'jose',
+  'light-my-request',
+  'pg',
+  'prom-client',
+  'reflect-metadata',
+  'rxjs',
+  'typeorm',
+  'undici',
+  'yaml',
+  'zod',
+];
+const fileOf = (name) => `${name.replaceAll(/[@/]/g, '_')}.mjs`;
+
+/** Returns the folder with the bundles. Its name changes when the installed packages change. */
+export function packagesFolder(root) {
+  const installed = readFileSync(path.join(root, 'node_modules', '.package-lock.json'));
+  const version = createHash('sha256')
+    .update(installed)
+    .update(readFileSync(import.meta.filename))
+    .update(readFileSync(path.join(root, 'rolldown.packages.config.mjs')))
+    .digest('hex');
+  return path.join(root, 'node_modules', '.cache', `test-packages-${version.slice(0, 16)}`);
+}
+
+/** Returns Jest's `moduleNameMapper` for the bundled packages. Creates the bundles if they are missing. */
+export async function bundledPackages(root) {
+  const folder = packagesFolder(root);
+  if (!existsSync(folder)) await bundle(path.dirname(folder), folder);
+  return Object.fromEntries(packages.map((name) => [`^${name}$`, path.join(folder, fileOf(name))]));
+}
+
+async function bundle(cache, folder) {
+  const { rolldown } = await import('rolldown');
+  const bundled = await rolldown({
+    input: Object.fromEntries(packages.map((name) => [fileOf(name), entryOf(name)])),
+    platform: 'node',
+    plugins: [entries],
+    onLog: () => undefined, // Ignore warnings about optional packages that are not installed.
+  });
+  mkdirSync(cache, { recursive: true });
+  const unfinished = mkdtempSync(`${folder}-`);
+  await bundled.write({
+    dir: unfinished,
+    format: 'esm',
+    keepNames: true,
+    entryFileNames: '[name]',
+    chunkFileNames: '[name]-[hash].mjs',
+  });
+  try {
+    renameSync(unfinished, folder);
+  } catch {
+    rmSync(unfinished, { recursive: true }); // Another Jest process has created the folder meanwhile.
+  }
+}

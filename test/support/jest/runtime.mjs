@@ -1,0 +1,119 @@
+// Jest loads and links every module anew for every test file, which costs more CPU than most tests. Here a worker loads the bundled packages
+// once. All its test files run in one vm context (shared-environment.mjs), so that the packages and the tests have the same `Error`.
+import { readFileSync } from 'node:fs';
+import { createRequire, isBuiltin } from 'node:module';
+import path from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { SourceTextModule, SyntheticModule } from 'node:vm';
+import JestRuntime from 'jest-runtime';
+import { packagesFolder } from './bundled-packages.mjs';
+
+const require = createRequire(import.meta.url);
+const root = path.resolve(import.meta.dirname, '../../..');
+const bundles = `${pathToFileURL(packagesFolder(root)).href}/`;
+const packages = new Map();
+
+/**
+ * Source modules that a worker also loads only once. They have no state, and creating their large tables is slow, such as schemas and the
+ * validators of the OpenAPI document. They may import only packages and each other; otherwise a class would exist twice.
+ */
+const stateless =
+  /\/(?:libs\/contracts\/src\/.+|libs\/platform\/src\/messaging\/schema\.check|apps\/gateway\/src\/(?:openapi\/(?:openapi\.document|request-validator|fault-messages|text-rules)|http\/(?:json-body|json-syntax|text-encoding|streamed-body)))\.ts$/;
+const kept = new Map();
+/** The JavaScript of each source file, and the files with their source maps. */
+const transformed = new Map();
+const sourceMaps = new Map();
+
+export default class extends JestRuntime {
+  constructor(config, environment, ...others) {
+    super(config, environment, ...others);
+    this.registries.esModuleRegistry = new Registry(environment);
+    const cache = this.transformCache;
+    const transform = cache.transform.bind(cache);
+    cache.sourceMaps = sourceMaps;
+    cache.transform = (file, options) => {
+      if (!file.endsWith('.ts')) return transform(file, options);
+      if (!transformed.has(file)) transformed.set(file, transform(file, options));
+      return transformed.get(file);
+    };
+  }
+}
+
+/** Modules by URL: those of the current test file, and those that the worker keeps for all files. */
+class Registry extends Map {
+  constructor(environment) {
+    super();
+    this.environment = environment;
+  }
+
+  get(url) {
+    if (url.startsWith(bundles))
+      return this.environment.keepGlobals(() => evaluatedPackage(url, this.environment.getVmContext()));
+    const module = kept.get(url);
+    return module?.status === 'evaluated' ? module : super.get(url);
+  }
+
+  set(url, module) {
+    if (stateless.test(url)) {
+      checkImports(url, module);
+      kept.set(url, module);
+    }
+    return super.set(url, module);
+  }
+}
+
+function checkImports(url, { moduleRequests = [] }) {
+  for (const { specifier } of moduleRequests) {
+    const imported = new URL(specifier, url).href.replace(/\.js$/, '.ts');
+    if (specifier.startsWith('.') && !stateless.test(imported))
+      throw new Error(`${url} is kept for all tests, but imports ${specifier}, which is not (runtime.mjs)`);
+  }
+}
+
+function evaluatedPackage(url, context) {
+  // Nest's decorators need reflect-metadata, but Nest's bundles do not import it.
+  if (packages.size === 0) evaluate(load(`${bundles}reflect-metadata.mjs`, context));
+  return evaluate(load(url, context));
+}
+
+function evaluate(module) {
+  if (module.status === 'unlinked') module.instantiate();
+  if (module.status === 'linked') void module.evaluate();
+  if (module.status === 'errored') throw module.error;
+  return module;
+}
+
+function load(url, context) {
+  const known = packages.get(url);
+  if (known) return known;
+  const module = isBuiltin(url) ? builtin(url, context) : bundle(url, context);
+  packages.set(url, module);
+  if (module instanceof SourceTextModule)
+    module.linkRequests(module.moduleRequests.map(({ specifier }) => load(resolve(specifier, url), context)));
+  return module;
+}
+
+const resolve = (specifier, from) => (specifier.startsWith('.') ? new URL(specifier, from).href : specifier);
+
+function bundle(url, context) {
+  const filename = fileURLToPath(url);
+  return new SourceTextModule(readFileSync(filename, 'utf8'), {
+    context,
+    identifier: url,
+    initializeImportMeta: (meta) => Object.assign(meta, { url, filename, dirname: path.dirname(filename) }),
+    importModuleDynamically: (specifier) =>
+      specifier.startsWith('.') ? evaluatedPackage(resolve(specifier, url), context) : import(specifier),
+  });
+}
+
+function builtin(name, context) {
+  const exported = require(name);
+  const names = new Set([...Object.keys(exported), 'default']);
+  return new SyntheticModule(
+    [...names],
+    function () {
+      for (const one of names) this.setExport(one, one === 'default' ? exported : exported[one]);
+    },
+    { context, identifier: name },
+  );
+}
