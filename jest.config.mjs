@@ -15,6 +15,8 @@ const swc = {
 
 const common = {
   rootDir: import.meta.dirname,
+  roots: ['<rootDir>/apps', '<rootDir>/libs', '<rootDir>/tools', '<rootDir>/test'],
+  setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
   testEnvironment: '<rootDir>/test/support/jest/environment.mjs',
   testEnvironmentOptions: { customExportConditions: ['@floodgate/source', 'node', 'node-addons'] },
   extensionsToTreatAsEsm: ['.ts'],
@@ -28,9 +30,11 @@ const shared = {
   testEnvironment: '<rootDir>/test/support/jest/shared-environment.mjs',
   runtime: '<rootDir>/test/support/jest/runtime.mjs',
 };
+const drills = (...names) => names.map((name) => `**/${name}.drill-spec.ts`);
+/** The drills of the main promise: no unit is sold twice, and no order is lost. `.ci/run` runs them for each change. */
+const main = drills('kills', 'chaos', 'released-data');
 /** Drills that run alone, because they measure CPU time and rates. The others run two at a time. */
-const alone = ['bench', 'line'].map((name) => `**/${name}.drill-spec.ts`);
-const source = ['<rootDir>/apps', '<rootDir>/libs', '<rootDir>/tools', '<rootDir>/test'];
+const alone = drills('bench', 'line');
 
 export default {
   testSequencer: '<rootDir>/test/support/jest/sequencer.mjs',
@@ -42,44 +46,19 @@ export default {
   // A large process needs time to free its memory. By default, Jest kills it after 0.5 s and warns of a leak.
   workerGracefulExitTimeout: 10_000,
   projects: [
-    // Tests without I/O. All of them together take seconds.
-    {
-      ...shared,
-      displayName: 'unit',
-      roots: source,
-      testMatch: ['**/*.spec.ts'],
-      setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
-    },
-    // Tests with real servers. They are beside the source files.
-    {
-      ...shared,
-      displayName: 'integration',
-      roots: source,
-      testMatch: ['**/*.int-spec.ts'],
-      setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
-    },
+    // Tests without I/O.
+    { ...shared, displayName: 'unit', testMatch: ['**/*.spec.ts'] },
+    // Tests with real servers. Most are beside the source files.
+    { ...shared, displayName: 'integration', testMatch: ['**/*.int-spec.ts'] },
     // Tests of the whole platform. Each file tests one promise to its users.
-    {
-      ...shared,
-      displayName: 'e2e',
-      roots: source,
-      testMatch: ['**/*.e2e-spec.ts'],
-      setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
-    },
+    { ...shared, displayName: 'e2e', testMatch: ['**/*.e2e-spec.ts'] },
     // Tests that take minutes: kills, chaos, sieges, rolling restarts, clusters. `npm run drills` runs them.
+    { ...common, displayName: 'drill-main', testMatch: main },
+    { ...common, displayName: 'drill-alone', testMatch: alone },
     {
       ...common,
       displayName: 'drill',
-      roots: source,
-      testMatch: ['**/*.drill-spec.ts', ...alone.map((pattern) => `!${pattern}`)],
-      setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
-    },
-    {
-      ...common,
-      displayName: 'drill-alone',
-      roots: source,
-      testMatch: alone,
-      setupFiles: ['<rootDir>/test/support/jest/setup.mjs'],
+      testMatch: ['**/*.drill-spec.ts', ...[...main, ...alone].map((pattern) => `!${pattern}`)],
     },
   ],
 };

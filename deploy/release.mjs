@@ -1,6 +1,7 @@
 // Makes a release: one version for the commit, its tag, the npm packages and the images.
 //   npm run release -- 0.2.0                                     tag and packages
 //   npm run release -- 0.2.0 registry.example.com/floodgate      also builds and pushes the images, with the options of images.mjs
+// First it runs all tests and all drills, and stops if one fails.
 // It changes nothing outside of this clone but the registry of images. At the end it prints what is left to publish.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -40,6 +41,9 @@ function main() {
   const last = run('git', ['tag', '--list', 'v*', '--sort=-version:refname']).split('\n')[0];
   if (last && !isHigher(version, last.slice(1)))
     throw new Error(`${version} must be higher than the last release, ${last}`);
+
+  show('npm', ['test']);
+  show('npm', ['run', 'drills']);
 
   const notes = notesOf(run('git', ['log', '--format=%s', last ? `${last}..HEAD` : 'HEAD']).split('\n'));
   const folder = path.join(root, 'dist', 'release');

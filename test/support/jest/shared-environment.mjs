@@ -9,7 +9,7 @@ let shared = null;
  */
 export default class extends Environment {
   constructor(...args) {
-    if (shared) return shared.renewed();
+    if (shared) return shared.renewed(args[1].testPath);
     super(...args);
     shared = this;
     this.clean = Object.getOwnPropertyDescriptors(this.global);
@@ -24,7 +24,8 @@ export default class extends Environment {
     return result;
   }
 
-  renewed() {
+  renewed(testPath) {
+    this.testPath = testPath;
     for (const key of Reflect.ownKeys(this.global)) if (!Object.hasOwn(this.clean, key)) delete this.global[key];
     for (const key of Reflect.ownKeys(this.clean))
       if (this.clean[key].configurable) Object.defineProperty(this.global, key, this.clean[key]);

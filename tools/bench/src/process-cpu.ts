@@ -17,12 +17,21 @@ const pageBytes = Number(execFileSync('getconf', ['PAGESIZE'], { encoding: 'utf8
 
 /** Reads the CPU time in microseconds by name, including running and ended children. @throws if a process has ended */
 export function readCpu(roots: Roots): Record<string, number> {
+  const used = readRunningCpu(roots);
+  const ended = Object.keys(roots).find((name) => !(name in used));
+  if (ended !== undefined) throw new Error(`${ended} (pid ${roots[ended]}) has ended, so its CPU time cannot be read`);
+  return used;
+}
+
+/** Like {@link readCpu}, but leaves out the processes that have ended. */
+export function readRunningCpu(roots: Roots): Record<string, number> {
   const rows = readRows();
   return Object.fromEntries(
-    Object.entries(roots).map(([name, pid]) => {
+    Object.entries(roots).flatMap(([name, pid]) => {
       const tree = treeOf(rows, pid);
-      if (tree.length === 0) throw new Error(`${name} (pid ${pid}) has ended, so its CPU time cannot be read`);
-      return [name, (tree.reduce((sum, { ticks }) => sum + ticks, 0) / ticksPerSecond) * 1e6];
+      return tree.length === 0
+        ? []
+        : [[name, (tree.reduce((sum, { ticks }) => sum + ticks, 0) / ticksPerSecond) * 1e6]];
     }),
   );
 }

@@ -7,7 +7,7 @@ import { tallyLine } from './tally.js';
  * which they write the pages instead.
  */
 export async function docsCommand({ note, stop }: CommandContext): Promise<number> {
-  const tally = await runJest({
+  const { tally } = await runJest({
     projects: ['unit'],
     patterns: [
       'test/architecture/pages.spec',

@@ -1,5 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
@@ -7,13 +7,13 @@ import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import type { InfraUrls } from '@floodgate/local-platform/infra/private-infra.js';
 import type { TestReport } from '../mutants/mutant.js';
 import { spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
-import type { TimedReport } from './file-times.js';
-import { unsteady, worthASecondLook } from './second-look.js';
+import { fileTimes, type FileTime, type TimedReport } from './file-times.js';
+import { filesToRetry, reasonOf } from './retry.js';
 import { addTallies, jestTally, type JestReport, type Tally } from './tally.js';
 import { toolEnvironment } from './tool-run.js';
 
 /** The projects of jest.config.mjs. */
-export type TestKind = 'unit' | 'integration' | 'e2e' | 'drill' | 'drill-alone';
+export type TestKind = 'unit' | 'integration' | 'e2e' | 'drill' | 'drill-main' | 'drill-alone';
 
 export interface JestOptions {
   /** The clone to test; absent: this one. */
@@ -32,8 +32,6 @@ export interface JestOptions {
   readonly silent?: boolean;
   /** Additional environment variables for the tests. */
   readonly env?: Record<string, string>;
-  /** Called with the report of each Jest run, repeated runs included. */
-  readonly onReport?: (report: TimedReport) => void;
   readonly stop: AbortSignal;
 }
 
@@ -43,48 +41,49 @@ type FullReport = JestReport & TestReport & TimedReport;
 const exitWithinMs = 15_000;
 const pollMs = 250;
 
-/**
- * Runs Jest and counts the results in its JSON report. If Jest does not end, or ends without a report, this counts as one
- * failure.
- */
-export async function runJest(options: JestOptions & { note: (line: string) => void }): Promise<Tally> {
-  options.note(`tests: ${options.projects.join(' and ')}`);
-  const { report, ended } = await run(options);
-  return tallyOf(report, ended, options.note);
+/** What a run of Jest has found and cost. */
+export interface JestResult {
+  readonly tally: Tally;
+  readonly times: readonly FileTime[];
+  /** The files that ran again, each with its time-out. */
+  readonly retried: readonly string[];
 }
 
-function tallyOf(report: JestReport | null, ended: 'ended' | 'hung', note: (line: string) => void): Tally {
+interface JestRun {
+  readonly report: FullReport | null;
+  readonly ended: 'ended' | 'hung';
+  readonly times: readonly FileTime[];
+}
+
+/**
+ * Runs Jest and counts the results in its JSON report. If Jest does not end, or ends without a report, this counts as one failure.
+ * Files that {@link filesToRetry} names run once more, alone, and count with their second result. All other failures are final.
+ */
+export async function runJest(options: JestOptions & { note: (line: string) => void }): Promise<JestResult> {
+  const { note, stop, root = repositoryRoot() } = options;
+  note(`tests: ${options.projects.join(' and ')}`);
+  const first = await run(options);
+  const tally = tallyOf(first, note);
+  const files = first.report && !stop.aborted ? filesToRetry(first.report, root) : [];
+  if (files.length === 0) return { tally, times: first.times, retried: [] };
+
+  const retried = files.map((file) => `${path.relative(root, file.name)}: ${reasonOf(file)}`);
+  for (const line of retried) note(`running again after a time-out: ${line}`);
+  const second = await run({ ...options, patterns: [], files: files.map(({ name }) => name), workersMax: 1 });
+  const replaced = files.flatMap((file) => file.assertionResults);
+  const count = (status: string): number => replaced.filter((test) => test.status === status).length;
+  const others = { passed: tally.passed - count('passed'), failed: tally.failed - count('failed') };
+  return { tally: addTallies(others, tallyOf(second, note)), times: [...first.times, ...second.times], retried };
+}
+
+function tallyOf({ report, ended }: JestRun, note: (line: string) => void): Tally {
   const tally = report ? jestTally(report) : { passed: 0, failed: 1 };
   if (ended !== 'hung') return tally;
   note('Jest did not end after its last test: a test leaves a timer, a socket or a process behind');
   return { ...tally, failed: tally.failed + 1 };
 }
 
-/**
- * Like {@link runJest}, but runs each failed file once more, alone, because tests can time out on a busy machine. Tests that pass
- * only then are listed as unsteady. Failures that {@link worthASecondLook} excludes count at once.
- */
-export async function runJestSteadily(options: JestOptions & { note: (line: string) => void }): Promise<Tally> {
-  options.note(`tests: ${options.projects.join(' and ')}`);
-  const { report, ended } = await run(options);
-  const files = report && ended === 'ended' && !options.stop.aborted ? worthASecondLook(report) : [];
-  if (!report || files.length === 0) return tallyOf(report, ended, options.note);
-  options.note(`a second look, alone, at ${files.map((file) => path.relative(repositoryRoot(), file)).join(', ')}`);
-  const again = await run({ ...options, patterns: [], files, workersMax: 1 });
-  if (!again.report) return tallyOf(report, ended, options.note);
-  for (const line of unsteady(report, again.report))
-    options.note(`UNSTEADY, failed at first and passed alone: ${line}`);
-  const firstTime = report.testResults
-    .filter(({ name }) => files.includes(name))
-    .flatMap((file) => file.assertionResults);
-  const others = {
-    passed: report.numPassedTests - firstTime.filter(({ status }) => status === 'passed').length,
-    failed: 0,
-  };
-  return addTallies(others, tallyOf(again.report, again.ended, options.note));
-}
-
-/** Like {@link runJest}, but returns the whole report, or null if there is none. */
+/** Runs Jest once, and returns its whole report, or null if there is none. */
 export async function jestReport(options: JestOptions): Promise<TestReport | null> {
   return (await run(options)).report;
 }
@@ -99,11 +98,12 @@ async function run({
   workersMax,
   silent,
   stop,
-  onReport,
   env: more = {},
-}: JestOptions): Promise<{ report: FullReport | null; ended: 'ended' | 'hung' }> {
+}: JestOptions): Promise<JestRun> {
   const dir = mkdtempSync(path.join(tmpdir(), 'floodgate-'));
   const file = path.join(dir, 'jest.json');
+  const cpuLog = path.join(dir, 'cpu.ndjson');
+  writeFileSync(cpuLog, '');
   const args = [
     path.join(root, 'node_modules', 'jest', 'bin', 'jest.js'),
     '--selectProjects',
@@ -124,6 +124,7 @@ async function run({
     ...drillSettings(),
     ...servers,
     ...more,
+    TEST_CPU_LOG: cpuLog,
     // Loading modules makes many objects. With more space for new ones, the garbage collector runs less often.
     NODE_OPTIONS: '--experimental-vm-modules --disable-warning=ExperimentalWarning --max-semi-space-size=32',
   };
@@ -132,8 +133,7 @@ async function run({
     const child = spawnOwned({ command: process.execPath, args, env, cwd: root, ...output });
     const ended = await watch(child, file, stop);
     const report = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as FullReport) : null;
-    if (report) onReport?.(report);
-    return { report, ended };
+    return { report, ended, times: report ? fileTimes(report, readFileSync(cpuLog, 'utf8'), root) : [] };
   } finally {
     rmSync(dir, { recursive: true, force: true });
   }

@@ -4,7 +4,7 @@ import { tallyLine } from './tally.js';
 
 /** Explores the model in test/architecture/model with larger bounds than the normal test run. Takes minutes and some gigabytes of memory. */
 export async function modelCommand({ note, stop }: CommandContext): Promise<number> {
-  const tally = await runJest({
+  const { tally } = await runJest({
     projects: ['unit'],
     patterns: ['test/architecture/model/model.spec'],
     urls: null,

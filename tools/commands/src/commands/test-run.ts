@@ -1,8 +1,8 @@
-import { repositoryRoot } from '@floodgate/local-platform/config.js';
+import { readCpu } from '@floodgate/bench/process-cpu.js';
 import type { InfraUrls } from '@floodgate/local-platform/infra/private-infra.js';
 import type { CommandContext } from './command.js';
-import { fileTimes, timeLines, type FileTime } from './file-times.js';
-import { runJest, runJestSteadily, type TestKind } from './jest-run.js';
+import { timeLines, type FileTime } from './file-times.js';
+import { runJest, type TestKind } from './jest-run.js';
 import { addTallies, emptyTally, tallyLine, type Tally } from './tally.js';
 import { runTool } from './tool-run.js';
 
@@ -10,7 +10,9 @@ export interface JestStage {
   readonly kinds: readonly TestKind[];
   /** Parts of paths; absent: every file of these kinds. */
   readonly patterns?: readonly string[];
-  readonly urls: InfraUrls;
+  readonly urls: InfraUrls | null;
+  /** The clone to test; absent: this one. */
+  readonly root?: string;
   readonly workersMax: number;
   /** Variables for the tests, besides the addresses of the servers. */
   readonly env?: Record<string, string>;
@@ -20,6 +22,7 @@ export interface JestStage {
 export class TestRun {
   private tally = emptyTally;
   private readonly times: FileTime[] = [];
+  private readonly retried: string[] = [];
 
   constructor(private readonly context: CommandContext) {}
 
@@ -29,22 +32,14 @@ export class TestRun {
     if (!stop.aborted) this.add(await runTool(title, program, args, stop, note));
   }
 
-  /** Runs test files. Without patterns, failed files run once more. */
-  async jest({ kinds, patterns = [], env = {}, ...stage }: JestStage): Promise<void> {
+  /** Runs test files. */
+  async jest({ kinds, patterns = [], ...stage }: JestStage): Promise<void> {
     const { stop, note } = this.context;
     if (stop.aborted) return;
-    const run = patterns.length > 0 ? runJest : runJestSteadily;
-    this.add(
-      await run({
-        projects: kinds,
-        patterns,
-        env,
-        ...stage,
-        stop,
-        note,
-        onReport: (report) => void this.times.push(...fileTimes(report, repositoryRoot())),
-      }),
-    );
+    const { tally, times, retried } = await runJest({ projects: kinds, patterns, ...stage, stop, note });
+    this.add(tally);
+    this.times.push(...times);
+    this.retried.push(...retried);
   }
 
   /** Counts a stage that could not start as one failure. */
@@ -53,11 +48,13 @@ export class TestRun {
     this.add({ passed: 0, failed: 1 });
   }
 
-  /** Prints the time of each file and, as the last line, `N passed, N failed`. @returns the exit code */
+  /** Prints the costs, the files that ran again and, as the last line, `N passed, N failed`. @returns the exit code */
   finish(): number {
     const { note, stop } = this.context;
-    if (this.times.length > 0) note('the time of each test file:');
-    for (const line of timeLines(this.times)) note(line);
+    if (this.times.length > 0) for (const line of timeLines(this.times)) note(line);
+    if (process.platform === 'linux') note(`CPU time with servers and tools: ${ownCpuSeconds()} s`);
+    for (const line of this.retried) note(`ran again: ${line}`);
+    if (this.retried.length === 0) note('no file ran again');
     if (stop.aborted) this.failed('interrupted');
     note(tallyLine(this.tally));
     return this.tally.failed === 0 && this.tally.passed > 0 ? 0 : 1;
@@ -67,3 +64,6 @@ export class TestRun {
     this.tally = addTallies(this.tally, more);
   }
 }
+
+/** Of this process, and of all that it has started. */
+const ownCpuSeconds = (): number => Math.round(readCpu({ own: process.pid })['own']! / 1e6);

@@ -20,7 +20,7 @@ const workersMax = 4;
 const drillsAtOnce = 2;
 /** Only test runs, chaos and bench make folders with such names. */
 const testDirPattern = /^test-(\d+)-(?:servers|platforms|chaos|bench|e2e-[0-9a-f]{12})$/;
-const drillKinds: readonly TestKind[] = ['drill-alone', 'drill'];
+const drillKinds: readonly TestKind[] = ['drill-alone', 'drill-main', 'drill'];
 const everyKind: readonly TestKind[] = ['unit', 'integration', 'e2e', ...drillKinds];
 
 /**
@@ -31,14 +31,21 @@ export function testCommand(context: CommandContext): Promise<number> {
   return context.args.length > 0 ? runNamed(context, everyKind) : runAll(context, everyTest);
 }
 
-/** Runs the drills, which are tests that take minutes. With arguments: only those whose path contains one of them. */
+/**
+ * Runs the drills, which are tests that take minutes. With `--main`: only those of the main promise. With other arguments: only those
+ * whose path contains one of them.
+ */
 export function drillsCommand(context: CommandContext): Promise<number> {
+  if (context.args.includes('--main')) {
+    if (context.args.length > 1) throw new Error('--main chooses the drills itself, and takes no further argument');
+    return runAll(context, mainDrills);
+  }
   return context.args.length > 0 ? runNamed(context, drillKinds) : runAll(context, everyDrill);
 }
 
 /** Runs only unit and architecture tests, which need no servers. */
 export async function unitCommand({ args, note, stop }: CommandContext): Promise<number> {
-  const tally = await runJest({ projects: ['unit'], patterns: args, urls: null, workersMax: 2, stop, note });
+  const { tally } = await runJest({ projects: ['unit'], patterns: args, urls: null, workersMax: 2, stop, note });
   note(tallyLine(tally));
   return tally.failed === 0 ? 0 : 1;
 }
@@ -62,7 +69,11 @@ async function everyTest(run: TestRun, ready: () => Promise<InfraUrls>): Promise
 async function everyDrill(run: TestRun, ready: () => Promise<InfraUrls>): Promise<void> {
   const urls = await ready();
   await run.jest({ kinds: ['drill-alone'], urls, workersMax: 1 });
-  await run.jest({ kinds: ['drill'], urls, workersMax: drillsAtOnce });
+  await run.jest({ kinds: ['drill-main', 'drill'], urls, workersMax: drillsAtOnce });
+}
+
+async function mainDrills(run: TestRun, ready: () => Promise<InfraUrls>): Promise<void> {
+  await run.jest({ kinds: ['drill-main'], urls: await ready(), workersMax: drillsAtOnce });
 }
 
 /** Runs the stages on private servers, which start in the background. */
