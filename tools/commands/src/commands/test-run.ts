@@ -1,21 +1,14 @@
 import { readCpu } from '@floodgate/bench/process-cpu.js';
-import type { InfraUrls } from '@floodgate/local-platform/infra/private-infra.js';
 import type { CommandContext } from './command.js';
 import { timeLines, type FileTime } from './file-times.js';
-import { runJest, type TestKind } from './jest-run.js';
+import { runJest, type JestOptions, type TestKind } from './jest-run.js';
 import { addTallies, emptyTally, tallyLine, type Tally } from './tally.js';
 import { runTool } from './tool-run.js';
 
-export interface JestStage {
+export interface JestStage extends Pick<JestOptions, 'root' | 'urls' | 'workersMax' | 'env' | 'silent'> {
   readonly kinds: readonly TestKind[];
   /** Parts of paths; absent: every file of these kinds. */
   readonly patterns?: readonly string[];
-  readonly urls: InfraUrls | null;
-  /** The clone to test; absent: this one. */
-  readonly root?: string;
-  readonly workersMax: number;
-  /** Variables for the tests, besides the addresses of the servers. */
-  readonly env?: Record<string, string>;
 }
 
 /** Runs the stages of one test command, counts the results, and stores the time of each file. */

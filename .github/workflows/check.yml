@@ -1,0 +1,50 @@
+# Two levels. Each push runs the tests and the drills of the main promise. Each night runs all drills and all mutants.
+name: check
+
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.ref != 'refs/heads/main' }}
+
+# The commands run as root, because only then do they install Redis, RabbitMQ, Postgres and Chromium. The container is Debian,
+# because Ubuntu has Chromium only as a snap.
+jobs:
+  change:
+    if: github.event_name == 'push' || github.event_name == 'pull_request'
+    runs-on: ubuntu-24.04
+    container:
+      image: node:24-bookworm
+      options: --init --shm-size 1g
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: bash .ci/run
+
+  night:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [test, drills, mutants]
+    runs-on: ubuntu-24.04
+    container:
+      image: node:24-bookworm
+      # One drill builds and runs the images, which needs namespaces and mounts of its own.
+      options: --init --shm-size 1g --privileged
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: npm run ${{ matrix.command }}
