@@ -1,5 +1,5 @@
 import { createDatabase } from '@floodgate/platform/testing';
-import { Database, migrate, Outbox, Shutdown, type Transaction } from '@floodgate/platform';
+import { Database, Outbox, Shutdown, type Transaction } from '@floodgate/platform';
 import type { MessageBody, MessageName, Reservation, SaleDocument } from '@floodgate/contracts';
 import { AdminActs } from '../audit-log/admin-acts.js';
 import { InventoryStore } from '../stock/inventory/inventory.store.js';
@@ -61,11 +61,8 @@ export class PurchaseFixture {
   ) {}
 
   static async start(): Promise<PurchaseFixture> {
-    const { url, drop } = await createDatabase();
-    const options = { url, schema: 'orders', applicationName: 'test', migrations };
-    const dataSource = await migrate(options);
-    await dataSource.destroy();
-    const database = new Database(options);
+    const { url, drop } = await createDatabase({ schema: 'orders', migrations });
+    const database = new Database({ url, schema: 'orders', applicationName: 'test' });
     const [sales, orders, ledger, inventory] = [
       new SaleStore(database),
       new OrderStore(database, new OrderAnnouncer(new Outbox())),

@@ -15,6 +15,8 @@ import { Database, type DatabaseOptions } from './database.js';
 import { migrate, type MigrationOptions } from './migrations.js';
 
 export type PostgresOptions = DatabaseOptions & MigrationOptions;
+/** The token of the module's {@link PostgresOptions}. */
+export const postgresOptions = Symbol('postgres options');
 
 @Injectable()
 class PostgresLifecycle implements OnModuleInit, OnApplicationShutdown {
@@ -47,7 +49,8 @@ export class PostgresModule {
       module: PostgresModule,
       imports: [ServiceModule],
       providers: [
-        { provide: DataSource, useFactory: () => migrate(options) },
+        { provide: postgresOptions, useValue: options },
+        { provide: DataSource, useFactory: migrate, inject: [postgresOptions] },
         // Needs the DataSource, so that no query runs before the migration.
         { provide: Database, useFactory: () => new Database(options), inject: [DataSource] },
         PostgresLifecycle,

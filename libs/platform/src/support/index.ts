@@ -10,3 +10,4 @@ export * from './pretend.robot.js';
 export * from './rows-read.js';
 export * from './service.harness.js';
 export * from './tcp.proxy.js';
+export { createDatabase, type TestDatabase } from './test.database.js';

@@ -1,20 +1,20 @@
-import { randomBytes } from 'node:crypto';
 import type { MessageBody, MessageName } from '@floodgate/contracts';
-import type { DynamicModule, Type } from '@nestjs/common';
+import type { DynamicModule, Type, ValueProvider } from '@nestjs/common';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import { Test, type TestingModuleBuilder } from '@nestjs/testing';
 import amqp from 'amqplib';
-import { Client } from 'pg';
 import { AmqpServer, AmqpServerParts } from '../messaging/consume/amqp.server.js';
 import { PlatformMessagingModule } from '../messaging/messaging.module.js';
 import { Publisher } from '../messaging/publish/publisher.js';
 import { RequestClient } from '../messaging/request/request.client.js';
 import { BrokerNames } from '../messaging/connection/topology.declaration.js';
+import { postgresOptions, type PostgresOptions } from '../postgres/postgres.module.js';
 import { ServiceModule } from '../shutdown/service.module.js';
 import { Shutdown } from '../shutdown/shutdown.js';
 import { borrowNamespace } from './borrowed.namespace.js';
 import { eventually } from './eventually.js';
 import { retryDelaysMs, testUrl } from './messaging.harness.js';
+import { createDatabase, databaseUrlOf, newDatabaseName } from './test.database.js';
 
 /** The database and the broker namespace of a service. */
 export interface Place {
@@ -48,9 +48,13 @@ export async function startService(
   configure: (builder: TestingModuleBuilder) => TestingModuleBuilder = (builder) => builder,
   beside?: Place,
 ): Promise<RunningService> {
-  const database = beside ? null : await createDatabase();
-  const borrowed = beside ? null : await borrowNamespace();
-  const { databaseUrl, namespace } = beside ?? { databaseUrl: database!.url, namespace: borrowed!.name };
+  const databaseName = newDatabaseName();
+  const databaseUrl = beside?.databaseUrl ?? databaseUrlOf(databaseName);
+  const ownModule = appModule({ DATABASE_URL: databaseUrl });
+  const [database, borrowed] = beside
+    ? []
+    : await Promise.all([createDatabase(postgresOf(ownModule), databaseName), borrowNamespace()]);
+  const namespace = beside?.namespace ?? borrowed!.name;
   const messaging = PlatformMessagingModule.forRoot({
     url: testUrl('TEST_AMQP_URL'),
     namespace,
@@ -58,7 +62,7 @@ export async function startService(
     retryDelaysMs: retryDelaysMs,
   });
   const builder = Test.createTestingModule({
-    imports: [ServiceModule, messaging, appModule({ DATABASE_URL: databaseUrl })],
+    imports: [ServiceModule, messaging, ownModule],
   });
   const module = await configure(builder).compile();
   const app = module.createNestApplication<NestFastifyApplication>(new FastifyAdapter(), {
@@ -94,22 +98,11 @@ export async function startService(
   };
 }
 
-/** Creates an empty database. */
-export async function createDatabase(): Promise<{ name: string; url: string; drop: () => Promise<void> }> {
-  const name = `test_${randomBytes(8).toString('hex')}`;
-  const url = new URL(testUrl('TEST_DATABASE_URL'));
-  const administer = async (statement: string): Promise<void> => {
-    const client = new Client({ connectionString: testUrl('TEST_DATABASE_URL') });
-    await client.connect();
-    try {
-      await client.query(statement);
-    } finally {
-      await client.end();
-    }
-  };
-  await administer(`CREATE DATABASE ${name}`);
-  url.pathname = `/${name}`;
-  return { name, url: url.toString(), drop: () => administer(`DROP DATABASE ${name} WITH (FORCE)`) };
+/** The options with which a module or one of its imports connects to Postgres. */
+function postgresOf(module: unknown): PostgresOptions | undefined {
+  const { providers = [], imports = [] } = module as Partial<DynamicModule>;
+  const own = providers.find((one): one is ValueProvider => 'provide' in one && one.provide === postgresOptions);
+  return (own?.useValue as PostgresOptions | undefined) ?? imports.map(postgresOf).find(Boolean);
 }
 
 async function listen(namespace: string): Promise<{ heard: Heard[]; close: () => Promise<void> }> {
