@@ -13,7 +13,7 @@ import { borrowNamespace, type BorrowedNamespace } from '../support/borrowed.nam
 import { eventually } from '../support/eventually.js';
 import { FallbackListeners } from '../support/fallback.listeners.js';
 import { laneLoaded, retryDelaysMs, testUrl } from '../support/messaging.harness.js';
-import { createDatabase } from '../support/service.harness.js';
+import { createDatabase } from '../support/test.database.js';
 import { TcpProxy } from '../support/tcp.proxy.js';
 import { OutboxModule } from './outbox.module.js';
 import { outboxOriginSql, outboxTableSql } from './outbox.sql.js';

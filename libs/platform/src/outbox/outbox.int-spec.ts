@@ -13,7 +13,7 @@ import { PostgresModule } from '../postgres/postgres.module.js';
 import { Shutdown } from '../shutdown/shutdown.js';
 import { eventually, gate } from '../support/eventually.js';
 import { retryDelaysMs, dropNamespace, laneLoaded, testUrl, withChannel } from '../support/messaging.harness.js';
-import { createDatabase } from '../support/service.harness.js';
+import { createDatabase } from '../support/test.database.js';
 import { TcpProxy } from '../support/tcp.proxy.js';
 import { wholeOf, workFor } from '../telemetry/work.js';
 import { OutboxModule } from './outbox.module.js';

@@ -4,7 +4,7 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 import { InfrastructureError } from '../errors.js';
 import { dataFormat } from '../instance/instance.js';
 import { eventually, gate } from '../support/eventually.js';
-import { createDatabase } from '../support/service.harness.js';
+import { createDatabase } from '../support/test.database.js';
 import { TcpProxy } from '../support/tcp.proxy.js';
 import { Database } from './database.js';
 import { migrate } from './migrations.js';
