@@ -259,7 +259,7 @@ function checkMoney(certificate, orders, payments, report) {
       report(`order ${id} is of ${amount} ${currency}, its units cost ${due} ${certificate.policy.currency}`);
     const allowed = state === 'CLOSED' ? ['REFUNDED'] : state === 'REFUNDING' ? ['CAPTURED', 'REFUNDED'] : ['CAPTURED'];
     for (const payment of standing) {
-      if (payment.amount !== amount || payment.currency !== currency)
+      if (!paysExactly(payment, amount) || payment.currency !== currency)
         report(
           `order ${id} is of ${amount} ${currency}, its payment ${payment.id} of ${payment.amount} ${payment.currency}`,
         );
@@ -278,6 +278,11 @@ function checkMoney(certificate, orders, payments, report) {
     }
   }
 }
+
+/** Late money may be more than the price of its order, if the difference goes back. */
+const paysExactly = ({ amount, taken = amount, refunded = 0, state, underWay }, price) =>
+  amount === price ||
+  (amount > price && (state === 'REFUNDED' || underWay || Math.min(amount, taken) - refunded <= price));
 
 /** The price of an item for an order, if it has ever changed: the last one that was known at the order and had begun at the reservation. */
 const changedPrice = ({ terms = [] }, { createdAt, reservedAt }, itemId) =>

@@ -567,6 +567,7 @@ export interface components {
             recipient?: components["schemas"]["Recipient"] | null;
             /** @description Oldest first. */
             payments: components["schemas"]["OrderPayment"][];
+            money: components["schemas"]["OrderMoney"];
             /** @description Oldest first. */
             refunds: components["schemas"]["OrderRefundEntry"][];
         };
@@ -699,6 +700,8 @@ export interface components {
                 code: string | null;
                 /** @enum {string} */
                 state: "ISSUED" | "REDEEMED" | "REFUNDING" | "REFUNDED";
+                /** @description What you return if you refund this voucher: what the buyer paid, less the parts that the merchant returns. */
+                refundable: components["schemas"]["Money"];
             }[];
         };
         PartnerOrderList: {
@@ -892,6 +895,19 @@ export interface components {
                 refunded: number;
             }[];
         };
+        /** @description The money of the payment that pays the order. Other payments of the order go back whole, and do not count here. */
+        OrderMoney: {
+            /** @description What the buyer really paid. */
+            taken: components["schemas"]["Money"];
+            /** @description Refunds that are made. */
+            returned: components["schemas"]["Money"];
+            /** @description Refunds that are not made yet. */
+            waiting: components["schemas"]["Money"];
+            /** @description What can still be refunded. */
+            left: components["schemas"]["Money"];
+            /** @description `returned` and `waiting`, without the part of a late payment that was more than the price. */
+            refunded: components["schemas"]["Money"];
+        };
         OrderPayment: {
             /** @description The number that the payment provider has. */
             id: string;
@@ -903,6 +919,8 @@ export interface components {
             paid?: components["schemas"]["Money"];
             /** @enum {string} */
             state: "STARTING" | "OPEN" | "CAPTURED" | "DECLINED" | "EXPIRED" | "CLOSED" | "REFUNDED";
+            /** @description This payment pays the order. */
+            pays: boolean;
             createdAt: components["schemas"]["Timestamp"];
             updatedAt: components["schemas"]["Timestamp"];
         };
@@ -1661,7 +1679,7 @@ export interface components {
             state: "captured" | "refunded";
             /** @description The shop's own number of the payment. A second payment of the same order has another one. */
             reference: string;
-            /** @description What the buyer really paid, if it was not the order's price. It is only stored. */
+            /** @description What the buyer really paid, if it was not the order's price. Refunds return this amount. An amount in another currency is only stored. */
             paid?: components["schemas"]["MoneyInput"];
             /** @description With `refunded`: the refund that was made, from `refunds`. Without it, all of the payment was returned. */
             refundId?: components["schemas"]["Id"];
@@ -1675,6 +1693,8 @@ export interface components {
              * @enum {string}
              */
             money: "CAPTURED" | "REFUNDED";
+            /** @description The order of the report, if it had ended and its money pays the new order `orderId`. */
+            replaces?: components["schemas"]["Id"];
             /** @description What the shop has to return to the buyer. Report each refund with its `id` when it is made. */
             refunds: {
                 id: components["schemas"]["Id"];
@@ -1720,6 +1740,12 @@ export interface components {
             amount?: components["schemas"]["Money"];
             /** @description Partial refunds of paid orders. They are a part of `amount`. */
             refunded?: components["schemas"]["Money"];
+            /** @description The sums of `money` of all orders that were ever paid. They equal the sums of these columns in the file of orders. */
+            money?: {
+                taken: components["schemas"]["Money"];
+                returned: components["schemas"]["Money"];
+                waiting: components["schemas"]["Money"];
+            };
             percentiles?: Record<string, never>;
         };
         InventoryInput: {

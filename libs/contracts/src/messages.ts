@@ -184,6 +184,8 @@ export const orderNoticeSchema = z.object({
   paidBack: z.boolean().optional(),
   /** The order is closed, and its payment was given back. */
   refunded: z.boolean().optional(),
+  /** What the buyer paid with the payment that is given back, in minor units. Absent: `amount`. */
+  taken: z.int().min(0).optional(),
   /** The parts of the payment that were given back before the order was closed, in minor units. */
   returnedBefore: z.int().min(1).optional(),
   /** The buyer has got the goods. Absent: the order is complete because it has its codes. */

@@ -260,4 +260,37 @@ export const moneyMutants: readonly Mutant[] = [
       name: 'expires the session that it has made itself',
     },
   },
+  {
+    name: 'refund-returns-the-price',
+    guard: 'no refund is larger than what the buyer paid',
+    file: 'apps/order/src/payment/money/payment-money.ts',
+    find: "WHEN p.provider <> 'outside' THEN p.amount",
+    replace: 'WHEN true THEN p.amount',
+    test: {
+      path: 'apps/order/src/payment/provider/outside/outside.provider.int-spec.ts',
+      name: 'returns what the buyer really paid',
+    },
+  },
+  {
+    name: 'settled-refund-counts-twice',
+    guard: 'a refund that staff settle and the shop reports is one refund',
+    file: 'apps/order/src/payment/refund/settle-refund.controller.ts',
+    find: "by === 'staff' ? await this.shopMoney.settle(tx, refund) : null",
+    replace: 'null',
+    test: {
+      path: 'apps/order/src/payment/provider/outside/outside.provider.int-spec.ts',
+      name: 'counts once if staff settle it and the shop reports it later',
+    },
+  },
+  {
+    name: 'second-payment-counts-for-the-order',
+    guard: "an order's money is that of the payment that pays it",
+    file: 'apps/order/src/records/documents/order-document.store.ts',
+    find: 'own.find(({ pays }) => pays)',
+    replace: 'own.at(-1)',
+    test: {
+      path: 'apps/order/src/payment/provider/outside/outside.provider.int-spec.ts',
+      name: 'of a second payment is no refund of the order',
+    },
+  },
 ];

@@ -85,8 +85,8 @@ export const proofMutants: readonly Mutant[] = [
     name: 'export-names-accounts',
     guard: 'an export contains no personal data',
     file: 'apps/order/src/records/proof/sale.exporter.ts',
-    find: 'if (accountId === undefined) return refunded ? { ...row, refunded } : row;',
-    replace: 'return { ...row, accountId };',
+    find: 'account: pseudonymOf(ridSecret, accountId),',
+    replace: 'account: accountId,',
     test: { path: exportTest, name: 'does not reveal the buyers' },
   },
   {

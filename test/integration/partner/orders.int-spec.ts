@@ -229,6 +229,21 @@ describe('a callback', () => {
     expect(statesOf(made)).toEqual(['REDEEMED', 'REFUNDED', 'REFUNDED']);
   });
 
+  it('says what is left to return after a partial refund, whose own report is still awaited', async () => {
+    const one = (await stage.selling()).order(1);
+    const [{ orderId: rid, refundable }] = (await one.issue()).vouchers;
+    const part = { ...refundable, amount: 100 };
+    await stage.ask('refund-order', { actor: merchant, key: 'k', reason: 'late', rid, amount: part });
+    const rest = { ...refundable, amount: refundable.amount - 100 };
+    expect((await one.refund()).vouchers).toMatchObject([{ state: 'REFUNDING', refundable: rest }]);
+    expect((await one.refund({ made: true })).vouchers).toMatchObject([{ state: 'REFUNDED', refundable: rest }]);
+    const { orders } = await stage.services.order.service.client.ask('describe-orders', { rids: [rid], actor: null });
+    const { money, refunds } = orders[0]!;
+    expect(money).toMatchObject({ returned: rest, waiting: part });
+    const report = { actor: merchant, rid, state: 'refunded', reference: one.id, refundId: refunds[0]!.id } as const;
+    expect(await stage.ask('report-money', report)).toMatchObject({ state: 'RELEASED', refunds: [] });
+  });
+
   it('is followed by another one if a code is redeemed while it is under way', async () => {
     const one = (await stage.selling()).order(2);
     const [first, second] = codesOf(await one.issue()) as [string, string];

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { minorUnits, moneyLeft, standingOf, type Order } from './order.js';
+import { minorUnits, standingOf, type Order } from './order.js';
 
 const order = (more: object): Order =>
   ({ state: 'PAID', paidAt: '2026-11-27T10:00:00.000Z', refunding: false, refunds: [], ...more }) as unknown as Order;
@@ -25,11 +25,3 @@ it.each([
   ['-5', 'EUR', null],
   ['', 'EUR', null],
 ])('the amount %j in %s is %j', (text, currency, minor) => expect(minorUnits(text, currency)).toBe(minor));
-
-it('what was refunded, and what is on its way back, cannot be refunded again', () => {
-  const refunds = [300, 200].map((amount) => ({ amount: { amount, currency: 'EUR' } }));
-  expect(moneyLeft(order({ amount: { amount: 2000, currency: 'EUR' }, refunds }))).toEqual({
-    amount: 1500,
-    currency: 'EUR',
-  });
-});

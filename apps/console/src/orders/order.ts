@@ -1,4 +1,4 @@
-import { currencyDecimals, type Money, type Schemas } from '@floodgate/client';
+import { currencyDecimals, type Schemas } from '@floodgate/client';
 
 export type Order = Schemas['OrderDocument'];
 export type Parcel = NonNullable<Order['parcels']>[number];
@@ -23,12 +23,6 @@ export function addressLines({ name, lines = [], postalCode, city, region, count
   const place = [postalCode, city].filter(Boolean).join(' ');
   return [name, ...lines, place, region, country].flatMap((line) => line || []);
 }
-
-/** What can still be refunded. */
-export const moneyLeft = ({ amount, refunds }: Order): Money => ({
-  ...amount,
-  amount: amount.amount - refunds.reduce((sum, refund) => sum + refund.amount.amount, 0),
-});
 
 /** `12.50` or `12,5` in minor units; null if it is no amount of this currency. */
 export function minorUnits(text: string, currency: string): number | null {

@@ -7,7 +7,7 @@ import { Fault } from '../parts/fault.js';
 import { Field } from '../parts/field.js';
 import { say } from '../parts/notice.js';
 import { useLanguage } from '../parts/values.js';
-import { minorUnits, moneyLeft, shortId, standingOf, type Order } from './order.js';
+import { minorUnits, shortId, standingOf, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 
 type Share = 'all' | 'amount' | 'items';
@@ -20,7 +20,7 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
   const { run, isBusy, fault } = useAction();
   const [share, setShare] = useState<Share>('all');
   const [problem, setProblem] = useState<string | null>(null);
-  const left = moneyLeft(order);
+  const { left } = order.money;
   const isGone = ['shipped', 'delivered'].includes(standingOf(order));
   const hasSeveral = order.items.reduce((sum, { quantity }) => sum + quantity, 0) > 1;
   const refund = async (event: SubmitEvent): Promise<void> => {

@@ -3,6 +3,7 @@ import type { Order } from '../orders/order.js';
 import { answerFor, answerWithoutOrder } from './answer.texts.js';
 
 const at = '2026-11-27T10:10:00.000Z';
+const eur = (amount: number) => ({ amount, currency: 'EUR' });
 const order = (more: object): Order =>
   ({
     ...{
@@ -17,7 +18,7 @@ const order = (more: object): Order =>
       paidAt: at,
       reservedAt: at,
       payBy: at,
-      refunds: [],
+      money: { taken: eur(4990), refunded: eur(0) },
       payments: [],
     },
     ...more,
@@ -37,7 +38,8 @@ describe('the answer to a buyer', () => {
     ],
     [/have returned €49.90/, { state: 'RELEASED' }],
     [/codes of your order/, { state: 'FULFILLED' }],
-    [/also returned €2.00/, { refunds: [{ amount: { amount: 200, currency: 'EUR' }, madeAt: at }] }],
+    [/also returned €2.00/, { money: { taken: eur(4990), refunded: eur(200) } }],
+    [/have returned €7.00/, { state: 'RELEASED', money: { taken: eur(700), refunded: eur(700) } }],
   ])('says %s', (expected, more) => expect(answerFor(order(more), reader)).toMatch(expected));
 
   it("is in the buyer's language and time zone, and asks for a missing address", () => {

@@ -120,15 +120,16 @@ const letter = (sentences: readonly string[], name: string | null, { language }:
 export function answerFor(order: Order, reader: Reader, needsRecipient = false): string {
   const t = words[reader.language];
   const time = timeFor(reader);
-  const made = order.refunds.filter(({ madeAt }) => madeAt).at(-1)?.madeAt;
-  const sum = order.refunds.reduce((total, { amount }) => total + amount.amount, 0);
+  const made = order.refund?.madeAt;
+  const { taken, refunded } = order.money;
+  const isWhole = order.refunding || order.state === 'RELEASED';
   const facts: Facts = {
     items: itemsText(order, reader.language),
     sale: order.sale.title,
     amount: formatMoney(order.amount, reader.language),
     reserved: time(order.reservedAt),
     payBy: order.payBy ? time(order.payBy) : '',
-    refunded: formatMoney({ ...order.amount, amount: sum || order.amount.amount }, reader.language),
+    refunded: formatMoney(isWhole ? taken : refunded, reader.language),
     madeAt: made ? time(made) : null,
     tracking: (order.parcels ?? [])
       .map(({ carrier, trackingNumber }) => [carrier, trackingNumber].filter(Boolean).join(' '))
@@ -136,7 +137,7 @@ export function answerFor(order: Order, reader: Reader, needsRecipient = false):
       .join(', '),
   };
   const found = caseOf(order, needsRecipient);
-  const isPart = sum > 0 && found !== 'refunded' && found !== 'refunding';
+  const isPart = refunded.amount > 0 && !isWhole;
   return letter([t[found](facts), ...(isPart ? [t.part(facts)] : [])], order.recipient?.name ?? null, reader);
 }
 

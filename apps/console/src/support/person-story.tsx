@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { addressOf, type Place } from '../frame/place.js';
 import { CancelOrder, Story } from '../orders/order-panel.js';
-import { moneyLeft, type Order } from '../orders/order.js';
+import type { Order } from '../orders/order.js';
 import '../orders/orders.css';
 import { RefundDialog } from '../orders/refund-dialog.js';
 import { StandingChip } from '../orders/standing.js';
@@ -84,7 +84,7 @@ function OrderCard({ id, reader, isFirst }: { id: string; reader: Reader; isFirs
               <div>
                 <Story order={order} />
                 <div class="row">
-                  {isPaid && moneyLeft(order).amount > 0 && (
+                  {isPaid && order.money.left.amount > 0 && (
                     <button onClick={() => setRefunding(true)}>{t.refund}</button>
                   )}
                   {order.state === 'ORDERED' && <CancelOrder order={order} />}

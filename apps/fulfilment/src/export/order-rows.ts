@@ -1,4 +1,11 @@
-import { amountText, decimalsOf, type Money, type OrderDocumentView } from '@floodgate/contracts';
+import {
+  amountText,
+  decimalsOf,
+  type Money,
+  type OrderDocumentView,
+  type OrderPaymentView,
+  type OrderRefundDocumentView,
+} from '@floodgate/contracts';
 import type { Cell } from './format/file-format.js';
 
 interface Row {
@@ -20,7 +27,7 @@ const columns: Readonly<Record<string, (row: Row) => Cell>> = {
   quantity: ({ item }) => ({ digits: String(item.quantity), decimals: 0 }),
   price: ({ item }) => money(item.price),
   amount: ({ order, isFirst }) => (isFirst ? money(order.amount) : null),
-  refunded: ({ order, isFirst }) => (isFirst ? money(refundedOf(order)) : null),
+  refunded: ({ order, isFirst }) => (isFirst ? money(order.money.refunded) : null),
   currency: ({ order }) => order.amount.currency,
   state: ({ order }) => (order.refunding ? 'REFUNDING' : order.state),
   'paid at (UTC)': ({ order }) => timeOf(order.paidAt),
@@ -38,6 +45,17 @@ const columns: Readonly<Record<string, (row: Row) => Cell>> = {
   carrier: ({ order }) => ofParcels(order, 'carrier'),
   'tracking number': ({ order }) => ofParcels(order, 'trackingNumber'),
   'shipped at (UTC)': ({ order }) => timeOf(order.parcel?.shippedAt ?? null),
+  account: ({ order }) => order.accountId,
+  provider: ({ order }) => paymentOf(order)?.provider ?? null,
+  payment: ({ order }) => paymentOf(order)?.id ?? null,
+  'payment reference': ({ order }) => paymentOf(order)?.reference ?? null,
+  taken: ({ order, isFirst }) => (isFirst ? money(order.money.taken) : null),
+  returned: ({ order, isFirst }) => (isFirst ? money(order.money.returned) : null),
+  waiting: ({ order, isFirst }) => (isFirst ? money(order.money.waiting) : null),
+  refunds: ({ order, isFirst }) => (isFirst ? ofRefunds(order, ({ amount }) => amountText(amount)) : null),
+  'refunded at (UTC)': ({ order, isFirst }) =>
+    isFirst ? ofRefunds(order, ({ madeAt }) => (madeAt ? timeText(madeAt) : 'waiting')) : null,
+  'other payments': ({ order, isFirst }) => (isFirst ? otherPayments(order) : null),
 };
 const valuesOf = Object.values(columns);
 
@@ -52,8 +70,17 @@ const ofParcels = ({ parcels = [] }: OrderDocumentView, name: 'carrier' | 'track
 const timeOf = (text: string | null): Date | null => (text === null ? null : new Date(text));
 const money = (value: Money): Cell => ({ digits: amountText(value), decimals: decimalsOf(value.currency) });
 
-/** Money on its way back counts, too. */
-const refundedOf = ({ amount: { currency }, refunds }: OrderDocumentView): Money => ({
-  amount: refunds.reduce((sum, refund) => sum + refund.amount.amount, 0),
-  currency,
-});
+const paymentOf = ({ payments }: OrderDocumentView): OrderPaymentView | undefined => payments.find(({ pays }) => pays);
+/** A value for each refund of the payment that pays the order, in the same sequence in each column. */
+const ofRefunds = (order: OrderDocumentView, textOf: (refund: OrderRefundDocumentView) => string): string | null =>
+  order.refunds
+    .filter(({ paymentId }) => paymentId === paymentOf(order)?.id)
+    .map(textOf)
+    .join('; ') || null;
+const timeText = (time: string): string => time.slice(0, 19).replace('T', ' ');
+/** Payments that the order could not use. They went back whole, but the provider's statement lists them. */
+const otherPayments = ({ payments }: OrderDocumentView): string | null =>
+  payments
+    .filter(({ pays, state }) => !pays && (state === 'CAPTURED' || state === 'REFUNDED'))
+    .map(({ id }) => id)
+    .join('; ') || null;

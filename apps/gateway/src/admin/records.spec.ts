@@ -255,6 +255,9 @@ describe('a staff operation on records', () => {
     paidAt: '2026-01-01T00:00:01.000Z',
     refunding: false,
     payments: [],
+    money: Object.fromEntries(
+      ['taken', 'returned', 'waiting', 'left', 'refunded'].map((name) => [name, { amount: 0, currency: 'EUR' }]),
+    ),
     refunds: [],
   };
   it.each([

@@ -53,9 +53,9 @@ export const chinese: LetterTexts = {
         replacedBy === undefined ? '已为您生成新订单。' : `已为您生成新订单：${replacedBy}`,
       ],
     }),
-    returned: ({ amount }) => ({
+    returned: ({ returned }) => ({
       heading: '您的付款将退还',
-      sentences: [`您的付款 ${amount} 超过时限或重复支付，正在退还给您。${untilItArrives}`],
+      sentences: [`您的付款 ${returned} 超过时限或重复支付，正在退还给您。${untilItArrives}`],
     }),
     'part-refunded': ({ returned, returnedInAll, at }) => ({
       heading: '您的部分付款已退还',

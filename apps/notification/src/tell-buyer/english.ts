@@ -63,9 +63,9 @@ export const english: LetterTexts = {
         replacedBy === undefined ? 'It has bought you a new order.' : `It has bought you a new order: ${replacedBy}`,
       ],
     }),
-    returned: ({ amount }) => ({
+    returned: ({ returned }) => ({
       heading: 'You get your payment back',
-      sentences: [`Your payment of ${amount} came too late or twice, so we are sending it back. ${untilItArrives}`],
+      sentences: [`Your payment of ${returned} came too late or twice, so we are sending it back. ${untilItArrives}`],
     }),
     'part-refunded': ({ returned, returnedInAll, at }) => ({
       heading: 'You get a part of your money back',

@@ -117,8 +117,9 @@ export function letterOf(
   const texts = letterTexts[reader.language];
   const money = (minorUnits: number): string => moneyFor(minorUnits, order.currency, reader.language);
   const amount = money(order.amount);
-  const returned = order.part?.amount ?? order.amount - (order.returnedBefore ?? 0);
-  const returnedInAll = order.returned ?? order.amount;
+  const taken = order.taken ?? order.amount;
+  const returned = order.part?.amount ?? taken - (order.returnedBefore ?? 0);
+  const returnedInAll = order.returned ?? taken;
   const { heading, sentences } = texts.letters[kind]({
     order,
     amount,

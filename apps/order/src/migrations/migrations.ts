@@ -47,6 +47,7 @@ import { PackLedger1768000023102 } from './pack-ledger.migration.js';
 import { SampleFewerRows1768000028001 } from './sample-fewer-rows.migration.js';
 import { ShortenPaymentRows1768000023101 } from './shorten-payment-rows.migration.js';
 import { StoreOutboxPlainly1768000027001 } from './store-outbox-plainly.migration.js';
+import { CorrectOutsideRefunds1771000058201 } from './correct-outside-refunds.migration.js';
 
 /** In the order in which they run. Never change the SQL of a released migration. */
 export const migrations = [
@@ -99,4 +100,5 @@ export const migrations = [
   AddPaymentPauses1770000047251,
   AddPickup1770000047301,
   AddPartners1770000049001,
+  CorrectOutsideRefunds1771000058201,
 ];

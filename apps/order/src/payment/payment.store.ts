@@ -209,13 +209,13 @@ export class PaymentStore {
   }
 
   /**
-   * Assigns captured money that pays no order to another order of the same price. False: there is no such money, and
+   * Assigns captured money that pays no order to another order that costs at most as much. False: there is no such money, and
    * nothing was written.
    */
   async takeOver(tx: Transaction, paymentId: string, order: Money & { rid: string }): Promise<boolean> {
     const rows = await tx.query(
       `UPDATE payment SET opened_for = coalesce(opened_for, rid), rid = $2, pays = true, updated_at = clock_timestamp()
-       WHERE payment_id = $1 AND state = 'CAPTURED' AND NOT pays AND amount = $3 AND currency = $4
+       WHERE payment_id = $1 AND state = 'CAPTURED' AND NOT pays AND amount >= $3 AND currency = $4
          AND NOT EXISTS (SELECT FROM refund r WHERE r.payment_id = payment.payment_id) RETURNING payment_id`,
       [paymentId, order.rid, order.amount, order.currency],
     );

@@ -18,9 +18,23 @@ export interface OrderDocumentView extends OrderView {
   refunding: boolean;
   /** In the sequence in which they began. */
   payments: OrderPaymentView[];
+  money: OrderMoneyView;
   /** Null: not given yet. Absent while the fulfilment service does not answer. */
   recipient?: Recipient | null;
   refunds: OrderRefundDocumentView[];
+}
+
+/** The money of the payment that pays an order. Other payments of the order go back, and do not count here. */
+export interface OrderMoneyView {
+  /** What the buyer really paid. */
+  taken: Money;
+  /** Refunds that are made, and refunds that are not made yet. */
+  returned: Money;
+  waiting: Money;
+  /** What can still be refunded. */
+  left: Money;
+  /** `returned` and `waiting`, without the part of a late payment that was more than the price. */
+  refunded: Money;
 }
 
 export interface OrderPaymentView {
@@ -32,6 +46,8 @@ export interface OrderPaymentView {
   /** What the buyer paid in the shop's own checkout, if it was not the price. */
   paid?: Money;
   state: 'STARTING' | 'OPEN' | 'CAPTURED' | 'DECLINED' | 'EXPIRED' | 'CLOSED' | 'REFUNDED';
+  /** This payment pays the order. */
+  pays: boolean;
   createdAt: string;
   updatedAt: string;
 }

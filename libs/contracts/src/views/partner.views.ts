@@ -1,3 +1,5 @@
+import type { Money } from '../views.js';
+
 /** A sales platform that sells a merchant's vouchers. */
 export interface PartnerView {
   merchantId: string;
@@ -50,4 +52,6 @@ export interface PartnerVoucherView {
   /** Null if the voucher was refunded, and the merchant has deleted its code since. */
   code: string | null;
   state: 'ISSUED' | 'REDEEMED' | 'REFUNDING' | 'REFUNDED';
+  /** What the partner returns if it refunds this voucher: what the buyer paid, less the parts that the merchant returns. */
+  refundable: Money;
 }

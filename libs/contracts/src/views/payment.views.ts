@@ -36,6 +36,8 @@ export interface ReportedMoneyView {
   money: 'CAPTURED' | 'REFUNDED';
   /** What the shop has to return to the buyer. */
   refunds: { id: string; amount: Money }[];
+  /** The order of the report, if it had ended and its money pays the new order `orderId`. */
+  replaces?: string;
 }
 
 /** Where a buyer pays: on a computer, in a phone's browser, or in the browser inside WeChat. */

@@ -113,6 +113,8 @@ export interface ReportView {
   /** The amount of the paid orders, and what went back of it by partial refunds. */
   amount: Money;
   refunded?: Money;
+  /** The money of all orders that were ever paid. Absent in reports that an earlier release has stored. */
+  money?: Record<'taken' | 'returned' | 'waiting', Money>;
   percentiles: Record<string, number>;
   /** When each item sold out for the first time; null: never. */
   items: { itemId: string; soldOutAt: string | null }[];

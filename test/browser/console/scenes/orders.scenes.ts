@@ -21,10 +21,23 @@ export function orderOf(number: number, more: Partial<Order> = {}): Order {
     sale: { id: 'S1', title: 'Autumn sale', merchantId: 'ann' },
     payments: [
       {
-        ...{ id: `p${number}`, provider: 'stripe', amount: eur(4990 * quantity), state: 'CAPTURED' as const },
+        ...{
+          id: `p${number}`,
+          provider: 'stripe',
+          amount: eur(4990 * quantity),
+          state: 'CAPTURED' as const,
+          pays: true,
+        },
         ...{ createdAt: inMinutes(-11 - number), updatedAt: inMinutes(-9 - number) },
       },
     ],
+    money: {
+      taken: eur(4990 * quantity),
+      returned: eur(0),
+      waiting: eur(0),
+      left: eur(4990 * quantity),
+      refunded: eur(0),
+    },
     refunds: [],
     recipient: {
       name: people[number % people.length]!,

@@ -63,7 +63,7 @@ export class HandOverOrder {
     // Like a shipped order: nobody sells its units again, and its buyer keeps it if the sale is withdrawn.
     await this.shipments.add(tx, saleId, [rid]);
     await this.announcer.sync(tx, [handedOver!]);
-    await this.announcer.tell(tx, [handedOver!], undefined, { handedOver: true });
+    await this.announcer.tell(tx, [handedOver!], { handedOver: true });
     const act = { accountId, action: 'hand-over-order', subject: rid };
     await this.acts.note(tx, { ...act, before: { state }, after: { state: 'FULFILLED' } });
     return handedOver!;

@@ -18,6 +18,8 @@ import { publicState } from '../../purchase/order/order.transitions.js';
 import { orderView } from '../../purchase/order/order.views.js';
 import { ShipmentStore } from '../shipment/shipment.store.js';
 import type { FoundOrder } from '../staff-orders.js';
+import { moneyOfOrders, type OrderMoney } from '../../payment/money/order-money.js';
+import { moneyLeft, paidFor } from '../../payment/money/payment-money.js';
 
 type Wish = Pick<Ask<'refund-order'>, 'units' | 'amount' | 'items' | 'reason'>;
 /** What a refund has started. `after`: what it changes, for the audit log. */
@@ -50,15 +52,14 @@ export class StartRefund {
         'This order is shipped or handed over, so its units cannot be sold again. Refund it with `units: missing`. Units that come back can be added as stock.',
         { state: 'SHIPPED' },
       );
-    const payment = await this.refunds.partsOf(tx, order);
-    const parts = payment?.parts ?? [];
-    const rest = order.amount - parts.reduce((sum, { amount }) => sum + amount, 0);
-    const part = wish.units === undefined ? await this.partOf(tx, order, wish, parts) : null;
+    const payment = (await moneyOfOrders(tx, [order])).get(rid);
+    const rest = payment ? moneyLeft(payment) : 0;
+    const part = wish.units === undefined ? await this.partOf(tx, order, wish, payment) : null;
     if (part && 'ok' in part) return part;
     const amount = part?.amount ?? rest;
     const refund = { orderId: rid, amount: { amount, currency }, left: { amount: rest - amount, currency } };
     if (part) {
-      const refusal = this.faultOf(state, refund.amount, rest, payment?.provider);
+      const refusal = this.faultOf(state, refund.amount, rest, payment);
       if (refusal) return refusal;
       await this.refunds.requestPart(tx, payment!.paymentId, { ...part, isLast: amount === rest }, wish.reason);
       if (amount < rest) return { refund, after: { state, amount: moneyText(refund.amount), items: part.items } };
@@ -72,19 +73,19 @@ export class StartRefund {
     return { refund: { ...refund, units }, after: { state: 'REFUNDING', units } };
   }
 
-  /** The amount that staff want to return. For items, their price in this order. */
+  /** The amount that staff want to return. For items, what the buyer has paid for them. */
   private async partOf(
     tx: Transaction,
     order: FoundOrder['order'],
     { amount, items }: Wish,
-    parts: readonly RefundedPart[],
+    payment: OrderMoney | undefined,
   ): Promise<RefundedPart | Refusal> {
     if (amount)
       return amount.currency === order.currency
         ? { amount: amount.amount, items: null }
         : refuseField('/amount/currency', `must be ${order.currency}`, `This order was paid in ${order.currency}.`);
     const ordered = orderView(order, await this.lists.itemFacts([order], tx)).items;
-    const earlier = parts.flatMap((part) => part.items ?? []);
+    const earlier = await this.refunds.itemsOf(tx, order);
     let sum = 0;
     for (const [index, { itemId, quantity }] of items!.entries()) {
       const item = ordered.find((one) => one.itemId === itemId);
@@ -100,14 +101,18 @@ export class StartRefund {
       }
       sum += quantity * item.price.amount;
     }
-    return { amount: sum, items: items! };
+    if (!payment) return { amount: sum, items: items! };
+    // The last units get the cents that rounding has left.
+    const before = ordered.reduce((all, { itemId, price }) => all + unitsOf(earlier, itemId) * price.amount, 0);
+    const share = paidFor(before + sum, order.amount, payment) - paidFor(before, order.amount, payment);
+    return { amount: share, items: items! };
   }
 
   private faultOf(
     state: string,
     { amount, currency }: Money,
     rest: number,
-    provider: string | undefined,
+    payment: OrderMoney | undefined,
   ): Refusal | null {
     if (amount > rest) {
       const left = { amount: rest, currency };
@@ -115,7 +120,15 @@ export class StartRefund {
       return refuse('INVALID_TRANSITION', detail, { state, rest: left });
     }
     if (amount === 0) return refuseField('', 'must be worth something', 'These items cost nothing.');
-    const step = this.providers.find(provider ?? '')?.amounts(currency)?.step ?? 1;
+    const { provider, parts, amount: price } = payment!;
+    // The books of a payment end at its price, also if a shop has taken more.
+    if (amount < rest && parts + amount >= price)
+      return refuseField(
+        '/amount/amount',
+        'must stay below the price',
+        'Parts must stay below the price. Refund the whole order instead.',
+      );
+    const step = this.providers.find(provider)?.amounts(currency)?.step ?? 1;
     if (amount % step === 0) return null;
     const detail = `${provider} returns only multiples of ${moneyText({ amount: step, currency })}.`;
     return refuseField('/amount/amount', `must be a multiple of ${step}`, detail);

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { codeText, refuse, type Refusal, type View } from '@floodgate/contracts';
 import type { RefundCall } from '../dialect/dialect.js';
-import { isIn, isReturned, reasonOf, type PartnerOrder, type Voucher } from './partner-order.js';
+import { isAllReturned, isIn, isReturned, reasonOf, type PartnerOrder, type Voucher } from './partner-order.js';
 
 /** What one transaction changes, under the lane's lock. */
 export interface Change {
@@ -79,6 +79,11 @@ export function afterRefund(order: PartnerOrder, { codes, isAsked, isMade }: Ref
   const block = vouchers.filter((one) => isIn(one, 'FULFILLED'));
   if (isAsked && block.some((one) => one.codes[0]?.isRedeemed))
     return refuse('INVALID_TRANSITION', 'One of these vouchers was redeemed.', { state: 'REDEEMED' });
+  // A partner that asks and refunds in one call never learns the amount, and would return the whole price.
+  if (isAsked && isMade && vouchers.some((one) => hasMoney(one) && one.money!.parts > 0))
+    return refuse('INVALID_TRANSITION', 'The merchant has refunded a part of one of these vouchers.', {
+      state: 'ISSUED',
+    });
   return { block, giveBack: isMade ? vouchers.filter(hasMoney) : [] };
 }
 
@@ -121,7 +126,7 @@ const hasMoney = (voucher: Voucher): boolean => voucher.money !== null && !isRet
 const isUnreported = (voucher: Voucher): boolean =>
   voucher.money !== null &&
   voucher.money.state !== 'REFUNDED' &&
-  (isReturned(voucher) || voucher.money.state !== 'CAPTURED');
+  (isAllReturned(voucher) || voucher.money.state !== 'CAPTURED');
 
 /** The reservation of a pre-order has ended unpaid. The units can be reserved again. */
 const hasExpired = (voucher: Voucher): boolean =>

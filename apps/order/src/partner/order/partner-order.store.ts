@@ -13,6 +13,7 @@ import {
   type Place,
   type Voucher,
 } from './partner-order.js';
+import { moneySql } from '../../payment/money/payment-money.js';
 
 /** An order as the first call about it creates it. */
 export interface NewOrder extends Pick<PartnerOrder, 'partner' | 'orderId' | 'state' | 'skuId' | 'quantity'> {
@@ -39,9 +40,10 @@ const eachOrder = (fence: string): string => `unnest($1::text[], $2::text[]) AS 
 /** A refund may have returned the first code to its pool, so it is also found by its id. */
 const vouchersSql = `SELECT coalesce(json_agg(json_build_object('rid', v.rid,
     'order', CASE WHEN r.rid IS NOT NULL THEN json_build_object('state', r.state, 'reason', r.reason, 'payByMs', extract(epoch FROM r.pay_by) * 1000, 'amount', r.amount, 'currency', r.currency) END,
-    'money', (SELECT json_build_object('paymentId', m.payment_id, 'orderId', m.order_id, 'amount', m.amount, 'currency', m.currency, 'returned', m.returned,
-        'state', (SELECT state FROM payment WHERE payment_id = m.payment_id))
-      FROM outside_money m WHERE o.asked_at IS NOT NULL AND m.order_id = v.rid AND m.reference = o.order_id),
+    'money', (SELECT json_build_object('paymentId', b.payment_id, 'orderId', b.order_id, 'amount', b.amount, 'currency', b.currency, 'returned', b.returned,
+        'state', p.state, 'taken', m.taken, 'parts', m.parts, 'isRestReturned', m.parts > 0 AND EXISTS (SELECT FROM refund WHERE payment_id = p.payment_id AND NOT is_part AND state = 'DONE'))
+      FROM outside_money b JOIN LATERAL (SELECT * FROM payment WHERE payment_id = b.payment_id OFFSET 0) AS p ON true JOIN ${moneySql}
+      WHERE o.asked_at IS NOT NULL AND b.order_id = v.rid AND b.reference = o.order_id),
     'codes', (SELECT coalesce(json_agg(json_build_object('codeId', code_id, 'poolId', pool_id, 'fingerprint', encode(fingerprint, 'hex'), 'keyId', key_id,
         'sealed', encode(sealed, 'hex'), 'isRedeemed', state = 'REDEEMED' AND owner = v.rid) ORDER BY owner IS DISTINCT FROM v.rid, state = 'BURNED', code_id = v.code_id), '[]')
       FROM code WHERE r.state IN ('FULFILLED', 'REFUNDING', 'CLOSED') AND (owner = v.rid OR code_id = v.code_id))

@@ -3,6 +3,7 @@ import { texts } from '@floodgate/platform';
 import type { OutsideMoney } from '../../payment/provider/outside/outside-money.store.js';
 import type { PaymentState } from '../../payment/race/payment-race.js';
 import type { OrderState } from '../../purchase/order/order.transitions.js';
+import type { PaymentMoney } from '../../payment/money/payment-money.js';
 
 export interface OrderKey {
   partner: string;
@@ -60,12 +61,22 @@ export interface Voucher {
     currency: string;
   } | null;
   /** What the partner has taken and returned, and what our payment knows of it. */
-  money: (Omit<OutsideMoney, 'refunds' | 'paid'> & { state: PaymentState }) | null;
+  money: VoucherMoney | null;
   /** The present code comes first. The others were replaced by staff. */
   codes: { codeId: number; code: string; isRedeemed: boolean }[];
 }
 
-export const isReturned = ({ money }: Voucher): boolean => money !== null && money.returned === money.amount;
+/** The merchant returns `parts` itself, and the partner the rest. */
+interface VoucherMoney extends Omit<OutsideMoney, 'refunds' | 'paid'>, Pick<PaymentMoney, 'taken' | 'parts'> {
+  state: PaymentState;
+  /** The partner has returned its share of a payment that has parts. */
+  isRestReturned: boolean;
+}
+
+export const isAllReturned = ({ money }: Voucher): boolean => money !== null && money.returned === money.amount;
+/** Whether the partner has nothing more to return. */
+export const isReturned = (voucher: Voucher): boolean =>
+  isAllReturned(voucher) || voucher.money?.isRestReturned === true;
 export const isIn = ({ order }: Voucher, ...states: OrderState[]): boolean =>
   order !== null && states.includes(order.state);
 
@@ -95,7 +106,9 @@ export const reasonOf = ({ order }: Voucher): View.PartnerReason => reasons[orde
 
 function voucherView(voucher: Voucher): View.PartnerVoucherView {
   const [present] = voucher.codes;
-  const view = { orderId: voucher.rid, code: present?.code ?? null };
+  const { taken, parts, currency } = voucher.money!;
+  const refundable = { amount: Math.max(0, taken - parts), currency };
+  const view = { orderId: voucher.rid, code: present?.code ?? null, refundable };
   if (isReturned(voucher) || isIn(voucher, 'CLOSED')) return { ...view, state: 'REFUNDED' };
   if (isIn(voucher, 'REFUNDING')) return { ...view, state: 'REFUNDING' };
   return { ...view, state: present?.isRedeemed ? 'REDEEMED' : 'ISSUED' };

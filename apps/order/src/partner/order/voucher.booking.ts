@@ -9,6 +9,8 @@ import { Arbiter } from '../../purchase/place-order/arbiter.js';
 import { reporterOf } from '../task/partner-task.store.js';
 import type { Change } from './next-step.js';
 import type { PartnerOrder, Voucher } from './partner-order.js';
+import { providerRefundId } from '../../payment/refund/refund-id.js';
+import { RefundStore } from '../../payment/refund/refund.store.js';
 
 export interface OrderChange extends Change {
   order: PartnerOrder;
@@ -22,6 +24,7 @@ export class VoucherBooking {
     private readonly orders: OrderStore,
     private readonly money: OutsideMoneyStore,
     private readonly replaced: ReplacedPaymentStore,
+    private readonly refunds: RefundStore,
   ) {}
 
   /** Tills and the sweeper change orders without the lane's lock. They wait until the transaction ends. */
@@ -36,11 +39,22 @@ export class VoucherBooking {
     const reason = 'cancelled-by-buyer';
     if (all('close').length > 0) await this.arbiter.closeOrders(tx, saleId, ridsOf(all('close')), reason);
     await this.orders.startRefunding(tx, saleId, ridsOf(all('block')), reason, ['PAID', 'FULFILLED']);
-    for (const { money } of all('giveBack')) await this.money.noteReturned(tx, money!.paymentId, null);
+    for (const voucher of all('giveBack')) await this.giveBack(tx, voucher, reason);
     await this.take(
       tx,
       saleId,
       changes.flatMap(({ order, take = [] }) => take.map((voucher) => moneyOf(order, voucher))),
+    );
+  }
+
+  /** The partner has returned all but the parts. A part that the merchant has not reported yet still waits. */
+  private async giveBack(tx: Transaction, { money }: Voucher, reason: string): Promise<void> {
+    const { paymentId, parts } = money!;
+    const rest = parts > 0 ? await this.refunds.noteRestMade(tx, paymentId, reason) : null;
+    await this.money.noteReturned(
+      tx,
+      paymentId,
+      rest && { id: providerRefundId({ ...rest, failures: 0 }), amount: rest.amount },
     );
   }
 

@@ -32,12 +32,13 @@ export class LateMoneyBooks {
   }
 
   /**
-   * Pays the new order with the late money. Returns false and writes nothing if the money was refunded or is not the
-   * price of the order.
+   * Pays the new order with the late money, and refunds what is more than its price. Returns false and writes nothing if
+   * the money was refunded or is less than the price.
    */
   async takeOver(tx: Transaction, late: Reacquisition, order: OrderRow): Promise<boolean> {
     const payments = await this.payments.ofOrders(tx, [late]);
     if (!(await this.payments.takeOver(tx, late.paymentId, order))) return false;
+    await this.refunds.requestSurplus(tx, order);
     // The answer to the request that opened the payment was derived from the payment's row. That row names another
     // order from here on, so the answer is stored for repeated requests.
     const payment = payments.find(({ paymentId }) => paymentId === late.paymentId);

@@ -31,7 +31,7 @@ export class LateMoney {
       if (order.state !== 'PENDING' && order.state !== 'CLOSING')
         return refund(`the new order was ${[order.state, order.reason].filter(Boolean).join(' ')}`);
       if (!(await this.books.takeOver(tx, late, order)))
-        return refund('the money is not what the new order costs, or not there any more');
+        return refund('the money is less than the new order costs, or not there any more');
       const paid = await this.arbiter.markPaid(tx, late.saleId, [late.newRid]);
       if (paid.length === 0) throw new Error(`order ${late.newRid} can no longer be paid`);
       // The sale was withdrawn after the units were reserved: the withdrawal may have read the orders before this one

@@ -73,6 +73,18 @@ describe('late money (captured after its order was closed) in a sale that reserv
     expect(harness.refundsOf(paymentId)).toEqual([]);
   });
 
+  it('pays a new order whose price was lowered meanwhile, and the difference goes back', async () => {
+    const all = await harness.late();
+    const { saleId } = all.sale;
+    await at.database.query('UPDATE sale_item SET price = price - 100 WHERE sale_id = $1', [saleId]);
+    await harness.notify(all, 'captured');
+    await eventually(async () => expect(await harness.paymentNow(all.paymentId)).toMatchObject({ refund: 'DONE' }));
+    const { orders } = await at.service.client.ask('describe-orders', { rids: [all.renewed.rid], actor: null });
+    const money = { taken: { amount: price }, returned: { amount: 100 }, refunded: { amount: 0 } };
+    expect(orders).toMatchObject([{ state: 'PAID', amount: { amount: price - 100 }, money }]);
+    await eventually(async () => expect(await harness.audit(saleId)).toMatchObject({ verdict: 'clean' }));
+  });
+
   it.each(['sold-out', 'limit-reached', 'ended', 'item-not-found', 'key-reused', 'gated'] as const)(
     'is refunded once if the reservation is refused with %s, and the buyer is notified',
     async (word) => {

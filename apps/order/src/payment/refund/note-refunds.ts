@@ -4,7 +4,9 @@ import { Injectable } from '@nestjs/common';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { numberOfProviderRefund, type RefundKey } from './refund-id.js';
-import { earlierRefunds, refundRestSql } from './refund.store.js';
+import { refundRestSql } from './refund.store.js';
+import { moneyOfOrders } from '../money/order-money.js';
+import { moneySql } from '../money/payment-money.js';
 
 /** What a provider reports of a refund. `occurredAt` by the provider's clock, `amount` in minor units. */
 export interface RefundNews {
@@ -81,7 +83,7 @@ export class NoteRefunds {
     });
     await tx.query({
       name: 'refund-made-unasked',
-      text: `${refundRestSql(`'made at the provider'`, 'DONE', `payment p JOIN ${earlierRefunds} WHERE p.payment_id = ANY($1)`)} ON CONFLICT DO NOTHING`,
+      text: `${refundRestSql(`'made at the provider'`, 'DONE', `payment p JOIN ${moneySql} WHERE p.payment_id = ANY($1)`)} ON CONFLICT DO NOTHING`,
       values: [values[0]],
     });
   }
@@ -90,8 +92,10 @@ export class NoteRefunds {
   async part(tx: Transaction, saleId: string, news: RefundNews): Promise<void> {
     const parts = await this.partMade(tx, news);
     const [order] = await this.orders.read(tx, saleId, [...new Set(parts.map(({ rid }) => rid))]);
-    if (order?.state === 'PAID' || order?.state === 'FULFILLED')
-      await this.announcer.partRefunded(tx, order, parts, news.amount);
+    if (order?.state !== 'PAID' && order?.state !== 'FULFILLED') return;
+    // Money of a second payment is no refund of the order.
+    const money = (await moneyOfOrders(tx, [order])).get(order.rid);
+    if (money?.paymentId === news.paymentId) await this.announcer.partRefunded(tx, order, parts, money.returned);
   }
 
   /** Records that a part of a payment was returned. Returns the parts that are new. */

@@ -3,6 +3,7 @@ import { Database, LeasedRows, neverSql, stateIs, type Transaction, texts } from
 import { Injectable } from '@nestjs/common';
 import type { OrderRef } from '../payment.store.js';
 import type { RefundKey } from './refund-id.js';
+import { moneySql, payingPaymentSql } from '../money/payment-money.js';
 
 export interface WaitingRefund extends RefundKey {
   provider: string;
@@ -31,18 +32,17 @@ export interface RefundedPart {
 const refundColumns = 'payment_id AS "paymentId", number, rid, amount::float8 AS amount, currency, state';
 
 /**
- * The payment of order `o`. Postgres looks it up by its key, and so it does with each OFFSET 0 in these statements. With a plain join it may
- * compare every payment of a new sale with every order, because it expects the sale to have one.
+ * Inserts refunds of all money of the payments `p` that no refund returns yet. If a buyer paid nothing, for example because a partner
+ * paid all, the refund of 0 still makes the shop take the purchase back.
+ * @param payments `p`, joined with `moneySql`, and a WHERE
  */
-const payingPayment = `LATERAL (SELECT * FROM payment WHERE sale_id = o.sale_id AND rid = o.rid AND pays OFFSET 0) AS p ON true`;
-
-/** What was refunded of payment `p` so far, and the number of its next refund. */
-export const earlierRefunds = `LATERAL (SELECT coalesce(max(number) + 1, 0) AS next, coalesce(sum(amount), 0) AS amount FROM refund WHERE payment_id = p.payment_id) AS r ON true`;
-
-/** Inserts refunds of all money of the payments `p` that no refund returns yet. */
 export const refundRestSql = (reason: string, state: 'WAITING' | 'DONE', payments: string): string =>
   `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state)
-    SELECT p.payment_id, r.next, p.sale_id, p.rid, p.amount - r.amount, p.currency, ${reason}, '${state}' FROM ${payments} AND r.amount < p.amount`;
+    SELECT p.payment_id, m.next, p.sale_id, p.rid, m.taken - m.returned - m.waiting, p.currency, ${reason}, '${state}' FROM ${payments}
+      AND (m.returned + m.waiting < m.taken OR m.next = 0)`;
+
+/** All money of the payment is back, although the provider will never say so, because staff have returned some of it. */
+const isSettledSql = 'm."byStaff" > 0 AND m.returned >= m.taken';
 
 /** Refunds: at most one returns the rest of a payment, whatever the number of reasons and notices. */
 @Injectable()
@@ -75,33 +75,23 @@ export class RefundStore {
     if (paymentIds.length === 0) return new Set();
     const rows = await tx.query<{ paymentId: string }>({
       name: 'refund-insert',
-      text: `${refundRestSql('$2', 'WAITING', `payment p JOIN ${earlierRefunds} WHERE p.payment_id = ANY($1)`)} ON CONFLICT DO NOTHING RETURNING payment_id AS "paymentId"`,
+      text: `${refundRestSql('$2', 'WAITING', `payment p JOIN ${moneySql} WHERE p.payment_id = ANY($1)`)} ON CONFLICT DO NOTHING RETURNING payment_id AS "paymentId"`,
       values: [texts(paymentIds), reason],
     });
     return new Set(rows.map((row) => row.paymentId));
   }
 
-  /**
-   * The paying payment of an order, and the parts of its money that are refunded already. Null: no payment pays the order.
-   * Under the lane's lock, the result stays correct.
-   */
-  async partsOf(
-    tx: Transaction,
-    order: OrderRef,
-  ): Promise<{ paymentId: string; provider: string; parts: RefundedPart[] } | null> {
-    const rows = await tx.query<{ paymentId: string; provider: string } & RefundedPart>(
-      `SELECT p.payment_id AS "paymentId", p.provider, r.amount::float8 AS amount, r.items FROM payment p LEFT JOIN refund r USING (payment_id)
-       WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays ORDER BY r.number`,
-      [order.saleId, order.rid],
+  /** The units of an order for which money was refunded. */
+  async itemsOf(tx: Transaction, { saleId, rid }: OrderRef): Promise<ItemQuantity[]> {
+    const rows = await tx.query<{ items: ItemQuantity[] }>(
+      'SELECT r.items FROM payment p JOIN refund r USING (payment_id) WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays AND r.items IS NOT NULL',
+      [saleId, rid],
     );
-    const [first] = rows;
-    if (!first) return null;
-    const parts = rows.flatMap(({ amount, items }) => (amount === null ? [] : [{ amount, items }]));
-    return { paymentId: first.paymentId, provider: first.provider, parts };
+    return rows.flatMap(({ items }) => items);
   }
 
   /**
-   * Requests a refund of a part of a payment. Call it under the lane's lock, after {@link partsOf}.
+   * Requests a refund of a part of a payment. Call it under the lane's lock.
    * @param part.isLast nothing is left afterwards, so the caller ends the order
    */
   async requestPart(
@@ -112,7 +102,7 @@ export class RefundStore {
   ): Promise<void> {
     await tx.query(
       `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state, is_part, items)
-       SELECT p.payment_id, r.next, p.sale_id, p.rid, $2, p.currency, $3, 'WAITING', $4, $5 FROM payment p JOIN ${earlierRefunds} WHERE p.payment_id = $1`,
+       SELECT p.payment_id, m.next, p.sale_id, p.rid, $2, p.currency, $3, 'WAITING', $4, $5 FROM payment p JOIN ${moneySql} WHERE p.payment_id = $1`,
       [paymentId, amount, reason, !isLast, items && JSON.stringify(items)],
     );
   }
@@ -122,7 +112,7 @@ export class RefundStore {
    * handle refunds.
    */
   async requestForRefundingOrders(): Promise<void> {
-    const payments = `orders o JOIN ${payingPayment} JOIN ${earlierRefunds} WHERE o.state = 'REFUNDING' AND p.state = 'CAPTURED'`;
+    const payments = `orders o JOIN ${payingPaymentSql} JOIN ${moneySql} WHERE o.state = 'REFUNDING' AND p.state = 'CAPTURED'`;
     await this.database.query({
       name: 'refund-insert-refunding',
       text: `${refundRestSql('o.reason', 'WAITING', payments)} LIMIT 500 ON CONFLICT DO NOTHING`,
@@ -138,28 +128,48 @@ export class RefundStore {
       name: 'refund-note-paid-back',
       text: `UPDATE payment p SET state = 'REFUNDED', updated_at = clock_timestamp()
         WHERE ${stateIs('p.state', 'CAPTURED')} AND p.payment_id = ANY (ARRAY(
-          SELECT p.payment_id FROM orders o JOIN ${payingPayment}
-          WHERE o.state = 'REFUNDING' AND (SELECT count(settled_by) > 0 AND sum(amount) FILTER (WHERE state = 'DONE') >= p.amount
-            FROM refund WHERE payment_id = p.payment_id)))`,
+          SELECT p.payment_id FROM orders o JOIN ${payingPaymentSql} JOIN ${moneySql}
+          WHERE o.state = 'REFUNDING' AND ${isSettledSql}))`,
     });
     return this.database.query<{ saleId: string; rid: string; reason: ReleaseReason }>({
       name: 'refund-orders-paid-back',
-      text: `SELECT o.sale_id AS "saleId", o.rid, o.reason FROM orders o LEFT JOIN ${payingPayment}
+      text: `SELECT o.sale_id AS "saleId", o.rid, o.reason FROM orders o LEFT JOIN ${payingPaymentSql}
         WHERE o.state = 'REFUNDING' AND (p.state = 'REFUNDED' OR o.amount = 0) ORDER BY o.updated_at LIMIT $1`,
       values: [limit],
     });
   }
 
-  /**
-   * Records who has settled a refund that waited for staff. If `settledBy` is null, the provider gets the request
-   * again. Returns null if the refund does not wait for staff.
-   */
-  async settle(tx: Transaction, { paymentId, number }: RefundKey, settledBy: string | null): Promise<RefundRow | null> {
+  /** Gives a refund that waits for staff or for a shop back to the refund worker. Null: it does not wait for them. */
+  async takeFromStaff(tx: Transaction, { paymentId, number }: RefundKey): Promise<RefundRow | null> {
     const [row] = await tx.query<RefundRow>(
-      `UPDATE refund SET state = CASE WHEN $3::text IS NULL THEN 'WAITING' ELSE 'DONE' END, settled_by = $3, failed_at = NULL, attempts = 0,
-         next_attempt_at = clock_timestamp(), updated_at = clock_timestamp()
+      `UPDATE refund SET failed_at = NULL, attempts = 0, next_attempt_at = clock_timestamp(), updated_at = clock_timestamp()
        WHERE payment_id = $1 AND number = $2 AND ${stateIs('state', 'WAITING')} AND next_attempt_at = ${neverSql} RETURNING ${refundColumns}`,
-      [paymentId, number, settledBy],
+      [paymentId, number],
+    );
+    return row ?? null;
+  }
+
+  /** Records that staff have returned this money without the provider. */
+  async noteMadeByStaff(tx: Transaction, { paymentId, number }: RefundKey, accountId: string): Promise<void> {
+    await tx.query(`UPDATE refund SET state = 'DONE', settled_by = $3 WHERE payment_id = $1 AND number = $2`, [
+      paymentId,
+      number,
+      accountId,
+    ]);
+    // A payment that pays an order is marked when the order ends.
+    await tx.query(
+      `UPDATE payment SET state = 'REFUNDED', updated_at = clock_timestamp() WHERE payment_id = (
+         SELECT p.payment_id FROM payment p JOIN ${moneySql} WHERE p.payment_id = $1 AND p.state = 'CAPTURED' AND NOT p.pays AND ${isSettledSql})`,
+      [paymentId],
+    );
+  }
+
+  /** Records that the refund of all but the parts of a payment is made, and returns it. It is created if it was not requested yet. */
+  async noteRestMade(tx: Transaction, paymentId: string, reason: string): Promise<RefundRow | null> {
+    await this.request(tx, [paymentId], reason);
+    const [row] = await tx.query<RefundRow>(
+      `UPDATE refund SET state = 'DONE', updated_at = clock_timestamp() WHERE payment_id = $1 AND NOT is_part RETURNING ${refundColumns}`,
+      [paymentId],
     );
     return row ?? null;
   }

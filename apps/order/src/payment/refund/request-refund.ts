@@ -1,10 +1,13 @@
-import { Database, type Transaction } from '@floodgate/platform';
+import { Database, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { tellPartner } from '../../partner/task/partner-task.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import type { RefundKey } from './refund-id.js';
 import { RefundStore } from './refund.store.js';
+import { moneySql } from '../money/payment-money.js';
+import { moneyOfOrders } from '../money/order-money.js';
+import type { OrderRow } from '../../purchase/order/order.row.js';
 
 /** Requests refunds of money that its order cannot use, and notifies the buyers. */
 @Injectable()
@@ -28,8 +31,22 @@ export class RequestRefund {
       payments.map((payment) => payment.paymentId),
       reason,
     );
-    const rids = payments.filter((payment) => asked.has(payment.paymentId)).map((payment) => payment.rid);
-    await this.announcer.returned(tx, saleId, await this.orders.read(tx, saleId, rids));
+    if (asked.size === 0) return;
+    const money = await tx.query<{ rid: string; taken: number }>(
+      `SELECT p.rid, m.taken FROM payment p JOIN ${moneySql} WHERE p.payment_id = ANY ($1::text[])`,
+      [texts([...asked])],
+    );
+    const taken = new Map(money.map((one) => [one.rid, one.taken]));
+    await this.announcer.returned(tx, saleId, await this.orders.read(tx, saleId, [...taken.keys()]), taken);
+  }
+
+  /** Requests the refund of what a payment has more than its order costs. Call it under the lane's lock. */
+  async requestSurplus(tx: Transaction, order: OrderRow): Promise<void> {
+    const money = (await moneyOfOrders(tx, [order])).get(order.rid)!;
+    const amount = Math.min(money.amount, money.taken) - order.amount;
+    if (amount <= 0) return;
+    const reason = 'the price was lowered before the payment arrived';
+    await this.refunds.requestPart(tx, money.paymentId, { amount, items: null, isLast: false }, reason);
   }
 
   /** Only the shop or its sales partner can return this money. The refund waits for their report. */

@@ -27,18 +27,15 @@ export class ReturnedParts {
   ): Promise<readonly OrderUnits[]> {
     if (refunded.length === 0) return lost;
     const { tx, sale } = work;
-    const refunds = await tx.query<{ rid: string; part: number; items: ItemQuantity[] | null }>({
+    const refunds = await tx.query<{ rid: string; items: ItemQuantity[] | null }>({
       name: 'refund-parts-of-orders',
-      text: `SELECT p.rid, CASE WHEN r.is_part THEN r.amount ELSE 0 END::float8 AS part, r.items FROM unnest($2::text[]) AS w (rid)
+      text: `SELECT p.rid, r.items FROM unnest($2::text[]) AS w (rid)
         JOIN LATERAL (SELECT payment_id, rid FROM payment WHERE sale_id = $1 AND rid = w.rid AND pays OFFSET 0) AS p ON true
-        JOIN LATERAL (SELECT * FROM refund WHERE payment_id = p.payment_id AND (is_part OR items IS NOT NULL) OFFSET 0) AS r ON true`,
+        JOIN LATERAL (SELECT * FROM refund WHERE payment_id = p.payment_id AND items IS NOT NULL OFFSET 0) AS r ON true`,
       values: [sale.saleId, texts(refunded.map(({ order }) => order.rid))],
     });
     if (refunds.length === 0) return lost;
     const byOrder = Map.groupBy(refunds, ({ rid }) => rid);
-    work.returnedBefore = new Map(
-      [...byOrder].map(([rid, all]) => [rid, all.reduce((sum, { part }) => sum + part, 0)]),
-    );
     const vouchers = await this.vouchers.ofSale(sale.saleId, tx);
     const decided = refunded.flatMap(({ order: { rid, missing, reason } }): OrderUnits[] => {
       const items = (byOrder.get(rid) ?? []).flatMap((refund) => refund.items ?? []);

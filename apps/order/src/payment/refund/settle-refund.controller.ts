@@ -5,36 +5,42 @@ import { AdminActs } from '../../audit-log/admin-acts.js';
 import { moneyOf } from '../payment.store.js';
 import { refundKeyOf } from './refund-id.js';
 import { RefundStore } from './refund.store.js';
+import { outsideName } from '../provider/outside/outside.provider.js';
+import { ShopMoney } from '../provider/outside/shop-money.js';
+import { NoticeHandler } from '../race/notice.handler.js';
 
-/** Staff settle refunds that the buyer's bank sent back. */
+/** Staff settle refunds that the buyer's bank sent back, or that a shop has made but cannot report. */
 @Controller()
 export class SettleRefundController {
   constructor(
     private readonly database: Database,
     private readonly refunds: RefundStore,
     private readonly acts: AdminActs,
+    private readonly shopMoney: ShopMoney,
+    private readonly notices: NoticeHandler,
   ) {}
 
   @Answers('settle-refund')
   async settle({ actor, paymentId, by, reason }: Ask<'settle-refund'>): Promise<Answer<'settle-refund'>> {
-    const key = refundKeyOf(paymentId);
-    return this.database.transaction(async (tx) => {
-      const settled = await this.refunds.settle(tx, key, by === 'staff' ? actor.accountId : null);
-      if (!settled) {
+    const settled = await this.database.transaction(async (tx) => {
+      const key = refundKeyOf(paymentId);
+      const refund = await this.refunds.takeFromStaff(tx, key);
+      if (!refund) {
         const found = await this.refunds.find(tx, key);
         return found
           ? refuse('INVALID_TRANSITION', 'This refund does not wait for staff.', { state: found.state })
           : refuse('NOT_FOUND', 'There is no such refund.');
       }
-      await this.acts.note(tx, {
-        accountId: actor.accountId,
-        action: 'settle-refund',
-        subject: paymentId,
-        reason,
-        before: { state: 'WAITING' },
-        after: { state: settled.state, by },
-      });
-      return accept({ paymentId, orderId: settled.rid, amount: moneyOf(settled), state: settled.state });
+      const ofShop = by === 'staff' ? await this.shopMoney.settle(tx, refund) : null;
+      if (by === 'staff' && !ofShop) await this.refunds.noteMadeByStaff(tx, key, actor.accountId);
+      const state = by === 'staff' ? ('DONE' as const) : refund.state;
+      const act = { accountId: actor.accountId, action: 'settle-refund', subject: paymentId, reason };
+      await this.acts.note(tx, { ...act, before: { state: 'WAITING' }, after: { state, by } });
+      return { view: { paymentId, orderId: refund.rid, amount: moneyOf(refund), state }, ofShop };
     });
+    if ('ok' in settled) return settled;
+    // After a crash at this point, the refund worker finds the refund in the shop's book.
+    if (settled.ofShop) await this.notices.handleRefund(outsideName, settled.ofShop.payment, settled.ofShop.refundId);
+    return accept(settled.view);
   }
 }

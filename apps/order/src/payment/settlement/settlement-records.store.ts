@@ -3,6 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { soldStatesSql, type OrderState } from '../../purchase/order/order.transitions.js';
 import type { MovedMoney, Span } from '../provider/payment-provider.js';
 import type { OurPayment } from './settlement.differences.js';
+import { moneySql, returnedInBookSql } from '../money/payment-money.js';
 
 /** A payment in our rows and in the provider's records; null where one side has none. */
 export interface Pair {
@@ -30,11 +31,8 @@ interface StagedRow extends OurRow {
 
 /** `orderId` is the order id that the provider has. Late money may pay a different order. */
 const ourColumns = `p.payment_id AS "paymentId", coalesce(p.opened_for, p.rid) AS "orderId", p.amount::float8 AS amount, p.currency, p.state, p.pays, o.state AS "orderState",
-  r.made, r.owed, r.outside`;
-const ourJoins = `JOIN orders o USING (sale_id, rid) JOIN LATERAL (
-    SELECT coalesce(sum(amount) FILTER (WHERE state = 'DONE' AND settled_by IS NULL), 0)::float8 AS made,
-      coalesce(sum(amount) FILTER (WHERE state = 'WAITING'), 0)::float8 AS owed, coalesce(sum(amount) FILTER (WHERE settled_by IS NOT NULL), 0)::float8 AS outside
-    FROM refund WHERE payment_id = p.payment_id) AS r ON true`;
+  ${returnedInBookSql} AS made, m.waiting AS owed, m."byStaff" AS outside`;
+const ourJoins = `JOIN orders o USING (sale_id, rid) JOIN ${moneySql}`;
 const pageSize = 500;
 
 /** Reads our payments together with the staged records of the provider, page by page, so that memory use stays constant. */

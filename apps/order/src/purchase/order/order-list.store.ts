@@ -110,7 +110,7 @@ export class OrderListStore {
   /**
    * What happened to these orders after they were paid or had ended. A late payment of a closed order can buy the units again, as a new
    * order; then each of the two names the other one. `refund` is the money that goes back: of an ended order everything, otherwise parts
-   * of it. If several payments are refunded, the newest counts. One statement, because the page of each paid order needs it.
+   * of it. Of an order that was paid, only its own payment counts; of others, the newest refund. One statement, because the page of each paid order needs it.
    */
   async later(orders: readonly OrderRow[]): Promise<Map<string, LaterNews>> {
     if (orders.length === 0) return new Map();
@@ -126,7 +126,7 @@ export class OrderListStore {
       values: [
         texts(orders.map((order) => order.saleId)),
         texts(orders.map((order) => order.rid)),
-        orders.map(isPaidOrder),
+        orders.map(({ paidAt }) => paidAt !== null),
       ],
     });
     const found = new Map<string, LaterNews>();

@@ -13,6 +13,8 @@ import { refundIdOf, type RefundKey } from '../../payment/refund/refund-id.js';
 import { countOrders } from './order.metrics.js';
 import type { OrderRow } from './order.row.js';
 import { holdsUnits, isBurned, isPaidBack, isSettled, publicState, type OrderState } from './order.transitions.js';
+import { moneyOfOrders } from '../../payment/money/order-money.js';
+import type { PaymentMoney } from '../../payment/money/payment-money.js';
 
 /**
  * The most orders in one message. A full batch of the arbiter still needs only a few messages, and no message comes
@@ -88,20 +90,15 @@ export class OrderAnnouncer {
   /**
    * Sends order.created, order.paid, order.fulfilled or order.closed, depending on the state. The other states have no
    * event.
-   * @param returnedBefore partial refunds of closed orders, in minor units, by order
    * @param more fields for all of these notices
    */
-  async tell(
-    tx: Transaction,
-    orders: readonly OrderRow[],
-    returnedBefore: ReadonlyMap<string, number> = new Map(),
-    more: Pick<OrderNotice, 'handedOver'> = {},
-  ): Promise<void> {
+  async tell(tx: Transaction, orders: readonly OrderRow[], more: Pick<OrderNotice, 'handedOver'> = {}): Promise<void> {
     const announced = orders.filter(({ state }) => Object.hasOwn(events, state));
     if (announced.length > 0) tx.afterCommit(() => countOrders(announced));
+    const money = await moneyOfOrders(tx, orders.filter(isRefunded));
     for (const [state, event] of Object.entries(events)) {
       const inState = orders.filter((order) => order.state === state);
-      const bodies = bodiesOf(inState, (order) => ({ ...notice(order, returnedBefore.get(order.rid)), ...more }));
+      const bodies = bodiesOf(inState, (order) => ({ ...notice(order, money.get(order.rid)), ...more }));
       await this.outbox.add(tx, event, bodies);
     }
   }
@@ -150,9 +147,16 @@ export class OrderAnnouncer {
   /**
    * Sends payment.returned: the buyers get money back that could not pay for these orders. All orders belong to one
    * sale.
+   * @param taken what each buyer has paid, by order
    */
-  async returned(tx: Transaction, saleId: string, orders: readonly OrderRow[]): Promise<void> {
-    await this.outbox.add(tx, 'payment.returned', bodiesOfSale(saleId, orders));
+  async returned(
+    tx: Transaction,
+    saleId: string,
+    orders: readonly OrderRow[],
+    taken: ReadonlyMap<string, number>,
+  ): Promise<void> {
+    const noticeOf = (order: OrderRow): OrderNotice => notice(order, { taken: taken.get(order.rid)!, parts: 0 });
+    await this.outbox.add(tx, 'payment.returned', bodiesOfSale(saleId, orders, noticeOf));
   }
 }
 
@@ -178,7 +182,11 @@ export function syncRow(order: OrderRow): SyncRow {
   };
 }
 
-function notice(order: OrderRow, returnedBefore?: number): OrderNotice {
+const isRefunded = ({ state, paidAt, amount }: OrderRow): boolean =>
+  state === 'CLOSED' && paidAt !== null && amount > 0;
+
+/** @param money of the payment that goes back */
+function notice(order: OrderRow, money?: Pick<PaymentMoney, 'taken' | 'parts'>): OrderNotice {
   return {
     rid: order.rid,
     accountId: order.accountId,
@@ -193,8 +201,9 @@ function notice(order: OrderRow, returnedBefore?: number): OrderNotice {
     number: order.number,
     ...(order.reference === null ? {} : { reference: order.reference }),
     ...(isPaidBack(order) ? { paidBack: true } : {}),
-    ...(order.state === 'CLOSED' && order.paidAt !== null && order.amount > 0 ? { refunded: true } : {}),
-    ...(returnedBefore ? { returnedBefore } : {}),
+    ...(isRefunded(order) ? { refunded: true } : {}),
+    ...(money && money.taken !== order.amount ? { taken: money.taken } : {}),
+    ...(money?.parts ? { returnedBefore: money.parts } : {}),
     ...(order.state === 'REFUNDING' ? { refunding: true } : {}),
     ...(order.paidAt === null ? {} : { paidAtMs: order.paidAt.getTime() }),
   };

@@ -50,7 +50,7 @@ export class CreateOrder {
     // these rows.
     const whole = existing.filter(({ order }) => order.missing === null);
     await this.sync(work, ordersOf(whole));
-    await this.announcer.tell(work.tx, ordersOf(existing), work.returnedBefore);
+    await this.announcer.tell(work.tx, ordersOf(existing));
   }
 
   /** Changes the orders to PAID. A later step informs the buyers, after their voucher codes are claimed. */

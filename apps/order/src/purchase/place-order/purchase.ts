@@ -21,8 +21,6 @@ export interface PurchaseWork {
   together?: OrderRow[];
   /** If present, the smaller allotments that belong to these orders are collected here. */
   allotments?: Allotment[];
-  /** The parts of the money that were returned before these orders end, in minor units, by order. */
-  returnedBefore?: ReadonlyMap<string, number>;
 }
 
 /** An order in the saga, and what the order has taken so far. An undo gives back exactly this. */

@@ -39,7 +39,7 @@ export class DescribeOrdersController {
         reservedAt: isoTime(order.reservedAt.getTime()),
         paidAt: order.paidAt && isoTime(order.paidAt.getTime()),
         refunding: order.state === 'REFUNDING',
-        payments: payments.get(order.rid) ?? [],
+        ...payments.get(order.rid)!,
         refunds: refunds.get(order.rid) ?? [],
       })),
       purged,

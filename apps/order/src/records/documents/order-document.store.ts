@@ -4,15 +4,22 @@ import {
   type OrderPaymentView,
   type OrderRefundDocumentView,
 } from '@floodgate/contracts';
-import { Database, isoTime, texts } from '@floodgate/platform';
+import { Database, isoTime, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { refundIdSql } from '../../payment/refund/refund-id.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
+import {
+  moneyColumns,
+  moneyLeft,
+  moneySql,
+  refundedSql,
+  type PaymentMoney,
+} from '../../payment/money/payment-money.js';
 
 export type SaleOfOrder = OrderDocumentView['sale'];
 
-const paymentsOfOrders = `unnest($1::text[], $2::text[]) AS w (sale_id, rid)
-  JOIN LATERAL (SELECT * FROM payment WHERE sale_id = w.sale_id AND rid = w.rid OFFSET 0) AS p ON true`;
+const paymentsOfOrders = `unnest($1::text[], $2::text[], $3::bigint[]) AS o (sale_id, rid, amount)
+  JOIN LATERAL (SELECT * FROM payment WHERE sale_id = o.sale_id AND rid = o.rid OFFSET 0) AS p ON true`;
 
 interface MoneyRow {
   rid: string;
@@ -22,7 +29,13 @@ interface MoneyRow {
   createdAt: Date;
 }
 type PaymentRow = MoneyRow &
-  Pick<OrderPaymentView, 'provider' | 'state'> & { updatedAt: Date; reference: string | null; paid: Money | null };
+  PaymentMoney &
+  Pick<OrderPaymentView, 'provider' | 'state' | 'pays'> & {
+    refunded: number;
+    updatedAt: Date;
+    reference: string | null;
+    paid: Money | null;
+  };
 type RefundRow = MoneyRow & Pick<OrderRefundDocumentView, 'paymentId' | 'items' | 'reason'> & { madeAt: Date | null };
 
 /** Reads the sales, payments and refunds of a batch of orders. */
@@ -39,24 +52,23 @@ export class OrderDocumentStore {
     return new Map(rows.map((sale) => [sale.id, sale]));
   }
 
-  /** By order, oldest first. */
-  async payments(orders: readonly OrderRow[]): Promise<Map<string, OrderPaymentView[]>> {
+  /** By order: its payments, oldest first, and its money, which is that of the payment that pays it. */
+  async payments(orders: readonly OrderRow[]): Promise<Map<string, Pick<OrderDocumentView, 'payments' | 'money'>>> {
     const rows = await this.database.query<PaymentRow>({
       name: 'document-payments',
-      text: `SELECT p.rid, p.payment_id AS id, p.provider, p.amount::float8 AS amount, p.currency, p.state, p.created_at AS "createdAt", p.updated_at AS "updatedAt", s.reference, s.paid
-        FROM ${paymentsOfOrders} LEFT JOIN outside_money s ON s.payment_id = p.payment_id ORDER BY p.created_at, p.payment_id`,
+      text: `SELECT p.rid, p.payment_id AS id, p.provider, p.amount::float8 AS amount, p.currency, p.state, p.pays, p.created_at AS "createdAt", p.updated_at AS "updatedAt",
+          s.reference, s.paid, ${moneyColumns}, ${refundedSql} AS refunded
+        FROM ${paymentsOfOrders} JOIN ${moneySql} LEFT JOIN outside_money s ON s.payment_id = p.payment_id ORDER BY p.created_at, p.payment_id`,
       values: keysOf(orders),
     });
-    return byOrder(rows, ({ id, provider, state, createdAt, updatedAt, reference, paid, ...row }) => ({
-      id,
-      provider,
-      amount: amountOf(row),
-      ...(reference === null ? {} : { reference }),
-      ...(paid === null ? {} : { paid }),
-      state,
-      createdAt: isoTime(createdAt.getTime()),
-      updatedAt: isoTime(updatedAt.getTime()),
-    }));
+    const groups = Map.groupBy(rows, ({ rid }) => rid);
+    return new Map(
+      orders.map(({ rid, currency }) => {
+        const own = groups.get(rid) ?? [];
+        const paying = own.find(({ pays }) => pays);
+        return [rid, { payments: own.map(paymentView), money: moneyView(paying ?? noMoney, currency) }];
+      }),
+    );
   }
 
   /** By order, oldest first. */
@@ -91,10 +103,36 @@ export class OrderDocumentStore {
   }
 }
 
+const paymentView = ({ id, provider, state, pays, reference, paid, ...row }: PaymentRow): OrderPaymentView => ({
+  id,
+  provider,
+  amount: amountOf(row),
+  ...(reference === null ? {} : { reference }),
+  ...(paid === null ? {} : { paid }),
+  state,
+  pays,
+  createdAt: isoTime(row.createdAt.getTime()),
+  updatedAt: isoTime(row.updatedAt.getTime()),
+});
+
+const noMoney = { taken: 0, returned: 0, waiting: 0, byStaff: 0, parts: 0, refunded: 0 };
+
+function moneyView(money: typeof noMoney, currency: string): OrderDocumentView['money'] {
+  const inCurrency = (amount: number): Money => ({ amount, currency });
+  return {
+    taken: inCurrency(money.taken),
+    returned: inCurrency(money.returned),
+    waiting: inCurrency(money.waiting),
+    left: inCurrency(moneyLeft(money)),
+    refunded: inCurrency(money.refunded),
+  };
+}
+
 const amountOf = ({ amount, currency }: Pick<MoneyRow, 'amount' | 'currency'>): Money => ({ amount, currency });
 const keysOf = (orders: readonly OrderRow[]): string[] => [
   texts(orders.map(({ saleId }) => saleId)),
   texts(orders.map(({ rid }) => rid)),
+  numbers(orders.map(({ amount }) => amount)),
 ];
 
 function byOrder<R extends MoneyRow, V>(rows: readonly R[], viewOf: (row: R) => V): Map<string, V[]> {

@@ -2,6 +2,7 @@ import type { View } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { saleColumns, type SaleCopy } from '../../sale/sale.store.js';
+import { moneySql } from '../../payment/money/payment-money.js';
 
 /** The counters of one item, summed over all lanes. `price` in minor units. */
 export interface ItemUnits {
@@ -33,8 +34,9 @@ const sources = {
   payments: `SELECT p.payment_id AS id, p.rid AS "orderId", p.provider, p.amount::float8 AS amount, p.currency, p.state, p.pays AS "isOrders",
       EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.state = 'WAITING')
         OR EXISTS (SELECT FROM reacquisition q WHERE q.payment_id = p.payment_id AND q.state = 'WAITING') AS "underWay",
-      CASE p.state WHEN 'CAPTURED' THEN (SELECT sum(amount)::float8 FROM refund r WHERE r.payment_id = p.payment_id AND r.state = 'DONE') END AS "refunded"
-    FROM payment p WHERE p.sale_id = $1 ORDER BY p.payment_id`,
+      CASE WHEN p.state = 'CAPTURED' AND m.returned > 0 THEN m.returned END AS "refunded",
+      CASE WHEN p.opened_for IS NOT NULL AND m.taken < p.amount THEN m.taken END AS "taken"
+    FROM payment p JOIN ${moneySql} WHERE p.sale_id = $1 ORDER BY p.payment_id`,
   line: `SELECT pseudonym AS account, in_draw AS "inDraw", number FROM line_place WHERE sale_id = $1 ORDER BY pseudonym`,
 } as const;
 export type ExportSource = keyof typeof sources;

@@ -139,11 +139,12 @@ function numbered({ account, inDraw, number }: ExportRow, draw: (Draw & { key: s
  * the sale's secret connects to the account.
  */
 function shown(
-  { accountId, missing, wishedAt, refunded, ...row }: ExportRow,
+  { accountId, missing, wishedAt, refunded, taken, ...row }: ExportRow,
   { ridSecret }: SalePolicy,
 ): Record<string, unknown> {
-  // Exports of earlier releases do not have this member, and a purge compares exports byte by byte.
-  if (accountId === undefined) return refunded ? { ...row, refunded } : row;
+  // Exports of earlier releases do not have these members, and a purge compares exports byte by byte.
+  if (accountId === undefined)
+    return { ...row, ...(refunded ? { refunded } : {}), ...(typeof taken === 'number' ? { taken } : {}) };
   return {
     ...row,
     ...(missing ? { missing } : {}),

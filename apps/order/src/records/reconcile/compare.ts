@@ -171,8 +171,9 @@ function compareBook(postgres: PostgresRecords, book: BookedPayment[], unexplain
       report(order.rid, `paid, and ${order.returned} refunded, the provider has refunded ${payment.refunded}`);
   }
   for (const { paymentId, orderId, captured, refunded } of book) {
+    const returned = refunded + (postgres.byStaff.get(paymentId) ?? 0);
     // Payments that are being refunded or reacquire units count as settling.
-    if (!standing.has(paymentId) && !postgres.underWay.has(paymentId) && captured > refunded)
+    if (!standing.has(paymentId) && !postgres.underWay.has(paymentId) && captured > returned)
       report(orderId, `the provider captured ${captured} and refunded ${refunded}, no order stands for it`);
   }
   return faults;

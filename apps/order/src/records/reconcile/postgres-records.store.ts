@@ -2,6 +2,7 @@ import { personSql } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { isBurnedSql, soldStatesSql, type OrderState } from '../../purchase/order/order.transitions.js';
+import { moneySql, payingPaymentSql, returnedInBookSql } from '../../payment/money/payment-money.js';
 
 /** One item over all lanes: the counters, and the same numbers calculated from the ledger and from the orders. */
 export interface ItemRecord {
@@ -32,6 +33,7 @@ export interface Contradiction {
 export interface PaidOrder {
   rid: string;
   state: OrderState;
+  /** The price, or late money that was more than the price. */
   amount: number;
   /** The payment in our rows that pays the order, or null; and the order id that the provider has for it. */
   paymentId: string | null;
@@ -58,6 +60,8 @@ export interface PostgresRecords {
   payments: { captured: number; refunded: number };
   /** Payments whose money is being refunded or moved to a new order, or was given back outside of the provider. */
   underWay: Set<string>;
+  /** What staff have returned without the provider, by payment. */
+  byStaff: Map<string, number>;
   settling: {
     outbox: number;
     closing: number;
@@ -184,13 +188,10 @@ export class PostgresRecordsStore {
   private async money(
     tx: Transaction,
     saleId: string,
-  ): Promise<Pick<PostgresRecords, 'paid' | 'payments' | 'underWay'>> {
+  ): Promise<Pick<PostgresRecords, 'paid' | 'payments' | 'underWay' | 'byStaff'>> {
     const paid = await tx.query<PaidOrder>(
-      `SELECT o.rid, o.state, o.amount, p.payment_id AS "paymentId", coalesce(p.opened_for, p.rid) AS "openedFor",
-         coalesce(r.returned, 0)::float8 AS returned, coalesce(r.owed, 0)::float8 AS owed FROM orders o
-         LEFT JOIN LATERAL (SELECT * FROM payment WHERE sale_id = o.sale_id AND rid = o.rid AND pays OFFSET 0) AS p ON true
-         LEFT JOIN (SELECT payment_id, sum(amount) FILTER (WHERE state = 'DONE' AND settled_by IS NULL) AS returned, sum(amount) FILTER (WHERE state = 'WAITING') AS owed
-           FROM refund WHERE sale_id = $1 GROUP BY payment_id) AS r ON r.payment_id = p.payment_id
+      `SELECT o.rid, o.state, greatest(o.amount, p.amount) AS amount, p.payment_id AS "paymentId", coalesce(p.opened_for, p.rid) AS "openedFor",
+         ${returnedInBookSql} AS returned, m.waiting AS owed FROM orders o LEFT JOIN ${payingPaymentSql} JOIN ${moneySql}
        WHERE o.sale_id = $1 AND o.state IN ${soldStatesSql} AND o.amount > 0`,
       [saleId],
     );
@@ -204,7 +205,17 @@ export class PostgresRecordsStore {
        UNION SELECT payment_id FROM reacquisition WHERE sale_id = $1 AND state = 'WAITING'`,
       [saleId],
     );
-    return { paid, payments: payments!, underWay: new Set(underWay.map(({ paymentId }) => paymentId)) };
+    const settled = await tx.query<{ paymentId: string; byStaff: number }>(
+      `SELECT p.payment_id AS "paymentId", m."byStaff" FROM payment p JOIN ${moneySql}
+       WHERE p.payment_id IN (SELECT payment_id FROM refund WHERE sale_id = $1 AND settled_by IS NOT NULL)`,
+      [saleId],
+    );
+    return {
+      paid,
+      payments: payments!,
+      underWay: new Set(underWay.map(({ paymentId }) => paymentId)),
+      byStaff: new Map(settled.map(({ paymentId, byStaff }) => [paymentId, byStaff])),
+    };
   }
 
   private async settling(tx: Transaction, saleId: string): Promise<PostgresRecords['settling']> {

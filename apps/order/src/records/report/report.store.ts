@@ -1,9 +1,12 @@
 import type { OrderCounts, ReportView } from '@floodgate/contracts';
 import { Database, isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { moneySql, payingPaymentSql, refundedSql } from '../../payment/money/payment-money.js';
 
 /** The report covers this many seconds. After them, a flash sale has only payments that time out. */
 const secondsMax = 600;
+
+type SaleMoney = Record<'taken' | 'returned' | 'waiting' | 'refunded', number>;
 
 /** The course of a sale, from its orders and ledger. */
 @Injectable()
@@ -12,9 +15,9 @@ export class ReportStore {
 
   /** `currency` is the sale's. */
   async read(saleId: string, currency: string): Promise<ReportView> {
-    const [counts, refunded, reasons, items, percentiles, seconds] = await Promise.all([
+    const [counts, money, reasons, items, percentiles, seconds] = await Promise.all([
       this.counts(saleId),
-      this.refunded(saleId),
+      this.money(saleId),
       this.reasons(saleId),
       this.soldOut(saleId),
       this.percentiles(saleId),
@@ -26,7 +29,12 @@ export class ReportStore {
       funnel: { ...funnel, ...reasons },
       soldOutAt: lastOf(items),
       amount: { amount, currency },
-      refunded: { amount: refunded, currency },
+      refunded: { amount: money.refunded, currency },
+      money: {
+        taken: { amount: money.taken, currency },
+        returned: { amount: money.returned, currency },
+        waiting: { amount: money.waiting, currency },
+      },
       percentiles,
       items,
       ...seconds,
@@ -44,14 +52,15 @@ export class ReportStore {
     return rows[0]!;
   }
 
-  /** What went back of the paid orders by partial refunds. */
-  private async refunded(saleId: string): Promise<number> {
-    const rows = await this.database.query<{ amount: number }>(
-      `SELECT coalesce(sum(r.amount), 0)::bigint AS amount FROM refund r JOIN payment p USING (payment_id)
-         JOIN orders o ON o.sale_id = p.sale_id AND o.rid = p.rid WHERE r.sale_id = $1 AND p.pays AND o.state IN ('PAID', 'FULFILLED')`,
+  /** The money of all orders that were ever paid. `refunded`: the partial refunds of those that are still paid. */
+  private async money(saleId: string): Promise<SaleMoney> {
+    const rows = await this.database.query<SaleMoney>(
+      `SELECT coalesce(sum(m.taken), 0)::bigint AS taken, coalesce(sum(m.returned), 0)::bigint AS returned, coalesce(sum(m.waiting), 0)::bigint AS waiting,
+         coalesce(sum(${refundedSql}) FILTER (WHERE o.state IN ('PAID', 'FULFILLED')), 0)::bigint AS refunded
+       FROM orders o JOIN ${payingPaymentSql} JOIN ${moneySql} WHERE o.sale_id = $1 AND o.paid_at IS NOT NULL`,
       [saleId],
     );
-    return rows[0]!.amount;
+    return rows[0]!;
   }
 
   private async reasons(saleId: string): Promise<Record<string, number>> {

@@ -1,6 +1,8 @@
 import type { Money } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { takenSql } from '../../money/payment-money.js';
+import type { OrderRef } from '../../payment.store.js';
 
 /** A payment that a shop took itself. Amounts in minor units of `currency`. */
 export interface OutsideMoney {
@@ -9,6 +11,7 @@ export interface OutsideMoney {
   /** The price of the order. */
   amount: number;
   currency: string;
+  /** The refunds that are made. Once all is back, it equals `amount`, whatever the buyer has really paid. */
   returned: number;
   /** The refunds that are made, as `providerRefundId` names them. */
   refunds: string[];
@@ -41,6 +44,17 @@ export class OutsideMoneyStore {
     return row ?? null;
   }
 
+  /** The payment of this order that has the shop's reference. Late money keeps its id when it moves to a new order. */
+  async idOf(tx: Transaction, { saleId, rid }: OrderRef, reference: string): Promise<string | null> {
+    const [row] = await tx.query<{ paymentId: string }>({
+      name: 'outside-money-id',
+      text: `SELECT p.payment_id AS "paymentId" FROM payment p WHERE p.sale_id = $1 AND p.rid = $2
+        AND (SELECT reference FROM outside_money WHERE payment_id = p.payment_id) = $3 ORDER BY p.pays DESC LIMIT 1`,
+      values: [saleId, rid, reference],
+    });
+    return row?.paymentId ?? null;
+  }
+
   /**
    * Adds payments to this book and to our payments, before their captures are handled. If this process dies in between, the poller asks
    * about them.
@@ -71,7 +85,8 @@ export class OutsideMoneyStore {
   ): Promise<boolean> {
     const rows = await tx.query({
       name: 'outside-money-returned',
-      text: `UPDATE outside_money SET returned = least(amount, returned + coalesce($3::bigint, amount)), refunds = refunds || $2::text[], returned_at = clock_timestamp()
+      text: `UPDATE outside_money SET refunds = refunds || $2::text[], returned_at = clock_timestamp(),
+          returned = CASE WHEN returned + $3::bigint < least(amount, (SELECT ${takenSql} FROM payment p WHERE p.payment_id = $1)) THEN returned + $3 ELSE amount END
         WHERE payment_id = $1 AND returned < amount AND NOT refunds && $2::text[] RETURNING payment_id`,
       values: [paymentId, refund ? [refund.id] : [], refund?.amount ?? null],
     });

@@ -23,7 +23,9 @@ import { RefundWorker } from '../../refund/refund.worker.js';
 import type { ProviderNotice } from '../payment-provider.js';
 import { OutsideMoneyStore } from './outside-money.store.js';
 import { OutsideProvider } from './outside.provider.js';
-import { ShopMoney } from './shop-money.js';
+import { shopPaymentId, ShopMoney } from './shop-money.js';
+import { PaymentStore } from '../../payment.store.js';
+import { Arbiter } from '../../../purchase/place-order/arbiter.js';
 
 const merchant = { accountId: 'm-1', roles: ['merchant'] };
 
@@ -257,6 +259,81 @@ describe('a refund that only the shop can make', () => {
     expect((await refundsOf(placed)).map(({ state }) => state)).toEqual(['WAITING', 'DONE']);
     expect(await report(placed, { state: 'refunded', refundId: 'shop-x' })).toMatchObject({ code: 'INVALID_REQUEST' });
     expect(await reported(placed, { state: 'refunded' })).toMatchObject({ state: 'RELEASED', refunds: [] });
+  });
+
+  const inEuros = (amount: number) => ({ amount, currency });
+  const documentOf = async ({ rid }: Placed) =>
+    (await at.service.client.ask('describe-orders', { rids: [rid], actor: null })).orders[0]!;
+  const settle = (refundId: string) =>
+    at.service.client.ask('settle-refund', {
+      actor: { accountId: 'o-1', roles: ['operator'] },
+      paymentId: refundId,
+      by: 'staff',
+      reason: 'in cash',
+    });
+
+  it.each([0, price - 100, price + 100])('returns what the buyer really paid: %i', async (taken) => {
+    const placed = await at.order(sale);
+    returned.push(placed);
+    await reported(placed, { paid: inEuros(taken) });
+    expect(await refundOrder(placed, { amount: inEuros(taken + 1) })).toMatchObject({ code: 'INVALID_TRANSITION' });
+    expect(await refundOrder(placed, { units: 'sell' })).toMatchObject({
+      value: { refund: { amount: inEuros(taken) } },
+    });
+    await work();
+    const { refunds } = await reported(placed);
+    expect(refunds).toMatchObject([{ amount: inEuros(taken) }]);
+    expect(await reported(placed, { state: 'refunded', refundId: refunds[0]!.id })).toMatchObject({
+      state: 'RELEASED',
+    });
+    expect(await documentOf(placed)).toMatchObject({
+      refund: { amount: inEuros(taken) },
+      money: { taken: inEuros(taken), returned: inEuros(taken), waiting: inEuros(0), left: inEuros(0) },
+    });
+  });
+
+  it('counts once if staff settle it and the shop reports it later', async () => {
+    const placed = await at.order(sale);
+    returned.push(placed);
+    await reported(placed);
+    await refundOrder(placed, { amount: inEuros(100) });
+    await work();
+    const refundId = (await reported(placed)).refunds[0]!.id;
+    expect(await settle(refundId)).toMatchObject({ value: { state: 'DONE' } });
+    await reported(placed, { state: 'refunded', refundId });
+    expect(await refundsOf(placed)).toEqual([{ state: 'DONE', amount: 100, isPart: true }]);
+  });
+
+  it('of a second payment is no refund of the order, also if staff settle it', async () => {
+    const placed = await at.order(sale);
+    returned.push(placed);
+    await reported(placed);
+    const { refunds } = await reported(placed, { reference: 'till-8' });
+    await work();
+    await settle(refunds[0]!.id);
+    expect(await documentOf(placed)).toMatchObject({
+      payments: [
+        { pays: true, state: 'CAPTURED' },
+        { pays: false, state: 'REFUNDED' },
+      ],
+      money: { taken: inEuros(price), returned: inEuros(0), left: inEuros(price), refunded: inEuros(0) },
+    });
+  });
+
+  it('is reported for the new order, if late money has moved there', async () => {
+    const [old, renewed] = [await orderAt('CLOSED payment-timeout'), await at.order(sale)];
+    const paymentId = shopPaymentId(old.rid, 'till-7');
+    const money = { paymentId, saleId: old.saleId, orderId: old.rid, amount: price, currency, paid: null };
+    await at.database.transaction(async (tx) => {
+      await at.service
+        .get(OutsideMoneyStore)
+        .addAll(tx, [{ ...money, reference: 'till-7', reportedBy: 'm-1' }], 'CLOSED');
+      await tx.query(`UPDATE payment SET state = 'CAPTURED' WHERE payment_id = $1`, [paymentId]);
+      await at.service.get(PaymentStore).takeOver(tx, paymentId, { ...inEuros(price), rid: renewed.rid });
+      await at.service.get(Arbiter).markPaid(tx, renewed.saleId, [renewed.rid]);
+    });
+    expect(await reported(old)).toMatchObject({ orderId: renewed.rid, replaces: old.rid, state: 'PAID' });
+    expect(await report(renewed, { state: 'refunded' })).toMatchObject({ value: { paymentId, state: 'RELEASED' } });
   });
 
   it('leaves the book and our records equal', async () => {

@@ -14,8 +14,8 @@ import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../../audit-log/admin-acts.js';
 import type { OrderRow } from '../../../purchase/order/order.row.js';
 import { publicState } from '../../../purchase/order/order.transitions.js';
-import { providerRefundId, refundIdSql, refundKeyOf } from '../../refund/refund-id.js';
-import { RefundStore } from '../../refund/refund.store.js';
+import { providerRefundId, refundIdOf, refundIdSql, refundKeyOf } from '../../refund/refund-id.js';
+import { RefundStore, type RefundRow } from '../../refund/refund.store.js';
 import { ReplacedPaymentStore } from '../../replace/replaced-payment.store.js';
 import type { ProviderPayment } from '../payment-provider.js';
 import { OutsideMoneyStore } from './outside-money.store.js';
@@ -42,7 +42,8 @@ export class ShopMoney {
 
   /** Repeated reports change nothing. Refusals: INVALID_REQUEST, NOT_FOUND, INVALID_TRANSITION. */
   async record(tx: Transaction, actor: Actor, order: OrderRow, report: Report): Promise<Recorded | Refusal> {
-    const paymentId = shopPaymentId(order.rid, report.reference);
+    const { reference } = report;
+    const paymentId = (await this.records.idOf(tx, order, reference)) ?? shopPaymentId(order.rid, reference);
     const refusal =
       report.state === 'captured'
         ? await this.taken(tx, actor, order, { ...report, paymentId })
@@ -52,19 +53,35 @@ export class ShopMoney {
     return { payment, ...(report.refundId ? { refundId: atProvider(report.refundId) } : {}) };
   }
 
-  /** The order and its money after a report was handled. */
+  /**
+   * Books a refund that staff have settled for the shop. It is then the same refund as one that the shop reports, so a later report
+   * changes nothing. Null: the shop did not take this payment.
+   */
+  async settle(tx: Transaction, refund: RefundRow): Promise<Required<Recorded> | null> {
+    const { paymentId, amount } = refund;
+    const refundId = atProvider(refundIdOf(refund));
+    await this.records.noteReturned(tx, paymentId, { id: refundId, amount });
+    const money = await this.records.find(paymentId, tx);
+    return money && { payment: paymentOf(money), refundId };
+  }
+
+  /** The money after a report was handled, and its order. This is the new order, if late money has bought the units again. */
   async view({ rid }: OrderRow, paymentId: string): Promise<View.ReportedMoneyView> {
     const [row] = await this.database.query<
-      Pick<OrderRow, 'state' | 'payBy'> & { money: 'CAPTURED' | 'REFUNDED'; refunds: { id: string; amount: Money }[] }
+      Pick<OrderRow, 'rid' | 'state' | 'payBy'> & {
+        money: 'CAPTURED' | 'REFUNDED';
+        refunds: { id: string; amount: Money }[];
+      }
     >(
-      `SELECT o.state, o.pay_by AS "payBy", p.state AS money, coalesce((
+      `SELECT o.rid, o.state, o.pay_by AS "payBy", p.state AS money, coalesce((
           SELECT json_agg(json_build_object('id', ${refundIdSql}, 'amount', json_build_object('amount', r.amount, 'currency', r.currency)) ORDER BY r.created_at)
           FROM refund r JOIN payment q USING (payment_id) WHERE q.sale_id = p.sale_id AND q.rid = p.rid AND q.provider = '${outsideName}' AND r.state = 'WAITING'), '[]') AS refunds
        FROM payment p JOIN orders o USING (sale_id, rid) WHERE p.payment_id = $1`,
       [paymentId],
     );
-    const { state, payBy, money, refunds } = row!;
-    return { orderId: rid, paymentId, state: publicState(state, payBy), money, refunds };
+    const { rid: orderId, state, payBy, money, refunds } = row!;
+    const replaces = orderId === rid ? {} : { replaces: rid };
+    return { orderId, paymentId, state: publicState(state, payBy), money, refunds, ...replaces };
   }
 
   private async taken(
@@ -98,15 +115,14 @@ export class ShopMoney {
     { rid, state, currency }: OrderRow,
     { paymentId, reference, refundId }: Report & { paymentId: string },
   ): Promise<Refusal | null> {
-    const money = await this.records.find(paymentId, tx);
-    if (!money) return refuse('NOT_FOUND', `No payment of this order has the reference ${reference}.`);
+    if (!(await this.records.find(paymentId, tx)))
+      return refuse('NOT_FOUND', `No payment of this order has the reference ${reference}.`);
     const refund = refundId ? await this.refunds.find(tx, refundKeyOf(refundId)) : null;
     if (refundId && refund?.paymentId !== paymentId)
       return refuseField('/refundId', 'is no refund of this payment', 'There is no such refund of this payment.');
     const part = refund && { id: atProvider(refundId!), amount: refund.amount };
     if (!(await this.records.noteReturned(tx, paymentId, part))) return null;
-    const amount = moneyText({ amount: part?.amount ?? money.amount - money.returned, currency });
-    const after = { payment: paymentId, returned: amount };
+    const after = { payment: paymentId, returned: part ? moneyText({ amount: part.amount, currency }) : 'all' };
     await this.acts.note(tx, { ...actOf(accountId, rid), action: 'report-refund', before: { state }, after });
     return null;
   }

@@ -1,0 +1,36 @@
+import { expect, it } from '@jest/globals';
+import type { OrderDocumentView } from '@floodgate/contracts';
+import { columnNames, rowsOf } from './order-rows.js';
+
+const eur = (amount: number) => ({ amount, currency: 'EUR' });
+const cell = (digits: string) => ({ digits, decimals: 2 });
+
+it('names the account, the payment and each refund of an order, and keeps a second payment out of its sums', () => {
+  const item = { itemId: 'S-1', skuId: 'mug', title: 'Mug', quantity: 1, price: eur(500) };
+  const order = {
+    ...{ id: 'S.1', accountId: 'ann', sale: { title: 'Mugs' }, state: 'PAID', paidAt: null, amount: eur(1_000) },
+    items: [item, { ...item, itemId: 'S-2' }],
+    lines: [],
+    payments: [
+      { id: 'declined', provider: 'stripe', state: 'DECLINED', pays: false },
+      { id: 'first', provider: 'stripe', state: 'CAPTURED', pays: true },
+      { id: 'second', provider: 'outside', state: 'REFUNDED', pays: false },
+    ],
+    money: { taken: eur(1_000), returned: eur(300), waiting: eur(50), refunded: eur(350) },
+    refunds: [
+      { paymentId: 'second', amount: eur(1_000), madeAt: '2026-11-30T08:00:00.000Z' },
+      { paymentId: 'first', amount: eur(300), madeAt: '2026-12-01T09:30:15.250Z' },
+      { paymentId: 'first', amount: eur(50), madeAt: null },
+    ],
+  } as unknown as OrderDocumentView;
+  const rows = rowsOf(order).map((row) => Object.fromEntries(columnNames.map((name, at) => [name, row[at]])));
+  const named = { account: 'ann', provider: 'stripe', payment: 'first' };
+  expect(rows).toMatchObject([
+    {
+      ...named,
+      ...{ taken: cell('10.00'), returned: cell('3.00'), waiting: cell('0.50'), refunded: cell('3.50') },
+      ...{ refunds: '3.00; 0.50', 'refunded at (UTC)': '2026-12-01 09:30:15; waiting', 'other payments': 'second' },
+    },
+    { ...named, taken: null, refunded: null, refunds: null },
+  ]);
+});
