@@ -7,6 +7,7 @@ import { fileOf, packages } from './rolldown.packages.config.mjs';
 const app = process.env.APP;
 if (!app) throw new Error('set APP to the name of an app, or use: npm run build');
 const root = app === 'tools' ? 'tools/commands' : `apps/${app}`;
+const dir = process.env.BUILD_DIR ?? `dist/${app}`;
 const bundled = /^(@floodgate\/|@oxc-project\/runtime|\0)/;
 
 /**
@@ -16,19 +17,18 @@ const bundled = /^(@floodgate\/|@oxc-project\/runtime|\0)/;
 const copyAssets = {
   name: 'copy-assets',
   writeBundle() {
-    mkdirSync(`dist/${app}`, { recursive: true });
-    for (const file of globSync(`${root}/src/**/*.{lua,sql,html}`))
-      cpSync(file, path.join('dist', app, path.basename(file)));
+    mkdirSync(dir, { recursive: true });
+    for (const file of globSync(`${root}/src/**/*.{lua,sql,html}`)) cpSync(file, path.join(dir, path.basename(file)));
     for (const file of globSync(`${root}/src/**/*.yaml`))
       writeFileSync(
-        path.join('dist', app, `${path.basename(file, '.yaml')}.json`),
+        path.join(dir, `${path.basename(file, '.yaml')}.json`),
         JSON.stringify(parse(readFileSync(file, 'utf8'))),
       );
     for (const file of globSync(`${root}/src/**/*.worker.ts`)) {
       const source = readFileSync(file, 'utf8');
       if (source.includes('node:worker_threads'))
         writeFileSync(
-          path.join('dist', app, `${path.basename(file, '.ts')}.js`),
+          path.join(dir, `${path.basename(file, '.ts')}.js`),
           stripTypeScriptTypes(source).replaceAll(/(?<= from ')[^'.][^']*/g, placeOf),
         );
     }
@@ -52,7 +52,7 @@ export default {
   treeshake: { moduleSideEffects: (id, isExternal) => !isExternal || id === 'reflect-metadata' },
   plugins: [copyAssets],
   output: {
-    dir: `dist/${app}`,
+    dir,
     paths: placeOf,
     format: 'esm',
     sourcemap: true,

@@ -95,7 +95,7 @@ export default {
   plugins: [entries, licences],
   onLog: () => undefined, // Ignores warnings about optional drivers and transports that are not installed.
   output: {
-    dir: 'dist/packages',
+    dir: process.env.BUILD_DIR ?? 'dist/packages',
     cleanDir: true,
     format: 'esm',
     strictExecutionOrder: true, // Nest's decorators need reflect-metadata before they run.

@@ -28,22 +28,6 @@ export function lacks(lockfile, installed) {
   return null;
 }
 
-/** The projects that the npm packages contain. */
-const packaged = [
-  'cli',
-  'client',
-  'console',
-  'fulfilment',
-  'gateway',
-  'notification',
-  'order',
-  'promotion',
-  'sandbox-payment',
-  'seckill',
-  'storefront',
-  'tools',
-];
-
 /**
  * The folder for the platform's data: in a clone `.floodgate`, otherwise one of the user's own, because npm deletes `node_modules`.
  */
@@ -58,8 +42,7 @@ export function dataFolder({ root, isClone, home, env }) {
  */
 export function projectsToBuild(command, args) {
   if (command === 'package' && args[0] === 'client') return ['client'];
-  if (command === 'package' || command === 'prepare') return packaged;
-  if (['start', 'up', 'drills', 'chaos', 'bench'].includes(command)) return 'all';
+  if (['start', 'up', 'drills', 'chaos', 'bench', 'build', 'package', 'prepare'].includes(command)) return 'all';
   if (command === 'test' && (args.length === 0 || !args.every((arg) => /(?:\.|int-)spec/.test(arg)))) return 'all';
   return ['tools'];
 }

@@ -7,6 +7,7 @@ import { homedir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { build, isBuilt, withLock } from './bootstrap-build.mjs';
 import { dataFolder, lacks, launchersOf, projectsToBuild, supportsTools } from './bootstrap-rules.mjs';
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
@@ -31,6 +32,7 @@ const commands = [
   'model',
   'chaos',
   'bench',
+  'build',
   'package',
   'prepare',
 ];
@@ -89,19 +91,16 @@ async function main() {
     throw new Impossible(`there is no command "${command}": choose one of ${known.join(', ')}`);
   if (command === 'package' && args.some((arg, index) => index > 0 || arg !== 'client'))
     throw new Impossible(`package takes no argument, or "client", not "${args.join(' ')}"`);
-  // If the project is installed from a git address, npm has installed the packages before it runs `prepare`.
-  const isInstalled = command === 'prepare' && existsSync(inRoot('node_modules', 'nx'));
-  if (isClone && !isInstalled) await installPackages();
-  const node = pinnedNode();
-  if (isClone) await build(node);
-  if (command === 'prepare') return 0; // After this, npm itself packs the project from its git address.
+  if (command === 'build' && args.length > 0) throw new Impossible(`build takes no argument, not "${args.join(' ')}"`);
+  if (isClone) await installAndBuild();
+  if (command === 'build' || command === 'prepare') return 0; // After `prepare`, npm itself packs the project from its git address.
   if (command === 'package') {
     const { stagePackage } = await import('./npm-package.mjs'); // Only clones have it.
     const destination = `--pack-destination=${process.env.INIT_CWD ?? process.cwd()}`;
     const folders = args[0] === 'client' ? ['./libs/client'] : [stagePackage(root), './libs/client'];
     return await runNpm(['pack', ...folders, '--ignore-scripts', '--loglevel=error', destination]);
   }
-  return await run(node, [inRoot('dist', 'tools', 'main.js'), command, ...args], {
+  return await run(pinnedNode(), [inRoot('dist', 'tools', 'main.js'), command, ...args], {
     stdio: 'inherit',
     deathSignal: 'TERM',
     env: {
@@ -112,8 +111,33 @@ async function main() {
   });
 }
 
+/** Does nothing, and writes nothing, if packages and sources are unchanged. */
+async function installAndBuild() {
+  const projects = projectsToBuild(command, args);
+  if (!reasonToInstall() && isBuilt(root, projects)) return;
+  let hasWaited = false;
+  const onWait = (pid) => {
+    if (interrupted) throw new Impossible('interrupted while waiting for another build');
+    if (!hasWaited) console.log(`waiting for another command (process ${pid}), which installs or builds`);
+    hasWaited = true;
+  };
+  await withLock(root, { startOf: (pid) => processOf(pid)?.startedAt, onWait }, async () => {
+    await installPackages();
+    if (isBuilt(root, projects)) return;
+    const startedAt = Date.now();
+    await build(root, projects, () => runNx(projects));
+    console.log(`built in ${((Date.now() - startedAt) / 1000).toFixed(1)} s`);
+  });
+}
+
+function reasonToInstall() {
+  // If the project is installed from a git address, npm has installed the packages before it runs `prepare`.
+  if (command === 'prepare' && existsSync(inRoot('node_modules', 'nx'))) return null;
+  return lacks(readJson(inRoot('package-lock.json')), readJson(inRoot('node_modules', '.package-lock.json')));
+}
+
 async function installPackages() {
-  const reason = lacks(readJson(inRoot('package-lock.json')), readJson(inRoot('node_modules', '.package-lock.json')));
+  const reason = reasonToInstall();
   if (!reason) return;
   console.log(`installing packages with npm ci (${reason})`);
   isInstalling = true;
@@ -173,13 +197,12 @@ function pinnedNode() {
   );
 }
 
-async function build(node) {
-  const projects = projectsToBuild(command, args);
-  const startedAt = Date.now();
+async function runNx(projects) {
   const nx = inRoot('node_modules', 'nx', readJson(inRoot('node_modules', 'nx', 'package.json')).bin.nx);
   const selection = projects === 'all' ? [] : ['--projects', projects.join(',')];
   const chunks = [];
-  const code = await run(node, [nx, 'run-many', '--target', 'build', '--outputStyle', 'static', ...selection], {
+  const task = ['run-many', '--target', 'build', '--configuration', 'staged', '--outputStyle', 'static'];
+  const code = await run(pinnedNode(), [nx, ...task, ...selection], {
     stdio: ['ignore', 'pipe', 'pipe'],
     deathSignal: 'TERM',
     onOutput: (chunk) => chunks.push(chunk),
@@ -197,7 +220,6 @@ async function build(node) {
     if (!interrupted) console.error(output);
     throw new Impossible(interrupted ? 'interrupted while building' : `the build failed (exit ${code})${fullDisk()}`);
   }
-  console.log(`built in ${((Date.now() - startedAt) / 1000).toFixed(1)} s`);
 }
 
 /** Runs a program that ends together with this process, even if this process is killed. Resolves with its exit code. */

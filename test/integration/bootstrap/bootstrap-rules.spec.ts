@@ -94,7 +94,7 @@ describe('the projects that a command builds first', () => {
     ['test', ['tools/commands/src'], 'all'],
     ['test', ['fence.int-spec', 'codec.spec'], ['tools']],
     ['down', [], ['tools']],
-    ['package', [], expect.arrayContaining(['cli', 'client', 'order', 'tools'])],
+    ['package', [], 'all'],
     ['package', ['client'], ['client']],
     ['audit', ['sale'], ['tools']],
   ])('%s %j: %j', (command, args, projects) => {

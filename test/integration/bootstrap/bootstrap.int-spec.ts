@@ -23,7 +23,7 @@ beforeEach(() => {
   parent = mkdtempSync(path.join(tmpdir(), 'floodgate-bootstrap-'));
   mkdirSync(inside('clone', 'tools'), { recursive: true });
   mkdirSync(inside('elsewhere'));
-  for (const name of ['bootstrap.mjs', 'bootstrap-rules.mjs'])
+  for (const name of ['bootstrap.mjs', 'bootstrap-build.mjs', 'bootstrap-rules.mjs'])
     cpSync(path.join(tools, name), inside('clone', 'tools', name));
   writeFileSync(inside('clone', 'package-lock.json'), '{"packages": {"node_modules/a": {"version": "1.0.0"}}}');
   writeFileSync(inside('npm.js'), npm);

@@ -49,6 +49,7 @@ export class FakeClone {
       'package-lock.json',
       'nx.json',
       'tools/bootstrap.mjs',
+      'tools/bootstrap-build.mjs',
       'tools/bootstrap-rules.mjs',
       'dist/tools',
       'scenarios',
