@@ -25,6 +25,7 @@ const others = await Promise.all(
     'redis',
     'rehearsal',
     'sale',
+    'start',
     'wish',
   ].map(
     async (name) => ((await import(`./${name}.mutants.ts`)) as Record<string, readonly Mutant[]>)[`${name}Mutants`]!,

@@ -72,6 +72,7 @@ export function postgresServer(options: PostgresOptions): ServerSpec {
       };
     },
     isReady: async () => (await greets(port, sslRequest, /^[NS]/)) && (await ensureDatabase(options)),
+    ports: [port],
     readyWithinMs: 60_000,
     stopSignal: 'SIGINT', // The "fast" shutdown: it ends sessions and writes a checkpoint.
     stopWithinMs: 15_000,

@@ -4,6 +4,7 @@ import path from 'node:path';
 import type { ToolsConfig } from '../config.js';
 import { searchPath } from '../process/find-binary.js';
 import { requireDiskSpace } from '../process/disk.js';
+import { retryTakenPorts } from '../process/free-port.js';
 import { KeptPorts } from '../process/kept-ports.js';
 import { SupervisedProcess, type ProcessEvent, type ServerSpec } from '../process/supervised-process.js';
 import { dataVersion, postgresAccount, postgresDataDir } from './postgres-data-dir.js';
@@ -42,7 +43,7 @@ const account = 'floodgate';
 
 /** The Redis, RabbitMQ and Postgres of one platform: private child processes, or servers that run elsewhere. */
 export class PrivateInfra {
-  private readonly servers: SupervisedProcess[] = [];
+  private servers: SupervisedProcess[] = [];
   private retired = false;
   private broker: RabbitmqOptions | null = null;
   private readonly found: Partial<Record<ServerName, string>> = {};
@@ -108,7 +109,7 @@ export class PrivateInfra {
       rabbitmq: () => this.startRabbitmq(programs as ServerPrograms),
       postgres: () => this.startPostgres(programs as ServerPrograms),
     };
-    await Promise.all(needed.map((name) => starts[name]()));
+    await Promise.all(needed.map((name) => retryTakenPorts(starts[name], () => this.discard(name))));
     note(`${needed.join(', ')} ready in ${((Date.now() - startedAt) / 1000).toFixed(1)} s`);
   }
 
@@ -192,6 +193,13 @@ export class PrivateInfra {
     };
     this.found.postgres = postgresUrl(options);
     await this.run(postgresServer(options));
+  }
+
+  /** Stops and forgets a server whose start has failed. */
+  private async discard(name: ServerName): Promise<void> {
+    const failed = this.servers.filter(({ spec }) => (spec.name === 'epmd' ? 'rabbitmq' : spec.name) === name);
+    for (const server of failed.toReversed()) await server.stop();
+    this.servers = this.servers.filter((server) => !failed.includes(server));
   }
 
   private async run(spec: ServerSpec): Promise<void> {

@@ -57,6 +57,7 @@ export function epmdServer(options: RabbitmqOptions): ServerSpec {
         logFile: path.join(logDir, 'epmd.log'),
       }),
     isReady: () => greets(epmdPort, epmdNames, /[\s\S]/),
+    ports: [epmdPort],
     readyWithinMs: 20_000,
     stopSignal: 'SIGKILL', // It has no data, and ignores SIGTERM while nodes are registered.
     stopWithinMs: 1_000,
@@ -87,6 +88,7 @@ export function rabbitmqServer(options: RabbitmqOptions): ServerSpec {
       };
     },
     isReady: () => greets(port, amqpHeader, /version/),
+    ports: [port, options.distributionPort, ...Object.values(options.pages ?? {})],
     readyWithinMs: 120_000,
     stopSignal: 'SIGTERM',
     stopWithinMs: 20_000,

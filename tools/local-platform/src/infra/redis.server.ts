@@ -46,6 +46,7 @@ export function redisServer({ binary, port, password, dataDir, logFile, env }: R
       return Promise.resolve({ command: binary, args: [path.basename(config)], env, cwd: dataDir, logFile });
     },
     isReady: () => greets(port, `AUTH ${password}\r\nPING\r\n`, /PONG/),
+    ports: [port],
     readyWithinMs: 60_000,
     stopSignal: 'SIGTERM',
     stopWithinMs: 10_000,

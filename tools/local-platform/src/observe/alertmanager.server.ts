@@ -42,6 +42,7 @@ export function alertmanagerServer(options: AlertmanagerOptions): ServerSpec {
     isReady: async () =>
       (await fetch(`http://127.0.0.1:${port}/-/ready`, { signal: AbortSignal.timeout(2_000) }).catch(() => null))
         ?.status === 200,
+    ports: [port],
     readyWithinMs: 60_000,
     stopSignal: 'SIGTERM',
     stopWithinMs: 10_000,

@@ -2,7 +2,7 @@ import path from 'node:path';
 
 import { loadToolsConfig, repositoryRoot } from '../config.js';
 import { searchPath } from '../process/find-binary.js';
-import { freePort } from '../process/free-port.js';
+import { freePort, retryTakenPorts } from '../process/free-port.js';
 import { SupervisedProcess } from '../process/supervised-process.js';
 import type { RunFile } from '../supervisor/run-file.js';
 import { loadSecrets } from '../infra/secrets.js';
@@ -33,7 +33,11 @@ export class Observer {
   ) {}
 
   /** Starts both and waits until they are ready. Throws if it is missing and cannot be installed. */
-  static async start(run: RunFile, options: ObserverOptions): Promise<Observer> {
+  static start(run: RunFile, options: ObserverOptions): Promise<Observer> {
+    return retryTakenPorts(() => Observer.startOnce(run, options));
+  }
+
+  private static async startOnce(run: RunFile, options: ObserverOptions): Promise<Observer> {
     const { stateDir, logDir, note } = options;
     const config = loadToolsConfig();
     const { prometheus, alertmanager } = await providePrometheus(config, logDir, note);

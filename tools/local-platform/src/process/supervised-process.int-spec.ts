@@ -66,12 +66,22 @@ describe('a supervised process', () => {
     );
   });
 
-  it('fails if it does not get ready in time; the error contains the end of its log', async () => {
+  it('fails if its start makes no progress; the error names what was awaited, and contains the end of its log', async () => {
     const { supervised } = await server(`console.log('waiting for ever')`, {
       isReady: () => Promise.resolve(false),
-      readyWithinMs: 1_500,
+      waitsFor: () => 'its database',
+      readyWithinMs: 900,
     });
-    await expect(supervised.start()).rejects.toThrow(/not ready within 1.5 s[\s\S]*waiting for ever/);
+    await expect(supervised.start()).rejects.toThrow(
+      /fixture made no progress for 0.9 s while the start waited for its database[\s\S]*waiting for ever/,
+    );
+  });
+
+  it('may start for longer than its limit while it works', async () => {
+    const working = 'for (const until = Date.now() + 2500; Date.now() < until; );';
+    const { supervised, events } = await server(working, { readyWithinMs: 900 });
+    await supervised.start();
+    expect(events).toEqual(['started']);
   });
 
   it('is killed after a time limit if it ignores SIGTERM', async () => {

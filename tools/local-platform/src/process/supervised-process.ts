@@ -1,10 +1,13 @@
 import type { ChildProcess } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 
 import { diskProblem } from './disk.js';
+import { isFree, PortTakenError } from './free-port.js';
 import { spawnOwned, type ProcessSpec } from './owned-process.js';
+import { activityOf, hasForeignListener } from './process-tree.js';
+import { StartProgress, type StartSample } from './start-progress.js';
 
 /** Describes to the supervisor how to start a server, check it, and stop it. */
 export interface ServerSpec {
@@ -12,7 +15,14 @@ export interface ServerSpec {
   /** Called before every start and restart. Prepares what the server needs, such as files. */
   readonly launch: () => Promise<ProcessSpec>;
   readonly isReady: () => Promise<boolean>;
+  /** How long a start may be without progress; see {@link StartProgress}. */
   readonly readyWithinMs: number;
+  /** The ports that it listens on. If another program has one of them, the first start fails with a {@link PortTakenError}. */
+  readonly ports?: readonly number[];
+  /** What is missing while it is not ready, for the error; default: an answer on its first port. */
+  readonly waitsFor?: () => string;
+  /** Other processes whose work counts as its progress, such as the database that runs its migration. */
+  readonly helpers?: () => readonly number[];
   readonly stopSignal: NodeJS.Signals;
   /** If it has not stopped after this time, it gets a SIGKILL. */
   readonly stopWithinMs: number;
@@ -23,7 +33,9 @@ export interface ServerSpec {
 /** Events of a supervised process, for the log and for run.json. */
 export type ProcessEvent = 'started' | 'died' | 'restarted' | 'killed';
 
-const readyPollMs = 40;
+/** The pauses between probes grow with the wait, because probes take the CPU from a slow start. */
+const pollMs = (waitedMs: number): number => Math.min(Math.max(40, waitedMs / 20), 250);
+const sampleEveryMs = 1_000;
 /** The first restart is immediate. If a process dies repeatedly within 10 s, the back-off grows. */
 const backoffFirstMs = 100;
 const backoffMaxMs = 3_000;
@@ -42,6 +54,7 @@ export class SupervisedProcess {
   private launching: Promise<void> = Promise.resolve();
   private exited: Promise<void> = Promise.resolve();
   private earlyDeaths = 0;
+  private failedStarts = 0;
   private everReady = false;
   private lastSpec: ProcessSpec | null = null;
   private restart: NodeJS.Timeout | null = null;
@@ -61,15 +74,23 @@ export class SupervisedProcess {
 
   /** Waits until the server is ready (again). */
   async untilReady(): Promise<void> {
-    const deadline = Date.now() + this.spec.readyWithinMs;
-    while (!(await this.spec.isReady())) {
+    const startedAtMs = performance.now();
+    let sampledAtMs = startedAtMs;
+    let stuck: string | null = null;
+    let progress: StartProgress | undefined;
+    while (!(await this.answers())) {
       if (this.failure) throw this.failure;
       if (this.stopping) throw new Error(`${this.spec.name} was stopped while it started`);
-      if (Date.now() > deadline)
+      if (stuck !== null)
         throw new Error(
-          `${this.spec.name} was not ready within ${this.spec.readyWithinMs / 1000} s${this.disk()}${this.logTail()}`,
+          `${this.spec.name} ${stuck} while the start waited for ${this.awaited()}${this.disk()}${this.logTail()}`,
         );
-      await delay(readyPollMs);
+      await delay(pollMs(performance.now() - startedAtMs));
+      if (performance.now() - sampledAtMs < sampleEveryMs) continue;
+      const sample = this.sample();
+      sampledAtMs = sample.atMs;
+      progress ??= new StartProgress(this.spec.readyWithinMs, sample);
+      stuck = progress.judge(sample); // One more probe follows, because the server may be idle since it is ready.
     }
   }
 
@@ -104,6 +125,33 @@ export class SupervisedProcess {
     if (pid !== null) killGroup(pid);
   }
 
+  /** Whether the server is ready. Before its first success, an answer may also come from another program that took the port. */
+  private async answers(): Promise<boolean> {
+    const { name, isReady, ports = [] } = this.spec;
+    if (this.everReady || ports.length === 0) return await isReady();
+    const answer = isReady();
+    const hasAnswered = await answer.catch(() => true); // A refusal, for example of the password, is an answer too.
+    if (!hasAnswered && this.failedStarts === 0) return false;
+    for (const port of ports) if (await this.isTaken(port)) throw new PortTakenError(name, port);
+    return (await answer) && this.pid !== null;
+  }
+
+  private async isTaken(port: number): Promise<boolean> {
+    if (this.pid !== null) return hasForeignListener(this.pid, port);
+    const { lastPid } = this;
+    return !(await isFree(port)) && this.lastPid === lastPid; // After a restart, the server itself may have the port.
+  }
+
+  private sample(): StartSample {
+    const pids = [...(this.pid === null ? [] : [this.pid]), ...(this.spec.helpers?.() ?? [])];
+    return { atMs: performance.now(), ...activityOf(pids), log: this.log() };
+  }
+
+  private awaited(): string {
+    const { waitsFor, ports: [port] = [] } = this.spec;
+    return waitsFor?.() ?? (port === undefined ? 'its first answer' : `its answer on port ${port}`);
+  }
+
   private launch(event: 'started' | 'restarted'): Promise<void> {
     this.launching = this.spawn(event);
     return this.launching;
@@ -135,7 +183,7 @@ export class SupervisedProcess {
 
   private died(detail: string, livedMs: number): void {
     this.earlyDeaths = livedMs < stableMs ? this.earlyDeaths + 1 : 0;
-    if (!this.everReady && this.earlyDeaths >= startAttemptsMax) {
+    if (!this.everReady && ++this.failedStarts >= startAttemptsMax) {
       this.failure = new Error(`${this.spec.name} ended while it started (${detail})${this.logTail()}`);
       return;
     }
@@ -154,10 +202,15 @@ export class SupervisedProcess {
     return file === undefined ? '' : diskProblem(path.dirname(file));
   }
 
+  private log(): string {
+    const file = this.lastSpec?.logFile;
+    return file !== undefined && existsSync(file) ? readFileSync(file, 'utf8') : '';
+  }
+
   private logTail(): string {
     const file = this.lastSpec?.logFile;
     if (file === undefined) return '';
-    const lines = readFileSync(file, 'utf8').trimEnd().split('\n').slice(-8);
+    const lines = this.log().trimEnd().split('\n').slice(-8);
     return `; the end of ${file}:\n${lines.map((line) => `  | ${line.slice(0, 400)}`).join('\n')}`;
   }
 }

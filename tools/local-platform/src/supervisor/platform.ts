@@ -5,6 +5,7 @@ import { floodgateDir, loadToolsConfig, repositoryRoot } from '../config.js';
 import { PrivateInfra, type InfraUrls } from '../infra/private-infra.js';
 import type { ServerName } from '../infra/server-programs.js';
 import { loadSecrets, loadWallets, type Secrets } from '../infra/secrets.js';
+import { retryTakenPorts } from '../process/free-port.js';
 import { KeptPorts } from '../process/kept-ports.js';
 import { SupervisedProcess, type ProcessEvent, type ServerSpec } from '../process/supervised-process.js';
 import { joinServers } from './instance-check.js';
@@ -66,7 +67,7 @@ export interface PlatformOptions {
 }
 
 const defaultNamespace = 'floodgate';
-/** The time limit for a service to connect, migrate and get ready. Long, because the machine may be busy. */
+/** How long a service may be without progress while it connects, migrates and gets ready. */
 const readyWithinMs = 90_000;
 /** Services finish their work within ten seconds, so one that takes longer is stuck. */
 const stopWithinMs = 12_000;
@@ -103,22 +104,13 @@ export class Platform {
 
   /** Starts everything, and waits until every service is ready. After a failure it stops everything. */
   async start(): Promise<void> {
-    const { stateDir, logDir, note, gatewayPort } = this.options;
+    const { logDir } = this.options;
     rmSync(logDir, { recursive: true, force: true });
     mkdirSync(logDir, { recursive: true, mode: 0o700 });
     try {
       await this.infra.start();
       await this.joinInstance();
-      this.ports = await choosePorts(this.keptPorts, gatewayPort, this.appNames);
-      const { gateway, sandbox } = this.ports;
-      if (this.infra.pid('postgres') !== null)
-        await correctAddresses(this.infra.urls.postgres, urlHere(this.reach, gateway), this.sandboxes(stateDir));
-      await this.options.restore?.({ ...this.infra.urls, gateway: localUrl(gateway), sandbox: localUrl(sandbox) });
-      const startedAt = Date.now();
-      const names = this.appNames;
-      const overrides = (await this.options.overrides?.(this.infra.urls)) ?? {};
-      await Promise.all(names.map((name) => this.startApp(name, overrides[name] ?? {})));
-      note(`${names.join(', ')} ready in ${((Date.now() - startedAt) / 1000).toFixed(1)} s`);
+      await this.startApps();
     } catch (error) {
       await this.stop();
       throw error;
@@ -214,9 +206,44 @@ export class Platform {
     if (instance) await joinServers({ stateDir, namespace, urls: this.infra.urls, secrets: this.secrets, ...instance });
   }
 
-  private async stopAll(): Promise<void> {
+  /** If the port of one app was taken, all start again, because they know each other's addresses. */
+  private async startApps(): Promise<void> {
+    const { note, restore, overrides } = this.options;
+    const { urls } = this.infra;
+    await this.choosePorts(this.infra.pid('postgres') !== null);
+    await restore?.({ ...urls, gateway: localUrl(this.ports.gateway), sandbox: localUrl(this.ports.sandbox) });
+    const startedAt = Date.now();
+    const names = this.appNames;
+    const changed = (await overrides?.(urls)) ?? {};
+    await retryTakenPorts(
+      () => Promise.all(names.map((name) => this.startApp(name, changed[name] ?? {}))),
+      async () => {
+        await this.stopApps();
+        await this.choosePorts(this.infra.pid('postgres') !== null || restore !== undefined);
+      },
+    );
+    note(`${names.join(', ')} ready in ${((Date.now() - startedAt) / 1000).toFixed(1)} s`);
+  }
+
+  /** @param ownsData whether the database is only this platform's, so that stored addresses must follow the ports */
+  private async choosePorts(ownsData: boolean): Promise<void> {
+    const { stateDir, gatewayPort } = this.options;
+    this.ports = await portsOf(this.keptPorts, gatewayPort, this.appNames);
+    if (ownsData)
+      await correctAddresses(
+        this.infra.urls.postgres,
+        urlHere(this.reach, this.ports.gateway),
+        this.sandboxes(stateDir),
+      );
+  }
+
+  private async stopApps(): Promise<void> {
     for (const app of this.apps.values()) app.retire();
     for (const name of stopOrder) await this.apps.get(name)?.stop();
+  }
+
+  private async stopAll(): Promise<void> {
+    await this.stopApps();
     await this.infra.stop();
   }
 
@@ -237,6 +264,7 @@ export class Platform {
     const app = new SupervisedProcess(
       {
         ...appSpec(name, context, options, overrides),
+        helpers: () => infra.pids,
         ...(options.backoffMaxMs === undefined ? {} : { backoffMaxMs: options.backoffMaxMs }),
       },
       this.report.bind(this),
@@ -261,6 +289,9 @@ function appSpec(
 ): ServerSpec {
   const isSandbox = (app: AppName): app is SandboxName => app === sandboxName || app === secondSandboxName;
   const main = path.join(distDir, isSandbox(name) ? sandboxName : name, 'main.js');
+  const env = { ...serviceEnvironment(name, context), ...overrides };
+  const internalUrl = localUrl(context.ports.internal[name]);
+  let missing: string | null = null;
   return {
     name,
     launch: () => {
@@ -268,17 +299,23 @@ function appSpec(
       const args = [...nodeFlagsOf(name), main];
       // Node writes compiled code to this folder when a service ends, and reads it at the next start. All platforms share it.
       const compiled = { NODE_COMPILE_CACHE: path.join(floodgateDir(), 'compiled') };
-      const env = { ...compiled, ...serviceEnvironment(name, context), ...overrides };
-      return Promise.resolve({ command: process.execPath, args, env, logFile: path.join(logDir, `${name}.log`) });
+      return Promise.resolve({
+        command: process.execPath,
+        args,
+        env: { ...compiled, ...env },
+        logFile: path.join(logDir, `${name}.log`),
+      });
     },
-    isReady: () => isReady(`${localUrl(context.ports.internal[name])}/readyz`),
+    isReady: async () => (missing = await missingAt(`${internalUrl}/readyz`)) === null,
+    waitsFor: () => missing ?? 'its start',
+    ports: [env['INTERNAL_PORT'], env['PORT']].filter((port) => port !== undefined).map(Number),
     readyWithinMs,
     stopSignal: 'SIGTERM',
     stopWithinMs,
   };
 }
 
-async function choosePorts(
+async function portsOf(
   kept: KeptPorts,
   gatewayPort: number | undefined,
   names: readonly AppName[],
@@ -294,12 +331,13 @@ async function choosePorts(
   };
 }
 
-async function isReady(url: string): Promise<boolean> {
+/** What a service lacks to be ready; null: nothing. */
+async function missingAt(url: string): Promise<string | null> {
   try {
     const response = await fetch(url, { signal: AbortSignal.timeout(readyTimeoutMs) });
-    await response.arrayBuffer();
-    return response.status === 200;
+    const body = await response.text();
+    return response.status === 200 ? null : `${url}, which answers ${response.status} ${body.slice(0, 200)}`;
   } catch {
-    return false; // Not listening yet.
+    return `an answer from ${url}`;
   }
 }

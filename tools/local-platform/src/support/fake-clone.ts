@@ -23,7 +23,7 @@ import { readRunFile, type RunFile } from '../supervisor/run-file.js';
 import { sandboxName, serviceNames } from '../supervisor/services.js';
 
 /** A fake app that is ready at once and stops at once. */
-const fakeApp = `
+export const fakeApp = `
 import { createServer } from 'node:http';
 const listen = (port) => createServer((request, response) => { response.statusCode = request.url === '/readyz' ? 200 : 404; response.end(); }).listen(Number(port), '127.0.0.1');
 listen(process.env.INTERNAL_PORT);
