@@ -5,7 +5,8 @@ import { loadEnv } from 'vite';
 
 /** What the builds of storefront and console have in common. @param name the folder in `apps` and in `dist` */
 export const pagesConfig = (name, mode) => {
-  const outDir = path.resolve(import.meta.dirname, '../..', process.env.BUILD_DIR ?? `dist/${name}`);
+  const folder = loadEnv(mode, '.', 'BUILD_DIR').BUILD_DIR ?? `dist/${name}`;
+  const outDir = path.resolve(import.meta.dirname, '../..', folder);
   return {
     root: path.resolve(import.meta.dirname, '../../apps', name),
     // Relative, so that the files work in any folder of any host.
