@@ -47,7 +47,7 @@ describe('promise: the sessions of an activity are approved together, and share 
     for (let buyers = 0; buyers < 6; buyers++) answers.push(await buy(second));
     expect(answers).toEqual([202, 202, 202, 202, 202, 'SOLD_OUT']);
     for (const [saleId, item] of [
-      [first, { quota: 3, held: 1 }],
+      [first, { quota: 1, held: 1 }],
       [second, { quota: 5, held: 5 }],
     ] as const)
       await eventually(

@@ -81,6 +81,7 @@ import { StockPositionStore } from './stock/inventory/stock-position.store.js';
 import { LedgerStore } from './stock/ledger/ledger.store.js';
 import { AddWavesJob } from './stock/stock-change/add-waves.job.js';
 import { PassOnUnitsJob } from './stock/stock-change/pass-on-units.job.js';
+import { QuotaBooking } from './stock/stock-change/quota.booking.js';
 import { ChangeStock } from './stock/stock-change/change-stock.js';
 import { StockChangeController } from './stock/stock-change/stock-change.controller.js';
 import { StockChangeStore } from './stock/stock-change/stock-change.store.js';
@@ -143,6 +144,7 @@ const providers = [
   AddWavesJob,
   PassOnUnitsJob,
   ChangeStock,
+  QuotaBooking,
   StockBooking,
   StockChangeStore,
   TransferBooking,

@@ -17,6 +17,8 @@ export const releaseFields = {
   wavesAddedAtMs: waveFields.wavesAddedAtMs,
   /** The part of the quota that was left of earlier sessions of the activity. */
   received: z.int().min(0).optional(),
+  /** The unsold units that later sessions have got. The quota no longer contains them. */
+  passedOn: z.int().min(0).optional(),
 };
 
 /** The waves that come after the opening, with their numbers from 1. */

@@ -162,12 +162,20 @@ export const saleMutants: readonly Mutant[] = [
     name: 'left-units-move-twice',
     guard: 'the units that are left of a session go to the next one once',
     file: 'apps/order/src/stock/stock-change/pass-on-units.job.ts',
-    find: ': left.units - passedOn;',
-    replace: ': left.units;',
+    find: 'counts.free - (counts.passedOn - counts.passedOut)',
+    replace: 'counts.free',
     test: {
       path: 'apps/order/src/stock/stock-change/pass-on-units.int-spec.ts',
-      name: 'go to the next one after its end, once',
+      name: 'if an older version has passed them on',
     },
+  },
+  {
+    name: 'passed-units-stay',
+    guard: 'units that the next session has got cannot be sold in the old one',
+    file: 'apps/order/src/stock/stock-change/pass-on-units.job.ts',
+    find: 'await this.booking.passOut(tx, change, { lanes, isArchived });',
+    replace: '',
+    test: { path: 'apps/order/src/stock/stock-change/pass-on-units.int-spec.ts', name: 'leave the old session' },
   },
   {
     name: 'buyers-of-earlier-sessions-unknown',

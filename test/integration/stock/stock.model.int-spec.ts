@@ -8,6 +8,7 @@ import type { Redis } from 'ioredis';
 import { SyncRowStore } from '../../../apps/order/src/records/reconcile/sync-row.store.js';
 import { PostgresRecordsStore } from '../../../apps/order/src/records/reconcile/postgres-records.store.js';
 import { changeId, StockChangeStore } from '../../../apps/order/src/stock/stock-change/stock-change.store.js';
+import { QuotaBooking } from '../../../apps/order/src/stock/stock-change/quota.booking.js';
 import { StockBooking } from '../../../apps/order/src/stock/stock-change/stock.booking.js';
 import { isTransfer, TransferBooking } from '../../../apps/order/src/stock/stock-change/transfer.booking.js';
 import { PurchaseFixture } from '../../../apps/order/src/support/purchase.fixture.js';
@@ -30,7 +31,11 @@ beforeAll(async () => {
   at = await PurchaseFixture.start();
   redis = await connectRedis(testUrl('TEST_REDIS_URL'));
   changes = new StockChangeStore(at.database);
-  booking = new StockBooking(changes, at.ledger, at.inventory, at.sales, new Outbox());
+  booking = new StockBooking(
+    changes,
+    new QuotaBooking(changes, at.ledger, at.inventory, at.sales, new Outbox()),
+    new Outbox(),
+  );
   transfers = new TransferBooking(changes, at.ledger, at.sales, new Outbox());
 });
 afterAll(async () => {

@@ -41,6 +41,8 @@ export interface SaleItem extends OfferedItem {
   priceFromMs?: number;
   /** The part of the quota that was left of earlier sessions of the activity. */
   received?: number;
+  /** The unsold units that later sessions have got. The quota no longer contains them. */
+  passedOn?: number;
   /** When the waves after the opening have come. */
   wavesAddedAtMs?: number[];
 }

@@ -47,7 +47,8 @@ export const termsOf = (sale: SaleContent) => ({
 
 /** An item as requests and answers have it, without its id. */
 export function offerOf(item: OfferedItem & Partial<SaleItem>, { opensAtMs }: SaleContent) {
-  const { number: _number, priceFromMs: _price, wavesAddedAtMs: _times, received: _left, waves, ...offer } = item;
+  const { number: _number, priceFromMs: _price, wavesAddedAtMs: _times, ...rest } = item;
+  const { received: _received, passedOn: _passedOn, waves, ...offer } = rest;
   return { ...offer, ...(waves ? { waves: waveViews(waves, opensAtMs) } : {}) };
 }
 

@@ -28,6 +28,7 @@ export class StockConsumer {
               stockVersion: change.stockVersion,
               ...(change.wavesAddedAtMs ? { wavesAddedAtMs: change.wavesAddedAtMs } : {}),
               ...(change.received ? { received: change.received } : {}),
+              ...(change.passedOn ? { passedOn: change.passedOn } : {}),
             }
           : item,
       );

@@ -48,7 +48,10 @@ export class OfferStore {
     };
   }
 
-  /** Takes an open sale, otherwise the one that is nearest in time; of several the cheapest. Free vouchers would need no payment. */
+  /**
+   * Takes an open sale, otherwise the one that is nearest in time; of several the cheapest. A session that has passed on its units comes
+   * after the others. Free vouchers would need no payment.
+   */
   private async findAll(wanted: readonly Wanted[]): Promise<(Offer | null)[]> {
     const textOf = ({ merchantId, skuId }: Wanted): string => `${merchantId}\n${skuId}`;
     const rows = await this.database.query<Offer>({
@@ -56,7 +59,7 @@ export class OfferStore {
       text: `SELECT w.*, o.* FROM json_to_recordset($1) AS w ("merchantId" text, "skuId" text), LATERAL (
           SELECT s.sale_id AS "saleId", i.item_id AS "itemId", s.lanes, s.rid_secret AS "ridSecret" FROM sale_item i JOIN sale s USING (sale_id)
           WHERE i.sku_id = w."skuId" AND s.merchant_id = w."merchantId" AND i.kind = 'voucher' AND i.price > 0 AND s.armed AND s.archived_at IS NULL AND NOT ${isRehearsalSql('s.sale_id')}
-          ORDER BY s.state = 'WITHDRAWN', greatest(0, s.opens_at_ms - ${nowMs}, ${nowMs} - least(s.closes_at_ms, s.ended_at_ms)), s.state = 'PAUSED', i.price, i.item_id LIMIT 1) AS o`,
+          ORDER BY s.state = 'WITHDRAWN', i.passed_on > 0, greatest(0, s.opens_at_ms - ${nowMs}, ${nowMs} - least(s.closes_at_ms, s.ended_at_ms)), s.state = 'PAUSED', i.price, i.item_id LIMIT 1) AS o`,
       values: [JSON.stringify([...new Map(wanted.map((one) => [textOf(one), one])).values()])],
     });
     const found = new Map(rows.map((row) => [textOf(row), row]));

@@ -77,7 +77,7 @@ export class ReportStore {
       `WITH moved AS (
          SELECT item_id, entry, at, sum(CASE WHEN entry IN ('STOCK_IN', 'RELEASE') THEN quantity WHEN entry IN ('STOCK_OUT', 'HOLD') THEN -quantity ELSE 0 END)
            OVER (PARTITION BY item_id ORDER BY seq) AS free FROM ledger WHERE sale_id = $1)
-       SELECT i.item_id AS "itemId", min(m.at) AS at FROM (SELECT DISTINCT item_id FROM lane_item WHERE sale_id = $1 AND allotment > 0) AS i
+       SELECT i.item_id AS "itemId", min(m.at) AS at FROM (SELECT item_id FROM sale_item WHERE sale_id = $1 AND quota + passed_on > 0) AS i
          LEFT JOIN moved m ON m.item_id = i.item_id AND m.entry = 'HOLD' AND m.free = 0 GROUP BY i.item_id ORDER BY i.item_id`,
       [saleId],
     );

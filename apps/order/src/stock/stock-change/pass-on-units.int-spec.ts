@@ -4,6 +4,7 @@ import type { SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { OrderHarness, price } from '../../support/order.harness.js';
 import { PassOnUnitsJob } from './pass-on-units.job.js';
+import { StockBooking } from './stock.booking.js';
 
 let at: OrderHarness;
 let job: PassOnUnitsJob;
@@ -41,6 +42,13 @@ const quota = async ({ saleId }: SaleDocument) => {
   const [row] = await at.database.query<{ quota: number }>('SELECT quota FROM sale_item WHERE sale_id = $1', [saleId]);
   return row!.quota;
 };
+/** The units that each change has added to the ledger of a session since its arming, by operation. */
+const changesOf = ({ saleId }: SaleDocument) =>
+  at.database.query<{ id: string; units: number }>(
+    `SELECT split_part(operation_id, '#', 1) AS id, sum(CASE entry WHEN 'STOCK_IN' THEN quantity ELSE -quantity END)::int AS units
+     FROM ledger WHERE sale_id = $1 AND entry LIKE 'STOCK%' AND operation_id NOT LIKE 'arm:%' GROUP BY 1`,
+    [saleId],
+  );
 
 describe('the units that are left of a session', () => {
   it('go to the next one after its end, once, and those of unpaid orders follow when they are free', async () => {
@@ -69,6 +77,44 @@ describe('the units that are left of a session', () => {
       ]),
     );
   });
+
+  it('leave the old session, in its ledger and in Redis, under the same operation id', async () => {
+    const { first, second } = await sessions({ lanes: 2 });
+    await at.order(first);
+    await end(first);
+    await run();
+    const [received] = await changesOf(second);
+    expect([received?.units, await changesOf(first)]).toEqual([9, [{ id: received!.id, units: -9 }]]);
+    expect([await quota(first), await at.units(first)]).toMatchObject([1, { free: 0, held: 1 }]);
+    await eventually(() => {
+      const heard = at.service.heard.filter(({ body }) => 'saleId' in body && body.saleId === first.saleId);
+      const allotments = heard.flatMap(({ name, body }) => (name === 'sync-stock' ? (body.allotments ?? []) : []));
+      expect(allotments.map(({ allotment }) => allotment).sort((a, b) => a - b)).toEqual([0, 1]);
+      expect(heard.find(({ name }) => name === 'stock.changed')?.body).toMatchObject({ quota: 1, passedOn: 9 });
+    });
+  });
+
+  it.each([0, 3])(
+    'leave it later if an older version has passed them on, except %i that it sold again',
+    async (sold) => {
+      const { first, second } = await sessions();
+      for (let count = 0; count < sold; count++) await at.order(first);
+      const [from, to] = [first, second].map(({ saleId }) => ({ saleId, itemId: `${saleId}-1`, lanes: 1 }));
+      const rid = `${second.saleId}.old`;
+      const reason = `10 units left of session ${first.saleId}`;
+      await at.database.transaction(async (tx) => {
+        const change = { ...to!, rid, lane: 0, delta: 10, accountId: 'platform', reason };
+        await at.service.get(StockBooking).add(tx, change, 1);
+        await tx.query('UPDATE sale_item SET passed_on = 10 WHERE sale_id = $1', [first.saleId]);
+      });
+      expect(await job.passOn({ ...second, from: from!, to: to!, kind: 'goods' })).toBe(0);
+      await end(first);
+      await run();
+      await run();
+      expect(await changesOf(first)).toEqual([{ id: rid, units: sold - 10 }]);
+      expect([await quota(first), await quota(second)]).toEqual([sold, 20]);
+    },
+  );
 
   it('stay there as long as a late payment or a wish can still buy them', async () => {
     for (const changes of [{ latePayment: 'reacquire' }, { returns: 'list' }] as const) {

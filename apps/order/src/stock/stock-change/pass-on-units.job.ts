@@ -2,20 +2,33 @@ import { Database, Job, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { UnsoldCodeStore } from '../../codes/unsold/unsold-code.store.js';
 import { CodeTarget } from '../../codes/unsold/unsold-codes.js';
+import { lockAllLanes } from '../ledger/lane-stock.js';
 import { changeId } from './stock-change.store.js';
 import { StockBooking } from './stock.booking.js';
 
-/** Unsold units of a session that has ended, and the same SKU in the next session. */
+/** An item of a session that has ended. */
+interface EndedItem {
+  saleId: string;
+  itemId: string;
+  lanes: number;
+}
+
+/** An item with unsold units, and the same SKU in the next session. */
 interface LeftUnits {
-  from: { saleId: string; itemId: string };
+  from: EndedItem;
   to: { saleId: string; itemId: string };
   kind: 'goods' | 'voucher';
-  units: number;
-  /** How many of them later sessions have got already. */
-  passedOn: number;
   merchantId: string;
   ridSecret: string;
   lanes: number;
+}
+
+/** `passedOn`: the units that later sessions have got. `passedOut`: those of them that the ledger has dealt with. */
+interface Counts {
+  free: number;
+  passedOn: number;
+  passedOut: number;
+  isArchived: boolean;
 }
 
 /** Items per query. Each needs a transaction. */
@@ -23,7 +36,10 @@ const itemsMax = 200;
 /** Codes per transaction: each is encrypted again. */
 const codesMax = 1_000;
 
-/** Adds the unsold units of an ended session to the next session of its activity, vouchers with their codes. */
+/**
+ * Moves the unsold units of an ended session to the next session of its activity, vouchers with their codes. One transaction writes
+ * STOCK_IN there and STOCK_OUT here, with the same operation id.
+ */
 @Injectable()
 export class PassOnUnitsJob {
   constructor(
@@ -35,6 +51,11 @@ export class PassOnUnitsJob {
 
   @Job({ name: 'pass-on-units', everyMs: 5_000 })
   async run(stopping: AbortSignal): Promise<void> {
+    // Older versions write only the STOCK_IN.
+    for (const from of await this.database.query<EndedItem>(oneSidedSql, [itemsMax])) {
+      if (stopping.aborted) return;
+      await this.database.transaction(async (tx) => this.passOut(tx, from, await this.lock(tx, from)));
+    }
     for (let isMore = true; isMore;) {
       isMore = false;
       for (const left of await this.database.query<LeftUnits>(leftSql, [itemsMax])) {
@@ -46,51 +67,91 @@ export class PassOnUnitsJob {
 
   /** Returns the number of units that the next session has got: 0 if another instance has passed them on, or if vouchers have no codes. */
   async passOn(left: LeftUnits): Promise<number> {
-    const { from, passedOn, to } = left;
+    const { from, to } = left;
     return this.database.transaction(async (tx) => {
-      await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`units left of ${from.itemId}`]);
-      const known = await tx.query('SELECT FROM sale_item WHERE sale_id = $1 AND item_id = $2 AND passed_on = $3', [
-        from.saleId,
-        from.itemId,
-        passedOn,
-      ]);
-      if (known.length === 0) return 0;
-      const units = left.kind === 'voucher' ? await this.moveCodes(tx, left) : left.units - passedOn;
+      const counts = await this.lock(tx, from);
+      const free = counts.free - (counts.passedOn - counts.passedOut);
+      if (free <= 0) return 0;
+      const units = left.kind === 'voucher' ? await this.moveCodes(tx, left, free) : free;
       if (units === 0) return 0;
       const change = {
         saleId: to.saleId,
         // No account has an empty name, so no operator's change can have this id.
-        rid: changeId(to.saleId, to.itemId, left.ridSecret, '', `left of ${from.itemId} after ${passedOn}`),
+        rid: changeId(to.saleId, to.itemId, left.ridSecret, '', `left of ${from.itemId} after ${counts.passedOn}`),
         lane: 0,
         itemId: to.itemId,
         delta: units,
         accountId: 'platform',
         reason: `${units} units left of session ${from.saleId}`,
-        isPassedOn: true,
+        otherSaleId: from.saleId,
       };
       await this.booking.add(tx, change, left.lanes);
-      await tx.query('UPDATE sale_item SET passed_on = passed_on + $3 WHERE sale_id = $1 AND item_id = $2', [
-        from.saleId,
-        from.itemId,
-        units,
-      ]);
+      await this.passOut(tx, from, { ...counts, passedOn: counts.passedOn + units });
       return units;
     });
   }
 
-  private async moveCodes(tx: Transaction, { from, to, merchantId, units, passedOn }: LeftUnits): Promise<number> {
-    const codes = await this.unsoldCodes.take(tx, { ...from, limit: Math.min(codesMax, units - passedOn) });
+  /** Locks the lanes of the ended session. A transaction locks those of the later session afterwards. */
+  private async lock(tx: Transaction, from: EndedItem): Promise<Counts> {
+    // Instances of older versions take only this lock.
+    await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`units left of ${from.itemId}`]);
+    await lockAllLanes(tx, from);
+    const [counts] = await tx.query<Counts>(countsSql, [from.saleId, from.itemId]);
+    // The records of the session were deleted meanwhile.
+    return counts ?? { free: 0, passedOn: 0, passedOut: 0, isArchived: true };
+  }
+
+  /** Takes all units out of the session that later ones have got, and that it still has. */
+  private async passOut(tx: Transaction, from: EndedItem, { passedOn, passedOut, isArchived }: Counts): Promise<void> {
+    if (passedOn === passedOut) return;
+    const { saleId, itemId, lanes } = from;
+    const received = await tx.query<{ rid: string; units: number; otherSaleId: string }>(receivedSql, [saleId, itemId]);
+    for (const { rid, units, otherSaleId } of received) {
+      const reason = `unsold units went to session ${otherSaleId}`;
+      const change = { saleId, rid, lane: 0, itemId, delta: -units, accountId: 'platform', reason, otherSaleId };
+      await this.booking.passOut(tx, change, { lanes, isArchived });
+    }
+    await tx.query('UPDATE sale_item SET passed_on = $3, passed_out = $3 WHERE sale_id = $1 AND item_id = $2', [
+      saleId,
+      itemId,
+      passedOn,
+    ]);
+  }
+
+  private async moveCodes(tx: Transaction, { from, to, merchantId }: LeftUnits, units: number): Promise<number> {
+    const codes = await this.unsoldCodes.take(tx, { ...from, limit: Math.min(codesMax, units) });
     return codes.length === 0 ? 0 : this.codes.add(tx, to, merchantId, codes);
   }
 }
+
+const countsSql = `
+SELECT (SELECT sum(allotment - held - sold - burned)::int FROM lane_item WHERE sale_id = $1 AND item_id = $2) AS free,
+  i.passed_on AS "passedOn", i.passed_out AS "passedOut", s.archived_at IS NOT NULL AS "isArchived"
+FROM sale_item i JOIN sale s USING (sale_id) WHERE i.sale_id = $1 AND i.item_id = $2`;
+
+const oneSidedSql = `
+SELECT i.sale_id AS "saleId", i.item_id AS "itemId", s.lanes FROM sale_item i JOIN sale s USING (sale_id) WHERE i.passed_on > i.passed_out LIMIT $1`;
+
+/**
+ * The changes by which later sessions have got units of an item, and that its own session lacks. The newest comes first, because its
+ * units are certainly free. A sale has each SKU once. Instances of older versions name the session only in the reason.
+ */
+const receivedSql = `
+SELECT c.rid, c.delta AS units, c.sale_id AS "otherSaleId"
+FROM sale e JOIN sale_item i USING (sale_id) JOIN sale n ON n.activity_id = e.activity_id
+  JOIN sale_item t ON t.sale_id = n.sale_id AND t.sku_id = i.sku_id
+  JOIN stock_change c ON c.sale_id = t.sale_id AND c.item_id = t.item_id AND c.state = 'BOOKED' AND c.delta > 0
+    AND (c.other_sale_id = $1 OR c.account_id = 'platform' AND c.reason = c.delta || ' units left of session ' || $1)
+WHERE e.sale_id = $1 AND i.item_id = $2 AND NOT EXISTS (SELECT FROM stock_change o WHERE o.sale_id = $1 AND o.rid = c.rid)
+ORDER BY c.decided_at DESC`;
 
 /**
  * Left out are counted SKUs, whose units are free for every sale. While late payments or wishes can still buy units of the ended session,
  * they stay there: at the latest until it leaves Redis.
  */
 const leftSql = `
-SELECT DISTINCT ON (i.sale_id, i.item_id) json_build_object('saleId', i.sale_id, 'itemId', i.item_id) AS "from",
-  json_build_object('saleId', n.sale_id, 'itemId', t.item_id) AS "to", i.kind, free.units, i.passed_on AS "passedOn",
+SELECT DISTINCT ON (i.sale_id, i.item_id) json_build_object('saleId', i.sale_id, 'itemId', i.item_id, 'lanes', e.lanes) AS "from",
+  json_build_object('saleId', n.sale_id, 'itemId', t.item_id) AS "to", i.kind,
   n.merchant_id AS "merchantId", n.rid_secret AS "ridSecret", n.lanes
 FROM sale n JOIN sale e ON e.activity_id = n.activity_id AND e.opens_at_ms < n.opens_at_ms
   JOIN sale_item i ON i.sale_id = e.sale_id
@@ -99,7 +160,7 @@ FROM sale n JOIN sale e ON e.activity_id = n.activity_id AND e.opens_at_ms < n.o
 WHERE n.activity_id IS NOT NULL AND n.armed AND NOT n.stock_freed AND n.state NOT IN ('ENDED', 'WITHDRAWN')
   AND n.closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000 + 10000
   AND e.stock_freed AND e.state <> 'WITHDRAWN' AND (e.archived_at IS NOT NULL OR e.late_payment = 'refund' AND e.returns = 'line')
-  AND free.units > i.passed_on
+  AND free.units > i.passed_on - i.passed_out
   AND (i.kind = 'goods' OR EXISTS (SELECT FROM code c JOIN code_pool p USING (pool_id) WHERE p.sale_id = i.sale_id AND p.item_id = i.item_id AND c.state = 'FREE'))
   AND NOT EXISTS (SELECT FROM stock_count c WHERE c.merchant_id IN (e.merchant_id, '') AND c.sku_id = i.sku_id)
 ORDER BY i.sale_id, i.item_id, n.opens_at_ms LIMIT $1`;

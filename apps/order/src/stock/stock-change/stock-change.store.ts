@@ -28,10 +28,11 @@ export interface StockChange {
   answer: StockChangeView | null;
 }
 
-/** `isWave`: the sale has planned these units from the beginning. `isPassedOn`: they are left of an earlier session. */
 export type NewStockChange = Omit<StockChange, 'state' | 'answer'> & {
+  /** The sale has planned these units from the beginning. */
   isWave?: boolean | undefined;
-  isPassedOn?: boolean | undefined;
+  /** The session of the same activity that the units come from, or go to. */
+  otherSaleId?: string | undefined;
 };
 
 /** The reservation in Redis that holds the units to remove. */
@@ -56,6 +57,8 @@ interface ChangedQuota {
   wavesAddedAtMs: number[];
   /** The units that came from earlier sessions. */
   received: number;
+  /** The units that went to later sessions. */
+  passedOn: number;
 }
 
 const changeSql = `SELECT sale_id AS "saleId", rid, lane, item_id AS "itemId", delta, account_id AS "accountId", reason, state, answer
@@ -104,10 +107,19 @@ export class StockChangeStore {
   /** Stores a change like {@link ask}, but in a transaction that also decides the change. */
   async write(tx: Transaction, change: NewStockChange): Promise<void> {
     await tx.query(
-      `INSERT INTO stock_change AS c (sale_id, rid, lane, item_id, delta, account_id, reason, state) VALUES ($1, $2, $3, $4, $5, $6, $7, 'ASKED')
+      `INSERT INTO stock_change AS c (sale_id, rid, lane, item_id, delta, account_id, reason, other_sale_id, state) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, 'ASKED')
        ON CONFLICT (sale_id, rid) DO UPDATE SET state = 'ASKED', lane = excluded.lane, delta = excluded.delta, reason = excluded.reason, asked_at = clock_timestamp()
        WHERE c.state = 'REFUSED'`,
-      [change.saleId, change.rid, change.lane, change.itemId, change.delta, change.accountId, change.reason],
+      [
+        change.saleId,
+        change.rid,
+        change.lane,
+        change.itemId,
+        change.delta,
+        change.accountId,
+        change.reason,
+        change.otherSaleId ?? null,
+      ],
     );
   }
 
@@ -125,7 +137,7 @@ export class StockChangeStore {
   /** Stores the final result. `delta` becomes the number of units that Redis held. */
   async decide(
     tx: Transaction,
-    change: StockChange,
+    change: NewStockChange,
     outcome: { state: 'BOOKED' | 'REJECTED'; answer: StockChangeView | null; taken: TakenInRedis | null },
   ): Promise<void> {
     await tx.query(
@@ -157,14 +169,8 @@ export class StockChangeStore {
   }
 
   /** Changes the quota of the item. */
-  async moveQuota(
-    tx: Transaction,
-    saleId: string,
-    itemId: string,
-    delta: number,
-    isPassedOn: boolean,
-  ): Promise<ChangedQuota> {
-    const setSql = `quota = i.quota + $3${isPassedOn ? ', received = i.received + $3' : ''}`;
+  async moveQuota(tx: Transaction, { saleId, itemId, delta, otherSaleId }: NewStockChange): Promise<ChangedQuota> {
+    const setSql = `quota = i.quota + $3${otherSaleId && delta > 0 ? ', received = i.received + $3' : ''}`;
     const changed = await this.changeItem(tx, [saleId, itemId, delta], setSql);
     return { ...changed, quotaBefore: changed.item.quota - delta };
   }
@@ -190,16 +196,18 @@ export class StockChangeStore {
     values: unknown[],
     setSql: string,
   ): Promise<Omit<ChangedQuota, 'quotaBefore'>> {
-    const [row] = await tx.query<ItemFacts & Pick<ChangedQuota, 'wavesAddedAtMs' | 'received'>>(
+    const [row] = await tx.query<ItemFacts & Pick<ChangedQuota, 'wavesAddedAtMs' | 'received' | 'passedOn'>>(
       `UPDATE sale_item i SET ${setSql}, stock_version = i.stock_version + 1 FROM sale s WHERE s.sale_id = i.sale_id AND i.sale_id = $1 AND i.item_id = $2
        RETURNING i.item_id AS id, i.sku_id AS "skuId", i.title, i.image_url AS "imageUrl", i.kind,
          i.quota + i.later_units AS quota, i.per_account AS "perAccount", i.stock_version AS "stockVersion", i.waves_added_at_ms AS "wavesAddedAtMs", i.received,
+         (SELECT coalesce(-sum(c.delta), 0)::int FROM stock_change c
+           WHERE s.activity_id IS NOT NULL AND c.sale_id = $1 AND c.item_id = $2 AND c.other_sale_id IS NOT NULL AND c.delta < 0) AS "passedOn",
          json_build_object('amount', i.price, 'currency', s.currency) AS price,
          CASE WHEN i.list_price IS NOT NULL THEN json_build_object('amount', i.list_price, 'currency', s.currency) END AS "listPrice"`,
       values,
     );
-    const { wavesAddedAtMs, received, ...item } = row!;
-    return { item, wavesAddedAtMs, received };
+    const { wavesAddedAtMs, received, passedOn, ...item } = row!;
+    return { item, wavesAddedAtMs, received, passedOn };
   }
 
   /** The allotment of an item in one lane for Redis, as this transaction leaves it. */

@@ -1,11 +1,10 @@
-import type { StockChangeView, TakeBack } from '@floodgate/contracts';
+import type { TakeBack } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { InventoryStore } from '../inventory/inventory.store.js';
 import type { LedgerEntry } from '../ledger/entries.js';
-import { allotmentOf, freeUnits, lockAllLanes, lockStock, type LaneStock } from '../ledger/lane-stock.js';
-import { LedgerStore } from '../ledger/ledger.store.js';
-import { SaleMissingError, SaleStore } from '../../sale/sale.store.js';
+import { allotmentOf, freeUnits, lockAllLanes, lockStock } from '../ledger/lane-stock.js';
+import { SaleMissingError } from '../../sale/sale.store.js';
+import { QuotaBooking } from './quota.booking.js';
 import { StockChangeStore, takeBackRow, type NewStockChange, type StockChange } from './stock-change.store.js';
 
 /**
@@ -16,9 +15,7 @@ import { StockChangeStore, takeBackRow, type NewStockChange, type StockChange } 
 export class StockBooking {
   constructor(
     private readonly changes: StockChangeStore,
-    private readonly ledger: LedgerStore,
-    private readonly inventory: InventoryStore,
-    private readonly sales: SaleStore,
+    private readonly quota: QuotaBooking,
     private readonly outbox: Outbox,
   ) {}
 
@@ -34,20 +31,39 @@ export class StockBooking {
     if (row.state !== 'ASKED' || row.delta !== delta || row.reason !== change.reason) return row;
     const entries = Array.from({ length: lanes }, (_, lane): LedgerEntry => ({
       lane,
-      operationId: lane === 0 ? rid : `${rid}#${lane}`,
+      operationId: operationIdOf(rid, lane),
       itemId,
       entry: 'STOCK_IN',
       quantity: allotmentOf(delta, lane, lanes),
     })).filter(({ quantity }) => quantity > 0);
-    const { isWave, isPassedOn } = change;
-    const answer = await this.book(tx, stock, { ...row, isWave, isPassedOn }, entries);
-    for (const { lane } of entries) {
-      await this.outbox.add(tx, 'sync-stock', [
-        { saleId, lane, rows: [], allotments: [await this.changes.allotment(tx, saleId, lane, itemId)] },
-      ]);
-    }
+    const answer = await this.quota.book(tx, stock, change, entries);
+    await this.syncAllotments(tx, saleId, entries);
     await this.changes.decide(tx, row, { state: 'BOOKED', answer, taken: null });
     return { ...row, state: 'BOOKED', answer };
+  }
+
+  /**
+   * Takes units that a later session has got out of an ended one. No buyer is admitted there any more, so Redis holds nothing first: if
+   * it still reserves one of them for a partner, the arbiter refuses the order. Takes fewer units if fewer are free.
+   * @param change has the rid of the later session's change
+   */
+  async passOut(tx: Transaction, change: NewStockChange, sale: { lanes: number; isArchived: boolean }): Promise<void> {
+    const { saleId, itemId, rid } = change;
+    const stock = await lockAllLanes(tx, { saleId, lanes: sale.lanes }, [itemId]);
+    const entries: LedgerEntry[] = [];
+    let delta = 0;
+    for (let lane = 0; lane < sale.lanes; lane++) {
+      const quantity = Math.min(delta - change.delta, freeUnits(stock.get(lane, itemId)));
+      if (quantity > 0)
+        entries.push({ lane, operationId: operationIdOf(rid, lane), itemId, entry: 'STOCK_OUT', quantity });
+      delta -= quantity;
+    }
+    if (entries.length === 0) return;
+    const taken = { ...change, delta };
+    await this.changes.write(tx, taken);
+    const answer = await this.quota.book(tx, stock, taken, entries);
+    if (!sale.isArchived) await this.syncAllotments(tx, saleId, entries);
+    await this.changes.decide(tx, taken, { state: 'BOOKED', answer, taken: null });
   }
 
   /**
@@ -67,7 +83,7 @@ export class StockBooking {
     }
     const isFree = freeUnits(item) >= quantity;
     const answer = isFree
-      ? await this.book(tx, stock, row, [{ lane, operationId: rid, itemId, entry: 'STOCK_OUT', quantity }])
+      ? await this.quota.book(tx, stock, row, [{ lane, operationId: rid, itemId, entry: 'STOCK_OUT', quantity }])
       : null;
     const state = isFree ? 'BOOKED' : 'REJECTED';
     await this.changes.decide(tx, row, { state, answer, taken: takeBack });
@@ -95,38 +111,12 @@ export class StockBooking {
     return { ...written, state: 'REJECTED' };
   }
 
-  private async book(
-    tx: Transaction,
-    stock: LaneStock,
-    change: NewStockChange,
-    entries: readonly LedgerEntry[],
-  ): Promise<StockChangeView> {
-    const { saleId, itemId, rid, delta, accountId, reason, isWave = false, isPassedOn = false } = change;
-    const sale = await this.sales.read(tx, saleId);
-    if (!sale) throw new SaleMissingError(saleId);
-    await this.ledger.record(tx, stock, entries, sale.readAtMs);
-    const { item, quotaBefore, wavesAddedAtMs, received } = isWave
-      ? await this.changes.releaseWave(tx, saleId, itemId, delta, sale.readAtMs)
-      : await this.changes.moveQuota(tx, saleId, itemId, delta, isPassedOn);
-    // Throws if this would put more units on sale than there are.
-    if (delta > 0 && !isWave) await this.inventory.setAside(tx, sale.merchantId, [item.skuId]);
-    else await this.inventory.balance(tx, sale.merchantId, [item.skuId]);
-    await this.outbox.add(tx, 'stock.changed', [
-      {
-        saleId,
-        itemId,
-        changeId: rid,
-        stockVersion: item.stockVersion,
-        quota: item.quota,
-        quotaBefore,
-        ...(wavesAddedAtMs.length > 0 ? { wavesAddedAtMs } : {}),
-        ...(received > 0 ? { received } : {}),
-        accountId,
-        reason,
-        atMs: sale.readAtMs,
-      },
-    ]);
-    return { ...item, itemId, delta, available: freeUnits(stock.get(entries[0]!.lane, itemId)) };
+  private async syncAllotments(tx: Transaction, saleId: string, entries: readonly LedgerEntry[]): Promise<void> {
+    for (const { lane, itemId } of entries) {
+      await this.outbox.add(tx, 'sync-stock', [
+        { saleId, lane, rows: [], allotments: [await this.changes.allotment(tx, saleId, lane, itemId)] },
+      ]);
+    }
   }
 
   /** Sends one message, because Redis has to apply the smaller allotment together with the row that held the units. */
@@ -138,3 +128,6 @@ export class StockBooking {
     ]);
   }
 }
+
+/** The ledger takes each operation once for an item, so each lane needs an id of its own. */
+const operationIdOf = (rid: string, lane: number): string => (lane === 0 ? rid : `${rid}#${lane}`);

@@ -34,12 +34,12 @@ export function newDraft(content: SaleContent, actor: Actor, original?: Sale): S
 /** The content of a copy: everything that the merchant has set in the sale, but with new times. Refuses like `create-sale`. */
 export function copiedContent(original: Sale, times: { opensAt: string; closesAt: string }): Outcome<SaleContent> {
   const input = inputOf(original);
-  // The copy has the units that the merchant has planned: without those of earlier sessions, and with all waves, also if staff have changed
-  // the quota since.
-  const items = input.items.map((item, at) => ({
-    ...item,
-    quota: item.waves ? undefined : Math.max(0, (item.quota ?? 0) - (original.items[at]?.received ?? 0)),
-  }));
+  // The copy has the units that the merchant has planned: as before any passed between sessions, and with all waves, also if staff have
+  // changed the quota since.
+  const items = input.items.map((item, at) => {
+    const { quota, received = 0, passedOn = 0 } = original.items[at]!;
+    return { ...item, quota: item.waves ? undefined : Math.max(0, quota - received + passedOn) };
+  });
   return readSalePatch({ ...input, items }, times, original.merchantId);
 }
 
