@@ -16,7 +16,8 @@ import { HandOverController } from './closing/hand-over/hand-over.controller.js'
 import { RefundOrderController } from './closing/refund/refund-order.controller.js';
 import { StartRefund } from './closing/refund/start-refund.js';
 import { ShipmentController } from './closing/shipment/shipment.controller.js';
-import { ShipmentStore } from './closing/shipment/shipment.store.js';
+import { DropUnits } from './lines/drop-units.js';
+import { OrderEnding } from './lines/order-ending.js';
 import { StaffOrders } from './closing/staff-orders.js';
 import { SupportLimit } from './closing/support-limit.js';
 import { ClosingStore } from './closing/sweeper/closing.store.js';
@@ -157,7 +158,8 @@ const providers = [
   OrderCloser,
   Sweeper,
   WithdrawalStore,
-  ShipmentStore,
+  OrderEnding,
+  DropUnits,
   WithdrawSaleJob,
   IdempotencyKeyStore,
   AdminActs,

@@ -8,6 +8,7 @@ export * from './waiting-line.js';
 export * from './messages.js';
 export { orderCreatedSample } from './order-created.sample.js';
 export * from './money.js';
+export * from './order-lines.js';
 export * from './person.js';
 export * from './personal-data.js';
 export * from './pictures.js';

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { changedTerms } from './changed-price.js';
+import { orderLineSchema } from './order-lines.js';
 import { recipientKinds } from './recipient.js';
 import { releaseReasons, reservationStates, storedSaleStates } from './sale-state.js';
 import { saleFrame } from './shop.js';
@@ -194,6 +195,11 @@ export const orderNoticeSchema = z.object({
   refunding: z.boolean().optional(),
   /** Absent: it was never paid, or an earlier release has sent the notice. */
   paidAtMs: timeMs.optional(),
+  /** Only if the order was paid. `linesVersion` rises with each move, also while `version` stays. */
+  lines: z.array(orderLineSchema).optional(),
+  linesVersion: z.int().min(0).optional(),
+  /** One of `endCauses`, if the order ends. Any text is valid, so that later releases can add causes. */
+  cause: z.string().optional(),
 });
 export type OrderNotice = z.infer<typeof orderNoticeSchema>;
 const orderNotices = z.object({ saleId: idSchema, orders: z.array(orderNoticeSchema).min(1) });
@@ -334,7 +340,7 @@ export const messages = {
   'order.paid': orderNotices,
   /** order: the goods were handed over. */
   'order.fulfilled': orderNotices,
-  /** order: the refund of a paid order has begun, or it has another reference. Its buyer gets no message. */
+  /** order: the refund of a paid order has begun, or its lines or its reference have changed. Its buyer gets no message. */
   'order.changed': orderNotices,
   /** order: a late payment bought units again under a new order. `replacedBy` is paid, the old order stays released. */
   'order.replaced': z.object({

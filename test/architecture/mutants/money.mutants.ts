@@ -66,7 +66,7 @@ export const moneyMutants: readonly Mutant[] = [
     name: 'handed-over-and-sold-again',
     guard: 'goods that were handed over are not sold again',
     file: 'apps/order/src/closing/hand-over/hand-over-order.ts',
-    find: 'await this.shipments.add(tx, saleId, [rid]);',
+    find: "await addMoves(tx, saleId, [{ rid, kind: 'out', cause: 'receipt', items }]);",
     replace: '',
     test: {
       path: 'apps/order/src/closing/hand-over/hand-over.int-spec.ts',
@@ -109,9 +109,9 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'refunded-unit-sold-twice',
     guard: 'a unit whose price staff have refunded is not sold again at the end of its order',
-    file: 'apps/order/src/payment/refund/returned-parts.ts',
-    find: 'goods.length > 0 ? [{ rid, missing: goods }] : []',
-    replace: 'goods.length < 0 ? [{ rid, missing: goods }] : []',
+    file: 'apps/order/src/lines/order-ending.ts',
+    find: "out + unitsOf(own, { kind: 'dropped' })",
+    replace: 'out',
     test: {
       path: 'apps/order/src/closing/refund/partial-refund.int-spec.ts',
       name: 'is followed by a whole refund of the rest. Units for which money was returned before are not sold again',

@@ -18,8 +18,8 @@ export const parcelMutants: readonly Mutant[] = [
     name: 'refunded-order-is-shipped',
     guard: 'an order whose money goes back is not shipped',
     file: 'apps/order/src/closing/shipment/shipment.controller.ts',
-    find: "state !== 'PAID' && state !== 'FULFILLED'",
-    replace: 'state === undefined',
+    find: 'if (!isLive(order))',
+    replace: 'if (order.version < 0)',
     test: { path, name: 'an order whose money goes back is not shipped' },
   },
   {

@@ -18,6 +18,8 @@ const stateTexts: Readonly<Record<string, string>> = {
   REFUNDING: 'is being refunded',
   RELEASED: 'was refunded or cancelled',
   WITHDRAWN: 'belongs to a sale that was withdrawn, so it is being refunded',
+  HANDED_OVER: 'was handed over to its buyer',
+  NOTHING_OWED: 'has no goods left to ship, because they were refunded',
 };
 const faultOf = (state: string | null): string => stateTexts[state ?? ''] ?? 'is not paid';
 

@@ -7,6 +7,7 @@ import { AddLaneTransfers1766000013001 } from './add-lane-transfers.migration.js
 import { AddLetterGroups1770000047101 } from './add-letter-groups.migration.js';
 import { AddLatePayments1765000001001 } from './add-late-payments.migration.js';
 import { AddMissingUnits1766600018002 } from './add-missing-units.migration.js';
+import { AddMoves1771000058101 } from './add-moves.migration.js';
 import { AddPaymentPauses1770000047251 } from './add-payment-pauses.migration.js';
 import { AddWishes1769000045001 } from './add-wishes.migration.js';
 import { AllowErasure1768000023021 } from './allow-erasure.migration.js';
@@ -101,6 +102,7 @@ export const migrations = [
   AddPaymentPauses1770000047251,
   AddPickup1770000047301,
   AddPartners1770000049001,
+  AddMoves1771000058101,
   CorrectOutsideRefunds1771000058201,
   AddPassedUnits1771000058301,
 ];

@@ -24,7 +24,6 @@ import { PurgedPayments } from './race/purged-payments.js';
 import { NoteRefunds } from './refund/note-refunds.js';
 import { RefundStore } from './refund/refund.store.js';
 import { RefundWorker } from './refund/refund.worker.js';
-import { ReturnedParts } from './refund/returned-parts.js';
 import { RefundedOrdersCloser } from './refund/refunded-orders.closer.js';
 import { RequestRefund } from './refund/request-refund.js';
 import { SettleRefundController } from './refund/settle-refund.controller.js';
@@ -63,7 +62,6 @@ export const paymentParts = {
     PaymentEventStore,
     RefundStore,
     NoteRefunds,
-    ReturnedParts,
     RequestRefund,
     RefundedOrdersCloser,
     PaymentEffects,

@@ -45,6 +45,7 @@ export interface PaymentMove {
 /** A payment and the state of its order, read by one statement. */
 export interface PaymentStanding {
   paymentId: string;
+  provider: string;
   state: PaymentState;
   pays: boolean;
   rid: string;
@@ -183,7 +184,7 @@ export class PaymentStore {
   async standings(tx: Transaction, paymentIds: readonly string[]): Promise<Map<string, PaymentStanding>> {
     const rows = await tx.query<PaymentStanding>({
       name: 'payment-standings',
-      text: `SELECT p.payment_id AS "paymentId", p.state, p.pays, p.rid, o.state AS "orderState", o.reason AS "orderReason",
+      text: `SELECT p.payment_id AS "paymentId", p.provider, p.state, p.pays, p.rid, o.state AS "orderState", o.reason AS "orderReason",
           CASE WHEN s.archived_at IS NULL THEN s.late_payment ELSE 'refund' END AS "latePayment", s.after_decline AS "afterDecline", s.state = 'WITHDRAWN' AS "saleWithdrawn"
         FROM ${paymentsWithOrders} JOIN LATERAL (SELECT * FROM sale WHERE sale_id = p.sale_id OFFSET 0) AS s ON true`,
       values: [texts(paymentIds)],

@@ -16,7 +16,7 @@ import { OldCodeStore } from '../codes/merchant/old-code.store.js';
 import { VoucherItems } from '../codes/voucher-items.js';
 import { migrations } from '../migrations/migrations.js';
 import { OrderAnnouncer } from '../purchase/order/order.announcer.js';
-import { ReturnedParts } from '../payment/refund/returned-parts.js';
+import { OrderEnding } from '../lines/order-ending.js';
 import { OrderStore } from '../purchase/order/order.store.js';
 import type { OrderRow } from '../purchase/order/order.row.js';
 import { PaymentStore } from '../payment/payment.store.js';
@@ -63,9 +63,11 @@ export class PurchaseFixture {
   static async start(): Promise<PurchaseFixture> {
     const { url, drop } = await createDatabase({ schema: 'orders', migrations });
     const database = new Database({ url, schema: 'orders', applicationName: 'test' });
+    const vouchers = new VoucherItems(database);
+    const announcer = new OrderAnnouncer(new Outbox(), vouchers);
     const [sales, orders, ledger, inventory] = [
       new SaleStore(database),
-      new OrderStore(database, new OrderAnnouncer(new Outbox())),
+      new OrderStore(database, announcer),
       new LedgerStore(),
       new InventoryStore(
         database,
@@ -75,9 +77,7 @@ export class PurchaseFixture {
         new PreviousRelease(database, new Shutdown()),
       ),
     ];
-    const announcer = new OrderAnnouncer(new Outbox());
     const [usage, check] = [new AccountUsageStore(), new CheckInventory(inventory)];
-    const vouchers = new VoucherItems(database);
     const saga = new PurchaseSaga(
       new HoldStock(ledger, usage, new WriteOff(announcer)),
       check,
@@ -92,7 +92,13 @@ export class PurchaseFixture {
     );
     return new PurchaseFixture(
       database,
-      new Arbiter(saga, orders, sales, new ServeWishes(new WishStore(), usage, check), new ReturnedParts(vouchers)),
+      new Arbiter(
+        saga,
+        orders,
+        sales,
+        new ServeWishes(new WishStore(), usage, check),
+        new OrderEnding(orders, saga.codes),
+      ),
       saga,
       sales,
       orders,

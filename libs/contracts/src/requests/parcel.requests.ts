@@ -12,10 +12,15 @@ export type ParcelStep = (typeof parcelSteps)[number];
 
 export const parcelRequests = {
   /**
-   * The goods of these orders are on their way, or they are not after all. `refused`: the orders whose money goes back, with the state; null:
-   * there is no such order.
+   * A parcel of each of these orders leaves, or none of their parcels is on its way after all. Repeated, it changes nothing. `parcels`: the
+   * number of the parcel that leaves, by order; absent: 1. `refused`: the orders of which no parcel may leave, with the order's state, or
+   * WITHDRAWN, HANDED_OVER or NOTHING_OWED; null: there is no such order.
    */
-  'note-shipments': toOrder({ rids: listOf(rid, parcelsMax), isShipped: z.boolean() }).answer<{
+  'note-shipments': toOrder({
+    rids: listOf(rid, parcelsMax),
+    isShipped: z.boolean(),
+    parcels: z.record(z.string(), z.int().min(1)).optional(),
+  }).answer<{
     refused: { rid: string; state: string | null }[];
   }>(),
   /**

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { itemQuantitySchema } from '../messages.js';
+import { orderLineSchema } from '../order-lines.js';
 import { deliveryStates, soldStates } from '../sold-order.js';
 import type * as View from '../views.js';
 import { actor, itemId, listOf, page, rid, saleId } from './fields.js';
@@ -15,6 +16,9 @@ export const soldOrderSchema = z.object({
   paidAtMs: timeMs,
   items: z.array(itemQuantitySchema),
   reference: z.string().nullable(),
+  /** As in an order's notice. Absent in answers of older services. */
+  lines: z.array(orderLineSchema).optional(),
+  linesVersion: z.int().min(0).optional(),
 });
 export type SoldOrder = z.infer<typeof soldOrderSchema>;
 

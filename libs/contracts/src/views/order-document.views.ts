@@ -1,11 +1,13 @@
 import type { Recipient } from '../recipient.js';
 import type { ItemQuantity } from '../ids.js';
+import type { OrderLineView } from '../order-lines.js';
 import type { Money } from '../views.js';
 import type { OrderView } from './order.views.js';
 
 /** Everything about one order, for staff, exports and other systems. It has every field of the buyer's view, except the codes. */
 export interface OrderDocumentView extends OrderView {
   accountId: string;
+  lines: OrderLineView[];
   sale: { id: string; title: string; merchantId: string };
   /** The number of the reservation in its sale. */
   number: number;

@@ -1,4 +1,5 @@
 import type { ItemQuantity } from '../ids.js';
+import type { EndCause, OrderLineView } from '../order-lines.js';
 import type { ReleaseReason, ReservationState } from '../sale-state.js';
 import type { Money } from '../views.js';
 import type { ParcelView } from './parcel.views.js';
@@ -46,6 +47,10 @@ export interface OrderView {
   createdAt: string;
   updatedAt: string;
   reference?: string | null;
+  /** What became of each item, in the sequence of `items`. Absent in answers of older services. */
+  lines?: OrderLineView[];
+  /** Why the order has ended, or is being refunded. Absent otherwise. */
+  cause?: EndCause;
   /** The buyer pays when collecting the goods. */
   atPickup?: boolean;
   /** The sale was withdrawn. An order that is FULFILLED all the same stays so, without a refund. */

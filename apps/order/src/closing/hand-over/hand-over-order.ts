@@ -1,15 +1,15 @@
 import { randomBytes } from 'node:crypto';
-import { refuse, refuseField, type ItemQuantity, type Refusal } from '@floodgate/contracts';
+import { owedGoods, refuse, refuseField, type ItemQuantity, type Refusal } from '@floodgate/contracts';
 import { texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../audit-log/admin-acts.js';
+import { addMoves, readLinesOf, undoParcels } from '../../lines/lines.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
 import { Refused } from '../refused.js';
-import { ShipmentStore } from '../shipment/shipment.store.js';
 
 /** The steps of handing goods over. Call each under the lane's lock. */
 @Injectable()
@@ -18,7 +18,6 @@ export class HandOverOrder {
     private readonly arbiter: Arbiter,
     private readonly orders: OrderStore,
     private readonly announcer: OrderAnnouncer,
-    private readonly shipments: ShipmentStore,
     private readonly acts: AdminActs,
   ) {}
 
@@ -60,8 +59,10 @@ export class HandOverOrder {
     if (await this.hasVouchers(tx, order))
       return refuse('INVALID_TRANSITION', 'This order gets its codes by itself.', { state });
     const [handedOver] = await this.orders.fulfil(tx, saleId, [rid]);
-    // Like a shipped order: nobody sells its units again, and its buyer keeps it if the sale is withdrawn.
-    await this.shipments.add(tx, saleId, [rid]);
+    // The goods may have come to the counter in a parcel. From now on, undoing that parcel takes nothing back.
+    await addMoves(tx, saleId, undoParcels(rid, (await readLinesOf(tx, order)).moves));
+    const items = owedGoods((await readLinesOf(tx, order)).lines);
+    await addMoves(tx, saleId, [{ rid, kind: 'out', cause: 'receipt', items }]);
     await this.announcer.sync(tx, [handedOver!]);
     await this.announcer.tell(tx, [handedOver!], { handedOver: true });
     const act = { accountId, action: 'hand-over-order', subject: rid };

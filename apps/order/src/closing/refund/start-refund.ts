@@ -10,13 +10,14 @@ import {
 } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { DropUnits } from '../../lines/drop-units.js';
+import { addMoves, readLinesOf } from '../../lines/lines.store.js';
 import { PaymentProviders } from '../../payment/provider/payment-providers.js';
+import { refundIdOf } from '../../payment/refund/refund-id.js';
 import { RefundStore, type RefundedPart } from '../../payment/refund/refund.store.js';
 import { OrderListStore } from '../../purchase/order/order-list.store.js';
-import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
 import { orderView } from '../../purchase/order/order.views.js';
-import { ShipmentStore } from '../shipment/shipment.store.js';
 import type { FoundOrder } from '../staff-orders.js';
 import { moneyOfOrders, type OrderMoney } from '../../payment/money/order-money.js';
 import { moneyLeft, paidFor } from '../../payment/money/payment-money.js';
@@ -33,10 +34,9 @@ export interface StartedRefund {
 export class StartRefund {
   constructor(
     private readonly refunds: RefundStore,
-    private readonly orders: OrderStore,
     private readonly lists: OrderListStore,
     private readonly providers: PaymentProviders,
-    private readonly shipments: ShipmentStore,
+    private readonly units: DropUnits,
   ) {}
 
   /**
@@ -46,7 +46,9 @@ export class StartRefund {
   async start(tx: Transaction, { order, sale }: FoundOrder, wish: Wish): Promise<StartedRefund | Refusal> {
     const { saleId, rid, currency, state } = order;
     if (state !== 'PAID' && state !== 'FULFILLED') return notPaid(order);
-    if (wish.units === 'sell' && (await this.shipments.lock(tx, saleId, [rid])).shipped.has(rid))
+    const { lines } = await readLinesOf(tx, order);
+    const hasLeft = lines.some(({ kind, out }) => kind === 'goods' && out > 0);
+    if (wish.units === 'sell' && hasLeft)
       return refuse(
         'INVALID_TRANSITION',
         'This order is shipped or handed over, so its units cannot be sold again. Refund it with `units: missing`. Units that come back can be added as stock.',
@@ -61,15 +63,22 @@ export class StartRefund {
     if (part) {
       const refusal = this.faultOf(state, refund.amount, rest, payment);
       if (refusal) return refusal;
-      await this.refunds.requestPart(tx, payment!.paymentId, { ...part, isLast: amount === rest }, wish.reason);
+      const isLast = amount === rest;
+      const key = await this.refunds.requestPart(tx, payment!.paymentId, { ...part, isLast }, wish.reason);
+      // The vouchers of the last refund come back with their codes when the order ends.
+      const isVoucher = ({ itemId }: ItemQuantity) => lines.some((l) => l.itemId === itemId && l.kind === 'voucher');
+      const dropped = (part.items ?? []).filter((item) => !isLast || !isVoucher(item));
+      await this.units.drop(tx, order, dropped, { cause: 'refund', causeId: refundIdOf(key) });
       if (amount < rest) return { refund, after: { state, amount: moneyText(refund.amount), items: part.items } };
     }
-    // The public API cannot get a new reason. `cancelled-by-buyer` is the nearest one, as after a refund at the provider.
-    const why = sale.state === 'WITHDRAWN' ? 'sale-withdrawn' : 'cancelled-by-buyer';
-    await this.orders.startRefunding(tx, saleId, [rid], why, ['PAID', 'FULFILLED']);
-    const { shipped } = await this.shipments.lock(tx, saleId, [rid]);
-    const { units = shipped.has(rid) ? 'missing' : 'sell' } = wish;
-    if (units === 'missing') await this.orders.noteMissing(tx, saleId, [{ rid, missing: order.items }]);
+    if (wish.units === 'missing') {
+      const items = lines.flatMap(({ itemId, ordered, dropped }) =>
+        ordered > dropped ? [{ itemId, quantity: ordered - dropped }] : [],
+      );
+      await addMoves(tx, saleId, [{ rid, kind: 'dropped', cause: 'missing', items }]);
+    }
+    await this.units.ending.begin(tx, saleId, [rid], 'refunded-by-staff', sale.state === 'WITHDRAWN');
+    const { units = hasLeft ? 'missing' : 'sell' } = wish;
     return { refund: { ...refund, units }, after: { state: 'REFUNDING', units } };
   }
 

@@ -1,42 +1,68 @@
-import { saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
-import { Answers, Database } from '@floodgate/platform';
+import { owedGoods, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { isLive, standingOuts } from '../../lines/lines.js';
+import { addMoves, readLines, undoParcels, type NewMove, type OrderLines } from '../../lines/lines.store.js';
+import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
+import type { OrderRow } from '../../purchase/order/order.row.js';
+import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
 import { SaleStore } from '../../sale/sale.store.js';
-import { ShipmentStore } from './shipment.store.js';
 
-/** Hears from fulfilment which orders are shipped, and refuses those whose money goes back. */
+type Refused = Answer<'note-shipments'>['refused'];
+
+/** Turns the parcels of fulfilment into moves, and refuses parcels that must not leave. */
 @Controller()
 export class ShipmentController {
   constructor(
     private readonly database: Database,
     private readonly sales: SaleStore,
-    private readonly shipments: ShipmentStore,
+    private readonly orders: OrderStore,
+    private readonly announcer: OrderAnnouncer,
   ) {}
 
   @Answers('note-shipments')
-  async note({ rids, isShipped }: Ask<'note-shipments'>): Promise<Answer<'note-shipments'>> {
-    const refused: Answer<'note-shipments'>['refused'] = [];
-    for (const [saleId, ofSale] of Map.groupBy(rids, (rid) => saleOfReservation(rid) ?? ''))
-      await this.database.transaction(async (tx) => {
-        if (!isShipped) return this.shipments.remove(tx, saleId, ofSale);
-        const { orders, shipped } = await this.shipments.lock(tx, saleId, ofSale);
-        const isWithdrawn = (await this.sales.read(tx, saleId))?.state === 'WITHDRAWN';
-        const states = new Map(
-          orders.map(({ rid, state, payBy }) => [rid, { state, shown: publicState(state, payBy) }]),
-        );
-        const faults = ofSale.flatMap((rid): typeof refused => {
-          const { state, shown } = states.get(rid) ?? {};
-          if (shipped.has(rid)) return [];
-          if (state !== 'PAID' && state !== 'FULFILLED')
-            return [{ rid, state: state === 'REFUNDING' ? state : (shown ?? null) }];
-          return isWithdrawn ? [{ rid, state: 'WITHDRAWN' }] : [];
-        });
-        const unable = new Set(faults.map(({ rid }) => rid));
-        const able = ofSale.filter((rid) => !unable.has(rid));
-        await this.shipments.add(tx, saleId, able);
-        refused.push(...faults);
-      });
+  async note(ask: Ask<'note-shipments'>): Promise<Answer<'note-shipments'>> {
+    const refused: Refused = [];
+    for (const [saleId, rids] of Map.groupBy(new Set(ask.rids), (rid) => saleOfReservation(rid) ?? ''))
+      refused.push(...(await this.database.transaction((tx) => this.move(tx, saleId, { ...ask, rids }))));
     return { refused };
   }
+
+  private async move(tx: Transaction, saleId: string, ask: Ask<'note-shipments'>): Promise<Refused> {
+    const orders = new Map((await this.orders.lockAll(tx, saleId, ask.rids)).map((order) => [order.rid, order]));
+    const found = await readLines(tx, [...orders.values()]);
+    const isWithdrawn = (await this.sales.read(tx, saleId))?.state === 'WITHDRAWN';
+    const refused: Refused = [];
+    const moves = ask.rids.flatMap((rid): NewMove[] => {
+      const [order, own] = [orders.get(rid), found.get(rid)];
+      if (!ask.isShipped) return undoParcels(rid, own?.moves ?? []);
+      const state = order && own ? faultOf(order, own, isWithdrawn) : null;
+      if (state !== undefined) refused.push({ rid, state });
+      const items = state === undefined ? owedGoods(own!.lines) : [];
+      return items.length > 0
+        ? [{ rid, kind: 'out', cause: 'parcel', causeId: `${ask.parcels?.[rid] ?? 1}`, items }]
+        : [];
+    });
+    await addMoves(tx, saleId, moves);
+    const moved = moves.map(({ rid }) => orders.get(rid)!);
+    await this.announcer.changed(tx, moved);
+    // The buyer has neither the goods nor the money now, so the withdrawal must look at the order again.
+    if (isWithdrawn && moves.length > 0)
+      await tx.query('UPDATE sale SET withdrawal_done = false WHERE sale_id = $1', [saleId]);
+    return refused;
+  }
+}
+
+/** Why no parcel of this order may leave. Undefined: it may. */
+function faultOf(order: OrderRow, { lines, moves }: OrderLines, isWithdrawn: boolean): string | undefined {
+  if (!isLive(order)) return order.state === 'REFUNDING' ? order.state : publicState(order.state, order.payBy);
+  const causes = standingOuts(moves).map(({ cause }) => cause);
+  if (causes.includes('receipt')) return 'HANDED_OVER';
+  // The first parcel has taken out all goods, because nobody says what is in which parcel.
+  if (causes.includes('parcel')) return undefined;
+  if (isWithdrawn) return 'WITHDRAWN';
+  // A merchant may send printed vouchers by post.
+  const hasGoods = lines.some(({ kind }) => kind === 'goods');
+  return hasGoods && owedGoods(lines).length === 0 ? 'NOTHING_OWED' : undefined;
 }

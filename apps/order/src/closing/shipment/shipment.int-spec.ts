@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
+import { addMoves } from '../../lines/lines.store.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
-import { ShipmentStore } from './shipment.store.js';
 
 let at: OrderHarness;
 beforeAll(async () => {
@@ -60,9 +60,8 @@ it('a withdrawal refunds no order that is shipped while it runs', async () => {
   const [shipped, open] = [await paid(sale), await paid(sale)];
   const { saleId } = sale;
   await at.database.transaction(async (tx) => {
-    const shipments = at.service.get(ShipmentStore);
-    await shipments.lock(tx, saleId, [shipped.rid]);
-    await shipments.add(tx, saleId, [shipped.rid]);
+    const [order] = await at.orders.lockAll(tx, saleId, [shipped.rid]);
+    await addMoves(tx, saleId, [{ rid: shipped.rid, kind: 'out', cause: 'parcel', items: order!.items }]);
     await at.service.publisher.publish('sale.changed', { saleId, version: 9, state: 'WITHDRAWN' });
     // The withdrawal has read the order as open, and waits for its lock.
     const waiting = 'SELECT 1 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))';

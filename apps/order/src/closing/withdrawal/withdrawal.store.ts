@@ -1,7 +1,7 @@
 import type { View } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { isShippedSql, ShipmentStore } from '../shipment/shipment.store.js';
+import { hasLineSql } from '../../lines/lines.sql.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { liveSql } from '../../payment/payment.store.js';
 
@@ -15,6 +15,8 @@ export interface OpenOrder {
   paying: boolean;
 }
 
+const isShippedSql = hasLineSql(`l.kind = 'goods' AND l.out > 0`);
+
 /**
  * Whether an order stays as it is, because its buyer keeps the vouchers or the goods in the parcel. If the provider has returned the money,
  * the withdrawal closes the order. For the table `orders` with the alias o.
@@ -25,10 +27,7 @@ const isKeptSql = `((o.state = 'FULFILLED' AND EXISTS (SELECT FROM code c WHERE 
 /** Orders and progress of withdrawn sales. */
 @Injectable()
 export class WithdrawalStore {
-  constructor(
-    private readonly database: Database,
-    private readonly shipments: ShipmentStore,
-  ) {}
+  constructor(private readonly database: Database) {}
 
   /** Withdrawn sales that may still have open orders. */
   async unfinished(): Promise<{ saleId: string; lanes: number }[]> {
@@ -56,7 +55,10 @@ export class WithdrawalStore {
 
   /** Locks these orders, and returns those that were shipped. */
   async lockShipped(tx: Transaction, saleId: string, rids: readonly string[]): Promise<Set<string>> {
-    return (await this.shipments.lock(tx, saleId, rids)).shipped;
+    const ofOrders = 'FROM orders o WHERE o.sale_id = $1 AND o.rid = ANY ($2::text[])';
+    await tx.query(`SELECT ${ofOrders} ORDER BY o.rid FOR UPDATE`, [saleId, rids]);
+    const rows = await tx.query<{ rid: string }>(`SELECT o.rid ${ofOrders} AND ${isShippedSql}`, [saleId, rids]);
+    return new Set(rows.map(({ rid }) => rid));
   }
 
   async noteDone(saleId: string): Promise<void> {

@@ -1,14 +1,16 @@
 import type { ItemQuantity } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
+import type { OrderRow } from '../../purchase/order/order.row.js';
 import type { Purchase, PurchaseWork } from '../../purchase/place-order/purchase.js';
 import { CodeClaimStore } from './code-claim.store.js';
 import { CodeOwnerStore } from '../code-owner.store.js';
 import { MissingCodesStore } from './missing-codes.store.js';
 import { VoucherItems } from '../voucher-items.js';
 
-interface LostUnits {
-  rid: string;
-  missing: ItemQuantity[];
+/** An order that ends. `rest`: its units that have neither left nor were dropped. */
+interface EndingOrder {
+  order: OrderRow;
+  rest: readonly ItemQuantity[];
 }
 
 /**
@@ -37,38 +39,39 @@ export class ClaimCodes {
   /**
    * Takes the codes from refunded orders. They become unusable, because the buyer has seen them, unless the item's
    * policy returns them to the pool.
-   * @returns orders with units that cannot be sold again, because their codes are lost and there are no others
+   * @returns the units of `rest` that cannot be sold again because no code is left for them, by order
    */
-  async giveBack(work: PurchaseWork, purchases: readonly Purchase[]): Promise<LostUnits[]> {
-    if (purchases.length === 0 || (await this.vouchers.ofSale(work.sale.saleId, work.tx)).size === 0) return [];
-    const rids = purchases.map(({ order }) => order.rid);
+  async giveBack(work: PurchaseWork, ending: readonly EndingOrder[]): Promise<Map<string, ItemQuantity[]>> {
+    const vouchers = await this.vouchers.ofSale(work.sale.saleId, work.tx);
+    if (vouchers.size === 0) return new Map();
+    const rids = ending.map(({ order }) => order.rid);
     const refunded = await this.owners.refund(work.tx, rids);
     for (const [owner, codes] of Map.groupBy(refunded, (code) => code.owner)) {
       const event = codes[0]!.now === 'FREE' ? 'returned' : 'burned';
       const codeIds = codes.map(({ codeId }) => codeId);
       await this.owners.record(work.tx, event, { actor: 'system', owner, reason: 'refunded', codeIds });
     }
-    return this.withoutCode(work, purchases);
+    return this.withoutCode(work, ending, vouchers);
   }
 
-  private async withoutCode({ tx, sale }: PurchaseWork, purchases: readonly Purchase[]): Promise<LostUnits[]> {
-    // A withdrawn sale sells nothing again. The missing units are recorded already if the order lacked a code, or if staff
-    // have written its units off.
-    const orders = purchases
-      .map(({ order }) => order)
-      .filter(({ reason, missing }) => reason !== 'out-of-inventory' && missing === null);
-    if (sale.state === 'WITHDRAWN' || orders.length === 0) return [];
-    const rids = orders.map(({ rid }) => rid);
-    const lost = Map.groupBy(await this.owners.ofOwners(tx, rids, true), ({ owner, itemId }) => `${owner}/${itemId}`);
-    const losses = orders.map(({ rid, items }) => ({
-      rid,
+  private async withoutCode(
+    { tx, sale }: PurchaseWork,
+    ending: readonly EndingOrder[],
+    vouchers: ReadonlySet<string>,
+  ): Promise<Map<string, ItemQuantity[]>> {
+    const rids = ending.map(({ order }) => order.rid);
+    const burned = (await this.owners.ofOwners(tx, rids, true)).filter(({ state }) => state === 'BURNED');
+    const lost = Map.groupBy(burned, ({ owner, itemId }) => `${owner}/${itemId}`);
+    const losses = ending.flatMap(({ order: { rid, cause }, rest }) => {
+      const items = rest.filter(({ itemId }) => vouchers.has(itemId));
+      if (cause === 'codes-missing') return [{ rid, items }];
+      // A withdrawn sale sells nothing again.
+      if (sale.state === 'WITHDRAWN') return [];
       // An order has more codes than units if staff have replaced some.
-      items: items.map(({ itemId, quantity }) => ({
-        itemId,
-        quantity: Math.min(quantity, lost.get(`${rid}/${itemId}`)?.length ?? 0),
-      })),
-    }));
-    const missing = await this.missing.ofOrders(tx, sale.saleId, losses);
-    return [...missing].flatMap(([rid, units]) => (units.length > 0 ? [{ rid, missing: units }] : []));
+      const lostOf = ({ itemId, quantity }: ItemQuantity) =>
+        Math.min(quantity, lost.get(`${rid}/${itemId}`)?.length ?? 0);
+      return [{ rid, items: items.map((item) => ({ ...item, quantity: lostOf(item) })) }];
+    });
+    return this.missing.ofOrders(tx, sale.saleId, losses);
   }
 }

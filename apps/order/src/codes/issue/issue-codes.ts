@@ -1,12 +1,12 @@
 import { createLogger, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { OrderEnding } from '../../lines/order-ending.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { CodeClaimStore, type CodeClaim } from './code-claim.store.js';
 import type { Dispensed } from './code-dispenser.js';
 import { CodeOwnerStore } from '../code-owner.store.js';
 import { CodePoolStore } from '../import/code-pool.store.js';
-import { MissingCodesStore } from './missing-codes.store.js';
 
 /**
  * The result of each claim. `issued`: the order owns its codes and is FULFILLED. `short`: there are not enough codes,
@@ -23,7 +23,6 @@ export class CodeStores {
     readonly pools: CodePoolStore,
     readonly claims: CodeClaimStore,
     readonly owners: CodeOwnerStore,
-    readonly missing: MissingCodesStore,
   ) {}
 }
 
@@ -37,6 +36,7 @@ export class IssueCodes {
     private readonly orders: OrderStore,
     private readonly announcer: OrderAnnouncer,
     private readonly stores: CodeStores,
+    private readonly ending: OrderEnding,
   ) {}
 
   /** One transaction for claims of one sale. Locks orders, then codes. */
@@ -87,11 +87,8 @@ export class IssueCodes {
 
   /** An order without all of its codes is refunded as a whole. Only the units without a code are written off. */
   private async refund(tx: Transaction, saleId: string, claims: readonly CodeClaim[]): Promise<void> {
-    const missing = await this.stores.missing.ofOrders(tx, saleId, claims);
     const rids = claims.map(({ rid }) => rid);
-    await this.announcer.sync(tx, await this.orders.startRefunding(tx, saleId, rids, 'out-of-inventory'));
-    const lost = rids.map((rid) => ({ rid, missing: missing.get(rid) ?? [] }));
-    await this.orders.noteMissing(tx, saleId, lost);
+    await this.announcer.sync(tx, await this.ending.begin(tx, saleId, rids, 'codes-missing'));
   }
 
   private async write(tx: Transaction, saleId: string, found: ReadonlyMap<string, ClaimOutcome>): Promise<void> {

@@ -38,7 +38,7 @@ export class VoucherBooking {
     // The public API cannot get a new reason, and this one is the nearest.
     const reason = 'cancelled-by-buyer';
     if (all('close').length > 0) await this.arbiter.closeOrders(tx, saleId, ridsOf(all('close')), reason);
-    await this.orders.startRefunding(tx, saleId, ridsOf(all('block')), reason, ['PAID', 'FULFILLED']);
+    await this.arbiter.ending.begin(tx, saleId, ridsOf(all('block')), 'refunded-by-partner');
     for (const voucher of all('giveBack')) await this.giveBack(tx, voucher, reason);
     await this.take(
       tx,

@@ -36,7 +36,7 @@ export class LateMoney {
       if (paid.length === 0) throw new Error(`order ${late.newRid} can no longer be paid`);
       // The sale was withdrawn after the units were reserved: the withdrawal may have read the orders before this one
       // was paid.
-      if (standing.saleWithdrawn) await this.orders.startRefunding(tx, late.saleId, [late.newRid], 'sale-withdrawn');
+      if (standing.saleWithdrawn) await this.arbiter.ending.begin(tx, late.saleId, [late.newRid], 'sale-withdrawn');
       const [replaced] = await this.orders.read(tx, late.saleId, [late.rid]);
       await this.announcer.replaced(tx, replaced!, late.newRid);
       return 'reacquired';

@@ -1,10 +1,10 @@
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { OrderStore } from '../../purchase/order/order.store.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
 import { ReacquisitionStore } from '../late-money/reacquisition.store.js';
 import { raceActions, raceStateOf, type RaceAction } from './payment-race.js';
 import type { PaymentStanding } from '../payment.store.js';
+import { outsideName } from '../provider/outside/outside.provider.js';
 import { ReplacedPaymentStore } from '../replace/replaced-payment.store.js';
 import { RequestRefund } from '../refund/request-refund.js';
 
@@ -21,7 +21,6 @@ type Standings = readonly PaymentStanding[];
 export class PaymentEffects {
   constructor(
     private readonly arbiter: Arbiter,
-    private readonly orders: OrderStore,
     private readonly refunds: RequestRefund,
     private readonly reacquisitions: ReacquisitionStore,
     private readonly replaced: ReplacedPaymentStore,
@@ -49,7 +48,7 @@ export class PaymentEffects {
         // The sale was withdrawn before these payments arrived: their orders were not paid then, so the withdrawal did
         // not refund them.
         const withdrawn = payments.filter(({ saleWithdrawn }) => saleWithdrawn);
-        await this.orders.startRefunding(tx, saleId, ridsOf(withdrawn), 'sale-withdrawn');
+        await this.arbiter.ending.begin(tx, saleId, ridsOf(withdrawn), 'sale-withdrawn');
         return;
       }
       case 'refund':
@@ -86,15 +85,15 @@ export class PaymentEffects {
     }
   }
 
-  /**
-   * Closes orders whose payment was refunded without our request. The public API cannot get a new reason for this, and
-   * `cancelled-by-buyer` is the nearest one. The buyer's message says that the money was refunded.
-   */
+  /** Ends orders whose payment was refunded without our request. */
   private async endRefunded(tx: Transaction, saleId: string, payments: Standings): Promise<void> {
     const rids = ridsOf(payments);
-    const reason = payments[0]!.saleWithdrawn ? 'sale-withdrawn' : 'cancelled-by-buyer';
-    await this.orders.startRefunding(tx, saleId, rids, reason, ['PAID', 'FULFILLED']);
-    const closed = await this.arbiter.closeOrders(tx, saleId, rids, reason);
+    for (const [isShop, group] of Map.groupBy(payments, ({ provider }) => provider === outsideName)) {
+      const cause = isShop ? 'refunded-by-shop' : 'refunded-at-provider';
+      await this.arbiter.ending.begin(tx, saleId, ridsOf(group), cause, group[0]!.saleWithdrawn);
+    }
+    // Each order has its reason now, and keeps it.
+    const closed = await this.arbiter.closeOrders(tx, saleId, rids, 'cancelled-by-buyer');
     if (closed.length < rids.length)
       throw new Error(`${rids.length - closed.length} of ${rids.length} refunded orders have changed meanwhile`);
   }

@@ -99,12 +99,14 @@ export class RefundStore {
     paymentId: string,
     { amount, items, isLast }: RefundedPart & { isLast: boolean },
     reason: string,
-  ): Promise<void> {
-    await tx.query(
+  ): Promise<RefundKey> {
+    const [key] = await tx.query<RefundKey>(
       `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state, is_part, items)
-       SELECT p.payment_id, m.next, p.sale_id, p.rid, $2, p.currency, $3, 'WAITING', $4, $5 FROM payment p JOIN ${moneySql} WHERE p.payment_id = $1`,
+       SELECT p.payment_id, m.next, p.sale_id, p.rid, $2, p.currency, $3, 'WAITING', $4, $5 FROM payment p JOIN ${moneySql} WHERE p.payment_id = $1
+       RETURNING payment_id AS "paymentId", number`,
       [paymentId, amount, reason, !isLast, items && JSON.stringify(items)],
     );
+    return key!;
   }
 
   /**

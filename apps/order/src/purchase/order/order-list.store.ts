@@ -1,6 +1,8 @@
 import type { OrderView, ReservationState } from '@floodgate/contracts';
 import { Database, packCursor, texts, unpackCursor, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { linesOf } from '../../lines/lines.js';
+import { readLines } from '../../lines/lines.store.js';
 import { orderColumns, type OrderRow } from './order.row.js';
 import { publicStateSql } from './order.transitions.js';
 import { orderView, refundView, type ItemFacts, type Replacement } from './order.views.js';
@@ -89,8 +91,18 @@ export class OrderListStore {
   }
 
   async views(orders: readonly OrderRow[]): Promise<OrderView[]> {
-    const [facts, later] = await Promise.all([this.itemFacts(orders), this.later(orders)]);
-    return orders.map((order) => orderView(order, facts, later.get(order.rid)));
+    // Only paid orders have codes, or moves that change their lines.
+    const paid = orders.filter(({ paidAt }) => paidAt !== null);
+    const [facts, later, moved] = await Promise.all([
+      this.itemFacts(orders),
+      this.later(orders),
+      readLines(this.database, paid),
+    ]);
+    const vouchers = new Set([...facts].flatMap(([itemId, { isVoucher }]) => (isVoucher ? [itemId] : [])));
+    return orders.map((order) => {
+      const lines = moved.get(order.rid)?.lines ?? linesOf(order, vouchers);
+      return orderView(order, facts, { ...later.get(order.rid), lines });
+    });
   }
 
   /** Title, SKU and price of the items in these orders, by item id, and whether their sale was withdrawn. Item ids are unique across sales. */
@@ -100,7 +112,7 @@ export class OrderListStore {
   ): Promise<Map<string, ItemFacts>> {
     const wanted = new Map(orders.flatMap((order) => order.items.map((item) => [item.itemId, order.saleId])));
     const rows = await from.query<ItemFacts & { itemId: string }>(
-      `SELECT i.item_id AS "itemId", i.sku_id AS "skuId", i.title, i.price::float8 AS price, s.versions, s.state = 'WITHDRAWN' AS "isWithdrawn", s.collect_by_ms IS NOT NULL AS "isPickup" FROM unnest($1::text[], $2::text[]) AS w (sale_id, item_id)
+      `SELECT i.item_id AS "itemId", i.sku_id AS "skuId", i.title, i.kind = 'voucher' AS "isVoucher", i.price::float8 AS price, s.versions, s.state = 'WITHDRAWN' AS "isWithdrawn", s.collect_by_ms IS NOT NULL AS "isPickup" FROM unnest($1::text[], $2::text[]) AS w (sale_id, item_id)
        JOIN LATERAL (SELECT * FROM sale_item WHERE sale_id = w.sale_id AND item_id = w.item_id OFFSET 0) AS i ON true JOIN sale s ON s.sale_id = w.sale_id`,
       [[...wanted.values()], [...wanted.keys()]],
     );

@@ -9,10 +9,21 @@ import {
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chunks } from '../../chunks.js';
+import { VoucherItems } from '../../codes/voucher-items.js';
+import { linesOf } from '../../lines/lines.js';
+import { readLines } from '../../lines/lines.store.js';
 import { refundIdOf, type RefundKey } from '../../payment/refund/refund-id.js';
 import { countOrders } from './order.metrics.js';
 import type { OrderRow } from './order.row.js';
-import { holdsUnits, isBurned, isPaidBack, isSettled, publicState, type OrderState } from './order.transitions.js';
+import {
+  causeOf,
+  holdsUnits,
+  isBurned,
+  isPaidBack,
+  isSettled,
+  publicState,
+  type OrderState,
+} from './order.transitions.js';
 import { moneyOfOrders } from '../../payment/money/order-money.js';
 import type { PaymentMoney } from '../../payment/money/payment-money.js';
 
@@ -35,7 +46,10 @@ const events = {
  */
 @Injectable()
 export class OrderAnnouncer {
-  constructor(private readonly outbox: Outbox) {}
+  constructor(
+    private readonly outbox: Outbox,
+    private readonly vouchers: VoucherItems,
+  ) {}
 
   /**
    * Sends sync-stock to Redis: whether each order holds units, and whether that is final. Redis applies rows by their
@@ -98,14 +112,21 @@ export class OrderAnnouncer {
     const money = await moneyOfOrders(tx, orders.filter(isRefunded));
     for (const [state, event] of Object.entries(events)) {
       const inState = orders.filter((order) => order.state === state);
-      const bodies = bodiesOf(inState, (order) => ({ ...notice(order, money.get(order.rid)), ...more }));
+      if (inState.length === 0) continue;
+      const lines = state === 'PAID' ? await this.firstLines(tx, inState) : await presentLines(tx, inState);
+      const bodies = bodiesOf(inState, (order) => ({
+        ...notice(order, money.get(order.rid)),
+        ...lines.get(order.rid),
+        ...more,
+      }));
       await this.outbox.add(tx, event, bodies);
     }
   }
 
   /** Sends order.changed. Ignores orders that were never paid. */
   async changed(tx: Transaction, orders: readonly OrderRow[]): Promise<void> {
-    await this.outbox.add(tx, 'order.changed', bodiesOf(orders.filter(({ paidAt }) => paidAt !== null)));
+    const paid = orders.filter(({ paidAt }) => paidAt !== null);
+    await this.outbox.add(tx, 'order.changed', bodiesOf(paid, await withLines(tx, paid)));
   }
 
   /** Sends order.replaced: the buyer's late payment bought the units again, as order `newRid`. */
@@ -117,7 +138,7 @@ export class OrderAnnouncer {
 
   /** Sends order.kept: the buyers keep what they have, although their sale was withdrawn. */
   async kept(tx: Transaction, saleId: string, orders: readonly OrderRow[]): Promise<void> {
-    await this.outbox.add(tx, 'order.kept', bodiesOfSale(saleId, orders));
+    await this.outbox.add(tx, 'order.kept', bodiesOfSale(saleId, orders, await withLines(tx, orders)));
   }
 
   /**
@@ -130,8 +151,9 @@ export class OrderAnnouncer {
     parts: readonly (RefundKey & { amount: number; items: ItemQuantity[] | null })[],
     returned: number,
   ): Promise<void> {
+    const noticeOf = await withLines(tx, [order]);
     const orders = parts.map(({ amount, items, ...key }) => ({
-      ...notice(order),
+      ...noticeOf(order),
       part: { id: refundIdOf(key), amount, items },
       returned,
       returnedAtMs: Date.now(),
@@ -155,17 +177,48 @@ export class OrderAnnouncer {
     orders: readonly OrderRow[],
     taken: ReadonlyMap<string, number>,
   ): Promise<void> {
-    const noticeOf = (order: OrderRow): OrderNotice => notice(order, { taken: taken.get(order.rid)!, parts: 0 });
+    const lines = await presentLines(tx, orders);
+    const noticeOf = (order: OrderRow): OrderNotice => ({
+      ...notice(order, { taken: taken.get(order.rid)!, parts: 0 }),
+      ...lines.get(order.rid),
+    });
     await this.outbox.add(tx, 'payment.returned', bodiesOfSale(saleId, orders, noticeOf));
   }
+
+  /** An order that has just been paid has no moves, so its lines cost no statement. */
+  private async firstLines(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, NoticeLines>> {
+    const found = new Map<string, NoticeLines>();
+    for (const [saleId, ofSale] of Map.groupBy(orders, (order) => order.saleId)) {
+      const vouchers = await this.vouchers.ofSale(saleId, tx);
+      for (const order of ofSale) found.set(order.rid, { lines: linesOf(order, vouchers), linesVersion: 0 });
+    }
+    return found;
+  }
+}
+
+type NoticeLines = Pick<OrderNotice, 'lines' | 'linesVersion'>;
+
+/** The lines of those orders that were paid, by id. */
+async function presentLines(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, NoticeLines>> {
+  const paid = orders.filter(({ paidAt }) => paidAt !== null);
+  const found = await readLines(tx, paid);
+  return new Map([...found].map(([rid, { lines, moves }]) => [rid, { lines, linesVersion: moves.length }]));
+}
+
+async function withLines(tx: Transaction, orders: readonly OrderRow[]): Promise<(order: OrderRow) => OrderNotice> {
+  const lines = await presentLines(tx, orders);
+  return (order) => ({ ...notice(order), ...lines.get(order.rid) });
 }
 
 /** The bodies of the messages about these orders. Each is about one sale. */
 const bodiesOf = (orders: readonly OrderRow[], noticeOf?: (order: OrderRow) => OrderNotice) =>
   [...Map.groupBy(orders, ({ saleId }) => saleId)].flatMap(([saleId, some]) => bodiesOfSale(saleId, some, noticeOf));
 
-const bodiesOfSale = (saleId: string, orders: readonly OrderRow[], noticeOf = notice) =>
-  chunks(orders, rowsMax).map((chunk) => ({ saleId, orders: chunk.map((order) => noticeOf(order)) }));
+const bodiesOfSale = (
+  saleId: string,
+  orders: readonly OrderRow[],
+  noticeOf: (order: OrderRow) => OrderNotice = notice,
+) => chunks(orders, rowsMax).map((chunk) => ({ saleId, orders: chunk.map((order) => noticeOf(order)) }));
 
 /** What Redis has to store for this order. */
 export function syncRow(order: OrderRow): SyncRow {
@@ -187,6 +240,7 @@ const isRefunded = ({ state, paidAt, amount }: OrderRow): boolean =>
 
 /** @param money of the payment that goes back */
 function notice(order: OrderRow, money?: Pick<PaymentMoney, 'taken' | 'parts'>): OrderNotice {
+  const cause = causeOf(order);
   return {
     rid: order.rid,
     accountId: order.accountId,
@@ -204,6 +258,7 @@ function notice(order: OrderRow, money?: Pick<PaymentMoney, 'taken' | 'parts'>):
     ...(isRefunded(order) ? { refunded: true } : {}),
     ...(money && money.taken !== order.amount ? { taken: money.taken } : {}),
     ...(money?.parts ? { returnedBefore: money.parts } : {}),
+    ...(cause ? { cause } : {}),
     ...(order.state === 'REFUNDING' ? { refunding: true } : {}),
     ...(order.paidAt === null ? {} : { paidAtMs: order.paidAt.getTime() }),
   };

@@ -1,4 +1,4 @@
-import type { ItemQuantity, ReleaseReason } from '@floodgate/contracts';
+import type { EndCause, ItemQuantity, ReleaseReason } from '@floodgate/contracts';
 import type { OrderState } from './order.transitions.js';
 
 /**
@@ -17,6 +17,8 @@ export interface OrderRow {
   state: OrderState;
   /** Why the order is closing (CLOSING, REFUNDING) or was closed (CLOSED). */
   reason: ReleaseReason | null;
+  /** Set if `reason` does not say truly why the order ends. Read it with `causeOf`. */
+  cause: EndCause | null;
   version: number;
   amount: number;
   currency: string;
@@ -28,8 +30,8 @@ export interface OrderRow {
   paidAt: Date | null;
   closingSince: Date | null;
   /**
-   * The units that did not exist, if the order was refunded for this reason. Otherwise null. Also null if an earlier
-   * release refunded the order for this reason; then all of its units are written off.
+   * The units that were written off when the order ended, because they had left or did not exist. Null: none. Also null if an
+   * earlier release refunded the order as `out-of-inventory`; then all of its units are written off.
    */
   missing: ItemQuantity[] | null;
   /** The shop's own reference. */
@@ -38,5 +40,5 @@ export interface OrderRow {
 
 /** The columns of {@link OrderRow}, for statements that read or return whole rows. `orders` needs the alias o. */
 export const orderColumns = `o.sale_id AS "saleId", o.rid, o.lane, o.account_id AS "accountId", o.ip_hash AS "ipHash", o.number::float8 AS number,
-  o.items, o.state, o.reason, o.version, o.amount::float8 AS amount, o.currency, o.pay_by AS "payBy", o.reserved_at AS "reservedAt",
+  o.items, o.state, o.reason, o.cause, o.version, o.amount::float8 AS amount, o.currency, o.pay_by AS "payBy", o.reserved_at AS "reservedAt",
   o.created_at AS "createdAt", o.updated_at AS "updatedAt", o.paid_at AS "paidAt", o.closing_since AS "closingSince", o.missing, o.reference`;

@@ -1,4 +1,4 @@
-import { saleOfReservation, type ItemQuantity, type ReleaseReason } from '@floodgate/contracts';
+import { saleOfReservation, type EndCause, type ReleaseReason } from '@floodgate/contracts';
 import { Batcher, Database, stateIs, stateIsAny, type Transaction, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderAnnouncer } from './order.announcer.js';
@@ -11,6 +11,7 @@ interface Step {
   from: readonly OrderState[];
   to: OrderState;
   reason?: ReleaseReason;
+  cause?: EndCause | undefined;
   /** For this time, no background job works on these orders. */
   leaseSeconds?: number;
 }
@@ -122,9 +123,9 @@ export class OrderStore {
   }
 
   /**
-   * PAID → REFUNDING; FULFILLED → REFUNDING only if `from` contains it. The units stay sold until the payment has been
-   * refunded; then Arbiter.closeOrders gives the units back. Returns the orders that changed, and announces them
-   * (order.changed), so that they are not delivered.
+   * PAID → REFUNDING; FULFILLED → REFUNDING only if `from` contains it. Only for `OrderEnding`. The units stay sold until
+   * the payment has been refunded. Returns the orders that changed, and announces them (order.changed), so that they are
+   * not delivered.
    */
   async startRefunding(
     tx: Transaction,
@@ -132,23 +133,11 @@ export class OrderStore {
     rids: readonly string[],
     reason: ReleaseReason,
     from: readonly ('PAID' | 'FULFILLED')[] = ['PAID'],
+    cause?: EndCause,
   ): Promise<OrderRow[]> {
-    const changed = await this.move(tx, { saleId, rids, from, to: 'REFUNDING', reason });
+    const changed = await this.move(tx, { saleId, rids, from, to: 'REFUNDING', reason, cause });
     await this.announcer.changed(tx, changed);
     return changed;
-  }
-
-  /** Records which units of these REFUNDING orders do not exist, or cannot be sold again. */
-  async noteMissing(
-    tx: Transaction,
-    saleId: string,
-    orders: readonly { rid: string; missing: readonly ItemQuantity[] }[],
-  ): Promise<void> {
-    if (orders.length === 0) return;
-    await tx.query(
-      `UPDATE orders o SET missing = n.missing FROM unnest($2::text[], $3::jsonb[]) AS n (rid, missing) WHERE o.sale_id = $1 AND o.rid = n.rid`,
-      [saleId, texts(orders.map(({ rid }) => rid)), texts(orders.map(({ missing }) => JSON.stringify(missing)))],
-    );
   }
 
   /**
@@ -181,11 +170,20 @@ export class OrderStore {
       text: `WITH locked AS (SELECT o.sale_id, o.rid FROM ${eachOf('$2', `AND ${stateIsAny('state', '$3')} FOR UPDATE`)} AS o ON true)
         UPDATE orders o SET state = $4, version = o.version + 1, updated_at = clock_ms(),
           reason = CASE WHEN $4 = 'PAID' THEN NULL ELSE coalesce(o.reason, $5) END,
+          cause = CASE WHEN $4 = 'PAID' THEN NULL WHEN o.reason IS NULL THEN $7 ELSE o.cause END,
           paid_at = CASE WHEN $4 = 'PAID' THEN clock_ms() ELSE o.paid_at END,
           closing_since = CASE WHEN $4 IN ('CLOSING', 'REFUNDING') THEN clock_ms() WHEN $4 = 'PAID' THEN NULL ELSE o.closing_since END,
           next_attempt_at = CASE WHEN $4 IN ('CLOSING', 'REFUNDING') THEN clock_ms() + make_interval(secs => $6) END, close_attempts = 0
         FROM locked WHERE o.sale_id = locked.sale_id AND o.rid = locked.rid RETURNING ${orderColumns}`,
-      values: [step.saleId, texts(inOrder(step.rids)), step.from, step.to, step.reason ?? null, step.leaseSeconds ?? 0],
+      values: [
+        step.saleId,
+        texts(inOrder(step.rids)),
+        step.from,
+        step.to,
+        step.reason ?? null,
+        step.leaseSeconds ?? 0,
+        step.cause ?? null,
+      ],
     });
   }
 

@@ -1,4 +1,4 @@
-import type { ReleaseReason, ReservationState } from '@floodgate/contracts';
+import type { EndCause, ReleaseReason, ReservationState } from '@floodgate/contracts';
 
 export const orderStates = ['PENDING', 'CLOSING', 'STUCK', 'PAID', 'FULFILLED', 'REFUNDING', 'CLOSED'] as const;
 export type OrderState = (typeof orderStates)[number];
@@ -44,6 +44,20 @@ export const isBurnedSql = `(o.state = 'CLOSED' AND o.reason = 'out-of-inventory
  */
 export const isPaidBack = (order: { state: OrderState; reason: ReleaseReason | null; paidAt: Date | null }): boolean =>
   order.state === 'CLOSED' && order.reason === 'cancelled-by-buyer' && order.paidAt !== null;
+/** Why the order has ended, or is being refunded. Null: it goes on. */
+export function causeOf(order: {
+  state: OrderState;
+  reason: ReleaseReason | null;
+  cause: EndCause | null;
+  paidAt: Date | null;
+  missing: unknown;
+}): EndCause | null {
+  const { state, reason, cause, paidAt, missing } = order;
+  if (state !== 'CLOSED' && state !== 'REFUNDING') return null;
+  if (cause) return cause;
+  if (reason === 'out-of-inventory') return paidAt ? 'codes-missing' : missing ? 'units-missing' : reason;
+  return reason === 'cancelled-by-buyer' && paidAt ? 'refunded' : reason;
+}
 export const isSettled = (state: OrderState): boolean => isSold(state) || state === 'CLOSED';
 /** States in which the units of an order count as sold. In the other states except CLOSED, they count as held. */
 export const soldStates = ['PAID', 'FULFILLED', 'REFUNDING'] as const satisfies readonly OrderState[];

@@ -3,12 +3,13 @@ import { isoTime } from '@floodgate/platform';
 import type { IssuedCode } from '../../codes/code-reader.js';
 import { priceFor, type SaleVersion } from '../../sale/sale-versions.js';
 import type { OrderRow } from './order.row.js';
-import { publicState } from './order.transitions.js';
+import { causeOf, publicState } from './order.transitions.js';
 
 /** Data of an item that buyers see but that the order's row does not contain. `price` is in minor units. */
 export interface ItemFacts {
   skuId: string;
   title: string;
+  isVoucher: boolean;
   /** The newest price. `versions` has the earlier ones. */
   price: number;
   versions: SaleVersion[] | null;
@@ -80,8 +81,9 @@ export function reservationView(order: OrderRow, vouchers: ReadonlySet<string>):
 export function orderView(
   order: OrderRow,
   facts: ReadonlyMap<string, ItemFacts>,
-  replacement: Replacement & Pick<OrderView, 'refund'> = {},
+  replacement: Replacement & Pick<OrderView, 'refund' | 'lines'> = {},
 ): OrderView {
+  const cause = causeOf(order);
   return {
     id: order.rid,
     reservationId: order.rid,
@@ -100,6 +102,7 @@ export function orderView(
     reference: order.reference,
     ...(order.items.some(({ itemId }) => facts.get(itemId)?.isWithdrawn) ? { saleWithdrawn: true } : {}),
     ...(order.items.some(({ itemId }) => facts.get(itemId)?.isPickup) ? { atPickup: true } : {}),
+    ...(cause ? { cause } : {}),
     ...replacement,
   };
 }

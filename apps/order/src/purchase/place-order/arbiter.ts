@@ -1,7 +1,7 @@
 import type { ItemQuantity, ReleaseReason, Reservation } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { ReturnedParts } from '../../payment/refund/returned-parts.js';
+import { OrderEnding } from '../../lines/order-ending.js';
 import { SaleMissingError, SaleStore } from '../../sale/sale.store.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import type { OrderRow } from '../order/order.row.js';
@@ -33,7 +33,7 @@ export class Arbiter {
     private readonly orders: OrderStore,
     private readonly sales: SaleStore,
     private readonly wishes: ServeWishes,
-    private readonly parts: ReturnedParts,
+    readonly ending: OrderEnding,
   ) {
     this.runner = new SagaRunner(saga.steps);
   }
@@ -114,7 +114,7 @@ export class Arbiter {
   }
 
   /**
-   * Changes PENDING, CLOSING, STUCK and REFUNDING orders to CLOSED, and gives their units back. CLOSING and REFUNDING
+   * Changes PENDING, CLOSING, STUCK and REFUNDING orders to CLOSED, and frees the units that are in the house. CLOSING and REFUNDING
    * orders have a reason already and keep it; the others get `reason`. Ignores orders in other states, and returns the
    * changed ones. If the sale has a list of wishes, the next ones get the units at once.
    */
@@ -128,10 +128,9 @@ export class Arbiter {
     if (!locked) return [];
     const { work, purchases } = locked;
     const hasList = servesWishes(work);
-    if (hasList) work.together = [];
-    const refunded = purchases.filter(({ order }) => order.state === 'REFUNDING');
-    const lost = await this.saga.codes.giveBack(work, refunded);
-    await this.orders.noteMissing(tx, saleId, await this.parts.notFreed(work, refunded, lost));
+    if (hasList) [work.together, work.allotments] = [[], []];
+    const refunded = ordersOf(purchases).filter(({ state }) => state === 'REFUNDING');
+    await this.ending.settleUnits(work, refunded);
     for (const [why, group] of Map.groupBy(purchases, ({ order }) => order.reason ?? reason)) {
       await this.runner.undoFrom('await payment', work, group, why);
     }
@@ -156,7 +155,7 @@ export class Arbiter {
     if (!locked || purchase?.order.state !== 'PENDING') return null;
     const work: PurchaseWork = { ...locked.work, together: [], allotments: [] };
     const { lane, accountId, ipHash, number, items, reservedAt } = purchase.order;
-    await this.orders.noteMissing(tx, saleId, [{ rid: before, missing }]);
+    await this.ending.dropMissing(work, purchase.order, missing);
     await this.runner.undoFrom('await payment', work, [purchase], 'out-of-inventory');
     const left = items.flatMap(({ itemId, quantity }) => {
       const rest = quantity - (missing.find((item) => item.itemId === itemId)?.quantity ?? 0);

@@ -54,6 +54,7 @@ export function newPurchase(
     items: reservation.items,
     state,
     reason: null,
+    cause: null,
     version: 1,
     amount: reservation.items.reduce((sum, { itemId, quantity }) => sum + quantity * priceOf(itemId), 0),
     currency: sale.currency,

@@ -3,6 +3,7 @@ import type { Reservation, SaleDocument } from '@floodgate/contracts';
 import { Outbox } from '@floodgate/platform';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
 import { PersonStore } from '../../records/person/person.store.js';
+import { VoucherItems } from '../../codes/voucher-items.js';
 import { OrderAnnouncer } from '../order/order.announcer.js';
 import { servedAfterEndMs } from './serve-wishes.js';
 import { WishStore } from './wish.store.js';
@@ -198,7 +199,7 @@ describe('a wish', () => {
 
   it("is in the export of a person's data, and is erased with it", async () => {
     const { sale } = await soldOut(1);
-    const persons = new PersonStore(at.database, new OrderAnnouncer(new Outbox()));
+    const persons = new PersonStore(at.database, new OrderAnnouncer(new Outbox(), new VoucherItems(at.database)));
     await wish(sale, 'eve');
     expect((await persons.read('eve'))['orders.wish']).toMatchObject([{ sale_id: sale, account_id: 'eve' }]);
     expect(await persons.erase('eve', 'person-1')).toBeNull();

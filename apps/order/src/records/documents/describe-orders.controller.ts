@@ -32,6 +32,7 @@ export class DescribeOrdersController {
     return {
       orders: orders.map((order, at): OrderDocumentView => ({
         ...views[at]!,
+        lines: views[at]!.lines!,
         accountId: order.accountId,
         sale: { ...sales.get(order.saleId)! },
         number: order.number,

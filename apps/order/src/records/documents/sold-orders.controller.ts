@@ -10,6 +10,8 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { readLines } from '../../lines/lines.store.js';
+import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { OrderDocumentStore } from './order-document.store.js';
 
 const salesMax = 500;
@@ -72,11 +74,16 @@ export class SoldOrdersController {
   /** The paid orders of a part whose ids come after `after`. */
   @Answers('read-sold-orders')
   async read({ saleId, part, after }: Ask<'read-sold-orders'>): Promise<Answer<'read-sold-orders'>> {
-    const orders = await this.database.page<SoldOrder>(
-      `SELECT o.rid, ${soldStateSql} AS state, o.version, (extract(epoch FROM o.paid_at) * 1000)::float8 AS "paidAtMs", o.items, o.reference FROM orders o
+    const rows = await this.database.page<OrderRow & { soldState: SoldOrder['state'] }>(
+      `SELECT ${orderColumns}, ${soldStateSql} AS "soldState" FROM orders o
        WHERE o.sale_id = $1 AND o.rid > $2 AND o.rid < $3 AND o.paid_at IS NOT NULL ORDER BY o.rid LIMIT ${ordersMax}`,
       [saleId, after || `${saleId}.${part}`, `${saleId}.${part}~`],
     );
+    const found = await readLines(this.database, rows);
+    const orders = rows.map(({ rid, soldState: state, version, paidAt, items, reference }): SoldOrder => {
+      const { lines, moves } = found.get(rid)!;
+      return { rid, state, version, paidAtMs: paidAt!.getTime(), items, reference, lines, linesVersion: moves.length };
+    });
     return { orders, next: orders.length < ordersMax ? null : orders.at(-1)!.rid };
   }
 }
