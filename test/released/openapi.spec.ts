@@ -322,6 +322,7 @@ const harmless: Record<string, RegExp[]> = {
     /^GET \/v1\/reservations\/\{id\}\/events: may answer 204 now$/,
   ],
   '17abfa4': [],
+  '0c2b779': [],
 };
 
 describe('the gateway', () => {

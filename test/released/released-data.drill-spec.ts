@@ -5,7 +5,9 @@ import { fileURLToPath } from 'node:url';
 
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 
-import { pageAt, platformData, readRecording, releases, type Recording } from './released-data.js';
+import { exportOf, verdictOn } from './exports.js';
+import { partnerClient } from './partner.client.js';
+import { pageAt, platformData, readRecording, releases, usesWallets, type Recording } from './released-data.js';
 import { read, type ReadAnswer } from './reads.js';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
@@ -49,7 +51,7 @@ describe.each(releases)(
   'promise: a platform of this version starts on data of release %s, also in a copy of the folder',
   (release) => {
     const recording = readRecording(fileURLToPath(new URL(release, import.meta.url)));
-    const { underWay } = recording;
+    const { underWay, names } = recording;
     const parent = mkdtempSync(path.join(tmpdir(), 'floodgate-released-'));
     /** The recorded answers of the released version, grouped by subject, such as `audit`, `orders` or `switches`. */
     const answersBySubject = Map.groupBy(recording.answers, ({ path }) => {
@@ -62,7 +64,12 @@ describe.each(releases)(
       const [original, copy] = [path.join(parent, 'original'), path.join(parent, 'copy')];
       await releasedFolder(original, recording);
       cpSync(original, copy, { recursive: true });
-      platform = new Platform({ ...optionsFor(copy), namespace: path.basename(parent), mode: 'test' });
+      platform = new Platform({
+        ...optionsFor(copy),
+        namespace: path.basename(parent),
+        mode: 'test',
+        wallets: usesWallets(recording),
+      });
       await platform.start();
       api = new Api(platform.run);
     }, 300_000);
@@ -105,6 +112,19 @@ describe.each(releases)(
         }),
       );
     });
+
+    for (const [sale, recorded] of Object.entries(recording.exports))
+      it(`makes an export of the sale "${sale}" that continues the recorded one`, async () => {
+        expect(verdictOn(await exportOf(api, names.sales[sale]!), recorded)).toEqual({ exit: 0, lines: ['verified'] });
+      });
+
+    if ('mall' in names.partnerSecrets)
+      it('answers a partner that signs with its recorded secret', async () => {
+        const call = partnerClient(api, 'mall', names.partnerSecrets['mall']!);
+        const { items } = await call('POST', 'query', { ids: ['partner-redeemed'] });
+        const { orderId } = names.orders['partner-redeemed']!;
+        expect(items).toMatchObject([{ state: 'ISSUED', vouchers: [{ orderId, state: 'REDEEMED' }] }]);
+      });
 
     it('continues to sell in the open sale', async () => {
       const buyer = api.buyer();

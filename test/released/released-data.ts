@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { gunzipSync, gzipSync } from 'node:zlib';
@@ -8,10 +8,11 @@ import { Client } from 'pg';
 
 import type { RestoreAddresses } from '../../tools/local-platform/src/supervisor/platform.js';
 import type { PlatformData } from '../../tools/local-platform/src/supervisor/test-platform.js';
+import type { SaleExport } from './exports.js';
 import type { ReadAnswer } from './reads.js';
 
 /** The released versions, oldest first. Each has a folder with its OpenAPI document and its data. */
-export const releases = ['1b2a009', '17abfa4'] as const;
+export const releases = ['1b2a009', '17abfa4', '0c2b779'] as const;
 
 /** A key of Redis with its value. */
 export type RedisKey =
@@ -36,6 +37,14 @@ export interface UnderWay {
   parked: { accountId: string; orderId: string; letterId: string };
 }
 
+/** The ids of the sales and orders that tests look for, by the names that README.md lists. */
+export interface Names {
+  sales: Record<string, string>;
+  orders: Record<string, { saleId: string; orderId: string; accountId: string }>;
+  /** The secrets with which partners sign their calls. */
+  partnerSecrets: Record<string, string>;
+}
+
 /** The recorded data of a released platform, and its answers after a start on this data. */
 export interface Recording {
   secrets: Record<string, string>;
@@ -44,6 +53,9 @@ export interface Recording {
   sandbox: string;
   underWay: UnderWay;
   answers: ReadAnswer[];
+  names: Names;
+  /** Exports that the release has made, by the name of their sale. */
+  exports: Record<string, SaleExport>;
 }
 
 const files: { [K in keyof Recording]: string } = {
@@ -53,7 +65,12 @@ const files: { [K in keyof Recording]: string } = {
   sandbox: 'sandbox.sql.gz',
   underWay: 'under-way.json',
   answers: 'answers.json.gz',
+  names: 'names.json',
+  exports: 'exports.json.gz',
 };
+
+/** The first two releases have no files for these parts. */
+const optional: Partial<Recording> = { names: { sales: {}, orders: {}, partnerSecrets: {} }, exports: {} };
 
 /** Placeholders for the addresses of the gateway and the sandbox provider, which change with every start. */
 const gatewayName = 'http://gateway.invalid';
@@ -64,7 +81,9 @@ export function readRecording<K extends keyof Recording>(
   parts: readonly K[] = Object.keys(files) as K[],
 ): Pick<Recording, K> {
   const read = (part: K): unknown => {
-    const bytes = readFileSync(path.join(dir, files[part]));
+    const file = path.join(dir, files[part]);
+    if (part in optional && !existsSync(file)) return optional[part];
+    const bytes = readFileSync(file);
     const text = (files[part].endsWith('.gz') ? gunzipSync(bytes) : bytes).toString();
     return files[part].includes('.sql') ? text : JSON.parse(text);
   };
@@ -96,7 +115,7 @@ export function platformData({
   postgres,
   redis,
   sandbox,
-}: Omit<Recording, 'answers' | 'underWay'>): PlatformData {
+}: Pick<Recording, 'secrets' | 'postgres' | 'redis' | 'sandbox'>): PlatformData {
   return {
     secrets,
     restore: async (stateDir, addresses) => {
@@ -110,6 +129,9 @@ export function platformData({
     },
   };
 }
+
+/** Whether the platform needs the fake Alipay and WeChat Pay for this data. */
+export const usesWallets = ({ names }: Pick<Recording, 'names'>): boolean => 'wallets' in names.sales;
 
 /** Replaces the placeholder in the address of a payment page. */
 export const pageAt = (redirectUrl: string, sandboxUrl: string): string => redirectUrl.replace(sandboxName, sandboxUrl);

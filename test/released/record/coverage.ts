@@ -1,8 +1,8 @@
 import { releaseReasons, reservationStates, storedSaleStates } from '@floodgate/contracts';
 import type { Client } from 'pg';
 
-/** Tables that may be empty: one holds rows only while a comparison runs, and no service writes the other. */
-const mayBeEmpty = new Set(['orders.settlement_entry', 'orders.inbox']);
+/** Tables that may be empty: no service writes the inbox, and a start empties the others within moments. */
+const mayBeEmpty = new Set(['orders.inbox', 'orders.settlement_entry', 'orders.payment_pause', 'fulfilment.new_event']);
 
 interface Column {
   name: string;
@@ -53,4 +53,4 @@ const constraintSql = `
   WHERE definition ~ '^CHECK \\(\\(\\w+ = ANY \\(ARRAY\\[[^]]*\\]\\)\\)\\)$'`;
 const tableSql = `
   SELECT format('%I.%I', schemaname, tablename) AS name FROM pg_tables
-  WHERE schemaname IN ('orders', 'promotion', 'notification') ORDER BY 1`;
+  WHERE schemaname IN ('orders', 'promotion', 'notification', 'fulfilment') ORDER BY 1`;

@@ -4,13 +4,20 @@ import type { Client } from 'pg';
 import type { Api } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import { read, type Read, type ReadAnswer } from '../reads.js';
-import type { UnderWay } from '../released-data.js';
+import type { Recording } from '../released-data.js';
+
+const staff = (role: string, ...paths: string[]): Read[] =>
+  paths.map((path) => ({ path: `/v1/admin${path}`, accountId: 'reader', role }));
 
 /**
  * All GET requests for the platform's data. For the sale with orders under way, only the parked order is read, because the others
  * change.
  */
-export async function questions(sql: Client, { saleId: movingSaleId, parked }: UnderWay): Promise<Read[]> {
+export async function questions(
+  sql: Client,
+  { underWay, names }: Pick<Recording, 'underWay' | 'names'>,
+): Promise<Read[]> {
+  const { saleId: movingSaleId, parked } = underWay;
   const column = async (query: string): Promise<string[]> => {
     const { rows } = await sql.query<{ value: string }>({
       text: query,
@@ -18,8 +25,6 @@ export async function questions(sql: Client, { saleId: movingSaleId, parked }: U
     });
     return rows.map(({ value }) => value);
   };
-  const staff = (role: string, ...paths: string[]): Read[] =>
-    paths.map((path) => ({ path: `/v1/admin${path}`, accountId: 'reader', role }));
   const sales = await column('SELECT id AS value FROM promotion.sale WHERE id <> $1 ORDER BY position');
   const sold = new Set(await column('SELECT sale_id AS value FROM orders.sale'));
   const { rows: orders } = await sql.query<{ id: string; accountId: string }>(
@@ -57,6 +62,7 @@ export async function questions(sql: Client, { saleId: movingSaleId, parked }: U
     ),
     ...staff('operator', '/channels', '/dead-letters?limit=100', '/sagas?limit=100'),
     ...staff('auditor', '/audit-log?limit=100'),
+    ...(await namedQuestions(column, names)),
     ...orders.flatMap(({ id, accountId }) =>
       [`/v1/reservations/${id}`, `/v1/reservations/${id}/explain`, `/v1/orders/${id}`].map((path) => ({
         ...{ path, accountId, role: 'buyer' },
@@ -64,6 +70,42 @@ export async function questions(sql: Client, { saleId: movingSaleId, parked }: U
     ),
     ...[...new Set(orders.map(({ accountId }) => accountId))].flatMap((accountId) =>
       ['/v1/me/orders', '/v1/me/reservations'].map((path) => ({ path, accountId, role: 'buyer' })),
+    ),
+  ];
+}
+
+/** What merchants and buyers read about the named sales and orders, and about the merchants' own systems. */
+async function namedQuestions(
+  column: (query: string) => Promise<string[]>,
+  { sales, orders }: Recording['names'],
+): Promise<Read[]> {
+  const as = (accountId: string, role: string, ...paths: string[]): Read[] =>
+    paths.map((path) => ({ path: `/v1${path}`, accountId, role }));
+  const merchant = (...paths: string[]): Read[] => as('m-test', 'merchant', ...paths.map((path) => `/admin${path}`));
+  const withRecipient = new Set(await column('SELECT rid AS value FROM fulfilment.recipient'));
+  const sold = new Set(await column('SELECT sale_id AS value FROM fulfilment.sold_sale'));
+  return [
+    ...Object.values(sales)
+      .filter((id) => sold.has(id))
+      .flatMap((id) => merchant(`/sales/${id}/sold-items`, `/orders?saleId=${id}&limit=100`)),
+    ...Object.values(orders).flatMap(({ orderId, accountId }) => [
+      ...merchant(`/orders/${orderId}`),
+      ...(withRecipient.has(orderId) ? as(accountId, 'buyer', `/orders/${orderId}/recipient`) : []),
+    ]),
+    ...(await column('SELECT account_id AS value FROM orders.wish ORDER BY number')).flatMap((id) =>
+      as(id, 'buyer', `/sales/${sales['wishes']}/wishes`),
+    ),
+    ...(await column('SELECT id AS value FROM promotion.activity')).flatMap((id) => merchant(`/activities/${id}`)),
+    ...(await column('SELECT run_id AS value FROM orders.letter_run')).flatMap((id) =>
+      staff('operator', `/dead-letter-runs/${id}`),
+    ),
+    ...(
+      await column(`SELECT export_id AS value FROM fulfilment.order_export WHERE state = 'DONE' AND format = 'csv'`)
+    ).flatMap((id) => merchant(`/order-exports/${id}/file`)),
+    ...merchant('/shop', '/partners', '/order-exports'),
+    ...as('m-shop', 'merchant', '/admin/events?after=0&limit=100', '/admin/webhooks'),
+    ...(await column('SELECT name AS value FROM fulfilment.webhook ORDER BY 1')).flatMap((name) =>
+      as('m-shop', 'merchant', `/admin/webhooks/${name}/failures`),
     ),
   ];
 }

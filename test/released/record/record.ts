@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
@@ -8,16 +8,33 @@ import { MailServer } from '../../../apps/notification/src/support/mail.server.j
 import { Platform } from '../../../tools/local-platform/src/supervisor/platform.js';
 import { Api } from '../../support/api.js';
 import { startPlatform } from '../../support/platform.js';
-import { Sandbox } from '../../support/sandbox.js';
-import { platformData, readRecording, writeRecording, type RedisKey, type UnderWay } from '../released-data.js';
+import {
+  platformData,
+  readRecording,
+  usesWallets,
+  writeRecording,
+  type RedisKey,
+  type UnderWay,
+} from '../released-data.js';
 import { missingPublicStates, missingStates } from './coverage.js';
 import { dumpPostgres, dumpRedis, dumpSandbox } from './dump.js';
 import { archiveStories, closedMailbox, lineStory, mailStory } from './ended.stories.js';
-import { codeStories, latePaymentStories, orderStories } from './order.stories.js';
+import { Listener } from './listener.js';
+import { sessionStory, shopProfileStory, waveStory, wishStory } from './offer.stories.js';
+import { codeStories, latePaymentStories, orderStories, release } from './order.stories.js';
+import { orderFileStory, partnerStories, shopMoneyStories, walletStories, webhookStory } from './outside.stories.js';
+import {
+  exportStory,
+  goneGoodsStories,
+  parcelStories,
+  partialRefundStories,
+  pickupStories,
+  pinStories,
+} from './paid.stories.js';
 import { questions, untilSettled } from './questions.js';
 import { audienceStory, saleStories, stockStory } from './sale.stories.js';
 import { never, Scene } from './scene.js';
-import { outsideStories, settingStories, settlementStories } from './staff.stories.js';
+import { letterRunStory, outsideStories, settingStories, settlementStories } from './staff.stories.js';
 import { interrupt, stopTimeSql, waitForProvider } from './under-way.js';
 
 const note = (line: string): void => console.log(line);
@@ -33,13 +50,29 @@ function secretsOf(stateDir: string): Record<string, string> {
 
 const stories: Record<string, (scene: Scene) => Promise<unknown>> = {
   saleStories,
+  settlementStories,
+  parcelStories,
+  goneGoodsStories,
+  partialRefundStories,
+  pickupStories,
+  pinStories,
+  exportStory,
+  shopMoneyStories,
+  partnerStories,
+  walletStories,
+  webhookStory,
+  orderFileStory,
+  wishStory,
+  sessionStory,
+  waveStory,
+  shopProfileStory,
+  letterRunStory,
   audienceStory,
   stockStory,
   orderStories,
   lineStory,
   archiveStories,
   mailStory,
-  settlementStories,
   latePaymentStories,
   codeStories,
   settingStories,
@@ -55,6 +88,7 @@ async function recordData(stateDir: string): Promise<void> {
     stateDir,
     logDir: path.join(stateDir, 'logs'),
     mode: 'test',
+    wallets: true,
     note,
     overrides: changedSettings(mail.url),
   });
@@ -64,8 +98,8 @@ async function recordData(stateDir: string): Promise<void> {
   const sql = new Client({ connectionString: run.postgres.url });
   await sql.connect();
   const key = secrets['sandboxApiKey'] ?? '';
-  const sandbox = new Sandbox(run.sandboxPayment.url, key);
-  const scene = new Scene(new Api(run), sql, sandbox, key, run.sandboxPayment.url);
+  const listener = await Listener.start();
+  const scene = new Scene(new Api(run), sql, listener, key, run.sandboxPayment.url);
   try {
     for (const [name, play] of Object.entries(stories)) {
       const startedAt = Date.now();
@@ -76,6 +110,7 @@ async function recordData(stateDir: string): Promise<void> {
       );
       note(`${name}: ${((Date.now() - startedAt) / 1000).toFixed(1)} s${failure}`);
       if (failure) process.exitCode = 1;
+      if (failure) await release(scene);
     }
     let redis: RedisKey[] = [];
     const underWay: UnderWay = await interrupt(scene, async () => {
@@ -88,11 +123,13 @@ async function recordData(stateDir: string): Promise<void> {
     const book = dumpSandbox(path.join(stateDir, 'sandbox', 'book.sqlite'), never);
     const addresses = { gateway: run.gatewayUrl, sandbox: run.sandboxPayment.url };
     const postgres = await dumpPostgres(run.postgres.url);
-    writeRecording(dir, { secrets, postgres, redis, sandbox: book, underWay }, addresses);
+    const { names, exports } = scene;
+    writeRecording(dir, { secrets, postgres, redis, sandbox: book, underWay, names, exports }, addresses);
     if (missing.length > 0) process.exitCode = 1;
   } finally {
     await sql.end();
     servers.killNow();
+    listener.stop();
     await mail.stop();
   }
 }
@@ -105,22 +142,29 @@ const changedSettings = (mailUrl: string) => async () => {
     promotion: { ...all, SALE_LANES: '2' },
     seckill: all,
     order: all,
+    fulfilment: all,
     notification: { ...all, SMTP_URL: mailUrl, MAIL_FROM: 'sales@shop.example', BUYER_MAIL: '{mail}' },
   };
 };
 
-/** Starts the same version on the recorded data, and records its answers. */
+/** Starts the same version on the recorded data, and records its answers and its OpenAPI document. */
 async function recordAnswers(): Promise<void> {
-  const recording = readRecording(dir, ['secrets', 'postgres', 'redis', 'sandbox', 'underWay']);
-  const platform = await startPlatform({ data: platformData(recording), privateServers: ['postgres', 'rabbitmq'] });
+  const recording = readRecording(dir, ['secrets', 'postgres', 'redis', 'sandbox', 'underWay', 'names']);
+  const platform = await startPlatform({
+    data: platformData(recording),
+    wallets: usesWallets(recording),
+    privateServers: ['postgres', 'rabbitmq'],
+  });
   const sql = new Client({ connectionString: platform.run.postgres.url });
   await sql.connect();
   try {
-    const answers = await untilSettled(new Api(platform.run), await questions(sql, recording.underWay));
+    const answers = await untilSettled(new Api(platform.run), await questions(sql, recording));
     const missing = missingPublicStates(answers.map(({ body }) => body));
     if (missing.length > 0) throw new Error(`no answer has ${missing.join(', ')}`);
     const addresses = { gateway: platform.run.gatewayUrl, sandbox: platform.run.sandboxPayment.url };
     writeRecording(dir, { answers }, addresses);
+    const document: unknown = await (await fetch(`${addresses.gateway}/openapi.json`)).json();
+    writeFileSync(path.join(dir, 'openapi.json'), `${JSON.stringify(document, null, 2)}\n`);
     note(`${answers.length} answers`);
   } finally {
     await sql.end();

@@ -5,6 +5,8 @@ import type { Client } from 'pg';
 import { Api, expectStatus, type Buyer, type ItemInput } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
 import { Sandbox } from '../../support/sandbox.js';
+import type { Names, Recording } from '../released-data.js';
+import type { Listener } from './listener.js';
 
 /** A time in the far future, so that recorded work never becomes due. */
 export const never = '2099-01-01T00:00:00.000Z';
@@ -18,13 +20,26 @@ export interface Ordered {
 
 /** Helpers for the stories. They use the API, and SQL for states that need time or a fault. */
 export class Scene {
+  readonly names: Names = { sales: {}, orders: {}, partnerSecrets: {} };
+  readonly exports: Recording['exports'] = {};
+  readonly sandbox: Sandbox;
+
   constructor(
     readonly api: Api,
     readonly sql: Client,
-    readonly sandbox: Sandbox,
+    readonly listener: Listener,
     readonly sandboxKey: string,
     readonly sandboxUrl: string,
-  ) {}
+  ) {
+    this.sandbox = new Sandbox(sandboxUrl, sandboxKey);
+  }
+
+  /** Gives an order the name by which tests find it. */
+  name(name: string, order: Ordered): Ordered {
+    const [saleId = ''] = order.id.split('.');
+    this.names.orders[name] = { saleId, orderId: order.id, accountId: order.buyer.accountId };
+    return order;
+  }
 
   /** Creates an armed sale that stays open, unless `changes` differ. */
   async sale(title: string, items: Partial<ItemInput>[], changes: Record<string, unknown> = {}): Promise<string> {
@@ -91,13 +106,23 @@ export class Scene {
 
   /** Creates an order that Postgres refuses, and waits for its dead letter. */
   async park(saleId: string, name: string): Promise<Ordered & { letterId: string }> {
+    const parked = await this.poison(saleId, name);
+    await this.cure();
+    return parked;
+  }
+
+  /** The same, but Postgres refuses the order until `cure` is called. */
+  async poison(saleId: string, name: string): Promise<Ordered & { letterId: string }> {
     await this.sql.query(poisonSql);
     const ordered = await this.reserve(saleId, `poison-${name}`);
     const found = 'SELECT id FROM orders.dead_letter WHERE $1 = ANY(reservation_ids)';
     const { id: letterId } = await this.untilFound(found, [ordered.id]);
     await this.untilFound(`SELECT FROM orders.orders WHERE rid = $1 AND state = 'STUCK'`, [ordered.id]);
-    await this.sql.query('DROP FUNCTION public.refuse_poison() CASCADE');
     return { ...ordered, letterId };
+  }
+
+  async cure(): Promise<void> {
+    await this.sql.query('DROP FUNCTION public.refuse_poison() CASCADE');
   }
 }
 

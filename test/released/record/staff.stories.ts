@@ -1,6 +1,5 @@
-import { createServer } from 'node:http';
-
 import { expectStatus } from '../../support/api.js';
+import { holdNew, release } from './order.stories.js';
 import { never, type Scene } from './scene.js';
 
 /** Creates switches, blocked accounts, and messages to the team. */
@@ -23,21 +22,16 @@ export async function settingStories(scene: Scene): Promise<void> {
   await forger.reserve(sale.id, [{ itemId: `${sale.id}-1`, quantity: 1 }], { entryToken: 'et1.forged.forged' });
   await scene.untilFound('SELECT FROM promotion.abuse');
 
-  const listener = createServer((request, response) => {
-    request.resume().on('end', () => response.end('{}'));
-  });
-  await new Promise<void>((resolve) => listener.listen(0, '127.0.0.1', resolve));
-  const { port } = listener.address() as { port: number };
-  const save = (name: string, to: number, hears: string[]) =>
+  const save = (name: string, to: 'accepts' | 'away', hears: string[]) =>
     scene.act('operator', 'PUT', `/channels/${name}`, {
-      ...{ kind: 'webhook', url: `http://127.0.0.1:${to}/hook`, secret: 'of-the-tests', hears },
+      ...{ kind: 'webhook', url: scene.listener.url(to), secret: 'of-the-tests', hears },
     });
-  await save('on-call', port, ['alerts', 'digests']);
+  await save('on-call', 'accepts', ['alerts', 'digests']);
   await scene.act('operator', 'POST', '/channels/on-call/test');
   await scene.untilFound(`SELECT FROM notification.digest`);
-  await save('on-call', port, ['alerts']);
-  // Port 9 is closed, so one message waits, and another is given up.
-  await save('away', 9, ['alerts']);
+  await save('on-call', 'accepts', ['alerts']);
+  // This server answers nothing, so one message waits, and another is given up.
+  await save('away', 'away', ['alerts']);
   await scene.act('operator', 'POST', '/channels/away/test');
   await sql.query(
     `UPDATE notification.team_message SET created_at = now() - interval '2 days' WHERE state = 'pending'`,
@@ -45,7 +39,6 @@ export async function settingStories(scene: Scene): Promise<void> {
   await sql.query(`UPDATE notification.channel SET next_at = '-infinity' WHERE name = 'away'`);
   await scene.untilFound(`SELECT FROM notification.team_message WHERE state = 'given-up'`);
   await scene.act('operator', 'POST', '/channels/away/test');
-  listener.close();
   await sql.query('INSERT INTO notification.watchdog (told_at) VALUES (now())');
 }
 
@@ -83,4 +76,23 @@ export async function outsideStories({ sql }: Scene): Promise<void> {
     INSERT INTO orders.stripe_session (payment_id, order_id, session_id) VALUES ('pay-by-card', 'card.order', 'cs_test_1');
     INSERT INTO orders.warehouse_block (operation_id, kind, sku_id, units, state, granted, done_at, next_attempt_at) VALUES
       ('take-1', 'take', 'stored', 100, 'DONE', 90, now(), now()), ('put-back-1', 'put-back', 'stored', 10, 'WAITING', NULL, NULL, '${never}')`);
+}
+
+/** Creates runs for groups of dead letters: done, stopped, and waiting. */
+export async function letterRunStory(scene: Scene): Promise<void> {
+  const saleId = await scene.sale('Groups of letters', [{}]);
+  const run = async (action: string, state: string, more: object = {}): Promise<void> => {
+    const [{ queue, error }] = (await scene.act('operator', 'GET', '/dead-letter-groups')).items;
+    await scene.act('operator', 'POST', `/dead-letter-groups/${action}`, { queue, error, ...more }, 202);
+    await scene.untilFound('SELECT FROM orders.letter_run WHERE action = $1 AND state = $2', [action, state]);
+  };
+  await scene.park(saleId, 'dina');
+  await run('discard', 'DONE', { reason: 'test accounts' });
+  const parked = await scene.poison(saleId, 'remy');
+  await run('replay', 'STOPPED').finally(() => scene.cure());
+  await holdNew(scene, 'orders.letter_run', 'next_attempt_at');
+  await run('replay', 'WAITING');
+  await release(scene);
+  await scene.act('operator', 'POST', `/dead-letters/${parked.letterId}/replay`);
+  await parked.buyer.until(parked.id, ['ORDERED']);
 }

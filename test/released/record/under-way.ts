@@ -38,10 +38,14 @@ export async function interrupt(scene: Scene, stop: () => Promise<void>): Promis
 
   await sandbox.misbehave({ delayCallback: 1, delayCallbackMs: 600_000 });
   await scene.settle(noticed, 'capture');
-  for (const schema of ['orders', 'promotion', 'notification']) await holdOutbox(scene, schema);
+  for (const schema of ['orders', 'promotion', 'notification', 'fulfilment']) await holdOutbox(scene, schema);
+  await sql.query('UPDATE fulfilment.parcel SET tell_at = now() WHERE rid = $1', [
+    scene.names.orders['two-parcels']?.orderId,
+  ]);
+  await scene.untilFound('SELECT FROM fulfilment.outbox WHERE next_at = $1', [never]);
   expectStatus(202, await cancelled.buyer.cancel(cancelled.id));
   await scene.act('operator', 'POST', `/sales/${another}/pause`);
-  const channel = { kind: 'webhook', url: 'http://127.0.0.1:9/', secret: 'of-the-tests', hears: ['alerts'] };
+  const channel = { kind: 'webhook', url: scene.listener.url('away'), secret: 'of-the-tests', hears: ['alerts'] };
   await scene.act('operator', 'PUT', '/channels/new', channel);
 
   await sql.query('BEGIN; LOCK TABLE orders.orders IN SHARE ROW EXCLUSIVE MODE');
@@ -73,6 +77,8 @@ async function holdOutbox({ sql }: Scene, schema: string): Promise<void> {
     CREATE TRIGGER hold BEFORE INSERT ON ${schema}.outbox FOR EACH ROW EXECUTE FUNCTION public.hold_outbox()`);
 }
 
+const untilNever = `(timestamptz '${never}' - now())`;
+
 /** Moves all deadlines to the far future, and makes messages due at once when a platform starts on the data. */
 export const stopTimeSql = `
   UPDATE orders.orders SET pay_by = '${never}' WHERE state = 'PENDING';
@@ -81,7 +87,22 @@ export const stopTimeSql = `
   UPDATE orders.outbox SET next_at = now();
   UPDATE promotion.outbox SET next_at = now();
   UPDATE notification.outbox SET next_at = now();
+  UPDATE fulfilment.outbox SET next_at = now();
+  UPDATE orders.sale SET archive_next_at = '${never}' WHERE archived_at IS NULL;
+  UPDATE orders.partner_task SET next_attempt_at = '${never}', created_at = '${never}';
+  UPDATE orders.partner_order SET asked_at = '${never}' WHERE state = 'ISSUING';
+  UPDATE fulfilment.parcel SET tell_at = '${never}', parcel = parcel || '{"tellAt": "${never}"}' WHERE tell_at IS NOT NULL;
+  UPDATE fulfilment.recipient SET released_at = '${never}' WHERE released_at IS NOT NULL;
+  UPDATE fulfilment.recipient SET delivered_at = '${never}' WHERE delivered_at IS NOT NULL;
+  UPDATE fulfilment.order_export SET updated_at = '${never}';
+  UPDATE fulfilment.event SET at = at + ${untilNever};
+  UPDATE orders.dead_letter SET updated_at = updated_at + ${untilNever} WHERE state <> 'waiting';
+  UPDATE orders.letter_run SET updated_at = updated_at + ${untilNever};
+  UPDATE orders.partner_order SET created_at = '${never}' WHERE sale_id IS NULL;
+  UPDATE fulfilment.webhook SET leased_until = '${never}';
+  UPDATE fulfilment.webhook_failure SET next_attempt_at = '${never}', failed_at = '${never}';
   UPDATE notification.team_message SET created_at = '${never}' WHERE state = 'pending';
+  UPDATE notification.team_message SET settled_at = settled_at + ${untilNever};
   UPDATE notification.channel SET next_at = '${never}' WHERE name = 'away';
   UPDATE notification.buyer_message SET state = 'superseded' WHERE (rid, kind) IN
     (SELECT rid, kind FROM notification.buyer_message WHERE state = 'delivered' LIMIT 1);
