@@ -4,7 +4,17 @@
 // It cannot test whether the base image exists, or how layers are cached.
 import { execFileSync, spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { chownSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import {
+  chownSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+} from 'node:fs';
 import net from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -243,7 +253,11 @@ async function main(app) {
   }
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+// The real path, because the script may be called through a symbolic link.
+if (
+  existsSync(process.argv[1] ?? '') &&
+  realpathSync(process.argv[1]) === realpathSync(fileURLToPath(import.meta.url))
+) {
   const app = process.argv[2];
   if (!app || !existsSync(path.join(root, 'apps', app, 'src/main.ts')))
     throw new Error('node deploy/follow.mjs APP: the name of a folder of apps');

@@ -1,6 +1,6 @@
 // Creates random secrets for deploy/compose.yaml in deploy/secrets, which git ignores. Existing files are never replaced.
 import { randomBytes } from 'node:crypto';
-import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -32,7 +32,11 @@ export function secretFiles(random = () => randomBytes(24).toString('hex')) {
 /** Secrets that earlier releases did not have. If one was lost instead, its service refuses the data that was stored with it. */
 const newer = ['RECIPIENT_KEYS'];
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+// The real path, because the script may be called through a symbolic link.
+if (
+  existsSync(process.argv[1] ?? '') &&
+  realpathSync(process.argv[1]) === realpathSync(fileURLToPath(import.meta.url))
+) {
   const files = Object.entries(secretFiles());
   const missing = files.filter(([name]) => !existsSync(path.join(folder, name)));
   if (missing.length === 0) console.log('the secrets are there');

@@ -4,7 +4,7 @@
 // First it runs all tests and all drills, and stops if one fails.
 // It changes nothing outside of this clone but the registry of images. At the end it prints what is left to publish.
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -75,7 +75,11 @@ function main() {
     console.log(`  npm publish ${path.relative(process.cwd(), path.join(folder, file))}`);
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+// The real path, because the script may be called through a symbolic link.
+if (
+  existsSync(process.argv[1] ?? '') &&
+  realpathSync(process.argv[1]) === realpathSync(fileURLToPath(import.meta.url))
+) {
   try {
     main();
   } catch (error) {

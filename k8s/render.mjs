@@ -3,7 +3,7 @@
 // a digest of the output, and the version of Kustomize, because another version may format the output differently.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parse, stringify } from 'yaml';
@@ -133,7 +133,11 @@ export function kustomizeVersion() {
 export const render = (overlay) =>
   execFileSync('kubectl', ['kustomize', path.join(root, 'k8s/overlays', overlay)], { encoding: 'utf8' });
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+// The real path, because the script may be called through a symbolic link.
+if (
+  existsSync(process.argv[1] ?? '') &&
+  realpathSync(process.argv[1]) === realpathSync(fileURLToPath(import.meta.url))
+) {
   const version = kustomizeVersion();
   if (!/^v5\./.test(version ?? '')) throw new Error('kubectl with Kustomize 5 is needed (kubectl 1.27 or newer)');
   writeFileSync(rulesFile, prometheusRules());

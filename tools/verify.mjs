@@ -1,10 +1,10 @@
-// Verifies the export of a sale: node verify.mjs DIR [--earlier CERTIFICATE]. It is a single file that needs only Node 18 or
-// newer, so that auditors can read it, copy it and run it anywhere. docs/audit.md explains what it proves, and what it cannot.
+// Verifies the export of a sale: node verify.mjs DIR [--earlier CERTIFICATE] [--with DIR]. It is a single file that needs only
+// Node 18 or newer, so that auditors can read it, copy it and run it anywhere. docs/audit.md explains what it proves, and what it cannot.
 // Exit code 0: verified. 1: not verified, with one line per finding. 2: the export could not be read.
 import { createHash, createHmac } from 'node:crypto';
-import { createReadStream, existsSync, readFileSync } from 'node:fs';
+import { createReadStream, existsSync, readFileSync, realpathSync } from 'node:fs';
 import path from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath } from 'node:url';
 
 // The second format adds orders that cost nothing, and orders of which only some units were written off. The third one adds items whose
 // price has changed.
@@ -24,11 +24,12 @@ const sha256 = (text) => createHash('sha256').update(text).digest('hex');
 class Unreadable extends Error {}
 
 /**
- * Verifies the export in `dir`. `earlier` is the file of an older certificate of the same sale.
+ * Verifies the export in `dir`. `earlier` is the file of an older certificate of the same sale. `sessions` are the folders with exports
+ * of other sessions of its activity.
  * @returns {Promise<{ findings: string[], certificate: object, fates: object[], draw: string | null, versions: string[] }>} `draw` says
  * what decided the draw of the waiting line, `versions` how many orders have seen each version of the sale
  */
-export async function verify(dir, earlier = null) {
+export async function verify(dir, earlier = null, sessions = []) {
   const findings = [];
   const report = (finding) => void (findings.length < findingsMax && findings.push(finding));
   const certificate = readCertificate(path.join(dir, 'certificate.json'));
@@ -48,7 +49,16 @@ export async function verify(dir, earlier = null) {
   await readLines(dir, certificate, 'ledger.ndjson', report, (entry) => ledger.add(entry));
   ledger.end();
   for (const order of orders.values()) checkOrder(order, ledger.operations.get(order.id), report);
-  checkMoney(certificate, orders, payments, report);
+  const moves = new Map();
+  if (certificate.files['moves.ndjson'])
+    await readLines(dir, certificate, 'moves.ndjson', report, (move) => {
+      if (!orders.get(move.orderId)?.items.some(({ itemId }) => itemId === move.itemId))
+        return report(`a move is of ${move.itemId} in order ${move.orderId}, which has no such item`);
+      moves.set(move.orderId, [...(moves.get(move.orderId) ?? []), move]);
+    });
+  for (const [id, own] of moves) checkMoves(orders.get(id), own, ledger.operations.get(id), report);
+  checkMoney(certificate, orders, { payments, moves }, report);
+  await checkPasses({ dir, certificate, stocked: ledger.stocked }, sessions, report);
   if (certificate.files['line.ndjson']) await checkLine(dir, certificate, report);
   const draw = certificate.line ? await checkBeacon(certificate.line, report) : null;
   return { findings, certificate, fates: ledger.fates(), draw, versions: versionsSeen(certificate, orders) };
@@ -57,6 +67,8 @@ export async function verify(dir, earlier = null) {
 /** Replays the ledger. After each entry it checks the hash chain, and the units of the item in its lane. */
 class Ledger {
   operations = new Map();
+  /** The units that each operation has put in, or taken out. */
+  stocked = new Map();
   #units = new Map();
   #accounts = new Map();
   #returned = new Map();
@@ -95,6 +107,7 @@ class Ledger {
     const key = `${lane}/${itemId}`;
     const units = this.#units.get(key) ?? { itemId, stock: 0, held: 0, sold: 0, burned: 0 };
     this.#units.set(key, units);
+    noteStock(this.stocked, entry);
     if (entry.entry === 'STOCK_IN') units.stock += quantity;
     else if (entry.entry === 'STOCK_OUT') units.stock -= quantity;
     else if (!this.#operate(entry, units)) return;
@@ -242,8 +255,33 @@ function checkOrder({ id, state, items, paidAt, missing }, operation, report) {
   if (held.size > items.length) report(`order ${id} holds more than it is for`);
 }
 
-/** Checks that each sold order has one payment with the right amount, and that all other payments are refunded. */
-function checkMoney(certificate, orders, payments, report) {
+/** Checks that the units which a buyer has got were sold to this buyer, and that none of them became free again. */
+function checkMoves({ id, items }, moves, operation, report) {
+  for (const { itemId } of items) {
+    const own = moves.filter((move) => move.itemId === itemId);
+    const outs = own.filter(({ kind }) => kind === 'out');
+    for (const { undoes, quantity } of own.filter(({ kind }) => kind === 'undone')) {
+      const at = outs.findIndex((out) => out.number === undoes && out.quantity === quantity && out.cause === 'parcel');
+      if (at < 0) report(`order ${id} takes back a parcel with ${quantity} of ${itemId} that was not on its way`);
+      else outs.splice(at, 1);
+    }
+    const out = outs.reduce((sum, { quantity }) => sum + quantity, 0);
+    const found = operation?.items.get(itemId);
+    const kept = found?.fate === 'sold' ? found.left + found.burned : 0;
+    if (own.some(({ quantity }) => !Number.isInteger(quantity) || quantity < 1))
+      report(`order ${id} has a move of no units`);
+    if (out > kept)
+      report(
+        `oversold: the buyer of order ${id} has ${out} of ${itemId}, the ledger has freed or never sold ${out - kept} of them`,
+      );
+  }
+}
+
+/**
+ * Checks that each sold order has one payment with the right amount, that units which were refunded by item are not paid for any more,
+ * and that all other payments are refunded.
+ */
+function checkMoney(certificate, orders, { payments, moves }, report) {
   const prices = new Map(certificate.items.map(({ itemId, price }) => [itemId, price]));
   for (const order of orders.values()) {
     const { id, state, items, amount, currency, paidAt } = order;
@@ -257,8 +295,16 @@ function checkMoney(certificate, orders, payments, report) {
     const due = items.reduce((sum, item) => sum + item.quantity * priceOf(item), 0);
     if (amount !== due || currency !== certificate.policy.currency)
       report(`order ${id} is of ${amount} ${currency}, its units cost ${due} ${certificate.policy.currency}`);
-    const allowed = state === 'CLOSED' ? ['REFUNDED'] : state === 'REFUNDING' ? ['CAPTURED', 'REFUNDED'] : ['CAPTURED'];
+    const byItem = (moves.get(id) ?? []).filter(({ cause }) => cause === 'refund');
+    const worth = byItem.reduce((sum, move) => sum + move.quantity * priceOf(move), 0);
+    // An order goes on without money if only its free units are left.
+    const mayBeRefunded = state === 'REFUNDING' || byItem.length > 0;
+    const allowed = state === 'CLOSED' ? ['REFUNDED'] : mayBeRefunded ? ['CAPTURED', 'REFUNDED'] : ['CAPTURED'];
     for (const payment of standing) {
+      // A shop's discount is spread over all units.
+      const owed = shareOf(worth, Math.min(amount, byItem[0]?.taken ?? amount), amount);
+      if (payment.state === 'CAPTURED' && !payment.underWay && (payment.refunded ?? 0) < owed)
+        report(`order ${id} has given up units for ${owed}, and only ${payment.refunded ?? 0} went back`);
       if (!paysExactly(payment, amount) || payment.currency !== currency)
         report(
           `order ${id} is of ${amount} ${currency}, its payment ${payment.id} of ${payment.amount} ${payment.currency}`,
@@ -273,11 +319,18 @@ function checkMoney(certificate, orders, payments, report) {
       if (state === 'CAPTURED' && !isOrders && !underWay)
         report(`payment ${id} was captured, no order stands for it, and it is not given back`);
       // A part of the money may have gone back. With the last part, the payment is refunded and its order ends.
-      if (refunded !== undefined && !(state === 'CAPTURED' && refunded > 0 && (refunded < amount || underWay)))
+      const isAllByItem = refunded === amount && moves.get(orderId)?.some(({ cause }) => cause === 'refund');
+      if (
+        refunded !== undefined &&
+        !(state === 'CAPTURED' && refunded > 0 && (refunded < amount || underWay || isAllByItem))
+      )
         report(`payment ${id} of ${amount} is ${state}, and ${refunded} of it went back`);
     }
   }
 }
+
+const shareOf = (worth, taken, price) =>
+  worth > 0 && price > 0 ? Number((BigInt(worth) * BigInt(taken)) / BigInt(price)) : 0;
 
 /** Late money may be more than the price of its order, if the difference goes back. */
 const paysExactly = ({ amount, taken = amount, refunded = 0, state, underWay }, price) =>
@@ -294,6 +347,45 @@ const changedPrice = ({ terms = [] }, { createdAt, reservedAt }, itemId) =>
 function versionsSeen({ terms = [] }, orders) {
   const seen = [...orders.values()].map(({ createdAt }) => terms.findLast(({ knownAt }) => knownAt <= createdAt));
   return terms.map((one) => `version ${one.version}: ${seen.filter((version) => version === one).length} orders`);
+}
+
+/** Adds an entry that puts units in or takes them out to its operation. The operation's id ends with `#LANE` in further lanes. */
+function noteStock(stocked, { entry, operationId, quantity }) {
+  if (entry !== 'STOCK_IN' && entry !== 'STOCK_OUT') return;
+  const [id] = operationId.split('#');
+  stocked.set(id, (stocked.get(id) ?? 0) + (entry === 'STOCK_IN' ? quantity : -quantity));
+}
+
+/**
+ * Checks that the units which entered a session of an activity have left the session before it. The export states what the other
+ * session's ledger has. If the export of that session is given too, its ledger must say the same.
+ */
+async function checkPasses({ dir, certificate, stocked }, sessions, report) {
+  const ledgers = new Map();
+  for (const other of sessions) {
+    const theirs = readCertificate(path.join(other, 'certificate.json'));
+    const entries = new Map();
+    await readLines(other, theirs, 'ledger.ndjson', report, (entry) => noteStock(entries, entry));
+    ledgers.set(theirs.saleId, entries);
+  }
+  const unlisted = new Set(stocked.keys());
+  const compare = (id, units, there, saleId) => {
+    if (there !== null && units + there > 0)
+      report(
+        `oversold: ${units + there} more units entered a session than left the one before it (${id}, with ${saleId})`,
+      );
+  };
+  if (certificate.files['passes.ndjson'])
+    await readLines(dir, certificate, 'passes.ndjson', report, ({ operationId, otherSaleId, units, unitsThere }) => {
+      unlisted.delete(operationId);
+      const here = stocked.get(operationId) ?? 0;
+      if (units !== here) report(`${operationId} passes ${units} units, by the ledger ${here}`);
+      const theirs = ledgers.get(otherSaleId);
+      compare(operationId, here, theirs ? (theirs.get(operationId) ?? 0) : unitsThere, otherSaleId);
+    });
+  for (const [saleId, theirs] of ledgers)
+    for (const id of unlisted)
+      if (saleId !== certificate.saleId && theirs.has(id)) compare(id, stocked.get(id), theirs.get(id), saleId);
 }
 
 /** Computes the draw of the waiting line again: the list of accounts in it, the key, and the number of each. */
@@ -410,11 +502,16 @@ async function readLines(dir, certificate, name, report, take) {
 }
 
 async function main(args) {
-  const at = args.indexOf('--earlier');
-  const earlier = at < 0 ? null : args.splice(at, 2)[1];
-  if (args.length !== 1 || earlier === undefined || args[0].startsWith('-'))
-    throw new Unreadable('say what: node verify.mjs DIR [--earlier CERTIFICATE]');
-  const { findings, certificate, fates, draw, versions } = await verify(args[0], earlier);
+  const take = (option) => (args.includes(option) ? [args.splice(args.indexOf(option), 2)[1], ...take(option)] : []);
+  const [earlier, sessions] = [take('--earlier'), take('--with')];
+  if (
+    args.length !== 1 ||
+    earlier.length > 1 ||
+    [...earlier, ...sessions].includes(undefined) ||
+    args[0].startsWith('-')
+  )
+    throw new Unreadable('say what: node verify.mjs DIR [--earlier CERTIFICATE] [--with DIR]');
+  const { findings, certificate, fates, draw, versions } = await verify(args[0], earlier[0], sessions);
   const lines = Object.entries(certificate.files).map(([name, { lines }]) => `${lines} ${name.replace('.ndjson', '')}`);
   console.log(
     `sale ${certificate.saleId} as of ${certificate.exportedAt}: ${lines.join(', ')}; chain head ${certificate.chain.head}`,
@@ -429,7 +526,11 @@ async function main(args) {
   return findings.length === 0 ? 0 : 1;
 }
 
-if (process.argv[1] && import.meta.url === pathToFileURL(path.resolve(process.argv[1])).href) {
+/** Whether Node was started with this file, by any of its names. Otherwise another program has imported it. */
+const isStarted = () =>
+  existsSync(process.argv[1] ?? '') && realpathSync(process.argv[1]) === realpathSync(fileURLToPath(import.meta.url));
+
+if (isStarted()) {
   try {
     process.exitCode = await main(process.argv.slice(2));
   } catch (error) {

@@ -2,6 +2,7 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
 const sealTest = 'apps/order/src/records/proof/seal.int-spec.ts';
 const exportTest = 'apps/order/src/records/proof/export.int-spec.ts';
+const excessTest = 'apps/order/src/records/proof/excess.int-spec.ts';
 const purgeTest = 'apps/order/src/records/purge/purge.int-spec.ts';
 
 /** Mutants of the ledger's hash chain, its verifier, and the comparison between Redis and Postgres. */
@@ -204,4 +205,44 @@ export const proofMutants: readonly Mutant[] = [
     replace,
     test: { path: exportTest, name: test },
   })),
+  {
+    name: 'audit-ignores-moves',
+    guard: 'the audit finds a delivered unit that became free',
+    file: 'apps/order/src/records/reconcile/excess.sql.ts',
+    find: 'sum(gone) > greatest(0, sum(kept))',
+    replace: 'false',
+    test: { path: excessTest, name: 'holds no sold unit' },
+  },
+  {
+    name: 'verifier-ignores-moves',
+    guard: 'the verifier finds a delivered unit that became free',
+    file: 'tools/verify.mjs',
+    find: 'if (out > kept)',
+    replace: 'if (false)',
+    test: { path: excessTest, name: 'holds no sold unit' },
+  },
+  {
+    name: 'audit-ignores-sessions',
+    guard: 'the audit finds units that two sessions have',
+    file: 'apps/order/src/records/reconcile/excess.sql.ts',
+    find: 'WHERE units + "unitsThere" > 0',
+    replace: 'WHERE false',
+    test: { path: excessTest, name: 'are both oversold' },
+  },
+  {
+    name: 'verifier-ignores-sessions',
+    guard: 'the verifier finds units that two sessions have',
+    file: 'tools/verify.mjs',
+    find: 'there !== null && units + there > 0',
+    replace: 'false',
+    test: { path: excessTest, name: 'are both oversold' },
+  },
+  {
+    name: 'verifier-skips-through-a-link',
+    guard: 'the verifier never ends with 0 without a check',
+    file: 'tools/verify.mjs',
+    find: 'realpathSync(process.argv[1])',
+    replace: 'path.resolve(process.argv[1])',
+    test: { path: excessTest, name: 'called through a symbolic link' },
+  },
 ];

@@ -2,7 +2,8 @@ import type { View } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { saleColumns, type SaleCopy } from '../../sale/sale.store.js';
-import { moneySql } from '../../payment/money/payment-money.js';
+import { moneySql, takenSql } from '../../payment/money/payment-money.js';
+import { passesSql } from '../../stock/stock-change/passes.sql.js';
 
 /** The counters of one item, summed over all lanes. `price` in minor units. */
 export interface ItemUnits {
@@ -38,6 +39,11 @@ const sources = {
       CASE WHEN p.opened_for IS NOT NULL AND m.taken < p.amount THEN m.taken END AS "taken"
     FROM payment p JOIN ${moneySql} WHERE p.sale_id = $1 ORDER BY p.payment_id`,
   line: `SELECT pseudonym AS account, in_draw AS "inDraw", number FROM line_place WHERE sale_id = $1 ORDER BY pseudonym`,
+  // Without the id of the cause, because a receipt's number is a shop's own text.
+  moves: `SELECT v.rid AS "orderId", v.number, v.item_id AS "itemId", v.quantity, v.kind, v.cause, v.undoes, v.at,
+      CASE WHEN v.cause = 'refund' THEN (SELECT ${takenSql} FROM payment p WHERE p.sale_id = v.sale_id AND p.rid = v.rid AND p.pays) END AS taken
+    FROM order_move v WHERE v.sale_id = $1 ORDER BY v.rid, v.number, v.item_id, v.at, v.cause_id`,
+  passes: passesSql,
 } as const;
 export type ExportSource = keyof typeof sources;
 /** The columns of one row. */

@@ -23,7 +23,11 @@ const files = {
   orders: 'orders.ndjson',
   payments: 'payments.ndjson',
   line: 'line.ndjson',
+  moves: 'moves.ndjson',
+  passes: 'passes.ndjson',
 } as const satisfies Record<ExportSource, string>;
+/** An export has these files only if they have lines. Verifiers that do not know them skip them. */
+const optional: readonly ExportSource[] = ['line', 'moves', 'passes'];
 /** Lines per page: about 100 kB, a size that the broker handles well. */
 const linesAtOnce = 500;
 
@@ -85,8 +89,7 @@ export class SaleExporter {
     for (const [source, file] of Object.entries(files) as [ExportSource, string][]) {
       const shownRow = (row: ExportRow) => (source === 'line' ? numbered(row, toKey) : shown(row, policy));
       const digest = await digestOf(this.store.rows(tx, saleId, source), shownRow, (text) => keep(file, text));
-      // Only sales with a waiting line have this file.
-      if (digest.lines === 0 && source === 'line') continue;
+      if (digest.lines === 0 && optional.includes(source)) continue;
       if (digest.lines === 0) await keep(file, '');
       digests[file] = digest;
     }

@@ -55,6 +55,7 @@ export function compare(records: Records): Comparison {
   const { postgres } = records;
   const faults = [
     ...postgres.items.flatMap(itemFaults),
+    ...postgres.excess.map(({ text }) => text),
     ...postgres.faults,
     ...postgres.contradictions.map((c) => `${c.rid} ${c.itemId}: ${c.what}`),
   ];
@@ -66,7 +67,10 @@ export function compare(records: Records): Comparison {
   if (Array.isArray(records.redis)) compareRedis(postgres, records.redis, { lost, duplicated, differences });
   if (records.book !== 'unreachable') faults.push(...compareBook(postgres, records.book, unexplained));
   return {
-    oversold: postgres.items.reduce((sum, item) => sum + oversoldUnits(item), 0),
+    oversold: [...postgres.items.map(oversoldUnits), ...postgres.excess.map(({ units }) => units)].reduce(
+      (sum, units) => sum + units,
+      0,
+    ),
     lost: lost.size,
     duplicated: duplicated.size,
     unexplained: unexplained.size,

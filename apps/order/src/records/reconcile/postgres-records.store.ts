@@ -3,6 +3,7 @@ import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { isBurnedSql, soldStatesSql, type OrderState } from '../../purchase/order/order.transitions.js';
 import { moneySql, payingPaymentSql, returnedInBookSql } from '../../payment/money/payment-money.js';
+import { excessSql } from './excess.sql.js';
 
 /** One item over all lanes: the counters, and the same numbers calculated from the ledger and from the orders. */
 export interface ItemRecord {
@@ -49,6 +50,8 @@ export interface PostgresRecords {
   items: ItemRecord[];
   free: FreeUnits[];
   contradictions: Contradiction[];
+  /** Units that exist twice: they were delivered and freed, or two sessions have them. */
+  excess: { units: number; text: string }[];
   /** Other contradictions, for people. */
   faults: string[];
   /**
@@ -118,6 +121,7 @@ export class PostgresRecordsStore {
             [saleId],
           ),
           contradictions: await this.contradictions(tx, saleId),
+          excess: await tx.query<PostgresRecords['excess'][number]>(excessSql, [saleId]),
           faults: await this.faults(tx, saleId),
           holds: new Map([
             ...orders.map((order): [string, boolean] => [order.rid, order.holds]),

@@ -1,0 +1,104 @@
+import { spawnSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { SaleDocument } from '@floodgate/contracts';
+import { addMoves, type NewMove } from '../../lines/lines.store.js';
+import { PassOnUnitsJob } from '../../stock/stock-change/pass-on-units.job.js';
+import { StockBooking } from '../../stock/stock-change/stock.booking.js';
+import type { OrderHarness, Placed } from '../../support/order.harness.js';
+import { exportableSale, payOrder, SaleExportHarness } from '../../support/sale-export.harness.js';
+import { compare } from '../reconcile/compare.js';
+import { PostgresRecordsStore } from '../reconcile/postgres-records.store.js';
+
+let harness: SaleExportHarness;
+let at: OrderHarness;
+beforeAll(async () => {
+  harness = await SaleExportHarness.start();
+  ({ at } = harness);
+}, 60_000);
+afterAll(() => harness.stop());
+
+/** What the audit and the verifier say of a sale. */
+async function judged(saleId: string): Promise<{ oversold: number; findings: string }> {
+  const postgres = (await at.service.get(PostgresRecordsStore).read(saleId))!;
+  const { oversold } = compare({ postgres, redis: 'unreachable', book: 'unreachable', messages: 0, relay: 0 });
+  return { oversold, findings: await harness.findingsOf(await harness.exported(saleId)) };
+}
+const right = { oversold: 0, findings: '' };
+
+const move = ({ saleId, rid, reservation }: Placed, what: Omit<NewMove, 'rid' | 'items'>) =>
+  at.database.transaction((tx) => addMoves(tx, saleId, [{ rid, items: reservation.items, ...what }]));
+const ship = (placed: Placed) => move(placed, { kind: 'out', cause: 'parcel' });
+
+describe('units that have left', () => {
+  it('are right if they stay sold or are written off, or if their parcel was taken back', async () => {
+    const { paid, burned, refunded } = await exportableSale(at);
+    for (const placed of [paid, burned, refunded]) await ship(placed);
+    await move(refunded, { kind: 'undone', cause: 'parcel', undoes: 1 });
+    expect(await judged(paid.saleId)).toEqual(right);
+  });
+
+  it.each(['refunded', 'open'] as const)('are oversold if their order is %s, and holds no sold unit', async (state) => {
+    const placed = (await exportableSale(at))[state];
+    await ship(placed);
+    const findings = expect.stringContaining(`oversold: the buyer of order ${placed.rid} has 1 of`);
+    expect(await judged(placed.saleId)).toEqual({ oversold: 1, findings });
+  });
+
+  it('cannot be taken back after a hand-over', async () => {
+    const { paid } = await exportableSale(at);
+    await move(paid, { kind: 'out', cause: 'receipt' });
+    await move(paid, { kind: 'undone', cause: 'parcel', undoes: 1 });
+    expect((await judged(paid.saleId)).findings).toContain('that was not on its way');
+  });
+});
+
+it('the verifier finds a merchant who keeps the money of units that were refunded by item', async () => {
+  const placed = await at.order(await at.sale());
+  await payOrder(at, placed);
+  await move(placed, { kind: 'dropped', cause: 'refund' });
+  expect((await judged(placed.saleId)).findings).toMatch(/has given up units for \d+, and only 0 went back/);
+});
+
+describe('two sessions of an activity', () => {
+  async function sessions(): Promise<[SaleDocument, SaleDocument]> {
+    const first = await at.sale({ activity: { id: randomBytes(5).toString('hex'), title: 'Hours' } }, 2);
+    const saleId = randomBytes(5).toString('hex');
+    const second = await at.sale({
+      saleId,
+      activity: first.activity!,
+      items: [{ ...first.items[0]!, itemId: `${saleId}-1` }],
+    });
+    const [from, to] = [first, second].map(({ saleId, items }) => ({ saleId, itemId: items[0]!.itemId, lanes: 1 }));
+    expect(await at.service.get(PassOnUnitsJob).passOn({ ...second, from: from!, to: to!, kind: 'goods' })).toBe(2);
+    return [first, second];
+  }
+
+  it('are right if the units that enter one have left the other', async () => {
+    for (const { saleId } of await sessions()) expect(await judged(saleId)).toEqual(right);
+  });
+
+  it('are both oversold if units enter one and stay in the other, also if the export denies it', async () => {
+    const [first, { saleId, items }] = await sessions();
+    const change = { saleId, itemId: items[0]!.itemId, rid: `${saleId}.twice`, lane: 0, delta: 2 };
+    const left = { accountId: 'platform', reason: 'left', otherSaleId: first.saleId };
+    await at.database.transaction((tx) => at.service.get(StockBooking).add(tx, { ...change, ...left }, 1));
+    const wrong = { oversold: 2, findings: expect.stringContaining('oversold: 2 more units entered a session') };
+    expect([await judged(first.saleId), await judged(saleId)]).toEqual([wrong, wrong]);
+
+    const dir = await harness.exported(saleId);
+    const file = path.join(dir, 'passes.ndjson');
+    writeFileSync(file, readFileSync(file, 'utf8').replace('"unitsThere":0', '"unitsThere":-2'));
+    const withFirst = await harness.verify(dir, '--with', await harness.exported(first.saleId));
+    expect(withFirst).toEqual({ code: 1, text: wrong.findings });
+  });
+});
+
+it('the verifier also checks if it is called through a symbolic link', () => {
+  const link = path.join(harness.genuine, 'link.mjs');
+  symlinkSync(path.resolve(import.meta.dirname, '../../../../../tools/verify.mjs'), link);
+  const { status, stderr } = spawnSync(process.execPath, [link, path.dirname(harness.genuine)], { encoding: 'utf8' });
+  expect([status, stderr]).toEqual([2, expect.stringContaining('cannot verify')]);
+});
