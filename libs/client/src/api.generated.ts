@@ -1096,6 +1096,8 @@ export interface components {
         SaleCopyRequest: {
             opensAt: components["schemas"]["TimestampInput"];
             closesAt: components["schemas"]["TimestampInput"];
+            /** @description Only for `payment: at-pickup`. Absent: it moves by as much as the opening. */
+            collectBy?: components["schemas"]["TimestampInput"];
         };
         /** @description Buyers of one session of the activity cannot buy in another. Absent: false. */
         OneSessionPerBuyer: boolean;

@@ -45,6 +45,8 @@ export const saleDocumentSchema = z.object({
   returns: z.enum(['line', 'list']).optional(),
   /** What the buyer is asked for after reserving. Absent: `none`. */
   recipient: z.enum(recipientKinds).optional(),
+  /** `all`: every unit of a voucher must have a code. */
+  codes: z.literal('all').optional(),
   /** `attemptsPerMinute` is per account; the gateways enforce it. */
   limits: z.object({
     perAccount: z.int().min(1).nullable(),
@@ -274,6 +276,7 @@ export const messages = {
     endedAtMs: timeMs.optional(),
     opensAtMs: timeMs.optional(),
     closesAtMs: timeMs.optional(),
+    collectByMs: timeMs.optional(),
     ...changedTerms,
     reworded: z.boolean().optional(),
   }),

@@ -22,7 +22,12 @@ export class SaleAdminController {
   }
 
   @Operation('copySale')
-  async copySale({ actor, headers, path, body }: Call<{ opensAt: string; closesAt: string }>): Promise<Answer> {
+  async copySale({
+    actor,
+    headers,
+    path,
+    body,
+  }: Call<{ opensAt: string; closesAt: string; collectBy?: string }>): Promise<Answer> {
     const ask = { actor, saleId: path.id, ...body, ...keyIn(headers) };
     return created(await this.services.ask('copy-sale', ask));
   }

@@ -14,7 +14,7 @@ const activityInputSchema = z.strictObject({
   /** The sale from which a draft is made for each of the `sessions`. */
   copyOf: idSchema.optional(),
   sessions: z
-    .array(z.strictObject({ opensAt: z.string(), closesAt: z.string() }))
+    .array(z.strictObject({ opensAt: z.string(), closesAt: z.string(), collectBy: z.string().optional() }))
     .max(sessionsMax)
     .default([]),
 });
@@ -45,6 +45,6 @@ function crossFaults({ saleIds, copyOf, sessions }: ActivityInput): Fault[] {
 
 /** A fault of a copy, as a fault of its times in `sessions`. */
 export const faultOfSession = ({ path, message }: Fault, at: number): Fault =>
-  path === '/opensAt' || path === '/closesAt'
+  ['/opensAt', '/closesAt', '/collectBy'].includes(path)
     ? { path: `/sessions/${at}${path}`, message }
     : { path: `/sessions/${at}`, message: `${path}: ${message}` };

@@ -40,12 +40,13 @@ export class ActivityController {
     const copies = await this.copy(read.value, actor);
     if (!copies.ok) return copies;
     const { original, sales } = copies.value;
+    const activity = { id: newSaleId(), title, ...(oneSessionPerBuyer ? { oneSessionPerBuyer } : {}) };
     const stored = await this.activities.create(
-      { id: newSaleId(), title, ...(oneSessionPerBuyer ? { oneSessionPerBuyer } : {}) },
+      activity,
       { copies: sales, saleIds },
       actor.accountId,
       keyedRequest(key, [actor.accountId, 'create-activity'], input),
-      (drafts) => judgeMembers(read.value, drafts, sales, actor, nowMs),
+      (drafts) => judgeMembers({ saleIds, activity }, drafts, sales, actor, nowMs),
     );
     if (!stored.ok) return stored;
     const view = activityView(stored.value.sales, nowMs);

@@ -218,19 +218,15 @@ it('an activity with one session for each buyer needs a pause between its sessio
     expect(await create(refused)).toMatchObject({ extra: { errors: [{ path: '/oneSessionPerBuyer' }] } });
   const { id, sessions, oneSessionPerBuyer } = valueOf(await create(input));
   expect(oneSessionPerBuyer).toBe(true);
-  const change = (closesAt: string) =>
-    at.client.ask('update-sale', {
-      actor: merchant,
-      saleId: sessions[0]!.saleId,
-      patch: { closesAt },
-      nowMs: Date.now(),
-    });
-  await change(hour(1).closesAt);
-  expect(await move(id, 'submit')).toMatchObject({
-    code: 'INVALID_TRANSITION',
-    detail: expect.stringContaining('a minute between two sessions'),
-  });
-  await change(half(1).closesAt);
+  const saleId = sessions[0]!.saleId;
+  const change = (patch: object) => at.client.ask('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
+  expect(await change({ closesAt: hour(1).closesAt })).toMatchObject({ extra: { errors: [{ path: '/closesAt' }] } });
+  // An older version has let the merchant store this.
+  await at.service.get(Database).query(`UPDATE sale SET returns = 'list' WHERE id = $1`, [saleId]);
+  const alone = { actor: merchant, saleId, action: 'submit', reason: null, nowMs: Date.now() } as const;
+  for (const refused of [await move(id, 'submit'), await at.client.ask('move-sale', alone)])
+    expect(refused).toMatchObject({ code: 'INVALID_TRANSITION', detail: expect.stringContaining('/returns') });
+  await change({ returns: 'line' });
   valueOf(await move(id, 'submit'));
   valueOf(await move(id, 'approve', approver));
   expect((await published()).filter(({ activity }) => activity?.oneSessionPerBuyer)).toHaveLength(2);

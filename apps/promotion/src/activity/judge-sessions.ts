@@ -2,6 +2,7 @@ import {
   accept,
   refuse,
   saleStateAt,
+  type Activity,
   type Actor,
   type Ask,
   type Outcome,
@@ -10,6 +11,7 @@ import {
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { invalid } from '../sale/draft/sale-input.js';
+import { faultsOfSale, judgeSale, textOf } from '../sale/judge/judge-sale.js';
 import type { Sale } from '../sale/sale.entity.js';
 import { isOwner, judgeAction, maySee, type Changes } from '../sale/sale.transitions.js';
 import type { ActivityInput } from './activity-input.js';
@@ -26,7 +28,7 @@ const sizeOf = (sales: readonly Sale[]): number =>
  * @param drafts the stored sales among `saleIds`
  */
 export function judgeMembers(
-  { saleIds, oneSessionPerBuyer }: Pick<ActivityInput, 'saleIds' | 'oneSessionPerBuyer'>,
+  { saleIds, activity }: Pick<ActivityInput, 'saleIds'> & { activity: Activity },
   drafts: readonly Sale[],
   copies: readonly Sale[],
   actor: Actor,
@@ -46,22 +48,13 @@ export function judgeMembers(
       path: copies.length > 0 ? '/sessions' : '/saleIds',
       message: `the sales have ${size} items and accounts in audiences together, and an activity at most ${sizeMax}`,
     });
-  const fault = oneSessionPerBuyer ? sessionFault([...drafts, ...copies]) : null;
-  if (fault) faults.push({ path: '/oneSessionPerBuyer', message: fault });
+  const sessions = [...drafts, ...copies].map((sale) => ({ ...sale, activity }));
+  const faulty = activity.oneSessionPerBuyer && sessions.find((sale) => faultsOfSale(sale, sessions).length > 0);
+  if (faulty) {
+    const message = `the session at ${isoTime(faulty.opensAtMs)}: ${textOf(faultsOfSale(faulty, sessions)[0]!)}`;
+    faults.push({ path: '/oneSessionPerBuyer', message });
+  }
   return faults.length > 0 ? invalid(faults) : null;
-}
-
-/** The platform needs a few seconds after the end of a session to know all of its buyers. */
-const pauseMinMs = 60_000;
-
-/** Why buyers cannot be limited to one of these sessions. Null if they can. */
-function sessionFault(sales: readonly Sale[]): string | null {
-  const late = sales.find(({ latePayment, returns }) => latePayment !== 'refund' || returns !== 'line');
-  if (late)
-    return `needs latePayment "refund" and returns "line" in each session, because otherwise buyers get units after its end; ${late.title} differs`;
-  const sorted = sales.toSorted((a, b) => a.opensAtMs - b.opensAtMs);
-  const early = sorted.find(({ opensAtMs }, at) => at > 0 && opensAtMs < sorted[at - 1]!.closesAtMs + pauseMinMs);
-  return early ? `needs a minute between two sessions; the one at ${isoTime(early.opensAtMs)} opens too early` : null;
 }
 
 function whyNot(sale: Sale | undefined, actor: Actor, nowMs: number): string | null {
@@ -82,7 +75,7 @@ const concerned: Record<ActivityAction, readonly StoredSaleState[]> = {
 
 /**
  * Returns the new fields of each session, null for those that the action does not concern. If one session is refused, all are: like a single
- * sale (`judgeAction`), or with `NOT_FOUND`.
+ * sale (`judgeAction`, `judgeSale`), or with `NOT_FOUND`.
  */
 export function judgeSessions(
   sales: readonly Sale[],
@@ -91,11 +84,6 @@ export function judgeSessions(
   const [first] = sales;
   if (!first || !maySee(first, actor)) return noSuchActivity();
   if (action === 'submit' && actor.roles.includes('merchant') && !isOwner(first, actor)) return noSuchActivity();
-  const fault = action !== 'reject' && first.activity?.oneSessionPerBuyer ? sessionFault(sales) : null;
-  if (fault)
-    return refuse('INVALID_TRANSITION', `This activity allows each buyer one session. It ${fault}.`, {
-      state: saleStateAt(first, nowMs),
-    });
   const missing = action === 'approve' && sales.find(({ state }) => concerned.submit.includes(state));
   if (missing)
     return refuse(
@@ -111,6 +99,8 @@ export function judgeSessions(
       ? judgeAction(action === 'submit' ? { ...sale, state: 'DRAFT' } : sale, action, actor, reason, nowMs)
       : accept(null);
     if (!judged.ok) return { ...judged, detail: `Session ${sale.id}: ${judged.detail}` };
+    const refusal = judged.value && judgeSale(sale, judged.value, sales, nowMs);
+    if (refusal) return { ...refusal, detail: `Session ${sale.id}: ${refusal.detail}` };
     changes.push(judged.value);
   }
   if (changes.some((change) => change !== null)) return accept(changes);

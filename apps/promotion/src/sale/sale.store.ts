@@ -7,12 +7,14 @@ import {
   type ChangedPrice,
   type MessageBody,
   type Outcome,
+  type Refusal,
   type StoredSaleState,
 } from '@floodgate/contracts';
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { AudienceMembers } from '../audience/audience.members.js';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { notFound } from './draft/edit-sale.js';
+import { judgeSale } from './judge/judge-sale.js';
 import { hasSameWords, SaleWords } from './search/sale-words.store.js';
 import { idOfItem, type Sale } from './sale.entity.js';
 import { saleDocument } from './sale.view.js';
@@ -161,7 +163,7 @@ export class SaleStore {
 
   /**
    * Changes one sale. `decide` returns the new fields or a refusal. It runs while the row is locked, so that concurrent changes cannot
-   * overwrite each other. The version increases by one. If `decide` refuses, nothing changes. Refuses with `NOT_FOUND` if there is no such
+   * overwrite each other. The version increases by one. If `decide` or `judgeSale` refuses, nothing changes. Refuses with `NOT_FOUND` if there is no such
    * sale.
    */
   async change(id: string, change: Change, decide: (sale: Sale) => Outcome<Partial<Sale>>): Promise<Outcome<Sale>> {
@@ -169,8 +171,24 @@ export class SaleStore {
       const sale = await lockSale(tx, id);
       if (!sale) return notFound();
       const decision = decide(sale);
-      return decision.ok ? accept(await this.write(tx, sale, change, decision.value)) : decision;
+      if (!decision.ok) return decision;
+      // Two sessions that change at the same moment must see each other.
+      if (sale.activity?.oneSessionPerBuyer)
+        await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`sessions of ${sale.activity.id}`]);
+      const refusal = await this.judge(sale, decision.value, tx);
+      return refusal ?? accept(await this.write(tx, sale, change, decision.value));
     });
+  }
+
+  /** Why {@link change} would refuse these new fields; null if it would not. */
+  async judge(
+    sale: Sale,
+    changes: Partial<Sale>,
+    from: Database | Transaction = this.database,
+  ): Promise<Refusal | null> {
+    const { activity } = sale;
+    const sessions = activity?.oneSessionPerBuyer ? await selectSales(from, 'activity_id = $1', [activity.id]) : [];
+    return judgeSale(sale, changes, sessions, Date.now());
   }
 
   /** Changes a sale whose row the caller's transaction has locked. */
@@ -237,6 +255,7 @@ export class SaleStore {
         opensAtMs: after.opensAtMs,
         closesAtMs: after.closesAtMs,
         paymentWindowMs: after.paymentWindowSeconds * 1_000,
+        ...(after.collectByMs === null ? {} : { collectByMs: after.collectByMs }),
         recipient: after.recipient,
         ...changedPrices(after),
         ...(reworded ? { reworded } : {}),
@@ -259,7 +278,17 @@ function changedPrices(sale: Sale): Pick<MessageBody<'sale.changed'>, 'prices'> 
 const isReworded = (before: Sale, after: Sale): boolean =>
   isPublic(before) &&
   (
-    ['title', 'description', 'imageUrls', 'items', 'audience', 'limits', 'paymentWindowSeconds', 'challenge'] as const
+    [
+      'title',
+      'description',
+      'imageUrls',
+      'items',
+      'audience',
+      'limits',
+      'paymentWindowSeconds',
+      'challenge',
+      'collectByMs',
+    ] as const
   ).some((field) => before[field] !== after[field]);
 
 function changed(before: Sale, changes: Partial<Sale>): Sale {

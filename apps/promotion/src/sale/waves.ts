@@ -17,12 +17,12 @@ export const waveViews = (waves: readonly Wave[], opensAtMs: number): WaveView[]
 export const storedWaves = (waves: readonly WaveView[], opensAtMs: number): Wave[] =>
   waves.map(({ at, units }) => ({ afterMs: Date.parse(at) - opensAtMs, units }));
 
+/** A time that moves together with the opening. */
+export const movedTime = (time: string, byMs: number): string => new Date(Date.parse(time) + byMs).toISOString();
+
 /** The items, with waves that have moved together with the opening. */
-export function moveWaves({ items, opensAt }: SaleInput, newOpensAt: unknown): SaleInput['items'] {
-  const byMs = Date.parse(String(newOpensAt)) - Date.parse(opensAt);
-  // A malformed time is refused later.
-  if (!byMs) return items;
-  const moved = ({ at, units }: WaveView): WaveView => ({ at: new Date(Date.parse(at) + byMs).toISOString(), units });
+export function moveWaves(items: SaleInput['items'], byMs: number): SaleInput['items'] {
+  const moved = ({ at, units }: WaveView): WaveView => ({ at: movedTime(at, byMs), units });
   return items.map((item) => (item.waves ? { ...item, waves: item.waves.map(moved) } : item));
 }
 

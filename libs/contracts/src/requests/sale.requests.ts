@@ -31,6 +31,8 @@ export const saleRequests = {
     saleId,
     opensAt: z.string(),
     closesAt: z.string(),
+    /** Absent: it moves with the opening. */
+    collectBy: z.string().optional(),
     key: idempotencyKey,
   }).outcome<CreatedSale>(),
   'update-sale': toPromotion({ actor, saleId, patch: z.unknown(), seenVersion, nowMs }).outcome<View.SaleView>(),

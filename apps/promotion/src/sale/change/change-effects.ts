@@ -39,6 +39,7 @@ export const changeEffects: Record<FieldChange['field'], Record<SaleState, Effec
   paymentWindowSeconds: consented,
   limits: beforeArming,
   challenge: consented,
+  /** It also moves with the opening. */
   collectByMs: beforeArming,
   latePayment: beforeArming,
   afterDecline: beforeArming,

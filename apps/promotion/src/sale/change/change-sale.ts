@@ -5,7 +5,6 @@ import { armLeadMs } from '../arming/arm-time.js';
 import { inputOf, readSalePatch } from '../draft/sale-input.js';
 import type { FieldChange, Sale, SaleItem } from '../sale.entity.js';
 import { changeEffects, type Effect } from './change-effects.js';
-import { waveFaults } from '../waves.js';
 import { applied, changedFields } from './changed-fields.js';
 import { nameOf } from './proposal.view.js';
 
@@ -92,11 +91,20 @@ function judge(sale: Sale, changes: readonly FieldChange[], nowMs: number): Refu
 
 function effectOf(sale: Sale, changes: readonly FieldChange[], change: FieldChange, nowMs: number): Effect {
   const state = saleStateAt(sale, nowMs);
-  // Times that change together wait together. Otherwise the sale could be much longer than both versions.
-  const field =
-    change.field === 'closesAtMs' && changes.some((other) => other.field === 'opensAtMs') ? 'opensAtMs' : change.field;
+  const field = goesWithOpening(change, changes) ? 'opensAtMs' : change.field;
   if (field === 'audience' && !isLonger(change)) return 'refused';
   return changeEffects[field][state === 'APPROVED' && sale.isCopied ? 'ARMED' : state];
+}
+
+/**
+ * Times that change with the opening wait with it: the closing, because otherwise the sale could be much longer than both versions, and
+ * `collectBy`, if it moves by as much.
+ */
+function goesWithOpening(change: FieldChange, changes: readonly FieldChange[]): boolean {
+  if (change.field !== 'closesAtMs' && change.field !== 'collectByMs') return false;
+  const opening = changes.find(({ field }) => field === 'opensAtMs');
+  const movedMs = ({ from, to }: FieldChange): number => Number(to) - Number(from);
+  return opening !== undefined && (change.field === 'closesAtMs' || movedMs(change) === movedMs(opening));
 }
 
 /** Whether a change of the audience only adds accounts. */
@@ -114,11 +122,7 @@ function timeFault(sale: Sale, changes: Partial<Sale>, nowMs: number): string | 
       return `The sale can open at ${isoTime(nowMs + noticeMs.earlierOpening)} at the earliest.`;
     if (nowMs > sale.opensAtMs - noticeMs.opening)
       return `The opening could be moved until ${isoTime(sale.opensAtMs - noticeMs.opening)}.`;
-    if (opensAtMs >= (closesAtMs ?? sale.closesAtMs)) return 'The sale would close before it opens.';
   }
-  if (opensAtMs === undefined && closesAtMs === undefined) return null;
-  const [wave] = waveFaults(inputOf({ ...sale, ...changes }), inputOf(sale).items);
-  if (wave) return `The new times do not fit: ${wave.message}.`;
   if (closesAtMs === undefined) return null;
   if (nowMs > sale.closesAtMs - noticeMs.closing)
     return `The closing time could be changed until ${isoTime(sale.closesAtMs - noticeMs.closing)}.`;

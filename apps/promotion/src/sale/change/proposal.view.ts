@@ -4,7 +4,11 @@ import type { FieldChange, Proposal, Sale } from '../sale.entity.js';
 import { waveViews } from '../waves.js';
 import { applied, changedFields } from './changed-fields.js';
 
-const times: Partial<Record<FieldChange['field'], string>> = { opensAtMs: 'opensAt', closesAtMs: 'closesAt' };
+const times: Partial<Record<FieldChange['field'], string>> = {
+  opensAtMs: 'opensAt',
+  closesAtMs: 'closesAt',
+  collectByMs: 'collectBy',
+};
 
 /** The name of a field in the public API. */
 export const nameOf = ({ field }: FieldChange): string => times[field] ?? field.replace('items.', '');
@@ -27,5 +31,5 @@ export const differences = (before: Sale, after: Sale): SaleProposalView['change
 
 function shown({ field }: FieldChange, value: unknown, { opensAtMs }: Sale): unknown {
   if (field === 'items.waves' && value) return waveViews(value as Wave[], opensAtMs);
-  return field in times ? isoTime(value as number) : (value ?? null);
+  return field in times && typeof value === 'number' ? isoTime(value) : (value ?? null);
 }

@@ -21,13 +21,14 @@ export class CopyController {
    * `create-sale`.
    */
   @Answers('copy-sale')
-  async copy({ actor, saleId, opensAt, closesAt, key }: Ask<'copy-sale'>): Promise<Answer<'copy-sale'>> {
+  async copy({ actor, saleId, opensAt, closesAt, collectBy, key }: Ask<'copy-sale'>): Promise<Answer<'copy-sale'>> {
     if (!actor.roles.includes('merchant')) return notAMerchant();
     const original = await this.sales.find(saleId);
     if (!original || !isOwner(original, actor)) return notFound();
-    const content = copiedContent(original, { opensAt, closesAt });
+    const times = { opensAt, closesAt, ...(collectBy === undefined ? {} : { collectBy }) };
+    const content = copiedContent(original, times);
     if (!content.ok) return content;
-    const request = keyedRequest(key, [actor.accountId, 'copy-sale', saleId], [opensAt, closesAt]);
+    const request = keyedRequest(key, [actor.accountId, 'copy-sale', saleId], Object.values(times));
     const stored = await this.sales.insert(newDraft(content.value, actor, original), request);
     if (!stored.ok) return stored;
     const view = createdView(stored.value);

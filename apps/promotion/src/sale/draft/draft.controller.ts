@@ -60,7 +60,8 @@ export class DraftController {
     if (!sale) return notFound();
     const changes = ifSeen(editSale(sale, patch, actor, nowMs), sale, seenVersion, nowMs);
     if (!changes.ok) return changes;
-    const fault = await this.priceFault(sale, changes.value.proposal);
+    const fault =
+      (await this.sales.judge(sale, changes.value)) ?? (await this.priceFault(sale, changes.value.proposal));
     if (fault) return fault;
     const changed = { ...sale, ...changes.value };
     const warnings = [...(await this.lostData.warnings(sale, changed)), ...pictureWarnings(changed)];

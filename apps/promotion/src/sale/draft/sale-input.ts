@@ -3,7 +3,8 @@ import { z } from 'zod';
 import { saleInputSchema, type Fault, type SaleInput } from './sale-input.schema.js';
 import type { OfferedItem, SaleContent } from '../sale.entity.js';
 import { offerOf, termsOf } from '../sale.view.js';
-import { moveWaves, storedWaves, waveFaults } from '../waves.js';
+import { saleFaults } from '../judge/sale-faults.js';
+import { movedTime, moveWaves, storedWaves } from '../waves.js';
 
 /**
  * Checks the complete body of a sale. Refuses with `INVALID_REQUEST` and every fault in `errors: [{ path, message }]`.
@@ -14,14 +15,15 @@ export function readSaleInput(raw: unknown, merchantId: string, stored?: SaleInp
   const parsed = saleInputSchema.safeParse(raw);
   const faults = [
     ...(parsed.success ? [] : parsed.error.issues.flatMap(faultsOf)),
-    ...crossFaults(wellFormedPart(raw), merchantId, stored),
+    ...saleFaults(wellFormedPart(raw), { merchantId, stored }),
   ];
   if (!parsed.success || faults.length > 0) return invalid(faults);
   return accept(contentOf(parsed.data));
 }
 
 /**
- * Replaces top-level fields of a draft, and checks the result like a new body. If the opening moves, waves move with it.
+ * Replaces top-level fields of a draft, and checks the result like a new body. If the opening moves, waves and `collectBy` move with it,
+ * unless the patch names them.
  * @param draft the stored draft, converted by {@link inputOf}
  */
 export function readSalePatch(draft: SaleInput, patch: unknown, merchantId: string): Outcome<SaleContent> {
@@ -29,10 +31,12 @@ export function readSalePatch(draft: SaleInput, patch: unknown, merchantId: stri
   if (!fields.success) return refuseField('', 'must be an object', 'The body must be an object.');
   const { audience, ...others } = fields.data;
   const given = audience === undefined || isShortened(audience) ? {} : { audience };
-  const items = others['opensAt'] === undefined ? draft.items : moveWaves(draft, others['opensAt']);
+  // A malformed time is refused later.
+  const movedByMs = Date.parse(String(others['opensAt'])) - Date.parse(draft.opensAt) || 0;
+  const items = moveWaves(draft.items, movedByMs);
   const { collectBy, ...stored } = draft;
   const isPickup = (others['payment'] ?? draft.payment) === 'at-pickup';
-  const kept = isPickup && collectBy ? { collectBy } : {};
+  const kept = isPickup && collectBy ? { collectBy: movedTime(collectBy, movedByMs) } : {};
   return readSaleInput({ ...stored, ...kept, items, ...others, ...given }, merchantId, draft);
 }
 
@@ -97,54 +101,6 @@ function wellFormedPart(raw: unknown): Partial<SaleInput> {
       return field.success && field.data !== undefined ? [[name, field.data]] : [];
     }),
   );
-}
-
-function crossFaults(input: Partial<SaleInput>, merchantId: string, stored?: SaleInput): Fault[] {
-  const faults = unbuiltFaults(input);
-  if (input.merchantId !== undefined && input.merchantId !== merchantId) {
-    faults.push({ path: '/merchantId', message: 'must be the account that asks' });
-  }
-  if (input.opensAt && input.closesAt && Date.parse(input.closesAt) <= Date.parse(input.opensAt)) {
-    faults.push({ path: '/closesAt', message: 'must be after opensAt' });
-  }
-  return [...faults, ...pickupFaults(input), ...itemFaults(input.items ?? []), ...waveFaults(input, stored?.items)];
-}
-
-/** Features of the public API that do not exist yet are refused, so that a merchant's choice is never accepted and then ignored. */
-export const unbuiltFaults = ({ mode }: Partial<Pick<SaleInput, 'mode'>>): Fault[] =>
-  mode === 'lottery' ? [{ path: '/mode', message: 'lottery is not built yet' }] : [];
-
-/** Orders keep their units until then, and the sale stays in Redis for as long. */
-const collectLaterMaxMs = 90 * 86_400_000;
-
-function pickupFaults({ payment, collectBy, opensAt, closesAt, items = [] }: Partial<SaleInput>): Fault[] {
-  if (payment !== 'at-pickup')
-    return collectBy === undefined ? [] : [{ path: '/collectBy', message: 'needs `payment: "at-pickup"`' }];
-  const faults = items.flatMap(({ kind }, index): Fault[] =>
-    kind === 'goods' ? [] : [{ path: `/items/${index}/kind`, message: 'must be goods: codes are paid online' }],
-  );
-  if (collectBy === undefined) return [...faults, { path: '/collectBy', message: 'is missing: payment is at pickup' }];
-  const atMs = Date.parse(collectBy);
-  if (opensAt && atMs <= Date.parse(opensAt)) faults.push({ path: '/collectBy', message: 'must be after opensAt' });
-  if (closesAt && atMs > Date.parse(closesAt) + collectLaterMaxMs)
-    faults.push({ path: '/collectBy', message: 'must be at most 90 days after closesAt' });
-  return faults;
-}
-
-function itemFaults(items: SaleInput['items']): Fault[] {
-  const faults: Fault[] = [];
-  const skus = new Set<string>();
-  const currency = items[0]?.price.currency;
-  items.forEach((item, index) => {
-    if (skus.has(item.skuId)) faults.push({ path: `/items/${index}/skuId`, message: 'stands in this sale already' });
-    skus.add(item.skuId);
-    for (const name of ['price', 'listPrice'] as const) {
-      const given = item[name]?.currency;
-      if (given && given !== currency)
-        faults.push({ path: `/items/${index}/${name}/currency`, message: `a sale has one currency: ${currency}` });
-    }
-  });
-  return faults;
 }
 
 export const invalid = (faults: readonly Fault[]): Refusal =>

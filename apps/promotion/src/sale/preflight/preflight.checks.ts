@@ -1,7 +1,7 @@
 import { laterWaves, moneyText, unitsOfWaves } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { ClockReading, Facts } from './preflight.facts.js';
-import { unbuiltFaults } from '../draft/sale-input.js';
+import { unbuiltFaults } from '../judge/sale-faults.js';
 import { idOfItem, type Sale, type SaleItem } from '../sale.entity.js';
 import { named, placeOf } from './item-names.js';
 import { partlyPayable, unpayable } from './payable-prices.js';

@@ -1,0 +1,45 @@
+import { refuse, saleStateAt, type Refusal, type StoredSaleState } from '@floodgate/contracts';
+import { changeEffects } from '../change/change-effects.js';
+import { applied } from '../change/changed-fields.js';
+import { inputOf, invalid } from '../draft/sale-input.js';
+import type { Fault } from '../draft/sale-input.schema.js';
+import { currencyOf, type Sale } from '../sale.entity.js';
+import { saleFaults } from './sale-faults.js';
+
+const drafts: readonly StoredSaleState[] = ['DRAFT', 'REJECTED'];
+const judgedFields = new Set([...Object.keys(changeEffects), 'items', 'proposal']);
+
+/**
+ * Judges the whole sale that a change leaves, and the one that its proposal would leave. Every change of a stored sale passes here. A
+ * submission or an approval needs a sale without faults. Other changes must only add none, so that a faulty sale can still be mended in
+ * steps. Refuses the change of a draft with `INVALID_REQUEST` and `errors`, others with `INVALID_TRANSITION` and `state`.
+ * @param sessions the sales of its activity. Needed only if that allows each buyer one session
+ */
+export function judgeSale(
+  sale: Sale,
+  changes: Partial<Sale>,
+  sessions: readonly Sale[],
+  nowMs: number,
+): Refusal | null {
+  const advances = changes.state === 'SUBMITTED' || changes.state === 'APPROVED';
+  if (!advances && !Object.keys(changes).some((field) => judgedFields.has(field))) return null;
+  const after = { ...sale, ...changes };
+  const versions = changes.proposal ? [after, { ...after, ...applied(after, changes.proposal.changes) }] : [after];
+  const known = new Set(advances ? [] : faultsOfSale(sale, sessions).map(textOf));
+  const faults = versions.flatMap((one) => faultsOfSale(one, sessions, sale)).filter((one) => !known.has(textOf(one)));
+  if (faults.length === 0) return null;
+  if (!advances && drafts.includes(sale.state)) return invalid(faults);
+  return refuse('INVALID_TRANSITION', `${textOf(faults[0]!)}.`, { state: saleStateAt(sale, nowMs) });
+}
+
+/** The faults of a stored sale, or of the version that replaces `before`. */
+export function faultsOfSale(sale: Sale, sessions: readonly Sale[], before = sale): Fault[] {
+  return saleFaults(inputOf(sale), {
+    merchantId: before.merchantId,
+    stored: inputOf(before),
+    currency: drafts.includes(before.state) ? undefined : currencyOf(before),
+    sessions: sale.activity?.oneSessionPerBuyer ? sessions.filter(({ id }) => id !== sale.id) : undefined,
+  });
+}
+
+export const textOf = ({ path, message }: Fault): string => `${path}: ${message}`;

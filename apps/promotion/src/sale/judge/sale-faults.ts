@@ -1,0 +1,99 @@
+import { isoTime } from '@floodgate/platform';
+import type { Fault, SaleInput } from '../draft/sale-input.schema.js';
+import type { Sale } from '../sale.entity.js';
+import { waveFaults } from '../waves.js';
+
+/** What a sale must agree with, besides itself. */
+export interface Surroundings {
+  merchantId: string;
+  /** The sale before this change. */
+  stored?: SaleInput | undefined;
+  /** The currency in which the sale was approved. */
+  currency?: string | undefined;
+  /** The other sessions, if the sale's activity allows each buyer one session. */
+  sessions?: readonly Sale[] | undefined;
+}
+
+/**
+ * All rules that concern several fields of a sale, or its activity. Every sale passes them before it is stored: a request's body in
+ * `readSaleInput`, a stored sale in `judgeSale`.
+ * @param sale lacks the fields that are malformed
+ */
+export function saleFaults(
+  sale: Partial<SaleInput>,
+  { merchantId, stored, currency, sessions }: Surroundings,
+): Fault[] {
+  const faults = unbuiltFaults(sale);
+  if (sale.merchantId !== undefined && sale.merchantId !== merchantId)
+    faults.push({ path: '/merchantId', message: 'must be the account that asks' });
+  if (sale.opensAt && sale.closesAt && Date.parse(sale.closesAt) <= Date.parse(sale.opensAt))
+    faults.push({ path: '/closesAt', message: 'must be after opensAt' });
+  // Orders, payments and the ledger have the approved currency.
+  if (currency !== undefined && sale.items?.some(({ price }) => price.currency !== currency))
+    faults.push({ path: '/items', message: `the currency of an approved sale cannot change: it is ${currency}` });
+  return [
+    ...faults,
+    ...pickupFaults(sale),
+    ...itemFaults(sale.items ?? []),
+    ...waveFaults(sale, stored?.items),
+    ...(sessions ? sessionFaults(sale, sessions) : []),
+  ];
+}
+
+/** Features of the public API that do not exist yet are refused, so that a merchant's choice is never accepted and then ignored. */
+export const unbuiltFaults = ({ mode }: Partial<Pick<SaleInput, 'mode'>>): Fault[] =>
+  mode === 'lottery' ? [{ path: '/mode', message: 'lottery is not built yet' }] : [];
+
+/** Orders keep their units until then, and the sale stays in Redis for as long. */
+const collectLaterMaxMs = 90 * 86_400_000;
+
+function pickupFaults({ payment, collectBy, opensAt, closesAt, items = [] }: Partial<SaleInput>): Fault[] {
+  if (payment !== 'at-pickup')
+    return collectBy === undefined ? [] : [{ path: '/collectBy', message: 'needs `payment: "at-pickup"`' }];
+  const faults = items.flatMap(({ kind }, index): Fault[] =>
+    kind === 'goods' ? [] : [{ path: `/items/${index}/kind`, message: 'must be goods: codes are paid online' }],
+  );
+  if (collectBy === undefined) return [...faults, { path: '/collectBy', message: 'is missing: payment is at pickup' }];
+  const atMs = Date.parse(collectBy);
+  if (opensAt && atMs <= Date.parse(opensAt)) faults.push({ path: '/collectBy', message: 'must be after opensAt' });
+  if (closesAt && atMs > Date.parse(closesAt) + collectLaterMaxMs)
+    faults.push({ path: '/collectBy', message: 'must be at most 90 days after closesAt' });
+  return faults;
+}
+
+function itemFaults(items: SaleInput['items']): Fault[] {
+  const faults: Fault[] = [];
+  const skus = new Set<string>();
+  const currency = items[0]?.price.currency;
+  items.forEach((item, index) => {
+    if (skus.has(item.skuId)) faults.push({ path: `/items/${index}/skuId`, message: 'stands in this sale already' });
+    skus.add(item.skuId);
+    for (const name of ['price', 'listPrice'] as const) {
+      const given = item[name]?.currency;
+      if (given && given !== currency)
+        faults.push({ path: `/items/${index}/${name}/currency`, message: `a sale has one currency: ${currency}` });
+    }
+  });
+  return faults;
+}
+
+/** The platform needs a few seconds after the end of a session to know all of its buyers. */
+const pauseMinMs = 60_000;
+
+function sessionFaults(sale: Partial<SaleInput>, others: readonly Sale[]): Fault[] {
+  const because = 'because the activity allows each buyer one session';
+  const faults: Fault[] = [];
+  // Otherwise buyers get units after the session's end.
+  if (sale.latePayment === 'reacquire') faults.push({ path: '/latePayment', message: `must be "refund", ${because}` });
+  if (sale.returns === 'list') faults.push({ path: '/returns', message: `must be "line", ${because}` });
+  const [opensAtMs, closesAtMs] = [Date.parse(sale.opensAt ?? ''), Date.parse(sale.closesAt ?? '')];
+  for (const other of others) {
+    const endsAtMs = Math.min(other.closesAtMs, other.endedAtMs ?? Infinity);
+    if (!other.neverOpened && opensAtMs < endsAtMs + pauseMinMs && other.opensAtMs < closesAtMs + pauseMinMs)
+      faults.push({
+        path: other.opensAtMs <= opensAtMs ? '/opensAt' : '/closesAt',
+        message: `needs a minute between this session and the one at ${isoTime(other.opensAtMs)}, ${because}`,
+      });
+  }
+  return faults;
+}
