@@ -198,4 +198,12 @@ export const partnerMutants: readonly Mutant[] = [
     replace: '',
     test: { path: orders, name: 'is followed by another one if a code is redeemed' },
   },
+  {
+    name: 'partner-buyer-wins-twice',
+    guard: "one session for each buyer holds for partners' buyers",
+    file: 'apps/order/src/partner/call/partner.desk.ts',
+    find: 'accounts.length > 0 ?',
+    replace: 'accounts.length < 0 ?',
+    test: { path: 'test/integration/partner/orders.int-spec.ts', name: 'have none of another session' },
+  },
 ];

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import { eventually } from '@floodgate/platform/testing';
 import { issueMaxSeconds } from '../../../apps/order/src/partner/order/next-step.js';
+import { PassOnUnitsJob } from '../../../apps/order/src/stock/stock-change/pass-on-units.job.js';
 import { isSignedBy } from '../../../tools/scenario/src/partner/partner-client.js';
 import { codesOf, merchant, PartnerStage, statesOf } from './partner-stage.js';
 
@@ -67,6 +68,24 @@ describe("a partner's order", () => {
     const one = (await stage.selling(times)).order();
     expect(await one.preOrder()).toMatchObject({ state: 'REFUSED', reason });
     expect(statesOf(await one.issue())).toEqual(['ISSUED']);
+  });
+
+  it('is sold in the session that has got the units, and only to buyers who have none of another session', async () => {
+    const activity = { id: randomUUID(), title: 'Once', oneSessionPerBuyer: true };
+    const { order, sale } = await stage.selling({ activity, quota: 2 });
+    const next = await stage.sale({ activity, skuId: sale.skuId, opensAtMs: Date.now() + 400_000 });
+    const won = order(1, { buyer: 'ann' });
+    await won.issue();
+    await stage.sql(
+      `UPDATE sale SET state = 'ENDED', ended_at_ms = opens_at_ms, stock_freed = true WHERE sale_id = $1`,
+      sale.saleId,
+    );
+    await stage.services.order.service.get(PassOnUnitsJob).run(new AbortController().signal);
+    expect((await order(1, { buyer: 'bob' }).issue()).vouchers[0].orderId).toContain(next.saleId);
+    const again = order(1, { buyer: 'ann' });
+    expect(await again.preOrder()).toMatchObject({ state: 'REFUSED', reason: 'LIMIT_REACHED' });
+    expect(await again.issue()).toMatchObject({ state: 'FAILED', reason: 'LIMIT_REACHED' });
+    expect(statesOf(await won.issue())).toEqual(['ISSUED']);
   });
 
   it('is sold in the sale that is open', async () => {

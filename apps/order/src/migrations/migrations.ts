@@ -15,6 +15,7 @@ import { AllowPurge1768000026001 } from './allow-purge.migration.js';
 import { AddPartialRefunds1769000046001 } from './add-partial-refunds.migration.js';
 import { AddOutsideMoney1770000047001 } from './add-outside-money.migration.js';
 import { AddPassedUnits1771000058301 } from './add-passed-units.migration.js';
+import { AddStockRules1771000058302 } from './add-stock-rules.migration.js';
 import { AddPartners1770000049001 } from './add-partners.migration.js';
 import { AddPickup1770000047301 } from './add-pickup.migration.js';
 import { AddShipments1769000046301 } from './add-shipments.migration.js';
@@ -105,4 +106,5 @@ export const migrations = [
   AddMoves1771000058101,
   CorrectOutsideRefunds1771000058201,
   AddPassedUnits1771000058301,
+  AddStockRules1771000058302,
 ];

@@ -89,8 +89,8 @@ export class SaleStore {
     if (await this.isPurged(tx, sale.saleId)) return false;
     const inserted = await tx.query(
       `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency,
-         per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms)
-       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
+         per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms, needs_all_codes, one_session_per_buyer)
+       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
       [
         sale.saleId,
         sale.version,
@@ -110,6 +110,8 @@ export class SaleStore {
         sale.returns ?? 'line',
         sale.activity?.id ?? null,
         sale.collectByMs ?? null,
+        sale.codes === 'all',
+        sale.activity?.oneSessionPerBuyer ?? false,
       ],
     );
     if (inserted.length === 0) return false;
@@ -152,11 +154,12 @@ export class SaleStore {
     const rows = await tx.query(
       `UPDATE sale SET version = $2, state = $3, ended_at_ms = CASE WHEN $4 THEN coalesce(ended_at_ms, extract(epoch FROM clock_timestamp()) * 1000) END,
          opens_at_ms = coalesce($5::bigint, opens_at_ms), closes_at_ms = coalesce($6::bigint, closes_at_ms),
-         payment_window_ms = coalesce($7::bigint, payment_window_ms), versions = coalesce($8::jsonb, versions)
+         payment_window_ms = coalesce($7::bigint, payment_window_ms), versions = coalesce($8::jsonb, versions),
+         collect_by_ms = coalesce($9::bigint, collect_by_ms)
        WHERE sale_id = $1 AND version < $2 RETURNING sale_id`,
       [
         ...[saleId, version, state, state === 'ENDED' || state === 'WITHDRAWN', opensAtMs ?? null, closesAtMs ?? null],
-        ...[paymentWindowMs ?? null, versions && JSON.stringify(versions)],
+        ...[paymentWindowMs ?? null, versions && JSON.stringify(versions), change.collectByMs ?? null],
       ],
     );
     return rows.length > 0 ? 'applied' : 'outdated';

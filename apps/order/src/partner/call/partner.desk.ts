@@ -3,9 +3,9 @@ import { Injectable } from '@nestjs/common';
 import type { Partner } from '../account/partner.store.js';
 import type { OrderCall, PartnerCall, RefundCall } from '../dialect/dialect.js';
 import { LaneWriter } from '../order/lane.writer.js';
-import { OfferStore } from '../order/offer.store.js';
+import { OfferStore, type Placed } from '../order/offer.store.js';
 import { OrderDriver } from '../order/order.driver.js';
-import { PartnerOrderStore } from '../order/partner-order.store.js';
+import { PartnerOrderStore, type NewOrder } from '../order/partner-order.store.js';
 import { viewOf, type PartnerOrder } from '../order/partner-order.js';
 import { PartnerTaskStore } from '../task/partner-task.store.js';
 
@@ -35,7 +35,7 @@ export class PartnerDesk {
     const { kind, orderId, skuId, quantity, paid } = call;
     const wanted = { partner: partner.name, orderId, skuId, quantity, paid };
     const placed = await this.offers.placeOf(partner, call);
-    if (placed) await this.orders.note({ ...wanted, ...placed, state: kind === 'issue' ? 'ISSUING' : 'PRE_ORDERED' });
+    if (placed) await this.note({ ...wanted, state: kind === 'issue' ? 'ISSUING' : 'PRE_ORDERED' }, placed);
     // The partner refunds the buyer after this answer, so no later attempt may succeed.
     else if (kind === 'issue')
       await this.orders.note({ ...wanted, rids: [], state: 'FAILED', reason: 'ITEM_NOT_FOUND' });
@@ -47,6 +47,11 @@ export class PartnerDesk {
     if (order.skuId !== null && (order.skuId !== skuId || order.quantity !== quantity))
       return refuse('IDEMPOTENCY_KEY_REUSED', `This order is for ${order.quantity} of ${order.skuId}.`);
     return this.finish(order, kind, untilMs);
+  }
+
+  private note(wanted: Omit<NewOrder, 'rids'>, { accounts, ...placed }: Placed): Promise<void> {
+    const order = { ...wanted, ...placed };
+    return accounts.length > 0 ? this.orders.noteInOneSession(order, accounts) : this.orders.note(order);
   }
 
   private async refund({ name }: Partner, call: RefundCall, untilMs: number): Promise<Answer> {

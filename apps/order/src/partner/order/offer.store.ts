@@ -15,6 +15,15 @@ interface Offer extends Wanted {
   itemId: string;
   lanes: number;
   ridSecret: string;
+  /** All sessions of the activity, if it allows each buyer one of them. */
+  sessions: { saleId: string; ridSecret: string }[] | null;
+}
+
+/** `accounts`: the buyer's account in each session, if the sale's activity allows each buyer one session. */
+export interface Placed {
+  place: Place;
+  rids: string[];
+  accounts: string[];
 }
 
 const nowMs = 'extract(epoch FROM clock_timestamp()) * 1000';
@@ -34,17 +43,22 @@ export class OfferStore {
   async placeOf(
     { name, merchantId, skuIds }: Partner,
     { orderId, skuId, quantity, buyer }: OrderCall,
-  ): Promise<{ place: Place; rids: string[] } | null> {
+  ): Promise<Placed | null> {
     const offer = skuIds.includes(skuId) ? await this.finder.ask({ merchantId, skuId }) : null;
     if (!offer) return null;
-    const { saleId, itemId, lanes, ridSecret } = offer;
+    const { saleId, itemId, lanes, sessions } = offer;
+    type Secret = Pick<Offer, 'saleId' | 'ridSecret'>;
     // No buyer can make these ids, because an idempotency key has no line break.
-    const idOf = (what: string): string => reservationId(saleId, ridSecret, name, `\npartner\n${what}`);
-    // The partner's name for the buyer is not stored, only this pseudonym.
-    const accountId = `partner:${name}:${idOf(buyer === null ? `order\n${orderId}` : `buyer\n${buyer}`).slice(-22)}`;
+    const idOf = (sale: Secret, what: string): string =>
+      reservationId(sale.saleId, sale.ridSecret, name, `\npartner\n${what}`);
+    // The partner's name for the buyer is not stored, only this pseudonym. It is another one in each sale.
+    const accountIn = (sale: Secret): string =>
+      `partner:${name}:${idOf(sale, buyer === null ? `order\n${orderId}` : `buyer\n${buyer}`).slice(-22)}`;
+    const accountId = accountIn(offer);
     return {
       place: { saleId, itemId, accountId, lane: laneOf(accountId, lanes) },
-      rids: Array.from({ length: quantity }, (_, number) => idOf(`voucher\n${orderId}\n${number}`)),
+      rids: Array.from({ length: quantity }, (_, number) => idOf(offer, `voucher\n${orderId}\n${number}`)),
+      accounts: buyer === null ? [] : (sessions ?? []).map(accountIn),
     };
   }
 
@@ -57,7 +71,10 @@ export class OfferStore {
     const rows = await this.database.query<Offer>({
       name: 'partner-offers',
       text: `SELECT w.*, o.* FROM json_to_recordset($1) AS w ("merchantId" text, "skuId" text), LATERAL (
-          SELECT s.sale_id AS "saleId", i.item_id AS "itemId", s.lanes, s.rid_secret AS "ridSecret" FROM sale_item i JOIN sale s USING (sale_id)
+          SELECT s.sale_id AS "saleId", i.item_id AS "itemId", s.lanes, s.rid_secret AS "ridSecret",
+            (SELECT json_agg(json_build_object('saleId', e.sale_id, 'ridSecret', e.rid_secret) ORDER BY e.sale_id) FROM sale e
+              WHERE e.activity_id = s.activity_id HAVING bool_or(e.one_session_per_buyer)) AS sessions
+          FROM sale_item i JOIN sale s USING (sale_id)
           WHERE i.sku_id = w."skuId" AND s.merchant_id = w."merchantId" AND i.kind = 'voucher' AND i.price > 0 AND s.armed AND s.archived_at IS NULL AND NOT ${isRehearsalSql('s.sale_id')}
           ORDER BY s.state = 'WITHDRAWN', i.passed_on > 0, greatest(0, s.opens_at_ms - ${nowMs}, ${nowMs} - least(s.closes_at_ms, s.ended_at_ms)), s.state = 'PAUSED', i.price, i.item_id LIMIT 1) AS o`,
       values: [JSON.stringify([...new Map(wanted.map((one) => [textOf(one), one])).values()])],

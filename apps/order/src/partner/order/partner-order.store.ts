@@ -57,7 +57,7 @@ export class PartnerOrderStore {
     (keys) => this.read(this.database, keys),
     together,
   );
-  private readonly noter = new Batcher<NewOrder, void>((orders) => this.noteAll(orders), together);
+  private readonly noter = new Batcher<NewOrder, void>((orders) => this.noteAll(this.database, orders), together);
 
   constructor(
     private readonly database: Database,
@@ -71,6 +71,28 @@ export class PartnerOrderStore {
   /** Creates the order, unless it exists. An issue of the same vouchers makes a pre-order ISSUING. Such an order gets a task. */
   note(order: NewOrder): Promise<void> {
     return this.noter.ask(order);
+  }
+
+  /**
+   * As {@link note}, in an activity that allows each buyer one session. Refuses the order with `LIMIT_REACHED` if its buyer has an order
+   * in another session that is not closed, or is getting one.
+   * @param accounts the buyer's account in each session
+   */
+  async noteInOneSession(order: NewOrder, accounts: readonly string[]): Promise<void> {
+    await this.database.transaction(async (tx) => {
+      // Two calls for one buyer share at least one account, also if only one of them knows a new session.
+      await tx.query('SELECT pg_advisory_xact_lock(hashtextextended(account, 0)) FROM unnest($1::text[]) AS account', [
+        accounts,
+      ]);
+      await this.noteAll(tx, [order]);
+      await tx.query(
+        `UPDATE partner_order o SET state = CASE o.state WHEN 'ISSUING' THEN 'FAILED' ELSE 'REFUSED' END, reason = 'LIMIT_REACHED'
+         WHERE o.partner = $1 AND o.order_id = $2 AND o.state IN ('PRE_ORDERED', 'ISSUING') AND (
+           EXISTS (SELECT FROM orders r WHERE r.account_id = ANY($3) AND r.sale_id <> o.sale_id AND r.state <> 'CLOSED')
+           OR EXISTS (SELECT FROM partner_order p WHERE p.account_id = ANY($3) AND p.sale_id <> o.sale_id AND p.state = 'ISSUING'))`,
+        [order.partner, order.orderId, accounts],
+      );
+    });
   }
 
   /** Call it after the lane's lock. Returns the ids of the vouchers' orders. */
@@ -112,10 +134,10 @@ export class PartnerOrderStore {
     });
   }
 
-  private async noteAll(orders: readonly NewOrder[]): Promise<void[]> {
+  private async noteAll(to: Database | Transaction, orders: readonly NewOrder[]): Promise<void[]> {
     // One statement can change a row only once.
     for (const round of roundsOf(orders))
-      await this.database.query({
+      await to.query({
         name: 'partner-order-note',
         text: `WITH noted AS (
             INSERT INTO partner_order AS o (partner, order_id, state, reason, sku_id, quantity, sale_id, item_id, lane, account_id, rids, paid, asked_at)
