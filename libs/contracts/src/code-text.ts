@@ -14,6 +14,13 @@ export function codeText(text: string): string {
 /** The text that buyers see for a code with a PIN. */
 export const codeWithPin = (code: string, pin: string): string => `${code} PIN ${pin}`;
 
+/** The ways to read a text as a code with its PIN. Most texts have none. A code or a PIN may itself contain the word. */
+export const codesWithPin = (text: string): { code: string; pin: string }[] =>
+  [...text.matchAll(/ PIN(?= )/g)].map(({ index }) => ({
+    code: text.slice(0, index),
+    pin: text.slice(index + ' PIN '.length),
+  }));
+
 const separators = /[\s\p{Z}\p{Cf}\p{Pd}\u2212]+/gu;
 
 /**

@@ -45,4 +45,28 @@ export const codeMutants: readonly Mutant[] = [
       name: 'redeems none if one of them is unknown',
     },
   },
+  {
+    name: 'moved-code-is-another',
+    guard: 'a moved code keeps its fingerprint',
+    file: 'apps/order/src/codes/unsold/unsold-codes.ts',
+    find: 'this.asImported(code)',
+    replace: 'this.cipher.open(code.poolId, code)',
+    test: { path: 'apps/order/src/codes/unsold/unsold-codes.int-spec.ts', name: 'stay the same codes' },
+  },
+  {
+    name: 'added-unit-without-code',
+    guard: 'a sale with all codes gets no unit without one',
+    file: 'apps/order/src/stock/stock-change/stock.booking.ts',
+    find: 'if (missing > 0) throw',
+    replace: 'if (missing < 0) throw',
+    test: { path: 'apps/order/src/codes/unsold/unsold-codes.int-spec.ts', name: 'gets no unit without one' },
+  },
+  {
+    name: 'wave-without-code',
+    guard: 'a refunded unit does not take the code of a later wave',
+    file: 'apps/order/src/codes/issue/missing-codes.store.ts',
+    find: 'coalesce(sum(i.later_units), 0)',
+    replace: '0 * count(*)',
+    test: { path: 'apps/order/src/codes/unsold/unsold-codes.int-spec.ts', name: 'the code of a later wave' },
+  },
 ];

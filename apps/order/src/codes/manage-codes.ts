@@ -21,6 +21,7 @@ import { publicState } from '../purchase/order/order.transitions.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { CodeReader } from './code-reader.js';
 import { CodeOwnerStore, type OwnedCode } from './code-owner.store.js';
+import { MissingCodesStore } from './issue/missing-codes.store.js';
 import { CodeFinder } from './till/code-finder.js';
 
 /** Finds the codes of an order, and records their use. */
@@ -31,7 +32,7 @@ export class OrderCodes {
     readonly reader: CodeReader,
     readonly sales: SaleStore,
     readonly finder: CodeFinder,
-    private readonly acts: AdminActs,
+    readonly acts: AdminActs,
   ) {}
 
   /** Finds the order's codes with these texts. All must be valid; a repeated code counts once. */
@@ -79,7 +80,7 @@ export class ManageCodes {
     private readonly orders: OrderStore,
     private readonly keys: IdempotencyKeyStore,
     private readonly codes: OrderCodes,
-    private readonly acts: AdminActs,
+    private readonly missing: MissingCodesStore,
   ) {}
 
   /**
@@ -139,13 +140,17 @@ export class ManageCodes {
     for (const [poolId, old] of Map.groupBy(found.picked, (code) => code.poolId)) {
       const fresh = await this.codes.owners.takeFree(tx, poolId, old.length, order.rid);
       if (fresh === 'short') throw new Refused(refuse('INSUFFICIENT_STOCK', 'There are not enough free codes.'));
+      if ((await this.missing.shortage(tx, order.saleId, old[0]!.itemId)) > 0)
+        throw new Refused(
+          refuse('INSUFFICIENT_STOCK', 'This sale needs its free codes for its units. Import more first.'),
+        );
       taken.push(...fresh);
     }
     const old = found.picked.map(({ codeId }) => codeId);
     await this.codes.owners.burn(tx, old);
     await this.codes.owners.record(tx, 'reissued', { actor, owner: order.rid, reason, codeIds: [...old, ...taken] });
     const after = { replaced: old.length };
-    await this.acts.note(tx, { accountId: actor, action: 'reissue-codes', subject: order.rid, reason, after });
+    await this.codes.acts.note(tx, { accountId: actor, action: 'reissue-codes', subject: order.rid, reason, after });
     return old.length;
   }
 

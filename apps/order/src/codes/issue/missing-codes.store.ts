@@ -3,9 +3,41 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { CodeClaim } from './code-claim.store.js';
 
-/** Finds voucher units of a sale for which there is no code. */
+/** Whether sale `s` must have a code for each unit that it can still sell. */
+const needsAllSql = `(s.needs_all_codes AND NOT s.stock_freed AND s.state NOT IN ('ENDED', 'WITHDRAWN')
+  AND s.closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000)`;
+
+/** The units of item `$2` that are reserved or paid and have no code yet; if the sale needs all codes, also those that it can still sell. */
+const neededSql = `((SELECT coalesce(sum(held), 0) FROM lane_item WHERE sale_id = $1 AND item_id = $2)
+  + (SELECT coalesce(sum((i ->> 'quantity')::int), 0) FROM code_claim c CROSS JOIN jsonb_array_elements(c.items) AS i
+     WHERE c.sale_id = $1 AND c.state = 'WAITING' AND i ->> 'itemId' = $2)
+  + (SELECT coalesce(sum(l.allotment - l.held - l.sold - l.burned + CASE WHEN l.lane = 0 THEN i.later_units ELSE 0 END), 0)
+     FROM sale s JOIN sale_item i USING (sale_id) JOIN lane_item l USING (sale_id, item_id) WHERE sale_id = $1 AND item_id = $2 AND ${needsAllSql}))`;
+
+/**
+ * Finds voucher units of a sale for which there is no code. In a sale with `codes: "all"`, everything that adds units or uses up codes
+ * asks here, so that each unit keeps its code.
+ */
 @Injectable()
 export class MissingCodesStore {
+  /** How many free codes an item must keep. */
+  async needed(tx: Transaction, saleId: string, itemId: string): Promise<number> {
+    await this.lock(tx, saleId);
+    const [row] = await tx.query<{ needed: number }>(`SELECT ${neededSql}::int AS needed`, [saleId, itemId]);
+    return row!.needed;
+  }
+
+  /** How many codes an item lacks after this transaction's changes. 0 unless the sale needs a code for every unit. */
+  async shortage(tx: Transaction, saleId: string, itemId: string): Promise<number> {
+    if (!(await this.lock(tx, saleId))) return 0;
+    const [row] = await tx.query<{ missing: number }>(
+      `SELECT greatest(0, ${neededSql} - count(*))::int AS missing FROM code c JOIN code_pool p USING (pool_id)
+       WHERE p.sale_id = $1 AND p.item_id = $2 AND c.state = 'FREE'`,
+      [saleId, itemId],
+    );
+    return row!.missing;
+  }
+
   /**
    * Returns the units of each order that have no code and must be written off, beginning with the first claim. The
    * other units can be sold again, because there is a code for each. Call it with the orders locked, before their
@@ -17,6 +49,7 @@ export class MissingCodesStore {
     claims: readonly Pick<CodeClaim, 'rid' | 'items'>[],
   ): Promise<Map<string, ItemQuantity[]>> {
     if (claims.length === 0) return new Map();
+    await this.lock(tx, saleId);
     const left = await this.withoutCode(tx, saleId, [
       ...new Set(claims.flatMap(({ items }) => items.map(({ itemId }) => itemId))),
     ]);
@@ -32,14 +65,24 @@ export class MissingCodesStore {
     );
   }
 
+  /** Returns whether the sale needs all codes. Then two transactions cannot both count on the same spare code. */
+  private async lock(tx: Transaction, saleId: string): Promise<boolean> {
+    const locked = await tx.query(
+      `SELECT pg_advisory_xact_lock(hashtextextended('spare codes of ' || s.sale_id, 0)) FROM sale s WHERE s.sale_id = $1 AND ${needsAllSql}`,
+      [saleId],
+    );
+    return locked.length > 0;
+  }
+
   /**
    * How many units of each item have no usable code, without the units that refunds under way will write off. The
-   * redeemed codes of refunded orders are not usable.
+   * redeemed codes of refunded orders are not usable. If the sale needs all codes, its later waves count too.
    */
   private async withoutCode(tx: Transaction, saleId: string, itemIds: readonly string[]): Promise<Map<string, number>> {
     const rows = await tx.query<{ itemId: string; units: number }>(
       `SELECT w.item_id AS "itemId", greatest(0,
          (SELECT sum(allotment - burned) FROM lane_item l WHERE l.sale_id = $1 AND l.item_id = w.item_id)
+         + (SELECT coalesce(sum(i.later_units), 0) FROM sale s JOIN sale_item i USING (sale_id) WHERE sale_id = $1 AND i.item_id = w.item_id AND ${needsAllSql})
          - (SELECT count(*) FROM code_pool p JOIN code c USING (pool_id) WHERE p.sale_id = $1 AND p.item_id = w.item_id AND c.state <> 'BURNED'
               AND NOT (c.state = 'REDEEMED' AND EXISTS (SELECT FROM orders o WHERE o.sale_id = $1 AND o.rid = c.owner AND o.state IN ('REFUNDING', 'CLOSED'))))
          - (SELECT coalesce(sum(m.quantity), 0) FROM orders o CROSS JOIN LATERAL jsonb_to_recordset(o.missing) AS m("itemId" text, quantity int)

@@ -30,6 +30,7 @@ export class AddCodes {
     const texts = new Map(fingerprints.map((fingerprint, at) => [fingerprint, codes[at]!]));
     const shown = new Map(fingerprints.map((fingerprint, at) => [fingerprint, shownText(imported[at]!)]));
     const poolOf = await this.findOld(tx, merchantId, texts);
+    for (const [fingerprint, poolId] of await this.findMoved(tx, pool, texts, shown)) poolOf.set(fingerprint, poolId);
     const unknown = [...texts].filter(([fingerprint]) => !poolOf.has(fingerprint));
     const sealed = unknown.map(([fingerprint]) => this.cipher.seal(pool.poolId, shown.get(fingerprint)!, fingerprint));
     const repeated = await this.codes.add(tx, pool, sealed);
@@ -60,6 +61,19 @@ export class AddCodes {
         if (form !== text) forms.set(this.cipher.fingerprint(form), fingerprint);
     }
     const found = await this.oldCodes.find(tx, pools, [...forms.keys()]);
+    return new Map(found.map(({ fingerprint, poolId }) => [forms.get(fingerprint)!, poolId]));
+  }
+
+  /** Finds codes with a PIN that an older version has moved, and returns their pools. Their stored fingerprint contains the PIN. */
+  private async findMoved(
+    tx: Transaction,
+    { merchantNo }: CodePool,
+    texts: ReadonlyMap<string, string>,
+    shown: ReadonlyMap<string, string>,
+  ): Promise<Map<string, number>> {
+    const withPin = [...shown].filter(([fingerprint, text]) => text !== codeText(texts.get(fingerprint)!));
+    const forms = new Map(withPin.map(([fingerprint, text]) => [this.cipher.fingerprint(text), fingerprint]));
+    const found = await this.codes.find(tx, merchantNo, [...forms.keys()]);
     return new Map(found.map(({ fingerprint, poolId }) => [forms.get(fingerprint)!, poolId]));
   }
 

@@ -1,4 +1,4 @@
-import { codeText } from '@floodgate/contracts';
+import { codesWithPin, codeText } from '@floodgate/contracts';
 import { numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { CodeCipher } from '../code-cipher.js';
@@ -48,8 +48,11 @@ export class CodeFinder {
   }
 }
 
-/** The fingerprints of old codes were calculated from the text as it was imported, which may be in another Unicode form. */
+/**
+ * The fingerprints of old codes were calculated from the text as it was imported, which may be in another Unicode form. No fingerprint
+ * contains a PIN: `CodeReader.match` compares that.
+ */
 function formsOf(code: string): string[] {
   const text = codeText(code);
-  return [...new Set([text, text.normalize('NFD')])];
+  return [...new Set([text, text.normalize('NFD'), ...codesWithPin(text).map((one) => one.code)])];
 }

@@ -2,6 +2,7 @@ import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { SealedCode } from '../code-cipher.js';
 import { CodePoolStore } from '../import/code-pool.store.js';
+import { MissingCodesStore } from '../issue/missing-codes.store.js';
 
 /** Codes that no buyer has. */
 @Injectable()
@@ -9,6 +10,7 @@ export class UnsoldCodeStore {
   constructor(
     private readonly database: Database,
     private readonly pools: CodePoolStore,
+    private readonly missing: MissingCodesStore,
   ) {}
 
   /** Whether the sale is in Redis, which may then have ids of its codes. */
@@ -18,7 +20,7 @@ export class UnsoldCodeStore {
   }
 
   /**
-   * Deletes up to `limit` free codes of an item and returns them. Leaves as many as open orders can still need. Takes
+   * Deletes up to `limit` free codes of an item and returns them. Leaves as many as the sale can still need. Takes
    * them from the end of the pool, which Redis dispenses last. If Redis does dispense one of them, the issuer finds
    * that it is gone.
    */
@@ -26,7 +28,7 @@ export class UnsoldCodeStore {
     tx: Transaction,
     { saleId, itemId, limit }: { saleId: string; itemId: string; limit: number },
   ): Promise<(SealedCode & { poolId: number })[]> {
-    const needed = await this.needed(tx, saleId, itemId);
+    const needed = await this.missing.needed(tx, saleId, itemId);
     const free = await this.pools.countFree(tx, saleId, itemId, needed + limit);
     if (free <= needed) return [];
     return tx.query(
@@ -36,16 +38,5 @@ export class UnsoldCodeStore {
        RETURNING c.pool_id AS "poolId", encode(c.fingerprint, 'hex') AS fingerprint, c.key_id AS "keyId", encode(c.sealed, 'hex') AS sealed`,
       [saleId, itemId, free - needed],
     );
-  }
-
-  /** Units that are reserved or paid, and have no code yet. */
-  private async needed(tx: Transaction, saleId: string, itemId: string): Promise<number> {
-    const [row] = await tx.query<{ needed: number }>(
-      `SELECT ((SELECT coalesce(sum(held), 0) FROM lane_item WHERE sale_id = $1 AND item_id = $2)
-         + (SELECT coalesce(sum((i ->> 'quantity')::int), 0) FROM code_claim c CROSS JOIN jsonb_array_elements(c.items) AS i
-            WHERE c.sale_id = $1 AND c.state = 'WAITING' AND i ->> 'itemId' = $2))::int AS needed`,
-      [saleId, itemId],
-    );
-    return row!.needed;
   }
 }

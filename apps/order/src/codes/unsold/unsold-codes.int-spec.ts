@@ -55,6 +55,31 @@ describe('codes that no buyer has', () => {
     );
   });
 
+  it('stay the same codes with their PINs, which a till takes with or without them', async () => {
+    const cards = ['a', 'b'].map((name) => ({ code: `${name} PIN card`, pin: '4711' }));
+    const ended = await vouchers.sale(cards);
+    const next = await vouchers.sale([], vouchers.draft(ended.merchantId));
+    await move(ended, next);
+    expect(
+      await vouchers.import(
+        next,
+        cards.map(({ code }) => code),
+      ),
+    ).toMatchObject({ added: 0, duplicates: 2 });
+    const [one] = await vouchers.fulfilled(await vouchers.paid(next));
+    const [other] = await vouchers.fulfilled(await vouchers.paid(next));
+    expect([one, other].sort((a, b) => a!.localeCompare(b!))).toEqual(['a PIN card PIN 4711', 'b PIN card PIN 4711']);
+    const till = (code: string) =>
+      vouchers.at.service.client.ask('redeem-at-till', { actor: merchantOf(next), codes: [code] });
+    expect(await till(one!.replace('4711', '1'))).toMatchObject({ code: 'NOT_FOUND' });
+    expect([await till(one!), await till(other!.replace(' PIN 4711', ''))]).toMatchObject([{ ok: true }, { ok: true }]);
+  });
+
+  it('are not imported again if the released version has moved them with their PIN', async () => {
+    const sale = await vouchers.sale(['card PIN 4711']);
+    expect(await vouchers.import(sale, [{ code: 'card', pin: '4711' }])).toMatchObject({ added: 0, duplicates: 1 });
+  });
+
   it('go to the next session of an activity with their units', async () => {
     const activity = { id: randomUUID(), title: 'Hours' };
     const [draft, later] = [vouchers.draft(), vouchers.draft()];
@@ -86,5 +111,51 @@ describe('codes that no buyer has', () => {
     expect(await move(first, next)).toMatchObject({ moved: 0 });
     expect(await move(second, next)).toMatchObject({ moved: 1 });
     expect(await vouchers.pool(next)).toMatchObject({ total: 1, free: 1 });
+  });
+});
+
+describe('a sale that needs a code for every unit', () => {
+  /** One unit is on sale, and one comes in a later wave. */
+  async function withWave(codes: number) {
+    const draft = vouchers.draft();
+    const waves = [0, 300_000].map((afterMs) => ({ afterMs, units: 1 }));
+    const sale = await vouchers.at.sale({ ...draft, codes: 'all', items: [{ ...draft.items[0]!, quota: 2, waves }] });
+    await vouchers.at.database.query('UPDATE sale SET armed = true WHERE sale_id = $1', [sale.saleId]);
+    await vouchers.import(sale, named('all', codes));
+    return sale;
+  }
+  const actor = { accountId: 'operator', roles: ['operator'] };
+
+  it('keeps the codes of its units, also of later waves, and gets no unit without one', async () => {
+    const sale = await withWave(4);
+    const add = (delta: number) =>
+      vouchers.at.service.client.ask('change-stock', {
+        actor,
+        ...place(sale),
+        delta,
+        reason: 'more',
+        key: randomUUID(),
+        nowMs: Date.now(),
+      });
+    expect(await add(3)).toMatchObject({ code: 'INSUFFICIENT_STOCK', extra: { available: 2 } });
+    expect(await add(1)).toMatchObject({ ok: true });
+    expect(await remove(sale)).toMatchObject({ removed: 1 });
+  });
+
+  it('does not use the code of a later wave for a replacement, or for a refunded unit', async () => {
+    const { at } = vouchers;
+    const sale = await withWave(2);
+    const order = await vouchers.paid(sale);
+    const reissue = {
+      actor,
+      rid: order.rid,
+      key: randomUUID(),
+      codes: await vouchers.fulfilled(order),
+      reason: 'leaked',
+    };
+    expect(await at.service.client.ask('reissue-codes', reissue)).toMatchObject({ code: 'INSUFFICIENT_STOCK' });
+    await at.database.transaction((tx) => at.arbiter.ending.begin(tx, sale.saleId, [order.rid], 'refunded-by-staff'));
+    await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [order.rid], 'cancelled-by-buyer'));
+    expect(await at.units(sale)).toMatchObject({ free: 0, burned: 1 });
   });
 });

@@ -1,4 +1,4 @@
-import { merchantOf, type Answer, type Ask } from '@floodgate/contracts';
+import { codesWithPin, merchantOf, type Answer, type Ask, type ImportedCode } from '@floodgate/contracts';
 import { Answers, createLogger, Database, errorText, type Transaction } from '@floodgate/platform';
 import { Controller, Injectable } from '@nestjs/common';
 import { AdminActs } from '../../audit-log/admin-acts.js';
@@ -32,8 +32,14 @@ export class CodeTarget {
     codes: readonly (SealedCode & { poolId: number })[],
   ): Promise<number> {
     const pool = await this.pools.open(tx, saleId, itemId, merchantId);
-    const texts = codes.map((code) => this.cipher.open(code.poolId, code));
+    const texts = codes.map((code) => this.asImported(code));
     return (await this.addCodes.add(tx, pool, merchantId, texts)).added;
+  }
+
+  /** Separates a code from its PIN again, so that it gets the same fingerprint. */
+  private asImported(stored: SealedCode & { poolId: number }): ImportedCode {
+    const text = this.cipher.open(stored.poolId, stored);
+    return codesWithPin(text).find(({ code }) => this.cipher.fingerprint(code) === stored.fingerprint) ?? text;
   }
 }
 
