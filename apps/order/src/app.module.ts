@@ -60,6 +60,7 @@ import { PlaceOrderConsumer } from './purchase/place-order/place-order.consumer.
 import { PurchaseSaga } from './purchase/place-order/purchase.saga.js';
 import { WriteOff } from './purchase/place-order/write-off.js';
 import { SetReference } from './purchase/reference/set-reference.js';
+import { ServeKeptUnitsJob } from './purchase/wish/serve-kept-units.job.js';
 import { ServeWishes } from './purchase/wish/serve-wishes.js';
 import { SessionBuyersController } from './purchase/sessions/session-buyers.controller.js';
 import { WishController } from './purchase/wish/wish.controller.js';
@@ -133,6 +134,7 @@ const providers = [
   PurchaseSaga,
   Arbiter,
   WriteOff,
+  ServeKeptUnitsJob,
   ServeWishes,
   WishStore,
   StockGaugeStore,

@@ -8,6 +8,8 @@ import type { Redis } from 'ioredis';
 import { SyncRowStore } from '../../../apps/order/src/records/reconcile/sync-row.store.js';
 import { PostgresRecordsStore } from '../../../apps/order/src/records/reconcile/postgres-records.store.js';
 import { changeId, StockChangeStore } from '../../../apps/order/src/stock/stock-change/stock-change.store.js';
+import { MissingCodesStore } from '../../../apps/order/src/codes/issue/missing-codes.store.js';
+import { WishStore } from '../../../apps/order/src/purchase/wish/wish.store.js';
 import { QuotaBooking } from '../../../apps/order/src/stock/stock-change/quota.booking.js';
 import { StockBooking } from '../../../apps/order/src/stock/stock-change/stock.booking.js';
 import { isTransfer, TransferBooking } from '../../../apps/order/src/stock/stock-change/transfer.booking.js';
@@ -31,11 +33,8 @@ beforeAll(async () => {
   at = await PurchaseFixture.start();
   redis = await connectRedis(testUrl('TEST_REDIS_URL'));
   changes = new StockChangeStore(at.database);
-  booking = new StockBooking(
-    changes,
-    new QuotaBooking(changes, at.ledger, at.inventory, at.sales, new Outbox()),
-    new Outbox(),
-  );
+  const quota = new QuotaBooking(changes, at.ledger, at.inventory, at.sales, new Outbox());
+  booking = new StockBooking(changes, quota, new WishStore(), new MissingCodesStore(), new Outbox());
   transfers = new TransferBooking(changes, at.ledger, at.sales, new Outbox());
 });
 afterAll(async () => {

@@ -5,6 +5,7 @@ import { Redis } from 'ioredis';
 import type { LaneKeys } from './lane.keys.js';
 import { refusalOf } from './redis.script.js';
 import { scripts } from './scripts.js';
+import { syncSteps } from './sync-steps.js';
 
 /**
  * An attempt as the reserve script gets it. With the gate `operator`, an operator takes units out of sale, so limits and a pause do not
@@ -82,9 +83,6 @@ const refusals: Readonly<Record<string, 'no-script' | 'moved'>> = {
   ASK: 'moved',
 };
 
-// The most rows in one call. They take the script a few milliseconds. Buyers' attempts would have to wait for a longer call.
-const syncRowsMax = 250;
-
 /** Changes the stock of a lane: decides buyers' attempts, and applies the decisions of Postgres. {@link RecordStore} reads it. */
 @Injectable()
 export class StockStore {
@@ -145,13 +143,12 @@ export class StockStore {
    */
   async sync(keys: LaneKeys, rows: readonly SyncRow[], allotments: readonly Allotment[] = []): Promise<Synced> {
     const total: Synced = { word: 'synced', applied: 0, adopted: 0, behind: 0, restocked: 0 };
-    for (let from = 0; from < rows.length || (from === 0 && allotments.length > 0); from += syncRowsMax) {
-      const changes = from === 0 ? allotments : [];
+    for (const { changes, some } of syncSteps(rows, allotments)) {
       const args: (string | number)[] = [
         changes.length,
         ...changes.flatMap(({ itemId, version, allotment }) => [itemId, version, allotment]),
       ];
-      for (const row of rows.slice(from, from + syncRowsMax)) {
+      for (const row of some) {
         args.push(
           row.rid,
           row.version,

@@ -125,6 +125,13 @@ describe('a reservation that Redis does not know', () => {
     expect(await lane.words(attempt)).toEqual(['replayed']);
   });
 
+  it('is not counted in `behind` if it is the first of the lane, and comes with added units', async () => {
+    const row = lane.row(lane.attempt('ada', 'k'), 1, 'open', { number: 1 });
+    const allotment = { itemId: row.items[0]!.itemId, version: 9, allotment: 6 };
+    expect(await lane.stock.sync(lane.keys, [row], [allotment])).toMatchObject({ adopted: 1, behind: 0 });
+    expect(await lane.decide(lane.attempt('bob', 'k'))).toMatchObject({ results: [{ number: 2 }] });
+  });
+
   it('is counted in `behind`, each time, if Redis has not given its number yet', async () => {
     await lane.decide(lane.attempt('bob', 'k'));
     for (const account of ['ada', 'eve']) {

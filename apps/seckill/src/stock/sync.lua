@@ -21,6 +21,11 @@ local sale = redis.call('HMGET', saleKey, 'epoch', 'selling', 'perAccount', 'per
 if not sale[1] then return { 'no-lane', 0, 0, 0, 0 } end
 local selling, perAccount, perIp = sale[2] == '1', sale[3] and sale[3] ~= '', sale[4] and sale[4] ~= ''
 local seq, load = tonumber(sale[5] or '0'), sale[6]
+-- A wish may get added units before Redis has given any number. Its order has number 1, and comes with the larger allotment.
+if seq == 0 and selling and rowsFrom > 2 and ARGV[rowsFrom + 7] == '1' then
+  seq = 1
+  redis.call('HSET', saleKey, 'seq', '1')
+end
 local seqMax = seq
 -- The newest reservation that Postgres has decided. The sluice in reserve.lua uses it.
 local judgedNumber, judgedAtMs = tonumber(sale[7] or '0'), nil

@@ -1,4 +1,4 @@
-import type { ItemQuantity, ReleaseReason, Reservation } from '@floodgate/contracts';
+import type { Allotment, ItemQuantity, ReleaseReason, Reservation } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderEnding } from '../../lines/order-ending.js';
@@ -8,7 +8,7 @@ import type { OrderRow } from '../order/order.row.js';
 import { OrderStore } from '../order/order.store.js';
 import type { OrderState } from '../order/order.transitions.js';
 import { SagaRunner } from '../saga/saga.runner.js';
-import { ServeWishes, servesWishes } from '../wish/serve-wishes.js';
+import { keepsForWishes, ServeWishes, servesWishes } from '../wish/serve-wishes.js';
 import { newPurchase, ordersOf, purchaseOf, type Purchase, type PurchaseWork } from './purchase.js';
 import { PurchaseSaga } from './purchase.saga.js';
 
@@ -116,7 +116,7 @@ export class Arbiter {
   /**
    * Changes PENDING, CLOSING, STUCK and REFUNDING orders to CLOSED, and frees the units that are in the house. CLOSING and REFUNDING
    * orders have a reason already and keep it; the others get `reason`. Ignores orders in other states, and returns the
-   * changed ones. If the sale has a list of wishes, the next ones get the units at once.
+   * changed ones. If the sale has a list of wishes, the next ones get the units at once, or after a pause.
    */
   async closeOrders(
     tx: Transaction,
@@ -127,7 +127,7 @@ export class Arbiter {
     const locked = await this.lockOrders(tx, saleId, rids, 'close');
     if (!locked) return [];
     const { work, purchases } = locked;
-    const hasList = servesWishes(work);
+    const hasList = servesWishes(work) || keepsForWishes(work);
     if (hasList) [work.together, work.allotments] = [[], []];
     const refunded = ordersOf(purchases).filter(({ state }) => state === 'REFUNDING');
     await this.ending.settleUnits(work, refunded);
@@ -169,10 +169,27 @@ export class Arbiter {
     return shorter!.order;
   }
 
-  /** Creates the orders of the next wishes. A sale with a list has one lane. */
+  /**
+   * Gives the units of these items that were kept for wishes to the next ones, and the rest to Redis.
+   * @returns allotments that the caller must send to Redis, because no wish has got an order
+   */
+  async serveKept(tx: Transaction, saleId: string, itemIds: readonly string[]): Promise<Allotment[]> {
+    const items = itemIds.map((itemId) => ({ itemId, quantity: 1 }));
+    const allotments: Allotment[] = [];
+    const work = { ...(await this.lockLanes(tx, saleId, [{ lane: 0, items }])), together: [], allotments };
+    const reservations = await this.wishes.nextForKept(work, itemIds);
+    await this.orderWishes(work, 0, reservations);
+    return reservations.length > 0 ? [] : allotments;
+  }
+
+  /** A sale with a list has one lane. */
   private async giveToWishes(work: PurchaseWork, closed: readonly Purchase[]): Promise<void> {
     const lane = closed[0]?.order.lane ?? 0;
-    const reservations = await this.wishes.next(work, lane, closed);
+    if (keepsForWishes(work)) await this.wishes.keep(work, closed);
+    await this.orderWishes(work, lane, servesWishes(work) ? await this.wishes.next(work, lane, closed) : []);
+  }
+
+  private async orderWishes(work: PurchaseWork, lane: number, reservations: readonly Reservation[]): Promise<void> {
     await this.payFree(work, await this.decide(work, lane, reservations, 'PENDING'));
     await this.saga.order.syncTogether(work);
   }

@@ -5,6 +5,11 @@ import { PurchaseFixture } from '../../support/purchase.fixture.js';
 import { PersonStore } from '../../records/person/person.store.js';
 import { VoucherItems } from '../../codes/voucher-items.js';
 import { OrderAnnouncer } from '../order/order.announcer.js';
+import { MissingCodesStore } from '../../codes/issue/missing-codes.store.js';
+import { QuotaBooking } from '../../stock/stock-change/quota.booking.js';
+import { StockChangeStore } from '../../stock/stock-change/stock-change.store.js';
+import { StockBooking } from '../../stock/stock-change/stock.booking.js';
+import { ServeKeptUnitsJob } from './serve-kept-units.job.js';
 import { servedAfterEndMs } from './serve-wishes.js';
 import { WishStore } from './wish.store.js';
 
@@ -37,8 +42,70 @@ const ordersOf = async (sale: string, accountId: string) =>
   );
 const gotUnits = async (sale: string, ...accounts: string[]) =>
   Promise.all(accounts.map(async (account) => (await ordersOf(sale, account)).length > 0));
+const serveKept = () => new ServeKeptUnitsJob(at.database, at.arbiter, new Outbox()).run(new AbortController().signal);
+/** The newest message to Redis: which of its rows hold units, and the units of its last allotment. */
+async function lastSync(sale: string) {
+  const { rows, allotments } = (await at.messages('sync-stock', sale)).at(-1)!;
+  return { holds: rows.map(({ holds }) => holds), allotment: allotments?.at(-1)?.allotment };
+}
 
 describe('wishes for units that come back', () => {
+  it.each([
+    [1, { holds: [true], allotment: 3 }],
+    [3, { holds: [], allotment: 3 }],
+  ])('get added units before Redis offers them, and Redis gets the rest: a wish for %i', async (quantity, synced) => {
+    const { sale } = await soldOut(1);
+    await wish(sale, 'ann', quantity);
+    const changes = new StockChangeStore(at.database);
+    const quota = new QuotaBooking(changes, at.ledger, at.inventory, at.sales, new Outbox());
+    const booking = new StockBooking(changes, quota, wishes, new MissingCodesStore(), new Outbox());
+    const change = {
+      saleId: sale,
+      rid: `${sale}.more`,
+      lane: 0,
+      itemId: `${sale}-1`,
+      delta: 2,
+      accountId: 'o',
+      reason: 'more',
+    };
+    await at.tx((tx) => booking.add(tx, change, 1));
+    expect(await lastSync(sale)).toEqual({ holds: [], allotment: 1 });
+    await Promise.all([serveKept(), serveKept()]);
+    expect(await lastSync(sale)).toEqual(synced);
+  });
+
+  it('get the units that came back during a pause when the sale continues', async () => {
+    const { sale, orders } = await soldOut(1);
+    await wish(sale, 'ann');
+    const setState = (state: string) =>
+      at.database.query('UPDATE sale SET state = $2 WHERE sale_id = $1', [sale, state]);
+    await setState('PAUSED');
+    await at.close(sale, [orders[0]!.rid]);
+    await serveKept();
+    expect(await lastSync(sale)).toEqual({ holds: [false], allotment: 0 });
+    await setState('ARMED');
+    await serveKept();
+    expect([await gotUnits(sale, 'ann'), await lastSync(sale)]).toEqual([[true], { holds: [true], allotment: 1 }]);
+  });
+
+  it('get the units of a refunded order that were not written off', async () => {
+    const sale = await at.sale({ items: [{ quota: 2 }], more: list });
+    const order = { ...at.reservation(sale), items: [{ itemId: `${sale}-1`, quantity: 2 }] };
+    await at.place(sale, [order]);
+    for (const account of ['ann', 'bob']) await wish(sale, account);
+    await at.tx(async (tx) => {
+      await at.arbiter.markPaid(tx, sale, [order.rid]);
+      await tx.query(
+        `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause) VALUES ($1, $2, 1, $1 || '-1', 1, 'out', 'parcel')`,
+        [sale, order.rid],
+      );
+      await at.arbiter.ending.begin(tx, sale, [order.rid], 'refunded-by-staff');
+    });
+    await at.close(sale, [order.rid]);
+    expect(await gotUnits(sale, 'ann', 'bob')).toEqual([true, false]);
+    expect(await lastSync(sale)).toEqual({ holds: [true, false], allotment: 1 });
+  });
+
   it('get the units of closed orders in their sequence, in the same transaction and in one message to Redis', async () => {
     const { sale, orders } = await soldOut(3);
     for (const account of ['ann', 'bob', 'cat']) await wish(sale, account);

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { ItemQuantity, Reservation } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
+import { freeUnits } from '../../stock/ledger/lane-stock.js';
 import { isBurned } from '../order/order.transitions.js';
 import { AccountUsageStore } from '../place-order/account-usage.store.js';
 import { CheckInventory } from '../place-order/check-inventory.js';
@@ -19,7 +20,19 @@ export const servesWishes = ({ sale, nowMs }: Pick<PurchaseWork, 'sale' | 'nowMs
   (sale.state === 'APPROVED' || sale.state === 'ARMED') &&
   nowMs < sale.closesAtMs + servedAfterEndMs;
 
-/** Chooses the wishes that get the units of closed orders. */
+/** Whether units that come back must be kept for the wishes, until the pause is over. */
+export const keepsForWishes = ({ sale }: Pick<PurchaseWork, 'sale'>): boolean =>
+  sale.returns === 'list' && sale.state === 'PAUSED';
+
+/** Units that Redis does not offer yet. */
+interface FreedUnits {
+  units: ReadonlyMap<string, number>;
+  /** Redis gives no number to the order of a wish, so it gets one that Redis has given before. */
+  numberOf: (itemId: string) => number;
+  wereKept: boolean;
+}
+
+/** Chooses the wishes that get units which have become free. A sale with a list has one lane. */
 @Injectable()
 export class ServeWishes {
   constructor(
@@ -28,27 +41,55 @@ export class ServeWishes {
     private readonly inventory: CheckInventory,
   ) {}
 
-  /**
-   * The next wishes that fit into the units of these orders, as reservations. Other free units may already be promised
-   * to buyers by Redis, so no wish gets them. Wishes that would break a limit by now are deleted.
-   */
+  /** The next wishes that fit into the units of these closed orders, as reservations. */
   async next(work: PurchaseWork, lane: number, closed: readonly Purchase[]): Promise<Reservation[]> {
+    const numberOf = (wanted: string): number =>
+      closed.find(({ order }) => order.items.some(({ itemId }) => itemId === wanted))!.order.number;
+    return this.choose(work, lane, { units: returnedUnits(closed), numberOf, wereKept: false });
+  }
+
+  /** Keeps the units of these closed orders for the wishes. */
+  async keep(work: PurchaseWork, closed: readonly Purchase[]): Promise<void> {
+    work.allotments?.push(...(await this.wishes.keep(work.tx, work.sale.saleId, returnedUnits(closed))));
+  }
+
+  /** Frees the kept units of these items, and returns the next wishes that fit into them, as reservations. */
+  async nextForKept(work: PurchaseWork, itemIds: readonly string[]): Promise<Reservation[]> {
+    const { tx, sale, stock } = work;
+    const kept = await this.wishes.release(tx, sale.saleId, itemIds);
+    work.allotments?.push(...kept.map(({ units: _, ...allotment }) => allotment));
+    if (!servesWishes(work)) return [];
+    const number = await this.wishes.givenNumber(tx, sale.saleId);
+    const free = kept.map(({ itemId, units }) => [itemId, Math.min(units, freeUnits(stock.get(0, itemId)))] as const);
+    return this.choose(work, 0, { units: new Map(free), numberOf: () => number, wereKept: true });
+  }
+
+  /**
+   * Other free units may already be promised to buyers by Redis, so no wish gets them. Wishes that would break a limit by now are
+   * deleted.
+   */
+  private async choose(work: PurchaseWork, lane: number, freed: FreedUnits): Promise<Reservation[]> {
     const { tx, sale } = work;
-    const left = await this.inventory.existing(work, lane, returnedUnits(closed));
+    const left = await this.inventory.existing(work, lane, freed.units);
     const [served, barred]: [Wish[], Wish[]] = [[], []];
+    const ofAddress = new Map<string, number>();
     for (let after = 0, more = true; more && left.size > 0;) {
       const wishes = await this.wishes.next(tx, sale.saleId, { left, after, limit: wishesAtOnce });
       const mayHave = await this.limitsOf(work, lane, wishes);
       for (const wish of wishes) {
-        if (!mayHave(wish, unitsOf(served.filter(({ ipHash }) => ipHash === wish.ipHash)))) barred.push(wish);
-        else if (take(left, wish.items)) served.push(wish);
+        const got = ofAddress.get(wish.ipHash) ?? 0;
+        if (!mayHave(wish, got)) barred.push(wish);
+        else if (take(left, wish.items)) {
+          served.push(wish);
+          ofAddress.set(wish.ipHash, got + unitsOf([wish]));
+        }
       }
       more = wishes.length === wishesAtOnce;
       after = wishes.at(-1)?.number ?? after;
     }
     await this.wishes.remove(tx, sale.saleId, barred);
-    const reservations = served.map((wish) => reservationOf(work, wish, closed));
-    await this.wishes.noteOrders(tx, sale.saleId, served, reservations);
+    const reservations = served.map((wish) => reservationOf(work, wish, freed.numberOf(wish.items[0]!.itemId)));
+    await this.wishes.noteOrders(tx, sale.saleId, served, reservations, freed.wereKept);
     return reservations;
   }
 
@@ -71,12 +112,15 @@ export class ServeWishes {
   }
 }
 
-/** The units that these orders gave back. Units of orders that lacked some reach Redis in another message, so they count as sold out. */
+/** The units that these orders gave back, without those that were written off. */
 function returnedUnits(closed: readonly Purchase[]): Map<string, number> {
   const units = new Map<string, number>();
   for (const { order } of closed) {
-    if (order.missing !== null || isBurned(order)) continue;
-    for (const { itemId, quantity } of order.items) units.set(itemId, (units.get(itemId) ?? 0) + quantity);
+    if (isBurned(order)) continue;
+    for (const { itemId, quantity } of order.items) {
+      const freed = quantity - (order.missing?.find((item) => item.itemId === itemId)?.quantity ?? 0);
+      if (freed > 0) units.set(itemId, (units.get(itemId) ?? 0) + freed);
+    }
   }
   return units;
 }
@@ -92,12 +136,9 @@ function take(left: Map<string, number>, items: readonly ItemQuantity[]): boolea
   return true;
 }
 
-/** Redis has given no number to this reservation, so it gets that of an order whose units it has. */
-function reservationOf({ sale, nowMs }: PurchaseWork, wish: Wish, closed: readonly Purchase[]): Reservation {
-  const { accountId, ipHash, items } = wish;
-  const from = closed.find(({ order }) => order.items.some(({ itemId }) => itemId === items[0]!.itemId))!;
+function reservationOf({ sale, nowMs }: PurchaseWork, { accountId, ipHash, items }: Wish, number: number): Reservation {
   const rid = `${sale.saleId}.${randomBytes(16).toString('base64url')}`;
-  return { rid, accountId, ipHash, items, number: from.order.number, reservedAtMs: nowMs };
+  return { rid, accountId, ipHash, items, number, reservedAtMs: nowMs };
 }
 
 const unitsOf = (wishes: readonly Wish[]): number =>

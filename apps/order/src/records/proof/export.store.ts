@@ -29,8 +29,9 @@ const sources = {
   ledger: `SELECT s.number, e.lane, e.operation_id AS "operationId", e.item_id AS "itemId", e.entry, e.quantity, e.free_after AS "freeAfter", e.at, s.hash
     FROM ledger_seal s JOIN ledger e USING (sale_id, seq) WHERE s.sale_id = $1 ORDER BY s.number`,
   orders: `SELECT rid AS id, lane, account_id AS "accountId", items, state, reason, amount::float8 AS amount, currency, number::float8 AS number, version,
-      reserved_at AS "reservedAt", created_at AS "createdAt", paid_at AS "paidAt", missing, w.made_at AS "wishedAt"
-    FROM orders o LEFT JOIN (SELECT rid AS wished, made_at FROM wish WHERE sale_id = $1 AND rid IS NOT NULL) AS w ON w.wished = o.rid
+      reserved_at AS "reservedAt", created_at AS "createdAt", paid_at AS "paidAt", missing, CASE WHEN NOT w.got_kept_units THEN w.made_at END AS "wishedAt",
+      CASE WHEN w.got_kept_units THEN w.made_at END AS "waitedSince"
+    FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, got_kept_units FROM wish WHERE sale_id = $1 AND rid IS NOT NULL) AS w ON w.wished = o.rid
     WHERE sale_id = $1 ORDER BY rid`,
   payments: `SELECT p.payment_id AS id, p.rid AS "orderId", p.provider, p.amount::float8 AS amount, p.currency, p.state, p.pays AS "isOrders",
       EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.state = 'WAITING')

@@ -142,7 +142,7 @@ function numbered({ account, inDraw, number }: ExportRow, draw: (Draw & { key: s
  * the sale's secret connects to the account.
  */
 function shown(
-  { accountId, missing, wishedAt, refunded, taken, ...row }: ExportRow,
+  { accountId, missing, wishedAt, waitedSince, refunded, taken, ...row }: ExportRow,
   { ridSecret }: SalePolicy,
 ): Record<string, unknown> {
   // Exports of earlier releases do not have these members, and a purge compares exports byte by byte.
@@ -152,6 +152,7 @@ function shown(
     ...row,
     ...(missing ? { missing } : {}),
     ...(wishedAt ? { wishedAt } : {}),
+    ...(waitedSince ? { waitedSince } : {}),
     account: pseudonymOf(ridSecret, accountId),
   };
 }

@@ -117,7 +117,7 @@ export class PostgresRecordsStore {
           asOf: clock!.now,
           items,
           free: await tx.query<FreeUnits>(
-            'SELECT lane, item_id AS "itemId", allotment - held - sold - burned AS free FROM lane_item WHERE sale_id = $1 ORDER BY lane, item_id',
+            'SELECT lane, item_id AS "itemId", allotment - held - sold - burned - for_wishes AS free FROM lane_item WHERE sale_id = $1 ORDER BY lane, item_id',
             [saleId],
           ),
           contradictions: await this.contradictions(tx, saleId),

@@ -9,6 +9,8 @@ export interface SaleUnits {
   held: number;
   sold: number;
   burned: number;
+  /** Free units that Redis does not offer yet, because wishes get them first. */
+  forWishes: number;
   /**
    * Units held or sold beyond the quota of an item or the allotment of a lane. The database should refuse these; this
    * number shows whether it does.
@@ -44,11 +46,11 @@ export class StockGaugeStore {
           SELECT sale_id FROM sale WHERE archived_at IS NULL AND armed AND state NOT IN ('ENDED', 'WITHDRAWN') AND closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000 - $1
           ORDER BY closes_at_ms, sale_id LIMIT $2),
         per_item AS (
-          SELECT l.sale_id, l.item_id, sum(l.allotment) AS allotment, sum(l.held) AS held, sum(l.sold) AS sold, sum(l.burned) AS burned,
+          SELECT l.sale_id, l.item_id, sum(l.allotment) AS allotment, sum(l.held) AS held, sum(l.sold) AS sold, sum(l.burned) AS burned, sum(l.for_wishes) AS for_wishes,
             sum(greatest(0, l.held + l.sold + l.burned - l.allotment)) AS over_lane
           FROM live JOIN lane_item l USING (sale_id) GROUP BY l.sale_id, l.item_id)
         SELECT sale_id AS "saleId", sum(i.quota)::float8 AS quota, sum(p.allotment)::float8 AS allotment, sum(p.held)::float8 AS held,
-          sum(p.sold)::float8 AS sold, sum(p.burned)::float8 AS burned,
+          sum(p.sold)::float8 AS sold, sum(p.burned)::float8 AS burned, sum(p.for_wishes)::float8 AS "forWishes",
           sum(greatest(p.over_lane, p.held + p.sold + p.burned - i.quota, 0))::float8 AS oversold
         FROM per_item p JOIN sale_item i USING (sale_id, item_id) GROUP BY sale_id`,
       values: [shownAfterCloseMs, salesMax],

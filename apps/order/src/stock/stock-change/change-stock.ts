@@ -15,7 +15,7 @@ import { StockShortError } from '../inventory/inventory.store.js';
 import { unitsMax } from '../warehouse/warehouse.js';
 import { SaleStore, type SaleCopy } from '../../sale/sale.store.js';
 import { changeId, StockChangeStore, type NewStockChange, type StockChange } from './stock-change.store.js';
-import { StockBooking } from './stock.booking.js';
+import { CodesShortError, StockBooking } from './stock.booking.js';
 
 export type StockChanged = { replayed: boolean; change: StockChangeView };
 
@@ -75,10 +75,9 @@ export class ChangeStock {
       const booked = await this.database.transaction((tx) => this.booking.add(tx, wanted, lanes));
       return boundAnswer(booked, wanted, false) ?? unknown();
     } catch (error) {
-      if (!(error instanceof StockShortError)) throw error;
-      return refuse('INSUFFICIENT_STOCK', error.message, {
-        available: Math.max(0, wanted.delta - error.short[0]!.missing),
-      });
+      if (!(error instanceof StockShortError || error instanceof CodesShortError)) throw error;
+      const { missing } = error instanceof StockShortError ? error.short[0]! : error;
+      return refuse('INSUFFICIENT_STOCK', error.message, { available: Math.max(0, wanted.delta - missing) });
     }
   }
 

@@ -1,11 +1,22 @@
 import type { TakeBack } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { MissingCodesStore } from '../../codes/issue/missing-codes.store.js';
+import { WishStore } from '../../purchase/wish/wish.store.js';
 import type { LedgerEntry } from '../ledger/entries.js';
 import { allotmentOf, freeUnits, lockAllLanes, lockStock } from '../ledger/lane-stock.js';
 import { SaleMissingError } from '../../sale/sale.store.js';
 import { QuotaBooking } from './quota.booking.js';
 import { StockChangeStore, takeBackRow, type NewStockChange, type StockChange } from './stock-change.store.js';
+
+/** Thrown if added units would have no code, in a sale that needs one for every unit. */
+export class CodesShortError extends Error {
+  override name = 'CodesShortError';
+
+  constructor(readonly missing: number) {
+    super(`This sale needs a code for every unit. Import ${missing} more first.`);
+  }
+}
 
 /**
  * Books a change of stock: allotment, quota, ledger and messages in one transaction. The messages have versions, so it
@@ -16,12 +27,15 @@ export class StockBooking {
   constructor(
     private readonly changes: StockChangeStore,
     private readonly quota: QuotaBooking,
+    private readonly wishes: WishStore,
+    private readonly codes: MissingCodesStore,
     private readonly outbox: Outbox,
   ) {}
 
   /**
    * Adds units to all lanes in equal shares. A repeated call with the same id changes nothing and returns the stored
-   * change. Throws StockShortError if the real stock is too small, except for a wave, whose units are set aside already.
+   * change. Throws StockShortError if the real stock is too small, except for a wave, whose units are set aside already. Throws
+   * CodesShortError if the sale needs a code for every unit, and lacks some. If wishes wait for the item, the units are kept for them.
    */
   async add(tx: Transaction, change: NewStockChange, lanes: number): Promise<StockChange> {
     const { saleId, itemId, rid, delta } = change;
@@ -37,6 +51,13 @@ export class StockBooking {
       quantity: allotmentOf(delta, lane, lanes),
     })).filter(({ quantity }) => quantity > 0);
     const answer = await this.quota.book(tx, stock, change, entries);
+    // A wave has had its codes since the arming, and units of an earlier session bring theirs.
+    if (answer.kind === 'voucher' && !change.isWave && !change.otherSaleId) {
+      const missing = await this.codes.shortage(tx, saleId, itemId);
+      if (missing > 0) throw new CodesShortError(missing);
+    }
+    // A sale with a list has one lane.
+    if (lanes === 1) await this.wishes.keep(tx, saleId, new Map([[itemId, delta]]));
     await this.syncAllotments(tx, saleId, entries);
     await this.changes.decide(tx, row, { state: 'BOOKED', answer, taken: null });
     return { ...row, state: 'BOOKED', answer };
