@@ -1,9 +1,9 @@
 import { describe, expect, it } from '@jest/globals';
 import * as fc from 'fast-check';
 import { draftSale, saleInput } from '../support/sale.samples.js';
-import { approveProposal } from './change/change-sale.js';
 import { inputOf, readSaleInput, readSalePatch } from './draft/sale-input.js';
 import type { SaleInput } from './draft/sale-input.schema.js';
+import { judgeSale } from './judge/judge-sale.js';
 import type { SaleContent } from './sale.entity.js';
 import { lanesFor } from './sale.lanes.js';
 
@@ -122,14 +122,8 @@ describe('waves', () => {
     const { items: offered, ...sale } = draftSale({ state: 'ARMED' });
     const waves = [0, 60_000].map((afterMs) => ({ afterMs, units: 250 }));
     const armed = { ...sale, items: [{ ...offered[0]!, waves }] };
-    const approve = (to: number) =>
-      approveProposal(
-        { ...armed, proposal: { by: merchantId, atMs: 1, changes: [{ field: 'opensAtMs', from: opensAtMs, to }] } },
-        { accountId: 'approver', roles: ['approver'] },
-        1,
-        opensAtMs - hourMs,
-      );
-    expect(approve(opensAtMs + hourMs - 70_000)).toMatchObject({ ok: true });
+    const approve = (to: number) => judgeSale(armed, { opensAtMs: to, proposal: null }, [], opensAtMs - hourMs);
+    expect(approve(opensAtMs + hourMs - 70_000)).toBeNull();
     expect(approve(opensAtMs + hourMs - 69_999)).toMatchObject({
       code: 'INVALID_TRANSITION',
       detail: expect.stringContaining('wave 2 of 21730 must come at least 10 s before the closing'),
