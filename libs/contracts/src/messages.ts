@@ -45,8 +45,8 @@ export const saleDocumentSchema = z.object({
   returns: z.enum(['line', 'list']).optional(),
   /** What the buyer is asked for after reserving. Absent: `none`. */
   recipient: z.enum(recipientKinds).optional(),
-  /** `all`: every unit of a voucher must have a code. */
-  codes: z.literal('all').optional(),
+  /** True: every unit of a voucher must have a code. */
+  needsAllCodes: z.boolean().optional(),
   /** `attemptsPerMinute` is per account; the gateways enforce it. */
   limits: z.object({
     perAccount: z.int().min(1).nullable(),

@@ -110,7 +110,7 @@ export class SaleStore {
         sale.returns ?? 'line',
         sale.activity?.id ?? null,
         sale.collectByMs ?? null,
-        sale.codes === 'all',
+        sale.needsAllCodes ?? false,
         sale.activity?.oneSessionPerBuyer ?? false,
       ],
     );

@@ -78,7 +78,7 @@ export function saleDocument(sale: Sale): SaleDocument {
     afterDecline: sale.afterDecline,
     returns: sale.returns,
     recipient: sale.recipient,
-    ...(sale.codes ? { codes: sale.codes } : {}),
+    ...(sale.codes === 'all' ? { needsAllCodes: true } : {}),
     limits: {
       perAccount: sale.limits.perAccount ?? null,
       perIp: sale.limits.perIp ?? null,

@@ -119,7 +119,11 @@ describe('a sale that needs a code for every unit', () => {
   async function withWave(codes: number) {
     const draft = vouchers.draft();
     const waves = [0, 300_000].map((afterMs) => ({ afterMs, units: 1 }));
-    const sale = await vouchers.at.sale({ ...draft, codes: 'all', items: [{ ...draft.items[0]!, quota: 2, waves }] });
+    const sale = await vouchers.at.sale({
+      ...draft,
+      needsAllCodes: true,
+      items: [{ ...draft.items[0]!, quota: 2, waves }],
+    });
     await vouchers.at.database.query('UPDATE sale SET armed = true WHERE sale_id = $1', [sale.saleId]);
     await vouchers.import(sale, named('all', codes));
     return sale;
