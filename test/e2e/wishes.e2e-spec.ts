@@ -72,7 +72,7 @@ describe('promise: units that come back reach the people who wished for them fir
     );
   });
 
-  it('100 units in three waves, 30 not paid, 200 wishes, seckill killed in between: all are sold, the wishes in their sequence', async () => {
+  it('100 units in three waves, 10 not paid, 200 wishes, seckill killed in between: all are sold, the wishes in their sequence', async () => {
     const opensAtMs = Date.now() - 1_000;
     const at = (seconds: number): string => new Date(opensAtMs + seconds * 1_000).toISOString();
     const waves = [40, 35, 25].map((units, index) => ({ at: at(index * 30), units }));
@@ -97,17 +97,20 @@ describe('promise: units that come back reach the people who wished for them fir
       return bought.slice(0, 10);
     };
 
-    const unpaid = [await buy(waves[0]!.units)];
+    const unpaid = await buy(waves[0]!.units);
     const late = Array.from({ length: 200 }, () => api.buyer());
     for (const buyer of late) expectStatus(200, await wish(buyer, sale));
     const seckill = platform.run.services.find(({ name }) => name === 'seckill')!.pid;
     process.kill(seckill, 'SIGKILL');
-    for (const { units } of waves.slice(1)) unpaid.push(await buy(units));
-    for (const [buyer, id] of unpaid.flat()) expectStatus(202, await buyer.cancel(id));
+    // The later waves have 60 units.
+    await eventually(async () => expect((await wishes(late[59]!, 'GET', sale.id)).body.state).toBe('SERVED'), {
+      timeoutMs: 90_000,
+    });
+    for (const [buyer, id] of unpaid) expectStatus(202, await buyer.cancel(id));
 
     const served = await Promise.all(late.map(async (buyer) => expectStatus(200, await wishes(buyer, 'GET', sale.id))));
-    expect(served.map(({ state }) => state)).toEqual(late.map((_, index) => (index < 30 ? 'SERVED' : 'WAITING')));
-    for (const [index, { reservationId }] of served.slice(0, 30).entries()) await late[index]!.pay(reservationId);
+    expect(served.map(({ state }) => state)).toEqual(late.map((_, index) => (index < 70 ? 'SERVED' : 'WAITING')));
+    for (const [index, { reservationId }] of served.slice(0, 70).entries()) await late[index]!.pay(reservationId);
     await eventually(
       async () =>
         expect(await api.audit(sale.id)).toMatchObject({
