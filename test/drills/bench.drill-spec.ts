@@ -64,3 +64,29 @@ describe('promise: accepting or refusing a reservation costs at most a fixed mul
     timeoutMs,
   );
 });
+
+describe('promise: the bench compares two versions under the same load', () => {
+  it(
+    'npm run bench -- --against measures both versions at the same time, each with its own servers',
+    async () => {
+      const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-bench-'));
+      try {
+        const file = path.join(folder, 'bench.json');
+        const short = ['--rounds', '1', '--seconds', '0.5'];
+        const { code, output } = await bench(...short, '--only', 'accepted', '--against', '.', '--report', file);
+        expect([output, code]).toEqual([expect.stringContaining('other version: redis, rabbitmq, postgres ready'), 0]);
+        const { subjects, versions } = (JSON.parse(readFileSync(file, 'utf8')) as BenchReport).comparisons[0]!;
+        expect(subjects.map(({ audits }) => audits)).toEqual([['clean'], ['clean']]);
+        const { duet, cpu, cpuByProcess } = versions[0]!;
+        expect(duet).toBe(true);
+        expect(Object.keys(cpuByProcess)).toEqual(expect.arrayContaining(['gateway', 'redis', 'rabbitmq', 'postgres']));
+        // Wide bounds, because one garbage collection is a large part of so short a round.
+        expect(cpu.value).toBeGreaterThan(0.5);
+        expect(cpu.value).toBeLessThan(2);
+      } finally {
+        rmSync(folder, { recursive: true, force: true });
+      }
+    },
+    timeoutMs,
+  );
+});

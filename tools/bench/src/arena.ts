@@ -32,13 +32,13 @@ export interface Profile {
 }
 
 /**
- * Runs all measured subjects on the same private servers: the platform with production settings, the floor, and either other designs
- * (the peers) or another version of the platform.
+ * Runs all measured subjects: the platform with production settings, the floor, and either other designs (the peers), which use the
+ * platform's servers, or another version of the platform, which has its own.
  */
 export class BenchArena implements Arena {
   /** Exists after the start. */
   floodgate!: FloodgateSubject;
-  other: OtherVersion | null = null;
+  readonly other: OtherVersion | null;
   private readonly platform: Platform;
   private readonly subjects = new Map<string, Subject>();
   private readonly processes: SupervisedProcess[] = [];
@@ -52,16 +52,21 @@ export class BenchArena implements Arena {
   constructor(
     private readonly stateDir: string,
     profile: Profile | null,
-    private readonly otherDist: string | null,
+    otherDist: string | null,
     private readonly note: (line: string) => void,
   ) {
+    const overrides = productionSettings(null);
+    this.other = otherDist === null ? null : new OtherVersion({ stateDir, distDir: otherDist, overrides, note });
     this.platform = new Platform({
       stateDir,
       logDir: path.join(stateDir, 'logs'),
       namespace: 'bench',
       mode: 'test',
       note,
-      overrides: productionSettings(profile),
+      overrides: async (urls) => {
+        await this.beforeServices();
+        return productionSettings(profile)(urls);
+      },
     });
   }
 
@@ -70,9 +75,7 @@ export class BenchArena implements Arena {
     const built = this.buildPeers();
     built.catch(() => undefined); // Awaited below.
     await this.platform.start();
-    const { redis, rabbitmq, postgres } = this.platform.run;
-    if (!redis.pid || !rabbitmq.pid || !postgres.pid)
-      throw new Error('the bench needs servers of its own to measure: unset REDIS_URL, AMQP_URL and DATABASE_URL');
+    const { redis, postgres } = this.platform.run;
     await built;
     this.redis = new Redis(redis.url);
     this.database = new Client({ connectionString: postgres.url });
@@ -80,7 +83,11 @@ export class BenchArena implements Arena {
     this.floodgate = new FloodgateSubject(this.platform, this.database);
     this.subjects.set('floodgate', this.floodgate);
     this.subjects.set('floor', await this.startFloor());
-    if (this.otherDist !== null) return this.startOther(this.otherDist, this.database);
+    if (this.other) {
+      await this.other.untilReady(this.subject('floor'));
+      this.subjects.set(otherFloodgate, this.other.floodgate);
+      return;
+    }
     for (const peer of await Promise.all(peerNames.map((name) => this.startPeer(name))))
       this.subjects.set(peer.name, peer);
   }
@@ -92,12 +99,7 @@ export class BenchArena implements Arena {
   }
 
   get servers(): Arena['servers'] {
-    const { redis, rabbitmq, postgres } = this.platform.run;
-    return {
-      redis: { url: redis.url, pid: redis.pid! },
-      rabbitmq: { url: rabbitmq.url, pid: rabbitmq.pid! },
-      postgres: { url: postgres.url, pid: postgres.pid! },
-    };
+    return this.floodgate.servers;
   }
 
   /** Kills both platforms at once. */
@@ -107,21 +109,22 @@ export class BenchArena implements Arena {
   }
 
   async stop(): Promise<void> {
-    await this.other?.stop();
     await this.floodgate?.close();
     await Promise.all(this.processes.map((one) => one.stop()));
     this.redis?.disconnect();
     await this.database?.end();
-    await this.platform.stop();
+    await Promise.all([this.platform.stop(), this.other?.stop()]);
   }
 
-  private async startOther(distDir: string, database: Client): Promise<void> {
-    const { stateDir, note } = this;
-    const servers = (): Arena['servers'] => this.servers;
-    const floor = this.subject('floor');
-    this.other = new OtherVersion({ stateDir, distDir, servers, floor, overrides: productionSettings(null), note });
-    await this.other.start(database);
-    this.subjects.set(otherFloodgate, this.other.floodgate);
+  /**
+   * Called when the servers are ready. The services of both versions start at the same moment, so that their periodic jobs fall into
+   * the same rounds.
+   */
+  private async beforeServices(): Promise<void> {
+    const { redis, rabbitmq, postgres } = this.platform.run;
+    if (!redis.pid || !rabbitmq.pid || !postgres.pid)
+      throw new Error('the bench needs servers of its own to measure: unset REDIS_URL, AMQP_URL and DATABASE_URL');
+    await this.other?.begin();
   }
 
   private async startPeer(name: string): Promise<PeerSubject> {

@@ -1,5 +1,5 @@
 import type { BenchReport, ComparisonReport, SubjectReport, VersionReport } from './bench-report.js';
-import { figure, shown } from './bench-table.js';
+import { figure, versionCells, versionHeads } from './bench-table.js';
 
 const width = 720;
 const barHeight = 26;
@@ -29,7 +29,7 @@ function section({ title, operation, subjects, targets, versions }: ComparisonRe
     `${title}, per second`,
     subjects.map(({ name, perSecond }) => ({ name, parts: [{ name: 'per second', value: perSecond.median }] })),
   )}
-${tableOf(['target', 'measured', 'must', 'stretch', 'reached'], rows)}${tableOf(['this version ÷ the other', 'CPU', 'per second', 'p50', 'p99'], versions.map(versionRow))}`;
+${tableOf(['target', 'measured', 'must', 'stretch', 'reached'], rows)}${tableOf(versionHeads, versions.map(versionRow))}`;
 }
 
 /** Empty if there are no rows. */
@@ -38,8 +38,10 @@ const tableOf = (heads: readonly string[], rows: readonly string[]): string =>
     ? ''
     : `<table><tr>${heads.map((head) => `<th>${head}</th>`).join('')}</tr>${rows.join('')}</table>`;
 
-const versionRow = ({ subject, cpuPerOperation, perSecond, p50, p99 }: VersionReport): string =>
-  `<tr><td>${escapeHtml(subject)}</td>${[cpuPerOperation, perSecond, p50, p99].map((value) => `<td>${value ? shown(value) : ''}</td>`).join('')}</tr>`;
+const versionRow = (version: VersionReport): string =>
+  `<tr>${versionCells(version)
+    .map((cell) => `<td>${escapeHtml(cell)}</td>`)
+    .join('')}</tr>`;
 
 const costs = (title: string, subjects: readonly SubjectReport[]): string =>
   bars(

@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import { benchPage } from './bench-page.js';
 import { isClean, reportOf } from './bench-report.js';
 import { benchTable } from './bench-table.js';
-import { betweenVersions } from './comparisons/between-versions.js';
+import { betweenVersions, isDuet } from './comparisons/between-versions.js';
 import { times, type Arena, type Comparison } from './comparisons/comparison.js';
 import { cpuPerOperation, type Measurement } from './measurement.js';
 
@@ -108,6 +108,22 @@ describe('a comparison between versions', () => {
     ]);
   });
 
+  it('is a duet only if the comparison can keep in step', () => {
+    const able: Comparison = { ...comparison, duet: true };
+    expect([betweenVersions(able)!, able, platforms].map(isDuet)).toEqual([true, false, false]);
+  });
+
+  it('reports a duet without its rate, and without a process that only one version has', () => {
+    const duet = { ...platforms, duet: true } as const;
+    const found = new Map([
+      ['floodgate', measurement(0, { cpuUs: { gateway: 110, fulfilment: 10 }, latencyMs: undefined })],
+      ['floodgate, other version', measurement(0, { cpuUs: { gateway: 100 } })],
+    ]);
+    expect(benchTable(reportOf([{ comparison: duet, rounds: [found] }], options))).toContain(
+      '| floodgate | together | 1.200 | 1.20 (1.20–1.20) | gateway 1.10 |  |  |  |',
+    );
+  });
+
   it('is reported as ratios that are calculated within each round', () => {
     const versus = (ours: number, others: number) =>
       new Map([
@@ -119,6 +135,9 @@ describe('a comparison between versions', () => {
     expect(report.comparisons[0]?.versions).toEqual([
       {
         subject: 'floodgate',
+        duet: false,
+        cpu: { value: 1, margin: expect.closeTo(1.242, 3) },
+        cpuByProcess: { gateway: expect.objectContaining({ value: 1 }), redis: expect.objectContaining({ value: 1 }) },
         cpuPerOperation: { median: 1, least: 0.5, most: 1.5 },
         perSecond: { median: 2, least: 2, most: 2 },
         p50: null,
@@ -128,7 +147,9 @@ describe('a comparison between versions', () => {
     const table = benchTable(report);
     expect(table).toContain('The other version is the one in /srv/released.');
     expect(table).toContain('| floodgate, other version | 20.0 (20.0–20.0) |');
-    expect(table).toContain('| floodgate | 1.00 (0.500–1.50) | 2.00 (2.00–2.00) |  |  |');
+    expect(table).toContain(
+      '| floodgate | in turn | 1.000 ± 1.242 | 1.00 (0.500–1.50) | gateway 1.00 ± 1.24, redis 1.00 ± 1.24 | 2.00 (2.00–2.00) |  |  |',
+    );
     expect(table).not.toContain('| target |');
     expect(benchPage(report)).toContain('this version ÷ the other');
   });

@@ -1,9 +1,10 @@
 import { cpus, totalmem } from 'node:os';
 
+import { isDuet } from './comparisons/between-versions.js';
 import { times, type TargetRow } from './comparisons/comparison.js';
 import { cpuPerOperation, perSecond, type Measurement } from './measurement.js';
 import type { BenchOptions, Measured } from './run-bench.js';
-import { spreadOf, type Spread } from './statistics.js';
+import { ratioOf, spreadOf, type Ratio, type Spread } from './statistics.js';
 
 /** All results of a run, as in the JSON file. */
 export interface BenchReport {
@@ -33,9 +34,15 @@ export interface ComparisonReport {
   readonly versions: readonly VersionReport[];
 }
 
-/** The figures of this version divided by those of the other version. Each ratio is calculated within a round. */
+/** The figures of this version divided by those of the other version. The spreads are those of the ratios within each round. */
 export interface VersionReport {
   readonly subject: string;
+  /** True if both versions were measured at the same time. Then they had the same rate. */
+  readonly duet: boolean;
+  /** CPU time per operation, over all rounds. */
+  readonly cpu: Ratio;
+  /** The same for each process that works in both versions. */
+  readonly cpuByProcess: Readonly<Record<string, Ratio>>;
   readonly cpuPerOperation: Spread;
   readonly perSecond: Spread;
   readonly p50: Spread | null;
@@ -96,7 +103,10 @@ export function reportOf(
         ),
       ),
       targets: comparison.targets.map((target) => targetReport(target, all)),
-      versions: (comparison.versions ?? []).map(({ subject, other }) => versionReport(subject, other, all)),
+      versions: (comparison.versions ?? []).map(({ subject, other }) => ({
+        ...versionReport(subject, other, all),
+        duet: isDuet(comparison),
+      })),
     })),
   };
 }
@@ -133,12 +143,20 @@ function targetReport({ name, of, sense, must, stretch }: TargetRow, rounds: Mea
   };
 }
 
-function versionReport(subject: string, other: string, rounds: Measured['rounds']): VersionReport {
+function versionReport(subject: string, other: string, rounds: Measured['rounds']): Omit<VersionReport, 'duet'> {
   const ratio = (figure: (measurement: Measurement) => number): Spread =>
     spreadOf(rounds.map(times(figure, subject, other)));
   const waited = rounds.every((round) => round.get(subject)?.latencyMs && round.get(other)?.latencyMs);
+  const pairs = rounds.map((round) => [round.get(subject)!, round.get(other)!] as const);
+  const overAll = (figure: (measurement: Measurement) => number): Ratio =>
+    ratioOf(pairs.map(([ours, others]) => [figure(ours), figure(others)]));
+  const processes = Object.keys(pairs[0]![0].cpuUs).filter((name) => pairs.some(([, { cpuUs }]) => cpuUs[name]));
   return {
     subject,
+    cpu: overAll(cpuPerOperation),
+    cpuByProcess: Object.fromEntries(
+      processes.map((name) => [name, overAll(({ cpuUs, operations }) => cpuUs[name]! / operations)]),
+    ),
     cpuPerOperation: ratio(cpuPerOperation),
     perSecond: ratio(perSecond),
     p50: waited ? ratio(({ latencyMs }) => latencyMs!.p50) : null,

@@ -1,5 +1,5 @@
 import type { BenchReport, ComparisonReport, SubjectReport, TargetReport, VersionReport } from './bench-report.js';
-import type { Spread } from './statistics.js';
+import type { Ratio, Spread } from './statistics.js';
 
 const words = { stretch: 'yes, and the stretch goal', must: 'yes', missed: '**no**' } as const;
 
@@ -10,7 +10,7 @@ export function benchTable(report: BenchReport): string {
     '# Bench',
     '',
     `${report.at}, Node ${machine.node}, ${machine.cpus} × ${machine.model}, ${machine.memoryGiB} GiB. Medians of ${rounds} rounds (least to most), ${secondsPerRound} s of load each, ${connections} connections; the load comes from the same machine.`,
-    ...(against === null ? [] : ['', `The other version is the one in ${against}.`]),
+    ...(against === null ? [] : ['', `The other version is the one in ${against}. ± is the 95% confidence interval.`]),
     ...report.comparisons.flatMap(section),
     '',
   ].join('\n');
@@ -27,7 +27,10 @@ function section({ title, operation, figures, subjects, targets, versions }: Com
     ...subjects.map(row),
     ...(figures === null ? [] : tableOf([figures, ...subjects.map(({ name }) => name)], figureRows(subjects))),
     ...tableOf(['target', 'measured', 'must', 'stretch', 'reached'], targets.map(targetRow)),
-    ...tableOf(['this version ÷ the other', 'CPU', 'per second', 'p50', 'p99'], versions.map(versionRow)),
+    ...tableOf(
+      versionHeads,
+      versions.map((version) => `| ${versionCells(version).join(' | ')} |`),
+    ),
     ...(audits.length === 0
       ? []
       : [
@@ -59,8 +62,42 @@ const figureRows = (subjects: readonly SubjectReport[]): string[] =>
 const tableOf = (heads: readonly string[], rows: readonly string[]): string[] =>
   rows.length === 0 ? [] : ['', `| ${heads.join(' | ')} |`, `|${'---|'.repeat(heads.length)}`, ...rows];
 
-const versionRow = ({ subject, cpuPerOperation, perSecond, p50, p99 }: VersionReport): string =>
-  `| ${[subject, ...[cpuPerOperation, perSecond, p50, p99].map((value) => (value ? shown(value) : ''))].join(' | ')} |`;
+export const versionHeads = [
+  'this version ÷ the other',
+  'measured',
+  'CPU',
+  'CPU in a round',
+  'CPU by process',
+  'per second',
+  'p50',
+  'p99',
+] as const;
+
+/** The cells below {@link versionHeads}. */
+export function versionCells({
+  subject,
+  duet,
+  cpu,
+  cpuByProcess,
+  cpuPerOperation,
+  perSecond,
+  p50,
+  p99,
+}: VersionReport): string[] {
+  return [
+    subject,
+    duet ? 'together' : 'in turn',
+    shownRatio(cpu, 3),
+    shown(cpuPerOperation),
+    Object.entries(cpuByProcess)
+      .map(([name, ratio]) => `${name} ${shownRatio(ratio, 2)}`)
+      .join(', '),
+    ...[duet ? null : perSecond, p50, p99].map((value) => (value ? shown(value) : '')),
+  ];
+}
+
+const shownRatio = ({ value, margin }: Ratio, digits: number): string =>
+  `${value.toFixed(digits)}${margin === null ? '' : ` ± ${margin.toFixed(digits)}`}`;
 
 const targetRow = ({ name, value, sense, must, stretch, verdict }: TargetReport): string => {
   const sign = sense === 'at-least' ? '≥' : '≤';

@@ -1,6 +1,6 @@
 import type { Latency } from '@floodgate/platform/load';
 
-import { readCpu, readMemory, usedBetween, type Roots } from './process-cpu.js';
+import { readExactCpu, readMemory, usedBetween, type Roots } from './process-cpu.js';
 
 /** The result of one round for one subject. */
 export interface Measurement {
@@ -24,11 +24,11 @@ export interface Measurement {
 
 /** Begins to measure these processes. @returns a function that reads what they have used since then */
 export function startMeter(roots: Roots): () => Pick<Measurement, 'seconds' | 'cpuUs' | 'memoryBytes'> {
-  const before = readCpu(roots);
+  const before = readExactCpu(roots);
   const startedAtMs = performance.now();
   return () => ({
     seconds: (performance.now() - startedAtMs) / 1_000,
-    cpuUs: usedBetween(before, readCpu(roots)),
+    cpuUs: usedBetween(before, readExactCpu(roots)),
     memoryBytes: readMemory(roots),
   });
 }

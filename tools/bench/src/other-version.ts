@@ -9,72 +9,69 @@ import type { Arena } from './comparisons/comparison.js';
 import { FloodgateSubject } from './subjects/floodgate.subject.js';
 import type { Subject } from './subjects/subject.js';
 
-/** The other version's namespace in RabbitMQ, and its database in Postgres. */
+/** The other version's folder and namespace. The name is as long as this version's, because every message contains it. */
 const place = 'other';
-/** The other version's database number in Redis, because keys have no namespace. This version uses 0. */
-const redisDatabase = '1';
 
-export interface OtherVersionOptions extends Pick<PlatformOptions, 'overrides' | 'note'> {
+export interface OtherVersionOptions extends Required<Pick<PlatformOptions, 'overrides' | 'note'>> {
   /** The arena's folder. The other version gets a subfolder. */
   readonly stateDir: string;
   /** The folder of its built services. */
   readonly distDir: string;
-  /** Returns the servers that both versions use. A server that was started again has another process id. */
-  readonly servers: () => Arena['servers'];
-  /** The bare HTTP server, which is the same for both versions. */
-  readonly floor: Subject;
 }
 
-/** The platform of another checkout. It uses the same servers, with its own databases. */
+/** The platform of another checkout, with its own Redis, RabbitMQ and Postgres. */
 export class OtherVersion implements Arena {
   /** Exists after the start. */
   floodgate!: FloodgateSubject;
   private readonly platform: Platform;
-  private readonly database: Client;
+  private onServersReady = (): void => undefined;
+  private started: Promise<void> | null = null;
+  private database: Client | null = null;
+  private floor!: Subject;
 
-  constructor(private readonly options: OtherVersionOptions) {
-    const { stateDir, distDir, overrides, note } = options;
-    const { redis, rabbitmq, postgres } = this.servers;
+  constructor({ stateDir, distDir, overrides, note }: OtherVersionOptions) {
     this.platform = new Platform({
       stateDir: path.join(stateDir, place),
       logDir: path.join(stateDir, 'logs', place),
       namespace: place,
       mode: 'test',
-      externalUrls: { redis: redis.url, rabbitmq: rabbitmq.url, postgres: postgres.url },
       distDir,
       // An earlier version may have fewer services.
       without: serviceNames.filter((name) => !existsSync(path.join(distDir, name, 'main.js'))),
-      ...(overrides ? { overrides } : {}),
+      overrides: (urls) => {
+        this.onServersReady();
+        return overrides(urls);
+      },
       note: (line) => note(`other version: ${line}`),
     });
-    this.database = new Client({ connectionString: postgres.url });
   }
 
   get servers(): Arena['servers'] {
-    const { redis, rabbitmq, postgres } = this.options.servers();
-    return {
-      redis: { ...redis, url: new URL(`/${redisDatabase}`, redis.url).href },
-      rabbitmq,
-      postgres: { ...postgres, url: new URL(`/${place}`, postgres.url).href },
-    };
+    return this.floodgate.servers;
   }
 
-  /** @param administrator connected to the database of the version under test */
-  async start(administrator: Client): Promise<void> {
-    await administrator.query(`CREATE DATABASE ${place}`);
-    await this.platform.start();
+  /** Starts the platform. Resolves when its servers are ready and its services begin to start. */
+  begin(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.onServersReady = resolve;
+      this.started = this.platform.start();
+      this.started.catch(reject);
+    });
+  }
+
+  /** Waits for the services. @param floor the bare HTTP server, which is the same for both versions */
+  async untilReady(floor: Subject): Promise<void> {
+    await this.started;
+    this.floor = floor;
+    this.database = new Client({ connectionString: this.platform.run.postgres.url });
     await this.database.connect();
-    this.floodgate = new FloodgateSubject(this.platform, this.database, () => ({
-      ...this.platform.run,
-      ...this.servers,
-    }));
+    this.floodgate = new FloodgateSubject(this.platform, this.database);
   }
 
   /** The floor or the platform, because the other version has no peers. */
   subject(name: string): Subject {
-    if (name === 'floor') return this.options.floor;
     if (!this.floodgate) throw new Error('the other version has not started');
-    return this.floodgate;
+    return name === 'floor' ? this.floor : this.floodgate;
   }
 
   killNow(): void {
@@ -83,7 +80,7 @@ export class OtherVersion implements Arena {
 
   async stop(): Promise<void> {
     await this.floodgate?.close();
-    if (this.floodgate) await this.database.end();
+    await this.database?.end();
     await this.platform.stop();
   }
 }

@@ -7,19 +7,20 @@ import { processesOf, type Roots } from './process-cpu.js';
  * Measures with the load generator, which is this process, on one core, and the measured processes on another. Otherwise the generator
  * takes CPU time from the platform, most of all when there are many buyers. Afterwards all of them may use every core again.
  *
+ * @param helpers processes that share the generator's core
  * @throws if the machine has only one core, or no `taskset`
  */
-export async function pinned<T>(roots: Roots, measure: () => Promise<T>): Promise<T> {
+export async function pinned<T>(roots: Roots, measure: () => Promise<T>, helpers: readonly number[] = []): Promise<T> {
   const cores = coresIn(readFileSync('/proc/self/status', 'latin1'));
   const [generator, platform] = cores;
   if (generator === undefined || platform === undefined)
     throw new Error('this comparison needs two cores: one for the load generator and one for the platform');
   try {
-    move([process.pid], String(generator));
+    move([process.pid, ...helpers], String(generator));
     move(processesOf(roots), String(platform));
     return await measure();
   } finally {
-    move([process.pid, ...processesOf(roots)], cores.join(','));
+    move([process.pid, ...helpers, ...processesOf(roots)], cores.join(','));
   }
 }
 

@@ -3,13 +3,14 @@ import { once } from 'node:events';
 
 import { expect, it } from '@jest/globals';
 
-import { parseStat, readCpu, readMemory, usedBetween } from './process-cpu.js';
+import { parseStat, readCpu, readExactCpu, readMemory, usedBetween } from './process-cpu.js';
 
 it('reads a process whose name contains spaces and brackets', () => {
   expect(parseStat('42 (a) R 1 (b)) S 7 42 42 0 -1 4194304 1 2 3 4 10 20 300 4000 20 0 1 0 99 1 1')).toEqual({
     pid: 42,
     parent: 7,
     ticks: 4330,
+    endedTicks: 4300,
   });
 });
 
@@ -23,10 +24,23 @@ it('counts the CPU time of a process and its children, also ended ones', async (
     const before = readCpu(roots);
     await once(child.stdout, 'data');
     expect(usedBetween(before, readCpu(roots))['child']).toBeGreaterThan(450_000);
+    const ticked = readCpu(roots)['child']!;
+    expect(readExactCpu(roots)['child']).toBeGreaterThanOrEqual(ticked);
     expect(readMemory(roots)['child']).toBeGreaterThan(1e6);
   } finally {
     child.kill('SIGKILL');
     await once(child, 'exit');
   }
-  expect(() => readCpu({ gone: child.pid! })).toThrow('has ended');
+  for (const read of [readCpu, readExactCpu]) expect(() => read({ gone: child.pid! })).toThrow('has ended');
+});
+
+it('reads the CPU time of a process that has not used a whole tick', async () => {
+  const child = spawn('cat', { stdio: ['pipe', 'pipe', 'inherit'] });
+  try {
+    child.stdin.write('ready');
+    await once(child.stdout, 'data');
+    expect(readExactCpu({ child: child.pid! })['child']).toBeGreaterThan(0);
+  } finally {
+    child.kill('SIGKILL');
+  }
 });

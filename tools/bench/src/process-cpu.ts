@@ -9,6 +9,8 @@ interface ProcessRow {
   readonly parent: number;
   /** User and system time of the process and its ended children. */
   readonly ticks: number;
+  /** The part of `ticks` that ended children have used. */
+  readonly endedTicks: number;
 }
 
 /** The clock ticks of /proc/PID/stat; 100 on all common Linux systems. */
@@ -19,7 +21,7 @@ const pageBytes = Number(execFileSync('getconf', ['PAGESIZE'], { encoding: 'utf8
 export function readCpu(roots: Roots): Record<string, number> {
   const used = readRunningCpu(roots);
   const ended = Object.keys(roots).find((name) => !(name in used));
-  if (ended !== undefined) throw new Error(`${ended} (pid ${roots[ended]}) has ended, so its CPU time cannot be read`);
+  if (ended !== undefined) throw hasEnded(ended, roots[ended]!);
   return used;
 }
 
@@ -34,6 +36,37 @@ export function readRunningCpu(roots: Roots): Record<string, number> {
         : [[name, (tree.reduce((sum, { ticks }) => sum + ticks, 0) / ticksPerSecond) * 1e6]];
     }),
   );
+}
+
+/**
+ * Like {@link readCpu}, but more exact and more expensive. Ticks are rounded down to 10 ms in each process, and Postgres has dozens.
+ * The scheduler counts nanoseconds, but only for running threads, so the ticks count where they are more.
+ */
+export function readExactCpu(roots: Roots): Record<string, number> {
+  const rows = readRows();
+  const usOf = ({ pid, ticks, endedTicks }: ProcessRow): number =>
+    Math.max((ticks / ticksPerSecond) * 1e6, (endedTicks / ticksPerSecond) * 1e6 + scheduledUs(pid));
+  return Object.fromEntries(
+    Object.entries(roots).map(([name, pid]) => {
+      const tree = treeOf(rows, pid);
+      if (tree.length === 0) throw hasEnded(name, pid);
+      return [name, tree.reduce((sum, row) => sum + usOf(row), 0)];
+    }),
+  );
+}
+
+const hasEnded = (name: string, pid: number): Error =>
+  new Error(`${name} (pid ${pid}) has ended, so its CPU time cannot be read`);
+
+/** The CPU time of the running threads of a process. */
+function scheduledUs(pid: number): number {
+  try {
+    return readdirSync(`/proc/${pid}/task`)
+      .map((thread) => Number.parseInt(readFileSync(`/proc/${pid}/task/${thread}/schedstat`, 'latin1'), 10) / 1_000)
+      .reduce((sum, us) => sum + us, 0);
+  } catch {
+    return 0; // A thread has just ended, or the kernel does not count.
+  }
 }
 
 /** The difference between two readings. */
@@ -90,7 +123,12 @@ export function parseStat(line: string): ProcessRow {
     .split(' ')
     .map(Number);
   const [utime, stime, cutime, cstime] = fields.slice(11, 15) as [number, number, number, number];
-  return { pid: Number(line.slice(0, line.indexOf(' '))), parent: fields[1]!, ticks: utime + stime + cutime + cstime };
+  return {
+    pid: Number(line.slice(0, line.indexOf(' '))),
+    parent: fields[1]!,
+    ticks: utime + stime + cutime + cstime,
+    endedTicks: cutime + cstime,
+  };
 }
 
 function treeOf(rows: readonly ProcessRow[], root: number): ProcessRow[] {

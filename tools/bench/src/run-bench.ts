@@ -2,7 +2,9 @@ import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
 import { BenchArena, type Profile } from './arena.js';
+import { isDuet } from './comparisons/between-versions.js';
 import type { Comparison, RoundOptions } from './comparisons/comparison.js';
+import { measureDuets } from './duet/measure-duets.js';
 import { cpuPerOperation, perSecond, type Measurement } from './measurement.js';
 import { buildCheckout } from './other-checkout.js';
 import { rotated } from './statistics.js';
@@ -25,7 +27,7 @@ export interface BenchOptions {
   /** Aborted to skip the orderly shutdown. */
   readonly hurry?: AbortSignal;
   readonly note: (line: string) => void;
-  /** Called after each complete round with all measurements until then. */
+  /** Called after each complete round with all measurements until then, without the comparisons that have none yet. */
   readonly eachRound: (measured: readonly Measured[]) => void;
 }
 
@@ -42,7 +44,7 @@ const warmUpSecondsMax = 20;
 const warmUpAnswersPerSecond = 4_000;
 const answersMin = 2_000;
 
-/** Starts all subjects, measures them in turn, and stops them. Throws if one does not start, or if the run was stopped. */
+/** Starts all subjects, measures them, and stops them. Throws if one does not start, or if the run was stopped. */
 export async function runBench(options: BenchOptions): Promise<Measured[]> {
   mkdirSync(options.stateDir, { recursive: true, mode: 0o700 });
   const otherDist = options.against === null ? null : await buildCheckout(options.against, options);
@@ -51,7 +53,9 @@ export async function runBench(options: BenchOptions): Promise<Measured[]> {
   let complete = false;
   try {
     await arena.start();
-    const measured = await measureAll(arena, options);
+    const measured = await measureAll(arena, options).catch((error: unknown) => {
+      throw options.signal.aborted ? new Error('stopped', { cause: error }) : error;
+    });
     complete = true;
     return measured;
   } finally {
@@ -65,14 +69,54 @@ export async function runBench(options: BenchOptions): Promise<Measured[]> {
   }
 }
 
+/** Measures the duets first, and then the other comparisons, whose rounds alternate. */
 async function measureAll(
   arena: BenchArena,
   { rounds, comparisons, note, eachRound, ...more }: BenchOptions,
 ): Promise<Measured[]> {
   const options: RoundOptions = { ...more, answersMin };
-  const { seconds, signal } = options;
+  const measured = comparisons.map((comparison) => ({ comparison, rounds: [] as ReadonlyMap<string, Measurement>[] }));
+  const report = (): void => eachRound(measured.filter((one) => one.rounds.length > 0));
+  const noteOf = ({ comparison, rounds: done }: Measured, line: string): void =>
+    note(`round ${done.length + 1} of ${rounds} · ${comparison.name} · ${line}`);
+  for (const one of measured.filter(({ comparison }) => isDuet(comparison))) {
+    note(`warming up both versions for ${one.comparison.name}`);
+    const record = (found: ReadonlyMap<string, Measurement>): void => {
+      for (const [name, measurement] of found) noteOf(one, lineOf(name, measurement));
+      for (const { subject, other } of one.comparison.versions ?? [])
+        noteOf(one, ratioLineOf(subject, found.get(subject)!, found.get(other)!));
+      one.rounds.push(found);
+      report();
+    };
+    await measureDuets(arena, one.comparison, { rounds, options, eachRound: record });
+  }
+  const inTurn = measured.filter(({ comparison }) => !isDuet(comparison));
+  await warmAll(arena, inTurn, options, note);
+  for (let round = 0; round < rounds; round++) {
+    for (const one of inTurn) {
+      const found = new Map<string, Measurement>();
+      for (const name of rotated(one.comparison.subjects, round)) {
+        const measurement = await one.comparison.measure(arena, name, options);
+        options.signal.throwIfAborted();
+        found.set(name, measurement);
+        noteOf(one, lineOf(name, measurement));
+      }
+      one.rounds.push(found);
+    }
+    report();
+  }
+  return measured;
+}
+
+async function warmAll(
+  arena: BenchArena,
+  measured: readonly Measured[],
+  options: RoundOptions,
+  note: BenchOptions['note'],
+): Promise<void> {
+  const { seconds } = options;
   const warmed = new Map<Comparison['warmUp'], Set<string>>();
-  for (const { warmUp, subjects } of comparisons) {
+  for (const { warmUp, subjects } of measured.map(({ comparison }) => comparison)) {
     const warm = warmed.get(warmUp) ?? new Set();
     warmed.set(warmUp, warm);
     for (const name of warmUp ? subjects.filter((one) => !warm.has(one)) : []) {
@@ -85,24 +129,10 @@ async function measureAll(
       warm.add(name);
     }
   }
-  const measured = comparisons.map((comparison) => ({ comparison, rounds: [] as Map<string, Measurement>[] }));
-  for (let round = 0; round < rounds; round++) {
-    for (const { comparison, rounds: done } of measured) {
-      const found = new Map<string, Measurement>();
-      for (const name of rotated(comparison.subjects, round)) {
-        const measurement = await comparison.measure(arena, name, options).catch((error: unknown) => {
-          throw signal.aborted ? new Error('stopped', { cause: error }) : error;
-        });
-        if (signal.aborted) throw new Error('stopped');
-        found.set(name, measurement);
-        note(`round ${round + 1} of ${rounds} · ${comparison.name} · ${lineOf(name, measurement)}`);
-      }
-      done.push(found);
-    }
-    eachRound(measured);
-  }
-  return measured;
 }
+
+const ratioLineOf = (name: string, ours: Measurement, others: Measurement): string =>
+  `CPU of ${name} ÷ the other version ${(cpuPerOperation(ours) / cpuPerOperation(others)).toFixed(3)}`;
 
 function lineOf(name: string, measurement: Measurement): string {
   const { audit, latencyMs } = measurement;

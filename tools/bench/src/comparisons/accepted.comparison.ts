@@ -8,6 +8,7 @@ export const accepted: Comparison = {
   title: 'Accepted: a sale from the request to the committed row',
   operation: 'sale on record',
   subjects: ['floodgate', 'tutorial', 'tuned', 'floor'],
+  duet: true,
   targets: [
     atLeast('CPU per sale, tutorial ÷ floodgate', times(cpuPerOperation, 'tutorial', 'floodgate'), {
       must: 12,

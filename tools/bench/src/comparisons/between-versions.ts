@@ -4,8 +4,7 @@ import type { Arena, Comparison } from './comparison.js';
 export const otherFloodgate = otherNameOf('floodgate');
 
 /**
- * Converts a comparison of designs into a comparison of this version with the other one. It omits the other designs, so that the run is
- * short and measures both versions right after each other. This makes small differences visible.
+ * Converts a comparison of designs into a comparison of this version with the other one. It omits the other designs.
  * @returns null if the comparison measures programs of this checkout instead of a platform
  */
 export function betweenVersions(comparison: Comparison): Comparison | null {
@@ -25,6 +24,9 @@ export function betweenVersions(comparison: Comparison): Comparison | null {
     },
   };
 }
+
+/** Whether both versions are measured at the same time, and not in turn. */
+export const isDuet = ({ duet, versions }: Comparison): boolean => duet === true && versions !== undefined;
 
 function otherNameOf(subject: string): string {
   return `${subject}, other version`;

@@ -1,3 +1,4 @@
+import type { Duet } from '../duet/duet.js';
 import type { Measurement } from '../measurement.js';
 import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
 import type { Subject } from '../subjects/subject.js';
@@ -16,6 +17,8 @@ export interface RoundOptions {
   /** For the comparison `crowd`: whether a tenth of the buyers joins the waiting line only after the opening. */
   readonly late: boolean;
   readonly signal: AbortSignal;
+  /** Present if another version makes the same measurement at the same time. */
+  readonly duet?: Duet;
 }
 
 /** The subjects and servers of a run. */
@@ -24,7 +27,7 @@ export interface Arena {
   /** A subject that answers over HTTP. @throws if there is none with this name */
   subject(name: string): Subject;
   readonly servers: { readonly redis: Server; readonly rabbitmq: Server; readonly postgres: Server };
-  /** The platform of another checkout on the same servers, if one is measured too. */
+  /** The platform of another checkout, if one is measured too. */
   readonly other?: Arena | null;
 }
 
@@ -49,6 +52,8 @@ export interface Comparison {
   readonly targets: readonly TargetRow[];
   /** True if it measures programs that are built from this checkout, not a platform. */
   readonly programs?: true;
+  /** True if two versions can be measured at the same time: `measure` keeps in step with `options.duet`. */
+  readonly duet?: true;
   /** Pairs of subjects that differ only in the version. The report divides their figures. */
   readonly versions?: readonly { readonly subject: string; readonly other: string }[];
 }

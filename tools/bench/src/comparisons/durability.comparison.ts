@@ -14,6 +14,7 @@ export const durability: Comparison = {
   title: 'The same sale, with the logs of Redis and Postgres flushed to disk and not',
   operation: 'sale on record',
   subjects: [flushed, unflushed],
+  duet: true,
   targets: [
     atMost('CPU per sale, flushed ÷ not', times(cpuPerOperation, flushed, unflushed), { must: 1.35, stretch: 1.15 }),
   ],

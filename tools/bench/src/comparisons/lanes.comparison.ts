@@ -14,6 +14,7 @@ export const lanes: Comparison = {
   title: 'The same sale, in one lane and in eight',
   operation: 'sale on record',
   subjects: [one, eight],
+  duet: true,
   targets: [
     atMost('CPU per sale, eight lanes ÷ one', times(cpuPerOperation, eight, one), { must: 1.25, stretch: 1.05 }),
     atLeast('sales on record per second, eight lanes ÷ one', times(perSecond, eight, one), { must: 0.8, stretch: 1 }),

@@ -12,6 +12,7 @@ export const paced: Comparison = {
   title: `At ${salesPerSecond.toLocaleString('en')} sales a second, open loop`,
   operation: 'sale on record',
   subjects: ['floodgate', 'tutorial', 'tuned', 'floor'],
+  duet: true,
   targets: [atLeast('p99, tutorial ÷ floodgate', times(p99, 'tutorial', 'floodgate'), { must: 5, stretch: 12 })],
   warmUp,
   measure: (arena, subject, options) => measureSales(arena.subject(subject), options, { perSecond: salesPerSecond }),

@@ -25,6 +25,7 @@ export const poison: Comparison = {
   title: `${salesPerSecond.toLocaleString('en')} sales a second, while the database refuses one order in a hundred`,
   operation: 'sale on record',
   subjects: [sound, poisoned],
+  duet: true,
   targets: [
     atLeast('sales on record per second, poisoned ÷ not', times(perSecond, poisoned, sound), {
       must: 0.9,

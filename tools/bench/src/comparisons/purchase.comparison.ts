@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
+import type { Duet } from '../duet/duet.js';
 import { cpuPerOperation, startMeter, totalUs, type Measurement } from '../measurement.js';
-import { readCpu, usedBetween } from '../process-cpu.js';
+import { readExactCpu, usedBetween } from '../process-cpu.js';
 import { purchaseSteps, type Shop } from '../subjects/shop.js';
 import type { Subject } from '../subjects/subject.js';
 import { atLeast, atMost, extraOf, times, type Comparison, type RoundOptions } from './comparison.js';
@@ -23,6 +24,7 @@ export const purchase: Comparison = {
   title: 'A purchase: from the entry token to the paid order, without the payment provider',
   operation: 'purchase',
   subjects: ['floodgate', 'tutorial'],
+  duet: true,
   figures: 'CPU-µs per purchase',
   targets: [
     atMost('CPU-µs per purchase, in calm phases', (round) => cpuPerOperation(round.get('floodgate')!), {
@@ -52,27 +54,33 @@ export const purchase: Comparison = {
   },
 };
 
-function measureCalm(subject: Subject, buyers: number, { connections, signal }: RoundOptions): Promise<Measurement> {
-  return measureShop(subject, buyers, async (shop) => {
+function measureCalm(subject: Subject, buyers: number, options: RoundOptions): Promise<Measurement> {
+  const { connections, signal, duet } = options;
+  return measureShop(subject, buyers, options, async (shop) => {
     const extra: Record<string, number> = {};
     for (const step of purchaseSteps) {
-      const before = readCpu(subject.roots);
-      await forEachBuyer(buyers, connections, shop.steps[step], signal);
+      const before = readExactCpu(subject.roots);
+      if (duet) await inBursts(buyers, connections, shop.steps[step], duet);
+      else await forEachBuyer(buyers, connections, shop.steps[step], signal);
       if (step === 'reservation and order') await until(() => shop.isOrdered(), signal);
       if (step === 'notice of the provider') await until(() => shop.isPaid(), signal);
-      Object.assign(extra, figuresOf(step, usedBetween(before, readCpu(subject.roots)), buyers));
+      await duet?.meet();
+      Object.assign(extra, figuresOf(step, usedBetween(before, readExactCpu(subject.roots)), buyers));
     }
     return extra;
   });
 }
 
-function measureMixed(subject: Subject, buyers: number, { signal }: RoundOptions): Promise<Measurement> {
-  return measureShop(subject, buyers, async (shop) => {
+function measureMixed(subject: Subject, buyers: number, options: RoundOptions): Promise<Measurement> {
+  const { signal, duet } = options;
+  return measureShop(subject, buyers, options, async (shop) => {
     const buy = async (buyer: number): Promise<void> => {
+      await duet?.meet(buyer);
       for (const step of purchaseSteps) await shop.steps[step](buyer);
     };
     await forEachBuyer(buyers, mixedAtOnce, buy, signal);
     await until(() => shop.isPaid(), signal);
+    await duet?.meet();
     return {};
   });
 }
@@ -81,9 +89,11 @@ function measureMixed(subject: Subject, buyers: number, { signal }: RoundOptions
 async function measureShop(
   subject: Subject,
   buyers: number,
+  { duet }: RoundOptions,
   play: (shop: Shop) => Promise<Record<string, number>>,
 ): Promise<Measurement> {
   const shop = await subject.openShop!(buyers);
+  await duet?.meet();
   const used = startMeter(subject.roots);
   const extra = await play(shop);
   return { operations: buyers, ...used(), extra, audit: await shop.end() };
@@ -106,6 +116,19 @@ async function forEachBuyer(
     while (next < buyers && !signal.aborted) await act(next++);
   };
   await Promise.all(Array.from({ length: atOnce }, work));
+}
+
+/** Both sides of a duet begin each group of buyers together. */
+async function inBursts(
+  buyers: number,
+  atOnce: number,
+  act: (buyer: number) => Promise<void>,
+  duet: Duet,
+): Promise<void> {
+  for (let first = 0; first < buyers; first += atOnce) {
+    await duet.meet();
+    await Promise.all(Array.from({ length: Math.min(atOnce, buyers - first) }, (_, nth) => act(first + nth)));
+  }
 }
 
 async function until(isDone: () => Promise<boolean>, signal: AbortSignal): Promise<void> {

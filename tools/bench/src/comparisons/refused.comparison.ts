@@ -9,6 +9,7 @@ export const refused: Comparison = {
   title: 'Refused: a grab in a sale that is sold out',
   operation: 'refusal',
   subjects: ['floodgate', 'tutorial', 'tuned', 'floor'],
+  duet: true,
   targets: [
     atMost('CPU, floodgate ÷ bare early reply', times(cpuPerOperation, 'floodgate', 'floor'), {
       must: 1.35,
@@ -24,6 +25,7 @@ export const refused: Comparison = {
   async measure(arena, name, options) {
     const subject = arena.subject(name);
     const { origin, request, audit } = await subject.offer(0);
+    await options.duet?.meet();
     const used = startMeter(subject.roots);
     const { answers, latencyMs, seconds } = await load({ ...options, origin, request, perSecond: null });
     return {

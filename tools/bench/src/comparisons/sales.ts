@@ -45,6 +45,7 @@ export async function measureSales(
   const poll = polled ? await offering.polls?.() : undefined;
   const { origin, request } = offering;
   const play = await connectedLoad({ ...options, origin, request, perSecond: perSecond ?? null });
+  await options.duet?.meet();
   const used = startMeter(subject.roots);
   const [{ answers, latencyMs, answerMs, startedAtMs, seconds }, polls] = await Promise.all([
     play(),
@@ -53,6 +54,7 @@ export async function measureSales(
   const answered = answers.get(202) ?? 0;
   const persisted = await settled(offering, answered * (1 - (failing?.share ?? 0)), options);
   const wholeSeconds = offering.persisted === null ? seconds : (persisted.atMs - startedAtMs) / 1_000;
+  await options.duet?.settle();
   const { cpuUs, memoryBytes } = used();
   const delays = await offering.reservedToRowMs?.();
   if (failing) {

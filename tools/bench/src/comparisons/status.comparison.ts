@@ -12,10 +12,12 @@ export const status: Comparison = {
   title: `Status: ${perSecond.toLocaleString('en')} times a second, a buyer asks for the state of an order`,
   operation: 'status request',
   subjects: ['floodgate'],
+  duet: true,
   targets: [],
   async measure({ floodgate }, _name, options) {
     const { origin, polls } = await floodgate.offer(1);
     const play = await connectedLoad({ ...options, origin, request: await polls!(buyers), perSecond });
+    await options.duet?.settle();
     const used = startMeter(floodgate.roots);
     const { answers, latencyMs, seconds } = await play();
     return { operations: answers.get(200) ?? 0, ...used(), seconds, latencyMs, answers: Object.fromEntries(answers) };

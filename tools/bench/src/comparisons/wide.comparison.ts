@@ -11,6 +11,7 @@ export const wide: Comparison = {
   title: 'The same item, in a sale of two and of 5,000',
   operation: 'sale on record',
   subjects: [narrow, broad],
+  duet: true,
   targets: [
     atMost('CPU per sale, 5,000 items ÷ two', times(cpuPerOperation, broad, narrow), { must: 1.25, stretch: 1.1 }),
   ],

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 
 import { afterEach, describe, expect, it } from '@jest/globals';
 
+import { playDuet } from '../duet/duet.js';
 import { load, type LoadPlan } from './load.js';
 
 let server: Server | null = null;
@@ -28,6 +29,32 @@ async function plan(listener: RequestListener, changes: Partial<LoadPlan> = {}):
 }
 
 describe('load', () => {
+  it.each([null, 100])(
+    'gives both sides of a duet the same requests, also if one is slow (rate: %s)',
+    async (perSecond) => {
+      const urls = { fast: [] as string[], slow: [] as string[] };
+      const shared = await plan(
+        (request, response) => {
+          const [, side, nth] = request.url!.split('/') as [string, keyof typeof urls, string];
+          urls[side].push(nth);
+          const answer = (): void => void response.writeHead(202, { 'content-length': 0 }).end();
+          if (side === 'slow') setTimeout(answer, 10);
+          else answer();
+        },
+        { perSecond, seconds: 0.1, answersMin: 8 },
+      );
+      const [fast, slow] = await playDuet(
+        ['fast', 'slow'],
+        (side, duet) =>
+          load({ ...shared, duet, request: (nth) => `GET /${side}/${nth} HTTP/1.1\r\nhost: here\r\n\r\n` }),
+        shared.signal,
+      );
+      expect(urls.fast.length).toBeGreaterThan(0);
+      expect(urls.slow.toSorted()).toEqual(urls.fast.toSorted());
+      expect([fast!.answers.get(202), slow!.answers.get(202)]).toEqual([urls.fast.length, urls.fast.length]);
+    },
+  );
+
   it('sends one request at a time on each connection, and no request twice', async () => {
     const urls: string[] = [];
     const { answers, seconds } = await load(

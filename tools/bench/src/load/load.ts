@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 
 import { LatencyRecorder, LoadConnection, type Latency } from '@floodgate/platform/load';
+import type { Duet } from '../duet/duet.js';
 
 export interface LoadPlan {
   readonly origin: URL;
@@ -21,6 +22,12 @@ export interface LoadPlan {
   readonly signal: AbortSignal;
   /** True: each client connects when it sends. False: all connections are open before the first request. */
   readonly newcomers?: boolean;
+  /**
+   * Keeps this load in step with that of another version, so that both get the same requests at the same times. A closed loop then
+   * sends bursts: a request on each connection, and the next ones when both versions have answered all. It lasts twice
+   * as long, because the versions share the time.
+   */
+  readonly duet?: Duet;
 }
 
 export interface LoadResult {
@@ -85,16 +92,20 @@ class LoadRun {
 
   async play(): Promise<LoadResult> {
     const { plan } = this;
+    await plan.duet?.meet();
     const startedAtMs = performance.now();
-    this.untilMs = startedAtMs + plan.seconds * 1_000;
-    this.latestMs = startedAtMs + plan.seconds * 1_000 * timesLongerMax;
-    if (plan.perSecond === null) for (const connection of this.free.splice(0)) this.sendAgain(connection);
-    else await this.keepPace(startedAtMs, plan.perSecond);
-    while (this.isActive()) await pause(pollMs);
+    const durationMs = plan.seconds * 1_000 * (plan.duet ? 2 : 1);
+    this.untilMs = startedAtMs + durationMs;
+    this.latestMs = startedAtMs + durationMs * timesLongerMax;
+    if (plan.perSecond !== null) await this.keepPace(startedAtMs, plan.perSecond);
+    else if (plan.duet) await this.sendBursts(plan.duet);
+    else for (const connection of this.free.splice(0)) this.sendAgain(connection);
+    while (!plan.duet && this.isActive()) await pause(pollMs);
     const giveUpMs = performance.now() + lingerMs;
     while (this.answered < this.sent && performance.now() < giveUpMs && !plan.signal.aborted) await pause(pollMs);
     const lost = this.sent - this.answered;
     if (lost > 0) this.answers.set(0, (this.answers.get(0) ?? 0) + lost);
+    await plan.duet?.meet();
     return {
       answers: this.answers,
       startedAtMs,
@@ -118,6 +129,20 @@ class LoadRun {
     if (this.isActive()) this.send(connection, performance.now(), () => this.sendAgain(connection));
   }
 
+  private async sendBursts(duet: Duet): Promise<void> {
+    while (await duet.agree(this.isActive() && this.answered === this.sent)) {
+      await new Promise<void>((resolve) => {
+        const giveUp = setTimeout(resolve, lingerMs);
+        for (const connection of this.all)
+          this.send(connection, performance.now(), () => {
+            if (this.answered < this.sent) return;
+            clearTimeout(giveUp);
+            resolve();
+          });
+      });
+    }
+  }
+
   /** Sends each request when it is due. If no connection is free, the request waits, and its latency includes this time. */
   private async keepPace(startedAtMs: number, rate: number): Promise<void> {
     const total = Math.round(this.plan.seconds * rate);
@@ -132,7 +157,8 @@ class LoadRun {
         });
       }
     };
-    for (; due < total && !this.plan.signal.aborted; await pause(1)) {
+    const { duet, signal } = this.plan;
+    for (; duet ? !(await duet.agree(due === total)) : due < total && !signal.aborted; await pause(1)) {
       due = Math.min(total, Math.floor(((performance.now() - startedAtMs) * rate) / 1_000) + 1);
       next();
     }

@@ -6,6 +6,7 @@ import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
 import type { Stage, StagedSale } from '@floodgate/scenario/stage.js';
 import type { Platform } from '@floodgate/local-platform/supervisor/platform.js';
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
+import type { Arena } from '../comparisons/comparison.js';
 import type { Roots } from '../process-cpu.js';
 import { makeBenchSale, type BenchSale } from './bench-sale.js';
 import { EventStreams } from './event-streams.js';
@@ -59,17 +60,16 @@ export class FloodgateSubject implements Subject {
   readonly name = 'floodgate';
   private stage: Stage | null = null;
   private offered: StagedSale | null = null;
+  private readonly offeredIds = new Set<string>();
   private grown = 0;
 
-  /** @param current returns the platform's addresses and process ids, which change when something is started again */
   constructor(
     private readonly platform: Platform,
     private readonly database: Client,
-    private readonly current = (): RunFile => platform.run,
   ) {}
 
   private get run(): RunFile {
-    return this.current();
+    return this.platform.run;
   }
 
   get origin(): URL {
@@ -86,9 +86,24 @@ export class FloodgateSubject implements Subject {
     };
   }
 
+  get servers(): Arena['servers'] {
+    const { redis, rabbitmq, postgres } = this.run;
+    return {
+      redis: { url: redis.url, pid: redis.pid! },
+      rabbitmq: { url: rabbitmq.url, pid: rabbitmq.pid! },
+      postgres: { url: postgres.url, pid: postgres.pid! },
+    };
+  }
+
+  /** The process of the sandbox provider, which is not measured. */
+  get providerPid(): number {
+    return this.run.sandboxPayment.pid;
+  }
+
   async offer(units: number, shape: SaleShape = {}): Promise<Offering> {
     await this.stage?.close();
     const { tokens, stage, sale, audit } = await this.makeSale(Math.max(1, units), shape);
+    this.offeredIds.add(sale.id);
     this.stage = stage;
     this.offered = sale;
     const request = await this.requests(stage, sale, shape.buyers ?? buyersMax);
@@ -101,11 +116,20 @@ export class FloodgateSubject implements Subject {
       polls: (buyers) => this.polls(buyers),
       reservedToRowMs: () => this.delays(sale.id),
       withdraw: async (signal) => {
+        this.offeredIds.delete(sale.id);
         const path = `/v1/admin/sales/${sale.id}/withdraw`;
         await demand(this.stage ?? stage, 200, { method: 'POST', path, token: tokens.operator });
         await untilArchived(this.database, [sale.id], signal);
       },
     };
+  }
+
+  /** Closes the sales that were offered, so that the platform no longer compares their orders with Redis. */
+  async closeOffered(): Promise<void> {
+    const token = this.staffToken('operator', 'bench-operator');
+    for (const id of this.offeredIds)
+      await demand(this.stage!, 200, { method: 'POST', path: `/v1/admin/sales/${id}/close`, token });
+    this.offeredIds.clear();
   }
 
   async openShop(buyers: number): Promise<Shop> {

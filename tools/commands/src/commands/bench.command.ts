@@ -33,7 +33,7 @@ export interface BenchArguments {
   /** For the comparison `crowd`: whether a tenth of the buyers joins the waiting line only after the opening. */
   readonly late: boolean;
   readonly comparisons: readonly Comparison[];
-  /** Another checkout of this project, whose platform is measured in turn with this one. */
+  /** Another checkout of this project, whose platform is compared with this one. */
   readonly against: string | null;
   readonly reportFile: string | null;
   /** The service to profile. */
