@@ -20,6 +20,18 @@ const packages = new Map();
 const stateless =
   /\/(?:libs\/contracts\/src\/.+|libs\/platform\/src\/messaging\/schema\.check|apps\/gateway\/src\/(?:openapi\/(?:openapi\.document|request-validator|fault-messages|text-rules)|http\/(?:json-body|json-syntax|text-encoding|streamed-body)))\.ts$/;
 const kept = new Map();
+
+/**
+ * The test files of one service share its modules and those of libs/platform. Loading them takes longer than most tests, and code that has
+ * run before is faster. Each service has its own set, because their metrics may have the same names. Test helpers are loaded for each file.
+ */
+const sharingProjects = /^(?:apps\/(?:fulfilment|gateway|notification|order|promotion|seckill)|libs\/platform)(?=\/)/;
+const sharedSource = /\/(?:apps\/[^/]+|libs\/platform)\/src\/(?!support\/|testing\/).+(?<!spec)\.ts$/;
+/** Modules keep this state for the whole process. A test file that mentions it gets new modules, so it sees nothing of earlier files. */
+const processState = /metric|gauge|\.get\(\)\)\.values|logger|logLevel|tracer|tracing|crash-?point/i;
+const keptByProject = new Map();
+/** Compiled CommonJS modules, mostly Jest's own. Each test file still runs them anew. */
+const compiled = new Map();
 /** The JavaScript of each source file, and the files with their source maps. */
 const transformed = new Map();
 const sourceMaps = new Map();
@@ -27,7 +39,15 @@ const sourceMaps = new Map();
 export default class extends JestRuntime {
   constructor(config, environment, ...others) {
     super(config, environment, ...others);
-    this.registries.esModuleRegistry = new Registry(environment);
+    this.registries.esModuleRegistry = new Registry(environment, modulesSharedWith(environment.testPath));
+    const compile = this.executor.compile.bind(this.executor);
+    this.executor.compile = (source, file) => {
+      if (compiled.has(file)) return compiled.get(file);
+      const run = compile(source, file);
+      // A dynamic import belongs to the test file for which it was compiled.
+      if (run && file.includes('/node_modules/') && !/\bimport\(/.test(source)) compiled.set(file, run);
+      return run;
+    };
     const cache = this.transformCache;
     const transform = cache.transform.bind(cache);
     cache.sourceMaps = sourceMaps;
@@ -39,17 +59,26 @@ export default class extends JestRuntime {
   }
 }
 
+/** The modules that this test file shares with others, or null if it shares none. */
+function modulesSharedWith(testPath) {
+  const [project] = sharingProjects.exec(path.relative(root, testPath)) ?? [];
+  if (!project || processState.test(readFileSync(testPath, 'utf8'))) return null;
+  if (!keptByProject.has(project)) keptByProject.set(project, new Map());
+  return keptByProject.get(project);
+}
+
 /** Modules by URL: those of the current test file, and those that the worker keeps for all files. */
 class Registry extends Map {
-  constructor(environment) {
+  constructor(environment, shared) {
     super();
+    this.shared = shared;
     this.environment = environment;
   }
 
   get(url) {
     if (url.startsWith(bundles))
       return this.environment.keepGlobals(() => evaluatedPackage(url, this.environment.getVmContext()));
-    const module = kept.get(url);
+    const module = kept.get(url) ?? this.shared?.get(url);
     return module?.status === 'evaluated' ? module : super.get(url);
   }
 
@@ -57,7 +86,7 @@ class Registry extends Map {
     if (stateless.test(url)) {
       checkImports(url, module);
       kept.set(url, module);
-    }
+    } else if (sharedSource.test(url)) this.shared?.set(url, module);
     return super.set(url, module);
   }
 }
