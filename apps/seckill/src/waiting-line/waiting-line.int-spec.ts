@@ -12,8 +12,10 @@ import {
 } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
+import { RedisClock } from '../fence/redis.clock.js';
 import { SeckillHarness } from '../support/seckill.harness.js';
 import { PrivateRedis } from '../support/private.redis.js';
+import { WaitingLineKeeper } from './waiting-line.keeper.js';
 import { WaitingLineStore } from './waiting-line.store.js';
 
 let server: PrivateRedis;
@@ -94,6 +96,8 @@ describe('a line of a running seckill', () => {
   beforeAll(async () => {
     seckill = await SeckillHarness.start({ redis: server.url });
     await seckill.run({ redis: server.url });
+    // A process dates reports by Redis's clock, which it reads soon after its start.
+    for (const instance of [0, 1]) await eventually(() => expect(seckill.get(RedisClock, instance).now()).not.toBe(0));
   });
   afterAll(() => seckill.close());
 
@@ -116,17 +120,41 @@ describe('a line of a running seckill', () => {
       accounts: names(...accounts),
     });
 
+  // This test comes first: once a process knows a line or a busy gateway, it writes the pace in each round.
+  it('a gateway learns with its report what came to the others, and a quiet one does not change the pace', async () => {
+    const quiet = { judged: 1, waitedMs: 0, waiting: 0, soon: 0, away: 0, calling: true, pace: 0, lines: [] };
+    const sales = [{ saleId: 'S', attempts: 40, refused: { SOLD_OUT: 3 } }];
+    expect(await seckill.client.ask('report-line', { ...quiet, gateway: 'quiet-1', sales })).toEqual({
+      ok: true,
+      value: null,
+    });
+    expect(await seckill.client.ask('report-line', { ...quiet, gateway: 'quiet-2', sales, watched: ['S'] })).toEqual({
+      ok: true,
+      value: [{ saleId: 'S', attempts: 80, refused: { SOLD_OUT: 6 } }],
+    });
+    for (const instance of [0, 1]) await seckill.get(WaitingLineKeeper, instance).run();
+    expect((await new WaitingLineStore(redis).lookAtPace())!.fields.has('pace')).toBe(false);
+    await redis.del('line-pace:floodgate');
+  });
+
   it('is drawn, is called from the opening on, and continues even if Redis loses all data', async () => {
     saleId = await seckill.arm({ opensAtMs: Date.now() - 1_000 });
-    await join(3_000, 3_500, 'a', 'b', 'c');
+    await join(hour, hour, 'a', 'b', 'c');
+    await redis.hset(`{${saleId}:line}:line`, { drawAtMs: Date.now() });
     const drawn = await waitingLineWhen(({ draw }) => draw !== null);
     const sorted = ['a', 'b', 'c'].map((account) => pseudonymOf(secret, account)).sort();
     expect(drawn.draw).toEqual({ joined: 3, digest: joinedDigest(sorted), beacon: null });
     const key = drawKey(drawSeed(secret), drawn.draw!);
     for (const pseudonym of sorted) expect([1, 2, 3]).toContain(drawnNumber(key, pseudonym, 3));
     const called = await waitingLineWhen(({ counter }) => counter === 3);
-    // By then, both processes have read the line.
-    await waitingLineWhen(({ version }) => version > called.version + 1_000);
+    // Only one process got the request to join. The other one finds the line by itself.
+    for (const instance of [0, 1])
+      await eventually(() =>
+        expect(seckill.get(WaitingLineKeeper, instance).known.get(saleId)).toMatchObject({
+          counter: 3,
+          stillSinceMs: null,
+        }),
+      );
     expect(called).toMatchObject({ validFrom: 1, last: 3, stopped: null });
     expect((await seckill.client.ask('get-board', { saleIds: null })).lines).toContainEqual(
       expect.objectContaining({
@@ -137,7 +165,8 @@ describe('a line of a running seckill', () => {
       }),
     );
     await redis.flushall();
-    const restored = await waitingLineWhen(({ version }) => version > called.version + 2_000);
+    const lostAtMs = Date.now();
+    const restored = await waitingLineWhen(({ atMs }) => atMs > lostAtMs);
     expect(restored).toMatchObject({ counter: 3, last: 3, draw: drawn.draw });
     expect((await join(-1, -1, 'd')) as unknown).toEqual({ ok: true, value: { numbers: [4] } });
   });
@@ -167,22 +196,7 @@ describe('a line of a running seckill', () => {
       await seckill.client.ask('report-line', load);
       const { fields } = (await new WaitingLineStore(redis).lookAtPace())!;
       expect(JSON.parse(fields.get('pace') ?? '{}').pace).toBeGreaterThan(1_000);
-    }, 10_000);
-    await redis.del('line-pace:floodgate');
-  });
-
-  it('a gateway learns with its report what came to the others, and a quiet one does not change the pace', async () => {
-    const quiet = { judged: 1, waitedMs: 0, waiting: 0, soon: 0, away: 0, calling: true, pace: 0, lines: [] };
-    const sales = [{ saleId: 'S', attempts: 40, refused: { SOLD_OUT: 3 } }];
-    expect(await seckill.client.ask('report-line', { ...quiet, gateway: 'quiet-1', sales })).toEqual({
-      ok: true,
-      value: null,
     });
-    expect(await seckill.client.ask('report-line', { ...quiet, gateway: 'quiet-2', sales, watched: ['S'] })).toEqual({
-      ok: true,
-      value: [{ saleId: 'S', attempts: 80, refused: { SOLD_OUT: 6 } }],
-    });
-    expect((await new WaitingLineStore(redis).lookAtPace())!.fields.has('pace')).toBe(false);
     await redis.del('line-pace:floodgate');
   });
 

@@ -101,11 +101,14 @@ describe('a replay of a group', () => {
       problem: expect.stringContaining('poisoned account'),
     });
     expect(await states(orders)).toEqual(orders.map(() => 'STUCK'));
-    const listed = await ask('list-dead-letters', {
-      ...{ limit: 100, cursor: null, state: 'waiting', queue },
-      error: causeOf('is stopped'),
+    // The letter that failed gets its new error when it comes back from the broker, which may be after the end of the run.
+    await eventually(async () => {
+      const listed = await ask('list-dead-letters', {
+        ...{ limit: 100, cursor: null, state: 'waiting', queue },
+        error: causeOf('is stopped'),
+      });
+      expect(listed.ok && listed.value.items).toHaveLength(3);
     });
-    expect(listed.ok && listed.value.items).toHaveLength(3);
   });
 
   it('processes all letters when their cause is gone, and notes one action in the audit log', async () => {

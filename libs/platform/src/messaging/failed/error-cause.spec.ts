@@ -86,8 +86,8 @@ describe.each(Object.entries(causes))('the cause "%s"', (cause, errors) => {
 });
 
 it('a cause has at most 200 characters, and long errors are read quickly', () => {
-  const sinceMs = performance.now();
+  const before = process.cpuUsage();
   for (const part of ['a', 'A1', "'", '"', ' ', 'aB-', 'account Ann ', '=('])
     expect(causeOf(part.repeat(500).slice(0, 500)).length).toBeLessThanOrEqual(200);
-  expect(performance.now() - sinceMs).toBeLessThan(1_000);
+  expect(process.cpuUsage(before).user / 1_000).toBeLessThan(1_000);
 });
