@@ -1,22 +1,24 @@
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { AmqpServerParts } from '@floodgate/platform';
-import { dropNamespace, MessagingHarness, testUrl } from '@floodgate/platform/testing';
+import { borrowNamespace, MessagingHarness, testUrl, type BorrowedNamespace } from '@floodgate/platform/testing';
 import type { INestApplicationContext } from '@nestjs/common';
 import { Redis } from 'ioredis';
 import { StockStore } from '../stock/stock.store.js';
 import { warmUpSync } from './warm-up-sync.js';
 
+let borrowed: BorrowedNamespace;
 let service: MessagingHarness;
 let redis: Redis;
 beforeAll(async () => {
-  service = await (await MessagingHarness.start()).ready();
+  borrowed = await borrowNamespace();
+  service = await (await MessagingHarness.start({ namespace: borrowed.name })).ready();
   redis = new Redis(testUrl('TEST_REDIS_URL'));
   await redis.ping();
 });
 afterAll(async () => {
   redis.disconnect();
   await service.close();
-  await dropNamespace(service.namespace);
+  await borrowed.giveBack();
 });
 
 it('the warm-up calls the script for decisions, and Redis stores nothing', async () => {

@@ -11,8 +11,9 @@ import { BrokerNames } from '../messaging/connection/topology.declaration.js';
 import { Database } from '../postgres/database.js';
 import { PostgresModule } from '../postgres/postgres.module.js';
 import { Shutdown } from '../shutdown/shutdown.js';
+import { borrowNamespace, type BorrowedNamespace } from '../support/borrowed.namespace.js';
 import { eventually, gate } from '../support/eventually.js';
-import { retryDelaysMs, dropNamespace, laneLoaded, testUrl, withChannel } from '../support/messaging.harness.js';
+import { retryDelaysMs, laneLoaded, testUrl, withChannel } from '../support/messaging.harness.js';
 import { createDatabase } from '../support/test.database.js';
 import { TcpProxy } from '../support/tcp.proxy.js';
 import { wholeOf, workFor } from '../telemetry/work.js';
@@ -43,13 +44,15 @@ class Listener {
 describe('the outbox', () => {
   const proxy = new TcpProxy(new URL(testUrl('TEST_AMQP_URL')));
   let disposable: Awaited<ReturnType<typeof createDatabase>>;
+  let borrowed: BorrowedNamespace;
   let namespace: string;
   let app: NestFastifyApplication;
   let server: AmqpServer;
 
   beforeAll(async () => {
     disposable = await createDatabase();
-    namespace = disposable.name;
+    borrowed = await borrowNamespace();
+    namespace = borrowed.name;
     const url = await proxy.start();
 
     @Module({
@@ -90,7 +93,7 @@ describe('the outbox', () => {
     await app.get(Shutdown).run('drain');
     await app.close();
     await proxy.stop();
-    await dropNamespace(namespace);
+    await borrowed.giveBack();
     await disposable.drop();
   });
 

@@ -1,12 +1,12 @@
-import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { connect, Server, type AddressInfo, type ListenOptions, type Socket } from 'node:net';
 import { Controller, Get, Injectable, Module } from '@nestjs/common';
-import { afterEach, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { Consume, type DeliveryOf } from '../messaging/consume/handler.decorators.js';
 import { Publisher } from '../messaging/publish/publisher.js';
+import { borrowNamespace, type BorrowedNamespace } from '../support/borrowed.namespace.js';
 import { eventually, gate } from '../support/eventually.js';
-import { retryDelaysMs, dropNamespace, laneLoaded, testUrl } from '../support/messaging.harness.js';
+import { retryDelaysMs, laneLoaded, testUrl } from '../support/messaging.harness.js';
 import { InternalRoutes } from './internal.routes.js';
 import { Readiness } from './readiness.js';
 import { bootService, type BootedService } from './run-service.js';
@@ -53,7 +53,7 @@ class TestModule {}
 class EmptyModule {}
 
 describe('a service', () => {
-  const namespace = `test-${randomUUID()}`;
+  let borrowed: BorrowedNamespace;
   let service: BootedService;
 
   const boot = async () => {
@@ -65,7 +65,7 @@ describe('a service', () => {
       internalPort: 0,
       host: '127.0.0.1',
       logLevel: 'silent',
-      messaging: { url: testUrl('TEST_AMQP_URL'), namespace, retryDelaysMs: retryDelaysMs },
+      messaging: { url: testUrl('TEST_AMQP_URL'), namespace: borrowed.name, retryDelaysMs: retryDelaysMs },
       http: { port: 0 },
     });
     await eventually(async () => expect((await ask('/readyz')).status).toBe(200));
@@ -73,7 +73,10 @@ describe('a service', () => {
   const ask = (path: string) => fetch(`http://127.0.0.1:${service.internalPort}${path}`);
   const base = () => service.app.getUrl();
 
-  afterEach(() => dropNamespace(namespace));
+  beforeAll(async () => {
+    borrowed = await borrowNamespace();
+  });
+  afterAll(() => borrowed.giveBack());
 
   it('accepts POST requests to its routes, up to a length, and no others', async () => {
     await boot();
@@ -118,7 +121,7 @@ describe('a service', () => {
     for (const socket of sockets) socket.destroy();
     expect(came).toHaveLength(many);
     await service.stop();
-  }, 20_000);
+  });
 
   it('accepts several connections in a turn of the event loop', async () => {
     await boot();

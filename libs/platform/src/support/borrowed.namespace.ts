@@ -1,9 +1,12 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { exchanges, queues, type QueueName } from '@floodgate/contracts';
+import type { Channel } from 'amqplib';
 import { Client } from 'pg';
 import { BrokerNames, declareTopology } from '../messaging/connection/topology.declaration.js';
 import { retryDelaysMs, testUrl, withChannel } from './messaging.harness.js';
+
+const notFound = 404;
 
 export interface BorrowedNamespace {
   readonly name: string;
@@ -39,13 +42,22 @@ function topologyVersion(): string {
   return createHash('sha256').update(declaration).update(tables).digest('hex').slice(0, 12);
 }
 
-/** Declares all queues and removes the messages of the previous test from them, in the order in which messages pass through the queues. */
+/**
+ * Removes the messages of the previous test, in the order in which messages pass through the queues. If a queue is missing, declares all of
+ * them first. Services declare the bindings again when they connect.
+ */
 async function empty(names: BrokerNames): Promise<void> {
   const all = Object.keys(queues) as QueueName[];
   const retries = all.flatMap((queue) => retryDelaysMs.map((delayMs) => names.retry(queue, delayMs)));
   const others = [...all.map((name) => names.queue(name)), ...all.map((name) => names.dead(name))];
-  await withChannel(async (channel) => {
-    await declareTopology(channel, names);
+  const purge = async (channel: Channel): Promise<void> => {
     for (const queue of [...retries, ...others]) await channel.purgeQueue(queue);
-  });
+  };
+  try {
+    await withChannel(purge);
+  } catch (error) {
+    if ((error as { code?: number }).code !== notFound) throw error;
+    await withChannel((channel) => declareTopology(channel, names));
+    await withChannel(purge);
+  }
 }

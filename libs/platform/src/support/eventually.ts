@@ -1,14 +1,16 @@
-const stepMs = 10;
+/** A failed assertion costs a millisecond or more, so the pause grows with the time that has passed. */
+const pauseMs = (waitedMs: number): number => Math.min(100, Math.max(10, waitedMs / 5));
 
 /** Repeats an assertion until it passes. After the given time, throws its last error. */
 export async function eventually<T>(assertion: () => T | Promise<T>, withinMs = 30_000): Promise<T> {
-  for (const end = performance.now() + withinMs; ;) {
+  for (const start = performance.now(); ;) {
     try {
       return await assertion();
     } catch (error) {
-      if (performance.now() > end) throw error;
+      const waitedMs = performance.now() - start;
+      if (waitedMs > withinMs) throw error;
       await new Promise((resolve) => {
-        setTimeout(resolve, stepMs);
+        setTimeout(resolve, pauseMs(waitedMs));
       });
     }
   }

@@ -2,7 +2,8 @@ import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { Controller } from '@nestjs/common';
 import { orderCreatedSample } from '@floodgate/contracts';
 import { Consume } from '../messaging/consume/handler.decorators.js';
-import { dropNamespace, MessagingHarness, testUrl } from '../support/messaging.harness.js';
+import { borrowNamespace, type BorrowedNamespace } from '../support/borrowed.namespace.js';
+import { MessagingHarness, testUrl } from '../support/messaging.harness.js';
 import { TcpProxy } from '../support/tcp.proxy.js';
 import { handled } from '../telemetry/metrics.js';
 import { exchangeMessages } from './exchange-messages.js';
@@ -17,13 +18,15 @@ class TestConsumer {
   }
 }
 
+let borrowed: BorrowedNamespace;
 let service: MessagingHarness;
 beforeAll(async () => {
-  service = await (await MessagingHarness.start({ controllers: [TestConsumer] })).ready();
+  borrowed = await borrowNamespace();
+  service = await (await MessagingHarness.start({ namespace: borrowed.name, controllers: [TestConsumer] })).ready();
 });
 afterAll(async () => {
   await service.close();
-  await dropNamespace(service.namespace);
+  await borrowed.giveBack();
 });
 
 const exchange = (app = service.app) =>

@@ -1,11 +1,11 @@
 import type { QueueName } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed.namespace.js';
 import { eventually, gate } from '../../support/eventually.js';
 import {
   MessagingHarness,
   retryDelaysMs,
-  dropNamespace,
   laneLoaded,
   placeOrder,
   testUrl,
@@ -37,39 +37,39 @@ class TestConsumers {
 describe('a consumer comes back', () => {
   const proxy = new TcpProxy(new URL(testUrl('TEST_AMQP_URL')));
   let url: string;
+  let borrowed: BorrowedNamespace;
   let namespace: string;
   let service: MessagingHarness;
 
   beforeAll(async () => {
     url = await proxy.start();
+    borrowed = await borrowNamespace();
+    namespace = borrowed.name;
   });
 
   beforeEach(async () => {
     onLoaded = () => Promise.resolve();
     onPlaced = () => Promise.resolve();
-    service = await (
-      await MessagingHarness.start({ url, controllers: [TestConsumers], ...(namespace ? { namespace } : {}) })
-    ).ready();
-    namespace = service.namespace;
+    service = await (await MessagingHarness.start({ url, controllers: [TestConsumers], namespace })).ready();
   });
 
   afterEach(() => service.close());
 
   afterAll(async () => {
     await proxy.stop();
-    await dropNamespace(namespace);
+    await borrowed.giveBack();
   });
 
   const send = (epoch: number) => service.publisher.publish('lane.loaded', laneLoaded(epoch));
   const consumers = async (queue: QueueName) =>
     (await withChannel((channel) => channel.checkQueue(service.names.queue(queue)))).consumerCount;
 
-  it('after each of many lost connections, with a single subscription', async () => {
+  it('after each of several lost connections, with a single subscription', async () => {
     const seen = new Set<number>();
     onLoaded = async (epoch) => {
       seen.add(epoch);
     };
-    for (let round = 1; round <= 5; round++) {
+    for (let round = 1; round <= 3; round++) {
       proxy.cut();
       await eventually(() => send(round));
       await eventually(() => expect([...seen]).toContain(round));

@@ -1,10 +1,10 @@
-import { randomUUID } from 'node:crypto';
 import type { Board } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { PermanentError } from '../../errors.js';
+import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed.namespace.js';
 import { eventually } from '../../support/eventually.js';
-import { MessagingHarness, dropNamespace, laneLoaded, testUrl, withChannel } from '../../support/messaging.harness.js';
+import { MessagingHarness, laneLoaded, testUrl, withChannel } from '../../support/messaging.harness.js';
 import { TcpProxy } from '../../support/tcp.proxy.js';
 import type { DeadLetter } from '../failed/dead.letters.js';
 import {
@@ -48,12 +48,14 @@ const board = (seq: number): Board => ({ source: 's', seq, atMs: 1, lanes: [] })
 
 describe('hints, the board and dead letters', () => {
   const proxy = new TcpProxy(new URL(testUrl('TEST_AMQP_URL')));
-  const namespace = `test-${randomUUID()}`;
+  let borrowed: BorrowedNamespace;
   let service: MessagingHarness;
   let other: MessagingHarness;
 
   beforeAll(async () => {
     const url = await proxy.start();
+    borrowed = await borrowNamespace();
+    const namespace = borrowed.name;
     service = await (await MessagingHarness.start({ namespace, url, controllers: [TestListeners] })).ready();
     other = await (await MessagingHarness.start({ namespace, service: 'other' })).ready();
   });
@@ -69,7 +71,7 @@ describe('hints, the board and dead letters', () => {
     await service.close();
     await other.close();
     await proxy.stop();
-    await dropNamespace(namespace);
+    await borrowed.giveBack();
   });
 
   const change = (version: number, messageId?: string) =>

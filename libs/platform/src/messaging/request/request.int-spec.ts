@@ -1,10 +1,10 @@
-import { randomUUID } from 'node:crypto';
 import type { Answer, Ask } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { RequestError } from '../../errors.js';
+import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed.namespace.js';
 import { eventually, gate } from '../../support/eventually.js';
-import { MessagingHarness, dropNamespace, testUrl } from '../../support/messaging.harness.js';
+import { MessagingHarness, testUrl } from '../../support/messaging.harness.js';
 import { TcpProxy } from '../../support/tcp.proxy.js';
 import { currentWork, wholeOf, workFor } from '../../telemetry/work.js';
 import { Answers } from '../consume/handler.decorators.js';
@@ -26,13 +26,17 @@ class TestAnswers {
 
 describe('requests', () => {
   const proxy = new TcpProxy(new URL(testUrl('TEST_AMQP_URL')));
-  const namespace = `test-${randomUUID()}`;
+  let borrowed: BorrowedNamespace;
+  /** For tests that start their own instances. */
+  let spare: BorrowedNamespace;
   let url: string;
   let asker: MessagingHarness;
   let answerer: MessagingHarness;
 
   beforeAll(async () => {
     url = await proxy.start();
+    [borrowed, spare] = await Promise.all([borrowNamespace(), borrowNamespace()]);
+    const namespace = borrowed.name;
     asker = await (await MessagingHarness.start({ namespace, url, service: 'asker' })).ready();
     answerer = await (
       await MessagingHarness.start({ namespace, controllers: [TestAnswers], service: 'answerer' })
@@ -51,7 +55,8 @@ describe('requests', () => {
     await asker.close();
     await answerer.close();
     await proxy.stop();
-    await dropNamespace(namespace);
+    await borrowed.giveBack();
+    await spare.giveBack();
   });
 
   const count = (timeoutMs?: number) => asker.client.ask('count-unjudged', {}, timeoutMs ? { timeoutMs } : {});
@@ -140,7 +145,7 @@ describe('requests', () => {
 
   it('goes to another instance if the next one is gone, and soon to a new one', async () => {
     const here: string[] = [];
-    const namespace = `test-${randomUUID()}`;
+    const namespace = spare.name;
     const start = async (service: string) => {
       @Controller()
       class Named {
@@ -177,11 +182,10 @@ describe('requests', () => {
     expect(here.at(-1)).toBe('third');
     await third.close();
     await asking.close();
-    await dropNamespace(namespace);
   });
 
   it('to all instances gets an answer from each, and fails if one instance does not answer', async () => {
-    const namespace = `test-${randomUUID()}`;
+    const namespace = spare.name;
     const start = async (placeOrderMessages: number) => {
       @Controller()
       class Counts {
@@ -201,11 +205,12 @@ describe('requests', () => {
     expect(await failure(ask())).toBe('TIMEOUT, unknown');
     await one.close();
     await asking.close();
-    await dropNamespace(namespace);
   });
 
   it('a stopping instance answers the requests that it has, and its queue is deleted', async () => {
-    const other = await (await MessagingHarness.start({ controllers: [TestAnswers], service: 'other' })).ready();
+    const other = await (
+      await MessagingHarness.start({ namespace: spare.name, controllers: [TestAnswers], service: 'other' })
+    ).ready();
     const { opened, open } = gate();
     let started = 0;
     onCount = async () => {
@@ -223,6 +228,5 @@ describe('requests', () => {
     expect(await answer).toEqual({ placeOrderMessages: 9, instances: 1, consumes: true });
     await closing;
     await other.close();
-    await dropNamespace(other.namespace);
   });
 });
