@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Ask, AttemptResult, Block } from '@floodgate/contracts';
 import { RefusalReport } from './refusal-report.js';
 import { callOperation } from '../testing/contract.js';
-import { aLane, aSale, bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { StandInClient } from '../testing/stand-in.client.js';
 import { BlockListKeeper } from './block-list.keeper.js';
 import { BlockList } from './block-list.js';
@@ -52,7 +52,7 @@ describe('a gateway', () => {
       ),
     }));
     client.on('report-refusals', () => ({ noted: true }));
-    gateway = await startGateway(client);
+    gateway = await startBuyersGateway(client);
     gateway.catalogue.approved(sale);
     const lane = aLane(sale);
     gateway.clock.see(lane.atMs);

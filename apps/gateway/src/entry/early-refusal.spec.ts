@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { BoardLane, SaleDocument } from '@floodgate/contracts';
 import type { Given } from '../testing/contract.js';
-import { aLane, aSale, bearer, hour } from '../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway } from '../testing/gateway.fixture.js';
 import { buyerHash, codeOf, ReservationFixture } from '../testing/reservation.fixture.js';
 
 let test: ReservationFixture;
 beforeEach(async () => {
-  test = await ReservationFixture.start();
+  test = await ReservationFixture.start(startBuyersGateway);
 });
 afterEach(() => test.gateway.close());
 

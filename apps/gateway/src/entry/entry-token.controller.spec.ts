@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { BoardLane, SaleDocument } from '@floodgate/contracts';
 import { callOperation, type Given } from '../testing/contract.js';
-import { aLane, aSale, bearer, hour, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { StandInClient } from '../testing/stand-in.client.js';
 
 let gateway: Gateway;
 
 beforeEach(async () => {
-  gateway = await startGateway(
+  gateway = await startBuyersGateway(
     new StandInClient().on('get-sale', () => ({ ok: false, code: 'NOT_FOUND', detail: '' })),
   );
 });

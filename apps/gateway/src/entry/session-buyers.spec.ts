@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { audienceHash, packHashes, type Ask, type AttemptResult } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { callOperation } from '../testing/contract.js';
-import { aLane, aSale, bearer, hour, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { StandInClient } from '../testing/stand-in.client.js';
 
 const activity = { id: 'Hours', title: 'Hours', oneSessionPerBuyer: true };
@@ -33,7 +33,7 @@ beforeEach(async () => {
     return { isSettled, hashes, next: isSettled ? (accountId ?? null) : null };
   });
   client.on('list-published', () => ({ sales: [sale, upcoming], next: null }));
-  gateway = await startGateway(client);
+  gateway = await startBuyersGateway(client);
   await gateway.catalogue.refresh();
   const lanes = [aLane(sale), aLane(upcoming)];
   gateway.clock.see(lanes[0]!.atMs);

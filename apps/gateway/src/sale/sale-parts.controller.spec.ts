@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
-import { aLane, aSale, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { callOperation, type Given } from '../testing/contract.js';
 import { StandInClient } from '../testing/stand-in.client.js';
 
@@ -12,7 +12,7 @@ const get = (id: 'getSaleDescription' | 'getSaleStock', given: Given = {}) =>
 
 beforeEach(async () => {
   client = new StandInClient().on('get-sale', () => ({ ok: false, code: 'NOT_FOUND', detail: '' }));
-  gateway = await startGateway(client);
+  gateway = await startBuyersGateway(client);
   gateway.catalogue.approved(sale);
   show([7, 1], [0, 5]);
 });

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { BoardLane, SaleDocument } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { callOperation, type Given } from '../testing/contract.js';
-import { aLane, aSale, bearer, hour, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { StandInClient } from '../testing/stand-in.client.js';
 
 let gateway: Gateway;
@@ -10,7 +10,7 @@ let client: StandInClient;
 
 beforeEach(async () => {
   client = new StandInClient().on('get-sale', () => ({ ok: false, code: 'NOT_FOUND', detail: '' }));
-  gateway = await startGateway(client);
+  gateway = await startBuyersGateway(client);
 });
 afterEach(() => gateway.close());
 
@@ -71,9 +71,10 @@ describe('one sale', () => {
             ]
           : [],
     }));
+    const askedAtMs = Date.now();
     const got = await get();
     expect(got.json.items.map(({ remaining }: { remaining: number }) => remaining)).toEqual([1, 2]);
-    expect(Date.now() - Date.parse(got.json.asOf)).toBeLessThan(1_500);
+    expect(askedAtMs - Date.parse(got.json.asOf)).toBeLessThan(1_500);
   });
 
   it('that is not in Redis yet has its whole quota left', async () => {

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals
 import { switchValues, type OrderNotice, type ReservationView } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import { callOperation } from '../testing/contract.js';
-import { aSale, bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { StandInClient } from '../testing/stand-in.client.js';
 import { streaming } from '../http/event-stream.js';
 import { OrderNotices } from './order-notices.js';
@@ -33,7 +33,7 @@ let current: ReservationView;
 
 beforeEach(async () => {
   client = new StandInClient().on('get-reservation', () => ({ ok: true, value: current }));
-  gateway = await startGateway(client);
+  gateway = await startBuyersGateway(client);
 });
 afterEach(() => gateway.close());
 

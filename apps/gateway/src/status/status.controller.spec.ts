@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Answer, ReservationView } from '@floodgate/contracts';
 import { callOperation } from '../testing/contract.js';
-import { aLane, aSale, bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { StandInClient } from '../testing/stand-in.client.js';
 import { OrderNotices } from './order-notices.js';
 import { ReservationReader } from './reservation-reader.js';
@@ -29,7 +29,7 @@ let client: StandInClient;
 
 beforeEach(async () => {
   client = new StandInClient();
-  gateway = await startGateway(client);
+  gateway = await startBuyersGateway(client);
   gateway.catalogue.approved(sale);
   gateway.board.applyWhole({ atMs: Date.now(), lanes: [aLane(sale)] }, gateway.board.gapCount);
 });

@@ -1,3 +1,4 @@
+import type { Type } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { BoardLane, SaleDocument } from '@floodgate/contracts';
@@ -44,12 +45,17 @@ export interface Gateway {
  * Starts the whole gateway with a stand-in for the other services. `app.inject` takes the same path as network
  * requests.
  */
-export async function startGateway(client = new StandInClient(), config = testConfig()): Promise<Gateway> {
-  const app = await NestFactory.create<NestFastifyApplication>(
-    standInModule(client, config),
-    new FastifyAdapter(serverOptions as object),
-    { logger: false },
-  );
+export const startGateway = (client = new StandInClient(), config = testConfig()): Promise<Gateway> =>
+  start(client, standInModule(client, config));
+
+/** As {@link startGateway}, without the operations for staff. They are two thirds of the routes, and registering routes is most of a start. */
+export const startBuyersGateway = (client = new StandInClient(), config = testConfig()): Promise<Gateway> =>
+  start(client, standInModule(client, config, 'buyers'));
+
+async function start(client: StandInClient, module: Type): Promise<Gateway> {
+  const app = await NestFactory.create<NestFastifyApplication>(module, new FastifyAdapter(serverOptions as object), {
+    logger: false,
+  });
   configureServer(app);
   await app.init();
   await app.getHttpAdapter().getInstance().ready();

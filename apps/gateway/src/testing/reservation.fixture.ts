@@ -14,9 +14,9 @@ export class ReservationFixture {
     readonly client: StandInClient,
   ) {}
 
-  static async start(): Promise<ReservationFixture> {
+  static async start(start = startGateway): Promise<ReservationFixture> {
     const client = new StandInClient().on('get-sale', () => ({ ok: false, code: 'NOT_FOUND', detail: 'no such sale' }));
-    return new ReservationFixture(await startGateway(client), client);
+    return new ReservationFixture(await start(client), client);
   }
 
   /** Gives the gateway a sale, and the lane that seckill would send. @param lane null if the sale is not in Redis */

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { audienceHash, packHashes, unpackHashes, type Ask, type AttemptResult } from '@floodgate/contracts';
 import { callOperation } from '../../testing/contract.js';
-import { aLane, aSale, bearer, startGateway, type Gateway } from '../../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, startBuyersGateway, type Gateway } from '../../testing/gateway.fixture.js';
 import { StandInClient } from '../../testing/stand-in.client.js';
 import { Audience } from './audience.js';
 import { Audiences } from './audiences.js';
@@ -53,7 +53,7 @@ describe('a sale with an audience', () => {
       more: false,
     }));
     client.on('list-published', () => ({ sales: [sale, open], next: null }));
-    gateway = await startGateway(client);
+    gateway = await startBuyersGateway(client);
     await gateway.catalogue.refresh();
     const lanes = [aLane(sale), aLane(open)];
     gateway.clock.see(lanes[0]!.atMs);
@@ -142,6 +142,6 @@ describe('a sale with an audience', () => {
     expect(client.bodies('report-refusals').flatMap(({ abuses }) => abuses)).toEqual([
       { accountId: 'guest', saleId: sale.saleId, count: 1 },
     ]);
-    gateway = await startGateway(client);
+    gateway = await startBuyersGateway(client);
   });
 });

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { callOperation, type Got } from '../../testing/contract.js';
-import { aLane, aSale, bearer, hour, startGateway, type Gateway } from '../../testing/gateway.fixture.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../../testing/gateway.fixture.js';
 import { solve } from '../../testing/solve.js';
 import { StandInClient } from '../../testing/stand-in.client.js';
 
@@ -12,7 +12,7 @@ let client: StandInClient;
 
 /** Another gateway with the same stand-in for seckill. */
 async function another(document = sale): Promise<Gateway> {
-  const gateway = await startGateway(client);
+  const gateway = await startBuyersGateway(client);
   gateways.push(gateway);
   gateway.catalogue.approved(document);
   beat(gateway);
