@@ -16,7 +16,7 @@ describe.each(scripts.map((script) => [script.path, script] as const))('%s', (na
 
   it('is loaded once, in its folder, by a class that handles exactly its results', () => {
     const loaders = findAll(
-      production,
+      production.filter(({ text }) => text.includes(path.basename(name))),
       new RegExp(`(\\w+): new RedisScript\\('${path.basename(name)}'(?:, import\\.meta\\.url)?\\)`, 'g'),
     );
     expect(loaders.map((loader) => path.dirname(loader.path))).toEqual([path.dirname(name)]);

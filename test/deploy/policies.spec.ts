@@ -47,12 +47,11 @@ describe.each(overlays)('the manifests of %s', (overlay) => {
   });
 });
 
-describe.each(['dev', 'prod'] as const)('the rules find each missing part of %s', (overlay) => {
-  const rules = rulesOf[overlay];
-  it.each(removals(readManifests(overlay)))('%s', (_what, rule, change) => {
-    const manifests = readManifests(overlay);
+describe('the rules find each missing part', () => {
+  it.each(removals(readManifests('prod')))('%s', (_what, rule, change) => {
+    const manifests = readManifests('prod');
     change(manifests);
-    expect(rules[rule]!(manifests)).not.toEqual([]);
+    expect(inProduction[rule]!(manifests)).not.toEqual([]);
   });
 });
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { named, nameOf, overlays, readManifests, renderedFile, root, type Manifest } from './manifests.js';
+import { nameOf, overlays, readManifests, renderedFile, root, type Manifest } from './manifests.js';
 import { operatorFaults, operators } from './operators.js';
-import { moduleOf, typeFaults } from './typed.js';
+import { moduleOf } from './typed.js';
 
 const load = (name: string): Promise<any> => import(name);
 const { alertmanagerConfig, headerOf, kustomizeVersion, prometheusRules, render, routesFile, rulesFile } = await load(
@@ -38,17 +38,6 @@ it('the schemas find a wrong type', async () => {
   const deployment = readManifests('prod').find(({ kind }) => kind === 'Deployment');
   deployment.spec.revisionHistoryLimit = 'many';
   expect(await faultOf(deployment)).toMatch(/revisionHistoryLimit/);
-});
-
-it('the type checker finds mistyped fields, and none in our manifests', () => {
-  const mistyped = readManifests('prod').filter(
-    ({ kind, metadata }) => kind === 'PodDisruptionBudget' && metadata.name === 'order',
-  );
-  named(mistyped, 'PodDisruptionBudget/order').spec.maxUnavailabel = 1;
-  // One call for all, because loading the types takes most of the time.
-  expect(typeFaults([...overlays.flatMap((overlay) => readManifests(overlay)), ...mistyped]).sort()).toEqual([
-    expect.stringMatching(/^PodDisruptionBudget\/order: .*maxUnavailabel/),
-  ]);
 });
 
 describe.each(operators.map((operator) => [operator.operator, operator] as const))(

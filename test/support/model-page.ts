@@ -13,7 +13,7 @@ export function modelPage({ worlds, guards }: ModelResult): string {
     '[reservation.model.ts](../test/architecture/model/reservation.model.ts) is the path from the reserve script to an order and back to Redis.',
     '[payment.model.ts](../test/architecture/model/payment.model.ts) is the race between a payment and the end of the payment window. It uses the table of the order service ([payment-race.md](payment-race.md)).',
     '[times.model.ts](../test/architecture/model/times.model.ts) is the way of a changed closing time from the merchant to Redis.',
-    '`npm run docs` writes this page, and `npm test` checks that it is current. `npm run model` explores larger bounds and takes minutes.',
+    '`npm run docs` writes this page, and `npm run drills -- model` checks that it is current. `npm run model` explores larger bounds and takes minutes.',
     '',
     '## Explored states',
     '',

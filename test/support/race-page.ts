@@ -16,7 +16,7 @@ export function racePage(tables: RaceTables): string {
     '# The payment race',
     '',
     'What the order service does with each notice of a payment provider, in each state of the order. `npm run docs` generates this page from',
-    '[payment-race.ts](../apps/order/src/payment/race/payment-race.ts), which the service itself uses. One test checks every cell, another one that this page is current.',
+    '[payment-race.ts](../apps/order/src/payment/race/payment-race.ts), which the service itself uses. Tests play each action against Postgres, and check that this page is current.',
     'What buyers and staff see: [money.md](money.md).',
     '',
     '## 1. Checks before looking at the order',

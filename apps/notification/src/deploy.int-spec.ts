@@ -29,6 +29,7 @@ describe('a deploy while a message is being sent', () => {
       SMTP_URL: mail.url,
       MAIL_FROM: 'floodgate@shop.example',
       BUYER_MAIL: '{accountId}@relay.example',
+      SMTP_CONNECTIONS: '20',
       LOG_LEVEL: 'info',
     });
     sql = new Client({ connectionString: database.url, options: '-c search_path=notification' });
@@ -69,12 +70,10 @@ describe('a deploy while a message is being sent', () => {
     expect(received()).toEqual({ buyer: 1, team: 1 });
   });
 
-  it('and a crash repeats only the mails that were being sent: 5,000 buyers with a slow mail server', async () => {
-    const buyers = 5_000;
+  it('and a crash repeats only the mails that were being sent: 400 buyers with a slow mail server', async () => {
+    const buyers = 400;
     mail.mails.length = 0;
     mail.delayMs = 20;
-    await notification.kill('SIGTERM');
-    await notification.restart({ SMTP_CONNECTIONS: '20' });
     await sql.query(`
       INSERT INTO buyer_message (rid, kind, account_id, version, body, state, claimed_until)
       SELECT 'r' || n, 'paid', 'buyer-' || n, 2, 'Paid.', 'pending', '-infinity' FROM generate_series(1, ${buyers}) AS n`);

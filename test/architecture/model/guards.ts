@@ -6,7 +6,7 @@ import type { BrokenTimesPromise, TimesGuard } from './times.model.js';
 interface World<B> {
   /** The faults, for docs/model.md. */
   readonly what: string;
-  /** Explored in every test run. */
+  /** Explored by `npm run drills`. */
   readonly small: B;
   /** Explored by `npm run model`. */
   readonly large: B;

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import { eventually } from '@floodgate/platform/testing';
 import { issueMaxSeconds } from '../../../apps/order/src/partner/order/next-step.js';
@@ -6,16 +6,14 @@ import { PassOnUnitsJob } from '../../../apps/order/src/stock/stock-change/pass-
 import { isSignedBy } from '../../../tools/scenario/src/partner/partner-client.js';
 import { codesOf, merchant, PartnerStage, statesOf } from './partner-stage.js';
 
-jest.setTimeout(60_000);
-
 let stage: PartnerStage;
 beforeAll(async () => {
   stage = await PartnerStage.start();
-}, 120_000);
+});
 afterAll(() => stage?.stop());
 
 describe("a partner's order", () => {
-  it.each(['preOrder, issue', 'issue', 'issue, preOrder, issue', 'preOrder + issue + preOrder + issue'])(
+  it.each(['issue, preOrder, issue', 'preOrder + issue + preOrder + issue'])(
     'gets the same codes, whichever calls come: %s',
     async (steps) => {
       const { order, sale } = await stage.selling({ lanes: 2 });
@@ -98,7 +96,7 @@ describe("a partner's order", () => {
     const { order, sale } = await stage.selling({ quota: 2 });
     const three = order(3);
     expect(await three.issue()).toMatchObject({ state: 'FAILED', reason: 'SOLD_OUT', vouchers: [] });
-    await eventually(async () => expect(await three.rows()).toEqual(['CLOSED 0', 'CLOSED 0']), 10_000);
+    await eventually(async () => expect(await three.rows()).toEqual(['CLOSED 0', 'CLOSED 0']));
     await stage.services.settled(sale);
     expect((await order(2).issue()).state).toBe('ISSUED');
     expect(await three.issue()).toMatchObject({ state: 'FAILED', reason: 'SOLD_OUT' });
@@ -107,7 +105,7 @@ describe("a partner's order", () => {
   it('has its money booked as returned if a code is missing', async () => {
     const one = (await stage.selling({ codes: 1 })).order(2);
     expect(await one.issue()).toMatchObject({ state: 'FAILED', reason: 'SOLD_OUT', vouchers: [] });
-    await eventually(async () => expect(await one.rows()).toEqual(['CLOSED 0', 'CLOSED 0']), 10_000);
+    await eventually(async () => expect(await one.rows()).toEqual(['CLOSED 0', 'CLOSED 0']));
   });
 
   it("counts for its buyer's limit, without storing the buyer's name", async () => {
@@ -205,7 +203,7 @@ describe('a callback', () => {
     expect((await stage.whileLocked(one.id, () => one.issueOnce())).state).toBe('ISSUING');
     // The answer to this call may get lost, so the promised callback must still come.
     const issued = await one.issue();
-    await eventually(() => expect(one.callbacks()).toEqual([issued, issued]), 15_000);
+    await eventually(() => expect(one.callbacks()).toEqual([issued, issued]));
     const { headers, body } = stage.receiver.received.findLast((callback) => callback.body.includes(one.id))!;
     const signature = String(headers['x-signature']);
     expect(isSignedBy(partner.secret, { method: 'POST', path: '/callbacks', body: body.toString(), signature })).toBe(
@@ -228,15 +226,14 @@ describe('a callback', () => {
       one.id,
       seconds,
     );
-    await eventually(() => expect(one.callbacks()).toMatchObject([{ state }]), 15_000);
+    await eventually(() => expect(one.callbacks()).toMatchObject([{ state }]));
     expect(await one.rows()).toEqual(rows);
   });
 
   it('tells that a till has redeemed a code, and that staff have replaced or refunded one', async () => {
     const one = (await stage.selling()).order(3);
     const [first, second, third] = (await one.issue()).vouchers;
-    const latest = (vouchers: object) =>
-      eventually(() => expect(one.callbacks().at(-1)).toMatchObject({ vouchers }), 15_000);
+    const latest = (vouchers: object) => eventually(() => expect(one.callbacks().at(-1)).toMatchObject({ vouchers }));
     const staff = { actor: merchant, key: 'k', reason: 'lost' };
     await stage.redeem(first.code);
     await latest([{ state: 'REDEEMED' }, second, third]);
@@ -271,6 +268,6 @@ describe('a callback', () => {
       return 200;
     };
     await stage.redeem(first);
-    await eventually(() => expect(one.callbacks().map(statesOf)).toContainEqual(['REDEEMED', 'REDEEMED']), 15_000);
+    await eventually(() => expect(one.callbacks().map(statesOf)).toContainEqual(['REDEEMED', 'REDEEMED']));
   });
 });

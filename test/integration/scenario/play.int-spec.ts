@@ -56,7 +56,8 @@ describe('the player of scenarios, against a platform in memory', () => {
     const platform = new PretendPlatform({ windowMsOf: windows(trouble), ...trouble });
     const gatewayUrl = await platform.start();
     const lines: string[] = [];
-    const [reportFile, historyFile] = [path.join(folder, 'report.json'), path.join(folder, 'history.ndjson')];
+    const own = mkdtempSync(path.join(folder, 'play-'));
+    const [reportFile, historyFile] = [path.join(own, 'report.json'), path.join(own, 'history.ndjson')];
     const server = { url: '', pid: null };
     try {
       const { verdict } = await play(smallScenario(trouble), {
@@ -88,7 +89,7 @@ describe('the player of scenarios, against a platform in memory', () => {
     }
   }
 
-  it('gives a correct platform the verdict clean, and writes a report with the specified fields', async () => {
+  it.concurrent('gives a correct platform the verdict clean, and writes a report with the specified fields', async () => {
     const { verdict, report, lines, history } = await playAgainst({});
     expect({ verdict, findings: report.details.findings }).toEqual({ verdict: 'clean', findings: [] });
     const { sold, available, quota } = report.units;
@@ -126,7 +127,7 @@ describe('the player of scenarios, against a platform in memory', () => {
     expect(history.filter((line) => line.includes('"record":"attempt"'))).toHaveLength(150);
   });
 
-  it('gives a correct platform the verdict clean although answers get lost, and counts the unknown outcomes', async () => {
+  it.concurrent('gives a correct platform the verdict clean although answers get lost, and counts the unknown outcomes', async () => {
     const { verdict, report } = await playAgainst({ loseAnswers: 0.1, outcomeUnknown: 0.1, unavailable: 0.1 });
     expect({ verdict, findings: report.details.findings }).toEqual({ verdict: 'clean', findings: [] });
     expect(report.unknown.seen).toBeGreaterThan(20);
@@ -134,7 +135,7 @@ describe('the player of scenarios, against a platform in memory', () => {
     expect(report.details.answers['UNAVAILABLE']).toBeGreaterThan(10);
   });
 
-  it.each([
+  it.concurrent.each([
     ['oversell', 'oversold'],
     ['forget-key', 'duplicated'],
     ['take-back', 'lost'],
@@ -148,7 +149,7 @@ describe('the player of scenarios, against a platform in memory', () => {
     },
   );
 
-  it('gives the verdict unknown if it is stopped early', async () => {
+  it.concurrent('gives the verdict unknown if it is stopped early', async () => {
     const stop = new AbortController();
     expect((await playAgainst({ unavailable: 1, whenTried: () => stop.abort() }, stop.signal)).verdict).toBe('unknown');
   });

@@ -9,7 +9,7 @@ import {
   type SaleDocument,
   type View,
 } from '@floodgate/contracts';
-import { Answers, Broker } from '@floodgate/platform';
+import { Answers, Broker, Jobs } from '@floodgate/platform';
 import { eventually, MessagingHarness } from '@floodgate/platform/testing';
 import { Controller } from '@nestjs/common';
 import { NoticeHandler } from '../payment/race/notice.handler.js';
@@ -95,7 +95,10 @@ export class LatePaymentHarness {
     const old = await at.order(sale);
     const { paymentId } = await at.payment(old);
     await at.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE rid = $1', [old.rid]);
-    await eventually(async () => expect(await at.state(old)).toBe('CLOSED payment-timeout'));
+    await eventually(async () => {
+      await at.service.get(Jobs).run('sweeper');
+      expect(await at.state(old)).toBe('CLOSED payment-timeout');
+    });
     at.provider.settle(paymentId, 'captured');
     const renewed = { ...old, rid: reacquiredId(sale.saleId, sale.ridSecret, old.accountId, old.rid) };
     return { sale, old, renewed, paymentId };

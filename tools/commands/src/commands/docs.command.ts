@@ -8,11 +8,11 @@ import { tallyLine } from './tally.js';
  */
 export async function docsCommand({ note, stop }: CommandContext): Promise<number> {
   const { tally } = await runJest({
-    projects: ['unit'],
+    projects: ['unit', 'drill'],
     patterns: [
       'test/architecture/pages.spec',
       'test/architecture/client-types.spec',
-      'test/architecture/model/model.spec',
+      'test/architecture/model/model.drill-spec',
     ],
     urls: null,
     workersMax: 1,

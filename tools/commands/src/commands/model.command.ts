@@ -2,11 +2,11 @@ import type { CommandContext } from './command.js';
 import { runJest } from './jest-run.js';
 import { tallyLine } from './tally.js';
 
-/** Explores the model in test/architecture/model with larger bounds than the normal test run. Takes minutes and some gigabytes of memory. */
+/** Explores the model in test/architecture/model with larger bounds than its drill. Takes minutes and some gigabytes of memory. */
 export async function modelCommand({ note, stop }: CommandContext): Promise<number> {
   const { tally } = await runJest({
-    projects: ['unit'],
-    patterns: ['test/architecture/model/model.spec'],
+    projects: ['drill'],
+    patterns: ['test/architecture/model/model.drill-spec'],
     urls: null,
     workersMax: 1,
     stop,

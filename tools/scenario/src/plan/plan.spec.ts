@@ -54,8 +54,9 @@ describe('the plan of the scenario first-week', () => {
     const firsts = plan.presses.filter((press) => !seen.has(press.key) && seen.add(press.key));
     expect(firsts.map((press) => press.key)).toEqual(lines.map((_, index) => `line-${index + 1}`));
     expect(firsts.map((press) => press.buyer)).toEqual(lines.map((line) => `customer-${line.customer}`));
+    const places = new Map(plan.items.map(({ sku }, place) => [sku, place]));
     expect(firsts.map((press) => press.items)).toEqual(
-      lines.map((line) => [{ item: plan.items.findIndex((item) => item.sku === line.sku), quantity: line.quantity }]),
+      lines.map((line) => [{ item: places.get(line.sku), quantity: line.quantity }]),
     );
     expect(firsts.at(-1)?.atMs).toBe(10_000);
     const perSecond = Array.from(
@@ -143,17 +144,18 @@ describe('the plan of the scenario crowd', () => {
 });
 
 describe.each(scenarioNames())('the plan of the scenario %s', (name) => {
+  const one = planOf(name, 7);
+
   it('depends only on the seed', () => {
-    const [one, same, other] = [planOf(name, 7), planOf(name, 7), planOf(name, 8)];
+    const [same, other] = [planOf(name, 7), planOf(name, 8)];
     const fates = (plan: typeof one): unknown => plan.presses.slice(0, 500).map((press) => plan.fateOf(press.key));
-    expect(one.presses).toEqual(same.presses);
-    expect(one.items).toEqual(same.items);
-    expect(fates(one)).toEqual(fates(same));
-    expect([other.presses, fates(other)]).not.toEqual([one.presses, fates(one)]);
+    // As text, because Jest needs seconds to compare tens of thousands of objects.
+    const textOf = (plan: typeof one): string => JSON.stringify([plan.presses, plan.items, fates(plan)]);
+    expect([same, other].map((plan) => textOf(plan) === textOf(one))).toEqual([true, false]);
   });
 
   it('is sorted by time, and contains only valid requests', () => {
-    const plan = planOf(name);
+    const plan = one;
     expect(plan.presses.every((press, index) => index === 0 || press.atMs >= plan.presses[index - 1]!.atMs)).toBe(true);
     expect(plan.presses.every((press) => press.items.length >= 1 && press.items.length <= 20)).toBe(true);
     expect(

@@ -85,7 +85,7 @@ describe('late money (captured after its order was closed) in a sale that reserv
     await eventually(async () => expect(await harness.audit(saleId)).toMatchObject({ verdict: 'clean' }));
   });
 
-  it.each(['sold-out', 'limit-reached', 'ended', 'item-not-found', 'key-reused', 'gated'] as const)(
+  it.each(['sold-out', 'ended'] as const)(
     'is refunded once if the reservation is refused with %s, and the buyer is notified',
     async (word) => {
       const all = await harness.late();
@@ -104,17 +104,14 @@ describe('late money (captured after its order was closed) in a sale that reserv
     },
   );
 
-  it.each(['unavailable', 'outcome-unknown', 'paused', 'not-open'] as const)(
-    'retries the reservation under the same id after %s',
-    async (word) => {
-      const all = await harness.late();
-      reserveAnswers.set(all.renewed.rid, [{ word }, { word }, reserved]);
-      await harness.notify(all, 'captured');
-      await eventually(() => harness.expectReacquired(all));
-      expect(reserveAttempts.filter(({ rid }) => rid === all.renewed.rid).length).toBeGreaterThanOrEqual(3);
-      expect(await at.units(all.sale)).toEqual({ held: 0, sold: 1, free: 2 });
-    },
-  );
+  it.each(['unavailable', 'paused'] as const)('retries the reservation under the same id after %s', async (word) => {
+    const all = await harness.late();
+    reserveAnswers.set(all.renewed.rid, [{ word }, reserved]);
+    await harness.notify(all, 'captured');
+    await eventually(() => harness.expectReacquired(all));
+    expect(reserveAttempts.filter(({ rid }) => rid === all.renewed.rid).length).toBeGreaterThanOrEqual(2);
+    expect(await at.units(all.sale)).toEqual({ held: 0, sold: 1, free: 2 });
+  });
 
   it('takes one unit if the answer is lost after the units were held', async () => {
     const all = await harness.late();

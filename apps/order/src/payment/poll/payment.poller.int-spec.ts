@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { metrics } from '@floodgate/platform';
+import { Jobs, metrics } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
 import { PretendProvider } from '../../support/pretend.provider.js';
@@ -22,8 +22,12 @@ async function started(provider = 'sandbox'): Promise<{ placed: Placed; paymentI
   if (!outcome.ok) throw new Error(outcome.detail);
   return { placed, paymentId: outcome.value.payment.paymentId };
 }
-const due = (...paymentIds: string[]) =>
-  at.database.query('UPDATE payment SET next_ask_at = clock_timestamp() WHERE payment_id = ANY($1)', [paymentIds]);
+async function due(...paymentIds: string[]): Promise<void> {
+  await at.database.query('UPDATE payment SET next_ask_at = clock_timestamp() WHERE payment_id = ANY($1)', [
+    paymentIds,
+  ]);
+  at.service.get(Jobs).wake('payment-poller');
+}
 const asksOf = async (paymentId: string) =>
   (
     await at.database.query<{ asks: number; inSeconds: number }>(

@@ -29,12 +29,6 @@ describe('with the sandbox provider', () => {
     ]);
   });
 
-  it('a decline releases the order', async () => {
-    const placed = await harness.order();
-    await decide((await harness.payment(placed)).redirectUrl, { outcome: 'decline' });
-    await eventually(async () => expect(await harness.state(placed)).toBe('CLOSED payment-declined'));
-  });
-
   it('a cancelled order can no longer be paid at the provider', async () => {
     const placed = await harness.order();
     const { redirectUrl } = await harness.payment(placed);

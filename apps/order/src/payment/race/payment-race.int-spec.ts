@@ -36,11 +36,25 @@ const policiesOf: Partial<Record<RaceAction, readonly Policy[]>> = {
 };
 
 /**
- * Plays every cell of the tables in payment-race.ts with Postgres and a running provider. An early outcome (found
- * without reading the order) is played in every state of the order.
+ * The cells to play; payment-race.spec.ts checks the tables themselves. An action is played in each state in which it changes something, and
+ * during a refund, which also closes the order's other payments. An early outcome is found without reading the order, so one state is enough.
+ * All providers share the decisions, so a wallet plays one cell for each kind of notice and action.
  */
+function cellsFor(provider: string): RaceCell[] {
+  const seen = new Set<string>();
+  return raceCells.filter(({ state, kind, action }) => {
+    if (kind in earlyOutcomes)
+      return state === (action === 'note-part' || action === 'reopen-refund' ? 'PAID' : 'PENDING');
+    const depends = provider === 'sandbox' && (state === 'REFUNDING' || (action !== 'keep' && action !== 'report'));
+    const key = `${kind} ${action} ${depends ? state.split(' ')[0] : ''}`;
+    return !seen.has(key) && seen.add(key);
+  });
+}
+
+/** Plays the tables of payment-race.ts with Postgres and a running provider. */
 describe.each(worlds)('the payment race at $name', ({ name, currency, start, events, unheard, neutral }) => {
   const sales = {} as Record<Policy, SaleDocument>;
+  const cells = cellsFor(name);
   let world: RaceWorld;
   let harness: OrderHarness;
   let provider: PaymentProvider;
@@ -184,7 +198,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
   };
 
   const hears = (kind: EarlyOutcome): boolean => !(unheard as readonly EarlyOutcome[]).includes(kind);
-  const ofOrder = raceCells.filter((cell): cell is RaceCell & { kind: OrderEvent } =>
+  const ofOrder = cells.filter((cell): cell is RaceCell & { kind: OrderEvent } =>
     (events as readonly string[]).includes(cell.kind),
   );
   const played = ofOrder.flatMap((cell) =>
@@ -271,7 +285,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
     malformed: 'INVALID_REQUEST',
   };
 
-  const beforeOrder = raceCells.filter(
+  const beforeOrder = cells.filter(
     (cell): cell is RaceCell & { kind: keyof typeof early } => cell.kind in early && hears(cell.kind as EarlyOutcome),
   );
   it.each(beforeOrder.map((cell) => [cell.state, cell.kind, cell.action, cell] as const))(
@@ -296,7 +310,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
     },
   );
 
-  const parts = raceCells.filter(({ kind }) => kind === 'part-refunded');
+  const parts = cells.filter(({ kind }) => kind === 'part-refunded');
   it.each(parts.map((cell) => [cell.state, cell] as const))(
     '%s × part-refunded → note-part: each part is recorded once, and the order stays as it is',
     async (_state, cell) => {
@@ -330,7 +344,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
     },
   );
 
-  const failures = raceCells.filter(({ kind }) => kind === 'refund-failed' && hears(kind));
+  const failures = cells.filter(({ kind }) => kind === 'refund-failed' && hears(kind));
   // Jest refuses an empty table.
   if (failures.length > 0)
     it.each(failures.map((cell) => [cell.state, cell] as const))(
@@ -352,11 +366,7 @@ describe.each(worlds)('the payment race at $name', ({ name, currency, start, eve
         await refunds.run();
         const after = await picture(placed);
         expect(about(after, paymentId)).toEqual({ ...about(before, paymentId), refund: 'WAITING' });
-        expect([after.order.state, after.entries]).toEqual(
-          before.order.state === 'REFUNDING'
-            ? [expect.any(String), expect.any(Array)]
-            : [before.order.state, before.entries],
-        );
+        expect([after.order.state, after.entries]).toEqual([before.order.state, before.entries]);
       },
     );
 

@@ -1,0 +1,14 @@
+import { expect, it } from '@jest/globals';
+import { named, overlays, readManifests } from './manifests.js';
+import { typeFaults } from './typed.js';
+
+it('the type checker finds mistyped fields, and none in our manifests', () => {
+  const mistyped = readManifests('prod').filter(
+    ({ kind, metadata }) => kind === 'PodDisruptionBudget' && metadata.name === 'order',
+  );
+  named(mistyped, 'PodDisruptionBudget/order').spec.maxUnavailabel = 1;
+  // One call for all, because loading the types takes most of the time.
+  expect(typeFaults([...overlays.flatMap((overlay) => readManifests(overlay)), ...mistyped]).sort()).toEqual([
+    expect.stringMatching(/^PodDisruptionBudget\/order: .*maxUnavailabel/),
+  ]);
+});
