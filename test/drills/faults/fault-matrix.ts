@@ -151,7 +151,7 @@ export const faultMatrix: Readonly<Record<string, readonly FaultRow[]>> = {
       holds: 'subscribes again once; unacknowledged messages are delivered again',
       tests: messaging(
         'consume/consume-recovery',
-        'after each of many lost connections, with a single subscription',
+        'after each of several lost connections, with a single subscription',
         'gets unacknowledged messages again, and acknowledges none on another channel',
       ),
     },
