@@ -7,7 +7,7 @@ import { NoticeHandler } from './payment/race/notice.handler.js';
 import { OrderHarness, type Placed } from './support/order.harness.js';
 import { paymentNotice } from './support/payment-notice.js';
 
-const openOrders = 500;
+const openOrders = 2_000;
 /** Rows of one table that may be read for one buyer. */
 const rowsMax = 200;
 /** A job runs seldom, so it may read each open order a few times, but not once for each other order. */
