@@ -2,6 +2,7 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
 const gatewayTest = 'apps/gateway/src/entry/waiting-line/waiting-line.spec.ts';
 const redisTest = 'apps/seckill/src/waiting-line/waiting-line.int-spec.ts';
+const keeperTest = 'apps/seckill/src/waiting-line/waiting-line.keeper.spec.ts';
 const beacon = 'apps/seckill/src/waiting-line/beacon';
 
 /** Mutants of the waiting room. */
@@ -12,10 +13,15 @@ export const lineMutants: readonly Mutant[] = [
     file: 'apps/seckill/src/waiting-line/waiting-line.keeper.ts',
     find: 'if (hasEnded) return nowMs < closesAtMs ? { closesAtMs: nowMs } : {};',
     replace: '',
-    test: {
-      path: 'apps/seckill/src/waiting-line/waiting-line.keeper.spec.ts',
-      name: 'the line of a sale that is ended or withdrawn early ends at once',
-    },
+    test: { path: keeperTest, name: 'the line of a sale that is ended or withdrawn early ends at once' },
+  },
+  {
+    name: 'stopped-line-calls',
+    guard: "an operator's stop and pace stay in force while the reports of the gateways are missing",
+    file: 'apps/seckill/src/waiting-line/gateway-reports.ts',
+    find: "const stored = fields.get('settings');",
+    replace: "const stored = '';",
+    test: { path: keeperTest, name: 'stop and pace stay in force while no gateway reports' },
   },
   {
     name: 'early-turns',
@@ -184,10 +190,7 @@ export const lineMutants: readonly Mutant[] = [
     file: 'apps/seckill/src/waiting-line/waiting-line.keeper.ts',
     find: 'waiting + opening',
     replace: 'waiting',
-    test: {
-      path: 'apps/seckill/src/waiting-line/waiting-line.keeper.spec.ts',
-      name: 'lines that open at the same time share the pace for their first buyers',
-    },
+    test: { path: keeperTest, name: 'lines that open at the same time share the pace for their first buyers' },
   },
   {
     name: 'counts-values-in-the-rush',

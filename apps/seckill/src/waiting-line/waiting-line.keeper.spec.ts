@@ -71,6 +71,38 @@ it('the line has the times of the sale after these were changed', async () => {
   expect(await moveWaitingLineOf('ARMED', 60_000)).toMatchObject(moved);
 });
 
+it("an operator's stop and pace stay in force while no gateway reports, also in a process that starts meanwhile", async () => {
+  const fields = new Map<string, string>();
+  const report = (atMs: number, settings: object) =>
+    fields.set('gateway g', JSON.stringify({ atMs, judged: 0, waitedMs: 0, waiting: 0, away: 0, ...settings }));
+  const seenByNewProcess = async (nowMs: number) => {
+    const store = {
+      having: () => Promise.resolve([]),
+      lookAtPace: () => Promise.resolve({ fields, nowMs, version: 1 }),
+      advancePace: (_version: number, changed: Record<string, string>) => {
+        for (const [name, value] of Object.entries(changed)) fields.set(name, value);
+      },
+      forgetGateways: (names: string[]) => names.forEach((name) => fields.delete(name)),
+    };
+    const [recorder, lanes] = [{ next: () => undefined }, { all: () => [], behindMs: () => 0 }];
+    const keeper = new WaitingLineKeeper(
+      store as never,
+      null as never,
+      recorder as never,
+      lanes as never,
+      null as never,
+    );
+    keeper.reported();
+    await keeper.run();
+    return { calling: keeper.shared.calling, pace: keeper.shared.pace.pace };
+  };
+  report(1_000, { calling: false, pace: 2 });
+  for (const nowMs of [1_000, 5_000, 60_000])
+    expect(await seenByNewProcess(nowMs)).toEqual({ calling: false, pace: 2 });
+  report(61_000, { calling: true, pace: 0 });
+  expect(await seenByNewProcess(61_000)).toEqual({ calling: true, pace: 1_000 });
+});
+
 it('the draw is moved with its sale to an earlier opening, and another round of the beacon is announced for it', () => {
   const beacon = new BeaconClient({ urls: ['http://beacon.invalid'], chain: quicknet });
   const draw = new WaitingLineDraw(null as never, null as never, beacon, null as never);

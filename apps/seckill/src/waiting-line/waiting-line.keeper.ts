@@ -5,7 +5,7 @@ import { Injectable } from '@nestjs/common';
 import { LaneRegistry } from '../fence/lane.registry.js';
 import { isAtRest } from '../fence/lane.rounds.js';
 import { moveCounter, newCounter, restoredCounter, type Counter } from './counter.js';
-import { reportsIn, type Report } from './gateway-reports.js';
+import { reportsIn, settingsIn, type Report } from './gateway-reports.js';
 import { WaitingLineDraw, roundIn } from './waiting-line.draw.js';
 import { isRecorded, WaitingLineRecorder } from './waiting-line.recorder.js';
 import { WaitingLineStore, nextVersion, type Looked } from './waiting-line.store.js';
@@ -124,6 +124,7 @@ export class WaitingLineKeeper {
     const seen = await this.store.lookAtPace();
     if (!seen) return;
     const { reports, gone } = reportsIn(seen);
+    const settings = settingsIn(seen, reports);
     const judged = sum(reports, (report) => report.judged);
     const load: Load = {
       calls,
@@ -136,15 +137,15 @@ export class WaitingLineKeeper {
     // Uses defaults for missing fields, because an older release may have written the pace.
     let pace = { ...firstPace(0), ...(JSON.parse(seen.fields.get('pace') ?? '{}') as Partial<Pace>) };
     if (seen.nowMs - pace.steppedAtMs >= restMs) {
-      pace = nextPace(pace, load, reports[0]?.pace ?? 0, seen.nowMs);
-      await this.store.advancePace(seen.version, { pace: JSON.stringify(pace) });
+      pace = nextPace(pace, load, settings.pace, seen.nowMs);
+      await this.store.advancePace(seen.version, { pace: JSON.stringify(pace), settings: JSON.stringify(settings) });
       await this.store.forgetGateways(gone);
     }
     this.shared = {
       pace,
       queued: queuedOf(load, pace),
       unserved: load.waiting + sum(reports, ({ away }) => away),
-      calling: reports.every(({ calling }) => calling),
+      calling: settings.calling,
     };
   }
 
