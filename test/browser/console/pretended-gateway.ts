@@ -1,12 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { BrowserContext, Route } from 'playwright-core';
+import type { Route } from 'playwright-core';
 import { pagePolicy } from '../../../apps/gateway/src/pages/page-files.js';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
+import type { FakeGateway } from '../scene-tabs.js';
 import { noAnswer, refusalStatus, streamed, type Scene } from './scene.js';
-
-/** Pages of `localhost` may use web cryptography and locks, as pages with https may. */
-export const consoleUrl = 'http://localhost:8080/console/';
 
 const files = path.join(repositoryRoot(), 'dist/console');
 const types: Record<string, string> = {
@@ -17,10 +15,9 @@ const types: Record<string, string> = {
 };
 
 /** Answers a browser with the built console, under the gateway's content security policy, and with the data of a scene. */
-export async function pretendGateway(context: BrowserContext, { roles, answers = {} }: Scene): Promise<void> {
+export function pretendGateway({ roles, answers = {} }: Scene): FakeGateway {
   const me = { accountId: 'ann', roles, merchantId: 'ann' };
   const login = roles && { token: tokenOf('ann'), name: 'Ann', expiresAtMs: Date.now() + 3.6e6 };
-  await context.addInitScript((text) => localStorage.setItem('floodgate console login ', text), JSON.stringify(login));
   const given = {
     'GET /v1/time': () => ({ now: new Date().toISOString() }),
     'GET /v1/login': { kind: 'name' },
@@ -28,7 +25,7 @@ export async function pretendGateway(context: BrowserContext, { roles, answers =
     'POST /v1/dev/login': () => ({ token: tokenOf('ann'), expiresAt: new Date(Date.now() + 3.6e6).toISOString() }),
     ...answers,
   } as Readonly<Record<string, NonNullable<Scene['answers']>[string]>>;
-  await context.route('**/*', async (route) => {
+  const respond = async (route: Route): Promise<void> => {
     const request = route.request();
     const { pathname, searchParams: query } = new URL(request.url());
     if (!pathname.startsWith('/v1/')) return serveFile(route, pathname);
@@ -44,7 +41,8 @@ export async function pretendGateway(context: BrowserContext, { roles, answers =
       });
     const json = answer ?? { [refusalStatus]: 404, code: 'NOT_FOUND', type: 'urn', detail: `no ${method} ${pathname}` };
     await route.fulfill({ status: (json as { [refusalStatus]?: number })[refusalStatus] ?? 200, json });
-  });
+  };
+  return { stored: { 'floodgate console login ': JSON.stringify(login) }, answer: respond };
 }
 
 function bodyOf(request: { postData(): string | null; postDataJSON(): unknown }): unknown {

@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser } from 'playwright-core';
 import { startBrowser } from '../../support/browser.js';
+import { gatewayUrl } from '../scene-tabs.js';
 import { scene } from './scenes.js';
-import { gatewayUrl, shopUrl, standIn } from './stand-in.js';
+import { shopUrl, standIn } from './stand-in.js';
 
 /** Two lines, as in docs/storefront.md. */
 const shopPage = (
@@ -25,7 +26,7 @@ describe('<floodgate-sale> in a plain page of another host', () => {
 
   it.each(Object.entries(looks))('has the documented colours (%s)', async (scheme, look) => {
     const page = await browser.newPage();
-    await standIn(page.context(), scene(), shopPage(scheme));
+    await page.route('**/*', standIn(scene({}, { account: null }), shopPage(scheme)).answer);
     await page.goto(shopUrl);
     const buy = page.getByRole('button', { name: 'Buy Stoneware mug' });
     const card = page.locator('li.item', { has: buy });

@@ -1,56 +1,50 @@
-import { mkdirSync } from 'node:fs';
-import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Browser, Page } from 'playwright-core';
-import { floodgateDir } from '../../../tools/local-platform/src/supervisor/clone-platform.js';
-import { accessibilityFaults, startBrowser } from '../../support/browser.js';
+import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
+import { withPicturesOnFailure } from '../../support/picture.js';
+import { gatewayUrl, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { oddRecipient, reservation, scene, scenes, wishFor, withList, withRecipient, type Scene } from './scenes.js';
-import { gatewayUrl, standIn } from './stand-in.js';
+import { standIn } from './stand-in.js';
 
-const phone = { width: 390, height: 844 };
-const looks = [
-  { locale: 'en-GB', colorScheme: 'light', viewport: phone },
-  { locale: 'zh-CN', colorScheme: 'dark', viewport: { width: 1280, height: 900 } },
-] as const;
 const places: Record<string, string> = { list: '#/', orders: '#/orders', 'no-orders': '#/orders' };
 
 describe('the pages of the storefront', () => {
-  let browser: Browser;
+  let tabs: SceneTabs;
   beforeAll(async () => {
-    browser = await startBrowser();
+    tabs = await SceneTabs.start();
   });
-  afterAll(() => browser?.close());
+  afterAll(() => tabs?.close());
 
-  async function open(made: Scene, look: object = looks[0], place = '#/sale/S1'): Promise<Page> {
-    const context = await browser.newContext({ ...look, reducedMotion: 'reduce' });
-    await standIn(context, made);
-    const page = await context.newPage();
-    await page.goto(`${gatewayUrl}/${place}`);
+  async function open(made: Scene, look: Look = looks[0], place = '#/sale/S1'): Promise<Page> {
+    const page = await tabs.open(standIn(made), `/${place}`, look);
     await page.locator('main h1').waitFor();
     return page;
   }
   const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+  /** Makes the page read everything again at once, as if the buyer came back to its tab. */
+  const wake = (page: Page) =>
+    page.evaluate(() => (globalThis as any).document.dispatchEvent(new Event('visibilitychange')));
 
-  // Each picture is also written to `.floodgate/pages`, so that people can look at it.
-  it.each(Object.keys(scenes).map((name, index) => [name, looks[index % 2]] as const))(
+  it.each(Object.keys(scenes).map((name, index) => [name, looks[index % looks.length]!] as const))(
     'fit a phone and a desktop, and axe finds nothing: %s',
-    async (name, checked) => {
-      const folder = path.join(floodgateDir(), 'pages');
-      mkdirSync(folder, { recursive: true });
-      await Promise.all(
-        looks.map(async (look) => {
-          const page = await open(scenes[name]!(), look, places[name]);
-          await page.screenshot({ path: path.join(folder, `${name}-${look.viewport.width}.png`), fullPage: true });
-          // Slow, so the looks take turns.
-          if (look === checked) expect(await accessibilityFaults(page)).toEqual([]);
-          const width = await page.evaluate(() => (globalThis as any).document.documentElement.scrollWidth);
-          expect(width).toBe(look.viewport.width);
-          await page.context().close();
-        }),
-      );
-    },
+    (name, look) =>
+      withPicturesOnFailure(name, tabs.pages, async () => {
+        expect(await layoutFaults(await open(scenes[name]!(), look, places[name]), name)).toEqual([]);
+      }),
   );
+
+  it('the button keeps the focus when the sale opens', async () => {
+    const made = scenes['before']!();
+    const page = await open(made);
+    await button(page, 'Not open yet').first().focus();
+    const { sale, stock } = scene();
+    Object.assign(made, { sale, stock });
+    await wake(page);
+    await button(page, 'Buy Stoneware mug').waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByText('Reserved for you. Please pay in time.').waitFor();
+    expect(made.reservations.map(({ items }) => items)).toEqual([[{ itemId: 'S1-1', quantity: 1 }]]);
+  });
 
   it('the address of an activity leads to its open session, from which buyers go to the others by keyboard', async () => {
     const page = await open(scenes['session']!(), looks[0], '#/activity/A1');
@@ -65,7 +59,6 @@ describe('the pages of the storefront', () => {
     await page.keyboard.press('Enter');
     await page.waitForURL('**/#/sale/S2');
     await eventually(async () => expect(await current.getAttribute('href')).toBe('#/sale/S2'));
-    await page.context().close();
   });
 
   it('the list has only the current session of an activity', async () => {
@@ -80,7 +73,6 @@ describe('the pages of the storefront', () => {
       await links.first().waitFor();
       const places = await links.evaluateAll((all) => all.map((link) => link.getAttribute('href')));
       expect(places).toEqual([`#/sale/${shown}`]);
-      await page.context().close();
     }
   });
 
@@ -92,7 +84,6 @@ describe('the pages of the storefront', () => {
     await page.keyboard.press('Enter');
     await page.getByText('Reserved for you. Please pay in time.').waitFor();
     expect(made.reservations.map(({ items }) => items)).toEqual([[{ itemId: 'S1-2', quantity: 1 }]]);
-    await page.context().close();
   });
 
   it('several items are reserved with one press, and the bar at the bottom of a phone has the payment', async () => {
@@ -109,7 +100,6 @@ describe('the pages of the storefront', () => {
         { itemId: 'S1-3', quantity: 1 },
       ],
     ]);
-    await page.context().close();
   });
 
   it('an order with several items says to which each code belongs', async () => {
@@ -119,7 +109,6 @@ describe('the pages of the storefront', () => {
     await codes.waitFor();
     const texts = ['Your codes', 'Adult', 'KJ3-0012', 'Child', 'PQ7-0044', 'PQ7-0045'];
     expect(await codes.locator('> *').allTextContents()).toEqual(texts);
-    await page.context().close();
   });
 
   it('what a buyer has reserved comes before the place in the waiting line', async () => {
@@ -127,14 +116,12 @@ describe('the pages of the storefront', () => {
     const topOf = async (text: string): Promise<number> => (await page.getByText(text).first().boundingBox())!.y;
     await page.getByText('Your place').waitFor();
     expect(await topOf('Reserved for you')).toBeLessThan(await topOf('Your place'));
-    await page.context().close();
   });
 
   it('a buyer who is not logged in can do so after the end, to pay what is reserved', async () => {
     const page = await open(scenes['ended-logged-out']!());
     await page.getByText('Have you reserved something here? Log in to see it.').waitFor();
     expect(await page.getByText('still pay').count()).toBe(0);
-    await page.context().close();
   });
 
   it('items are found without accents, with words in any order, and by number; only a higher list price is struck out; a price of 0 is "Free"', async () => {
@@ -156,7 +143,6 @@ describe('the pages of the storefront', () => {
       await eventually(async () => expect(await page.locator('li.item h2').allTextContents()).toEqual([mug!.title]));
     }
     expect(await page.locator('li.item strong').textContent()).toBe('Free');
-    await page.context().close();
   });
 
   it('a refund stays in sight until the money has arrived', async () => {
@@ -166,7 +152,6 @@ describe('the pages of the storefront', () => {
         /^£19\.99 refunded on \d+ \w+ \d+\. It arrives by \d+ \w+ \d+\.$/,
       ),
     );
-    await page.context().close();
   });
 
   it('a buyer at the limit sees why nothing more can be bought', async () => {
@@ -176,7 +161,6 @@ describe('the pages of the storefront', () => {
     const card = page.locator('li.item', { hasText: 'Stoneware mug' });
     await card.getByText('You have yours: one per customer.').waitFor();
     expect(await card.getByRole('button').getAttribute('aria-disabled')).toBe('true');
-    await page.context().close();
   });
 
   it('a buyer who comes too late gets on the list, off it again, and later an order', async () => {
@@ -192,10 +176,9 @@ describe('the pages of the storefront', () => {
 
     made.reservations.push(reservation('ORDERED'));
     made.wish = wishFor('S1-2', { state: 'SERVED', place: null, reservationId: 'S1.Kq7w2M' });
-    await page.evaluate(() => (globalThis as any).document.dispatchEvent(new Event('visibilitychange')));
+    await wake(page);
     await page.getByText('Reserved for you. Please pay in time.').waitFor();
     expect(await button(page, 'Take me off the list').count()).toBe(0);
-    await page.context().close();
   });
 
   const labels = {
@@ -229,7 +212,6 @@ describe('the pages of the storefront', () => {
     await page.getByLabel('City').fill('Berlin');
     await page.keyboard.press('Enter');
     await page.getByText('01067 Berlin').waitFor();
-    await page.context().close();
   });
 
   it('an address is also stored if the buyer only leaves the form, and remembered for the next order if the buyer wants that', async () => {
@@ -247,7 +229,6 @@ describe('the pages of the storefront', () => {
     await page.reload();
     await page.getByText('Goes to').waitFor();
     expect(made.recipient).toEqual(oddRecipient);
-    await page.context().close();
   });
 
   it('the buyer can pay while addresses cannot be stored, and what was typed is sent later', async () => {
@@ -262,7 +243,6 @@ describe('the pages of the storefront', () => {
     await page.reload();
     await page.getByText('Goes to').waitFor();
     expect(made.recipient).toEqual(oddRecipient);
-    await page.context().close();
   });
 
   it('a buyer without an invitation can enter a code, and the press continues', async () => {
@@ -284,7 +264,6 @@ describe('the pages of the storefront', () => {
     }
     await page.getByText('Reserved for you. Please pay in time.').waitFor();
     expect(made.reservations).toHaveLength(1);
-    await page.context().close();
   });
 
   it("pictures come from https or the gateway's host; for others the page shows a letter, as for items without one", async () => {
@@ -295,7 +274,6 @@ describe('the pages of the storefront', () => {
     const cards = await page.locator('li.item').all();
     const shown = await Promise.all(cards.map((card) => card.locator('img').count()));
     expect(shown).toEqual([1, 1, 0, 0]);
-    await page.context().close();
   });
 
   it('each tab has the name of its sale, and the place in line', async () => {
@@ -306,7 +284,6 @@ describe('the pages of the storefront', () => {
     ] as const) {
       const page = await open(scenes[name]!(), looks[0], places[name]);
       await eventually(async () => expect(await page.title()).toBe(title));
-      await page.context().close();
     }
   });
 });

@@ -1,12 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Schemas } from '@floodgate/client';
-import type { BrowserContext, Route } from 'playwright-core';
+import type { Route } from 'playwright-core';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
+import type { FakeGateway } from '../scene-tabs.js';
 import { wishFor, type Scene } from './scenes.js';
 
-/** Pages of `localhost` may use web cryptography and locks, as pages with https may. */
-export const gatewayUrl = 'http://localhost:8080';
 export const shopUrl = 'http://shop.localhost:5173';
 
 const files = path.join(repositoryRoot(), 'dist/storefront');
@@ -22,18 +21,20 @@ const types: Record<string, string> = {
  * without a platform.
  * @param shopPage the page of a shop on another host
  */
-export async function standIn(context: BrowserContext, scene: Scene, shopPage = ''): Promise<void> {
+export function standIn(scene: Scene, shopPage = ''): FakeGateway {
   const login = scene.account && {
     token: tokenOf(scene.account),
     name: scene.account,
     expiresAtMs: Date.now() + 3.6e6,
   };
-  await context.addInitScript((text) => localStorage.setItem('floodgate login ', text), JSON.stringify(login));
-  await context.route('**/*', async (route) => {
-    const { origin, pathname } = new URL(route.request().url());
-    if (origin === shopUrl) return route.fulfill({ contentType: types['.html']!, body: shopPage });
-    return pathname.startsWith('/v1/') ? answer(route, scene, pathname) : serveFile(route, pathname);
-  });
+  return {
+    stored: { 'floodgate login ': JSON.stringify(login) },
+    answer: (route) => {
+      const { origin, pathname } = new URL(route.request().url());
+      if (origin === shopUrl) return route.fulfill({ contentType: types['.html']!, body: shopPage });
+      return pathname.startsWith('/v1/') ? answer(route, scene, pathname) : serveFile(route, pathname);
+    },
+  };
 }
 
 function serveFile(route: Route, pathname: string): Promise<void> {

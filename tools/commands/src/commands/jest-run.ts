@@ -141,12 +141,13 @@ async function run({
 
 /**
  * Environment variables that make drills and fuzz tests longer, or repeat a run: DRILL_ORDERS, DRILL_SEED, DRILL_ROUNDS, DRILL_TRACES,
- * FUZZ_RUNS, FUZZ_SEED. CONSOLE names the only area of the console whose pages are tested.
+ * FUZZ_RUNS, FUZZ_SEED. CONSOLE names the only area of the console whose pages are tested. With PICTURES, browser tests write pictures
+ * of their pages.
  */
 function drillSettings(): Record<string, string> {
   return Object.fromEntries(
     Object.entries(process.env).flatMap(([name, value]) =>
-      /^(?:CONSOLE|(?:DRILL|FUZZ)_[A-Z]+)$/.test(name) && value !== undefined ? [[name, value]] : [],
+      /^(?:CONSOLE|PICTURES|(?:DRILL|FUZZ)_[A-Z]+)$/.test(name) && value !== undefined ? [[name, value]] : [],
     ),
   );
 }
