@@ -4,13 +4,8 @@ import type { Browser, Page, Request } from 'playwright-core';
 import { Api } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { buyersWalk } from './console/walk/buyers.walk.js';
-import { steerSale } from './console/walk/live.walk.js';
-import { ordersWalk } from './console/walk/orders.walk.js';
-import { queuesWalk } from './console/walk/queues.walk.js';
-import { walk as salesWalk } from './console/walk/sales.walk.js';
 import { Stage, type Role } from './console/walk/stage.js';
-import { supportWalk } from './console/walk/support.walk.js';
+import { walkTests } from './console/walk/walk-tests.js';
 
 // Imported by a variable name, so that the compiler does not include the console, which is for browsers, in this project.
 const load = (name: string): Promise<any> => import(name);
@@ -52,7 +47,7 @@ describe('promise: people run a sale in the browser, and see only what is theirs
       await page.getByRole('link', { name: title.en, exact: true }).click();
       await page.waitForURL(`**/#/${path}**`);
       await page.locator('main h1').first().waitFor();
-      await page.waitForLoadState('networkidle');
+      await stage.untilAnswered(page);
     }
     expect(faults).toEqual([]);
     const links = await page.locator('.side nav a').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
@@ -84,17 +79,8 @@ describe('promise: people run a sale in the browser, and see only what is theirs
     expect(bytes).toBeLessThan(firstViewBytesMax);
   });
 
-  // Each part continues where the last one ended.
-  it.each([
-    ['a spreadsheet of 2,000 products becomes a sale, and a second person approves it', salesWalk],
-    ['buyers buy in the storefront', buyersWalk],
-    ['the operator adds units, pauses and resumes', steerSale],
-    ['the merchant ships by file, and refunds one order', ordersWalk],
-    ['the support answers "I won but have nothing"', supportWalk],
-    ['an SRE replays a thousand messages that failed for one cause', queuesWalk],
-  ] as const)('without a terminal: %s', async (_what, walk) => {
-    await expect(walk(stage)).resolves.toBeUndefined();
-  });
+  // console.drill-spec.ts has the full size.
+  walkTests(() => stage, { products: 20, letters: 20 });
 
   /** The size of a compressed answer. The gateway compresses only files; a proxy in front of it compresses answers of the API. */
   async function sizeOf(request: Request): Promise<number> {

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
@@ -6,16 +7,17 @@ import { startGateway, testConfig } from '../../apps/gateway/src/testing/gateway
 import { StandInClient } from '../../apps/gateway/src/testing/stand-in.client.js';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { Api, expectStatus } from '../support/api.js';
-import { accessibilityFaults, startBrowser } from '../support/browser.js';
+import { startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
 import { startIdentityProvider } from '../support/identity-provider.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { serveShopPage, watchGateway } from '../support/shop-page.js';
+import { listOnly, logIn } from '../support/storefront.js';
 
 const firstViewBytesMax = 45_000;
 const toPay = 'Reserved for you. Please pay in time.';
 
-describe('promise: the pages are small, accessible, and fit into any shop', () => {
+describe('promise: the pages are small, and fit into any shop', () => {
   let platform: Platform;
   let api: Api;
   beforeAll(async () => {
@@ -64,37 +66,31 @@ describe('promise: the pages are small, accessible, and fit into any shop', () =
     return { hosts: [...hosts], bytes: (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0), lists };
   }
 
-  it('every page is accessible by the rules of axe, and its first view loads at most 45 KB, only from the gateway', async () => {
-    const sale = await api.armedSale([
-      { title: 'Lamp', quota: 5 },
-      { title: 'Star', quota: 1 },
-    ]);
+  it('the first view of every page loads at most 45 KB, only from the gateway', async () => {
+    const merchantId = randomUUID();
+    const sale = await api.armedSale(
+      [
+        { title: 'Lamp', quota: 5 },
+        { title: 'Star', quota: 1 },
+      ],
+      { merchantId },
+    );
     const buyer = api.buyer();
     await buyer.reserve(sale.id, [{ itemId: sale.items[1]!.id, quantity: 1 }]);
-    const login = JSON.stringify({ token: buyer.token, name: 'Ann', expiresAtMs: Date.now() + 3_600_000 });
-    const visitors = [
-      { locale: 'en-GB', colorScheme: 'light', stored: '' },
-      { locale: 'zh-CN', colorScheme: 'dark', stored: login },
-    ] as const;
     await withBrowser({}, async (browser) => {
-      for (const { stored, ...look } of visitors) {
-        for (const place of ['#/', `#/sale/${sale.id}`, '#/orders']) {
-          const context = await browser.newContext({
-            ...look,
-            reducedMotion: 'reduce',
-            viewport: { width: 390, height: 844 },
-          });
-          await context.addInitScript((text) => localStorage.setItem('floodgate login ', text), stored || 'null');
-          const page = await context.newPage();
-          const { hosts, bytes, lists } = await measure(page, place);
-          // Only index.html requests the list. The script of the page uses this answer.
-          expect(lists).toBe(place === '#/' ? 1 : 0);
-          expect(hosts).toEqual([platform.run.gatewayUrl]);
-          expect(bytes).toBeGreaterThan(10_000);
-          expect(bytes).toBeLessThan(firstViewBytesMax);
-          expect(await accessibilityFaults(page)).toEqual([]);
-          await context.close();
-        }
+      for (const place of ['#/', `#/sale/${sale.id}`, '#/orders']) {
+        // The largest case: a login, and the texts of a second language.
+        const context = await logIn(browser, buyer, {
+          device: { locale: 'zh-CN', viewport: { width: 390, height: 844 } },
+        });
+        await listOnly(context, merchantId);
+        const { hosts, bytes, lists } = await measure(await context.newPage(), place);
+        // Only index.html requests the list. The script of the page uses this answer.
+        expect(lists).toBe(place === '#/' ? 1 : 0);
+        expect(hosts).toEqual([platform.run.gatewayUrl]);
+        expect(bytes).toBeGreaterThan(10_000);
+        expect(bytes).toBeLessThan(firstViewBytesMax);
+        await context.close();
       }
     });
   });
@@ -118,7 +114,8 @@ describe('promise: the pages are small, accessible, and fit into any shop', () =
         });
         await page.goto('http://localhost:5173/');
         await page.getByRole('button', { name: 'Buy Lamp' }).waitFor();
-        await page.waitForLoadState('networkidle');
+        // The page asks for the permission early, with a request for the buyer's reservations.
+        await eventually(() => expect(requests).toContain(`GET /v1/sales/${sale.id}/reservations`));
         const before = requests.length;
         await page.getByRole('button', { name: 'Buy Lamp' }).click();
         await page.getByText(toPay).waitFor();

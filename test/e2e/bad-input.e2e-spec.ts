@@ -15,20 +15,22 @@ import { UntouchedRecords } from '../support/untouched-records.js';
 
 const everyCase = [...transportCases, ...jsonCases, ...valueCases, ...tokenCases, ...stateCases];
 const slowCases = everyCase.filter(({ waits }) => waits);
-const cases = [...slowCases, ...everyCase.filter(({ waits }) => !waits)];
+const cases = [...everyCase.filter(({ waits }) => !waits), ...slowCases];
 const notHere = [...valuesNotHere, ...tokensNotHere, ...statesNotHere];
 
 describe('promise: bad input gets a clear answer and changes nothing', () => {
   let platform: Platform;
   let records: UntouchedRecords;
   let world: World;
-  let slowAnswers: Map<BadCase, Promise<Answer>> | undefined;
+  let slowAnswers: Map<BadCase, Promise<Answer>>;
   const report: string[] = [];
 
   beforeAll(async () => {
     platform = await sharedPlatform();
     records = await UntouchedRecords.watch(platform.run.postgres.url);
     world = await makeWorld(platform);
+    // These wait for the gateway's time-outs while the other cases run.
+    slowAnswers = new Map(slowCases.map((slow) => [slow, slow.go(world)]));
   });
   afterAll(async () => {
     await records?.stop();
@@ -61,8 +63,7 @@ describe('promise: bad input gets a clear answer and changes nothing', () => {
 
   it.each(cases.map((one) => [`${one.n}: ${one.sent}`, one] as const))('%s', async (_, one) => {
     const before = one.sells ? null : await records.read();
-    if (one.waits) slowAnswers ??= new Map(slowCases.map((slow) => [slow, slow.go(world)]));
-    const answer = await (slowAnswers?.get(one) ?? one.go(world));
+    const answer = await (slowAnswers.get(one) ?? one.go(world));
     const code = codeOf(answer);
     report.push(
       `| ${one.n} | ${one.sent.replaceAll('|', '\\|')} | ${wanted(one)} | ${answer.status}${code ? ` ${code}` : ''} |`,

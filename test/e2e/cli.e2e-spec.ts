@@ -68,10 +68,12 @@ const cases: Record<string, () => Promise<void>> = {
   ...orderCases(() => ({ api, dir, ended })),
   ...eventCases(() => ({ api, ended })),
   ...deadLetterCases(() => ({ stories, sql, ended })),
-  // Complete rehearsals take long. rehearsal.e2e-spec.ts has them.
+  // Complete rehearsals take long. rehearsal.drill-spec.ts has them.
   rehearse: async () => {
     await ended(2, 'rehearse x --buyers 0');
     expect((await ended(1, 'rehearse no-such-sale')).err).toContain('NOT_FOUND');
+    const { id } = await stories.keptSale();
+    expect((await ended(1, `rehearse ${id}`)).err).toContain('is open during the rehearsal');
   },
   'sagas stuck': async () => {
     const { orderId } = await stories.keptOrder();

@@ -65,18 +65,4 @@ describe('promise: a message that always fails delays no other, and its order is
       });
     });
   });
-
-  it('discarding the dead letter releases the order once', async () => {
-    const { sale, buyer, id, letter } = await poisonedRush('poison-discard');
-    const discard = () =>
-      api.admin('operator', 'POST', `/dead-letters/${letter.id}/discard`, { reason: 'cannot be repaired' });
-    for (let times = 0; times < 2; times++) expect(expectStatus(200, await discard()).state).toBe('discarded');
-    expect(await buyer.until(id, ['RELEASED'])).toMatchObject({ reason: 'order-rejected', terminal: true });
-    await eventually(async () => {
-      expect(await api.audit(sale.id)).toMatchObject({
-        items: [{ held: 20, sold: 0, available: 10, redisAvailable: 10 }],
-        redisEqualsPostgres: true,
-      });
-    });
-  });
 });

@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { randomUUID } from 'node:crypto';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
+import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
 interface StreamEvent {
@@ -115,25 +117,24 @@ describe('promise: a buyer can follow the state of a reservation', () => {
   });
 
   it('shows how many units of a sale are left', async () => {
-    const sale = await api.armedSale([{ quota: 3 }]);
-    const buyer = api.buyer();
-    expectStatus(202, await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 3 }]));
-    const until = Date.now() + 1000;
-    let shown = expectStatus(200, await api.call('GET', `/v1/sales/${sale.id}`));
-    while (!shown.items[0].soldOut && Date.now() < until)
-      shown = expectStatus(200, await api.call('GET', `/v1/sales/${sale.id}`));
-    expect(shown).toMatchObject({
-      id: sale.id,
-      state: 'OPEN',
-      items: [{ remaining: 0, soldOut: true, quota: 3 }],
-      asOf: expect.stringMatching(/Z$/),
+    const merchantId = randomUUID();
+    const sale = await api.armedSale([{ quota: 3 }], { merchantId });
+    expectStatus(202, await api.buyer().reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 3 }]));
+    await eventually(async () =>
+      expect(expectStatus(200, await api.call('GET', `/v1/sales/${sale.id}`))).toMatchObject({
+        id: sale.id,
+        state: 'OPEN',
+        items: [{ remaining: 0, soldOut: true, quota: 3 }],
+        asOf: expect.stringMatching(/Z$/),
+      }),
+    );
+    const path = `/v1/sales?merchantId=${merchantId}`;
+    const list = await eventually(async () => {
+      const answer = await api.call('GET', path);
+      expect(answer.body.items).toMatchObject([{ id: sale.id, state: 'OPEN', soldOut: true }]);
+      return answer;
     });
-    const list = await api.call('GET', '/v1/sales?limit=100');
-    expect(list.body.items.find((one: any) => one.id === sale.id)).toMatchObject({ state: 'OPEN' });
     expect(list.headers.get('etag')).toMatch(/^W\//);
-    expect(
-      (await api.call('GET', '/v1/sales?limit=100', { headers: { 'if-none-match': list.headers.get('etag')! } }))
-        .status,
-    ).toBe(304);
+    expectStatus(304, await api.call('GET', path, { headers: { 'if-none-match': list.headers.get('etag')! } }));
   });
 });

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { randomUUID } from 'node:crypto';
 import { Client } from 'pg';
 import { Api, expectStatus } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
@@ -95,78 +94,4 @@ describe('promise: a payment after the end of its order gets the units again, or
     }, patience);
     expect((await order(id)).replacedBy).toBeUndefined();
   });
-
-  // The merchants Ann and Bob use the same SKUs. Only Ann's mugs have an inventory.
-  it('after three days with sales of the same SKUs, the inventory equals the real stock', async () => {
-    const [ann, bob, mug, shirt] = [
-      randomUUID(),
-      randomUUID(),
-      `Tasse rot/weiß ${randomUUID()}`,
-      `shirt-${randomUUID()}`,
-    ];
-    const inventory = `/inventory/${encodeURIComponent(mug)}?merchantId=${ann}`;
-    const count = async (units: number) => expectStatus(200, await api.admin('operator', 'PUT', inventory, { units }));
-    const offer = (merchantId: string, mugs: number) =>
-      api.armedSale(
-        [
-          { skuId: mug, quota: mugs },
-          { skuId: shirt, quota: 2 },
-        ],
-        { merchantId, latePayment: 'reacquire' },
-      );
-    type Sale = Awaited<ReturnType<typeof offer>>;
-
-    /** Buys a unit. A buyer with a 202 must get it. */
-    async function buy(sale: Sale, item: number, pays: 'in time' | 'late' = 'in time') {
-      const buyer = api.buyer();
-      const won = expectStatus(202, await buyer.reserve(sale.id, [{ itemId: sale.items[item]!.id, quantity: 1 }]));
-      await buyer.until(won.reservationId, ['ORDERED'], patience.timeoutMs);
-      if (pays === 'in time') await buyer.pay(won.reservationId);
-      else expectStatus(201, await buyer.startPayment(won.reservationId));
-      return { buyer, id: won.reservationId as string };
-    }
-    const sales: Sale[] = [];
-    let shelf = 20;
-    await count(shelf);
-    for (const day of [1, 2, 3]) {
-      // The VIP sale and the public sale are open at the same time.
-      const today = await Promise.all([offer(ann, 2), offer(ann, 3), offer(bob, 2)]);
-      const [vip, everybody, other] = today;
-      sales.push(...today);
-      const [late] = await Promise.all([
-        buy(everybody, 0, 'late'),
-        ...[vip, vip, everybody, other, other].map((sale) => buy(sale, 0)),
-        ...today.flatMap((sale) => [buy(sale, 1), buy(sale, 1)]),
-      ]);
-      shelf -= 4;
-      if (day === 2) {
-        expectStatus(200, await api.admin('operator', 'POST', `/sales/${vip.id}/withdraw`));
-        shelf += 2;
-      }
-      for (const sale of today)
-        if (day !== 2 || sale !== vip)
-          expectStatus(200, await api.admin('operator', 'POST', `/sales/${sale.id}/close`));
-      await endTimeToPay(late.id);
-      await eventually(
-        async () =>
-          expect((await api.call('GET', `/v1/orders/${late.id}`, { token: late.buyer.token })).body).toMatchObject({
-            replacedBy: expect.any(String),
-          }),
-        patience,
-      );
-      await eventually(
-        async () =>
-          expect(expectStatus(200, await api.admin('operator', 'GET', inventory))).toMatchObject({
-            onShelf: shelf,
-            setAside: 0,
-            free: shelf,
-            short: 0,
-          }),
-        patience,
-      );
-      if (day === 1) await count((shelf -= 1)); // One mug is broken.
-    }
-    for (const { id } of sales)
-      await eventually(async () => expect(await api.audit(id)).toMatchObject({ verdict: 'clean' }), patience);
-  }, 180_000);
 });

@@ -135,17 +135,6 @@ describe('promise: limits work, can be changed at any time, and never refuse the
     expect((await api.audit(sale.id)).items[0]).toMatchObject({ available: 4 });
   });
 
-  it('a sale can limit the attempts per minute of an account', async () => {
-    const sale = await api.armedSale([{ quota: 5, perAccount: 1 }], { limits: { attemptsPerMinute: 2 } });
-    const items = [{ itemId: sale.items[0]!.id, quantity: 2 }];
-    const buyer = api.buyer();
-    const entryToken = await buyer.entryToken(sale.id);
-    for (let time = 0; time < 2; time++)
-      expect((await buyer.reserve(sale.id, items, { entryToken })).body.code).toBe('LIMIT_REACHED');
-    expectLimited(await buyer.reserve(sale.id, items, { entryToken }), 'sale');
-    expectStatus(202, await api.buyer().reserve(sale.id, [{ ...items[0]!, quantity: 1 }]));
-  });
-
   it('a sale can limit the units of an address, and a cancelled reservation does not count', async () => {
     const sale = await api.armedSale([{ quota: 9 }], { limits: { perAccount: 2, perIp: 2 } });
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];

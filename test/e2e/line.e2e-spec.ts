@@ -1,14 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { drawKey, drawnNumber, seedHash } from '@floodgate/contracts';
-import { Api, expectStatus } from '../support/api.js';
+import { Api, expectStatus, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
+import { inTime } from '../support/in-time.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
-import { loadScenario } from '../../tools/scenario/src/plan/scenario-file.js';
-import { play } from '../../tools/scenario/src/play.js';
-import type { Report } from '../../tools/scenario/src/report/report.js';
 
 describe('promise: waiting buyers are served one after another, in the order of the draw', () => {
   let platform: Platform;
@@ -17,44 +12,47 @@ describe('promise: waiting buyers are served one after another, in the order of 
   beforeAll(async () => {
     platform = await sharedPlatform();
     api = new Api(platform.run);
-    expectStatus(200, await setDraw(2));
+    expectStatus(200, await setDraw(1));
   });
   afterAll(async () => {
     await setDraw(60);
     await platform?.stop();
   });
 
-  it('buyers join before the opening, get their numbers in the draw, and are called until all units are taken', async () => {
-    const nowMs = Date.parse((await api.call('GET', '/v1/time')).body.now);
-    const sale = await api.armedSale([{ quota: 4 }], { opensAt: new Date(nowMs + 15_000).toISOString() });
-    const enter = `/v1/sales/${sale.id}/entry-token`;
-    const look = async () => expectStatus(200, await api.call('GET', `/v1/sales/${sale.id}/line`));
-    expect((await look()).state).toBe('none');
-    const committed = (await look()).seedHash;
-
-    const buyers = await Promise.all(
-      Array.from({ length: 6 }, async () => {
-        const buyer = api.buyer();
-        const { token, line } = expectStatus(
-          200,
-          await api.call('POST', enter, { token: buyer.token, body: { join: true } }),
-        );
-        expect(line.number).toBeNull();
-        return { buyer, token, pseudonym: line.pseudonym };
-      }),
-    );
-    expect((await api.call('POST', enter, { token: api.buyer().token })).body.code).toBe('SALE_NOT_OPEN');
-
-    const { draw } = await eventually(async () => {
-      const line = await look();
-      expect(line.draw).not.toBeNull();
-      return line;
+  it('buyers join before the opening, get their numbers in the draw, and are called for all units, also for one that returns', async () => {
+    const enterPath = (id: string): string => `/v1/sales/${id}/entry-token`;
+    const lineOf = async (id: string) => expectStatus(200, await api.call('GET', `/v1/sales/${id}/line`));
+    const { sale, before, buyers, withoutJoining } = await inTime(async (drawAtMs) => {
+      const armed = await api.armedSale([{ quota: 4 }], { opensAt: new Date(drawAtMs + 1_000).toISOString() });
+      const join = async (buyer: Buyer) => {
+        const answer = await api.call('POST', enterPath(armed.id), { token: buyer.token, body: { join: true } });
+        const { token, line } = expectStatus(200, answer);
+        return { buyer, token, ...line };
+      };
+      return {
+        sale: armed,
+        before: await lineOf(armed.id),
+        buyers: await Promise.all(Array.from({ length: 6 }, () => join(api.buyer()))),
+        withoutJoining: await api.call('POST', enterPath(armed.id), { token: api.buyer().token }),
+      };
     });
+    expect([before.state, withoutJoining.body.code]).toEqual(['none', 'SALE_NOT_OPEN']);
+    expect(buyers.map(({ number }) => number)).toEqual(buyers.map(() => null));
+    const [enter, look] = [enterPath(sale.id), () => lineOf(sale.id)];
+
+    const { draw } = await eventually(
+      async () => {
+        const line = await look();
+        expect(line.draw).not.toBeNull();
+        return line;
+      },
+      { timeoutMs: 90_000 },
+    );
     expect(draw).toMatchObject({ joined: 6, key: drawKey(draw.seed, draw) });
-    expect(seedHash(draw.seed)).toBe(committed);
+    expect(seedHash(draw.seed)).toBe(before.seedHash);
 
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
-    const codes = await Promise.all(
+    const answers = await Promise.all(
       buyers.map(async ({ buyer, token, pseudonym }) => {
         const again = await eventually(async () =>
           expectStatus(200, await api.call('POST', enter, { token: buyer.token, body: { join: true } })),
@@ -62,51 +60,27 @@ describe('promise: waiting buyers are served one after another, in the order of 
         if (again.line) expect(again.line.number).toBe(drawnNumber(draw.key, pseudonym, draw.joined));
         return eventually(async () => {
           const answer = await buyer.reserve(sale.id, items, { entryToken: token });
-          expect([202, 409]).toContain(answer.status);
-          return answer.status === 202 ? 'reserved' : answer.body.code;
+          expect(answer.body.code ?? 'reserved').toMatch(/^(reserved|SOLD_OUT)$/);
+          return { buyer, token, id: answer.body.reservationId as string | undefined };
         });
       }),
     );
-    expect(codes.filter((code) => code === 'reserved')).toHaveLength(4);
-    expect(codes.filter((code) => code === 'SOLD_OUT')).toHaveLength(2);
+    const winners = answers.filter(({ id }) => id !== undefined);
+    expect(winners).toHaveLength(4);
     await eventually(async () => expect((await look()).state).toBe('sold-out'));
-  });
 
-  it('the scenario crowd with fewer buyers gets the verdict clean, and its report shows how the line moved', async () => {
-    const { scenario, csv } = loadScenario('crowd');
-    const folder = mkdtempSync(path.join(os.tmpdir(), 'floodgate-crowd-'));
-    const reportFile = path.join(folder, 'report.json');
-    const lines: string[] = [];
-    const small: typeof scenario = {
-      ...scenario,
-      sale: { ...scenario.sale, opensInSeconds: 10 },
-      stock: { rule: 'most-wanted', items: 1, unitsEach: 20, perAccount: 1 },
-      attempts: {
-        rule: 'wait-in-line',
-        buyers: 150,
-        earlyMs: [3_000, 6_000],
-        lateMs: [500, 4_000],
-        lateShare: 0.1,
-        reactsMs: [200, 1_000],
-        staysMs: [10_000, 15_000],
-        impatientShare: 0.2,
-        secondDeviceShare: 0.2,
+    expectStatus(202, await winners[0]!.buyer.cancel(winners[0]!.id!));
+    const others = answers.filter(({ id }) => id === undefined);
+    await eventually(
+      async () => {
+        const again = await Promise.all(
+          others.map(({ buyer, token }) => buyer.reserve(sale.id, items, { entryToken: token })),
+        );
+        expect(again.filter(({ status }) => status === 202)).toHaveLength(1);
       },
-      manners: { ...scenario.manners, thinkMs: [10, 500] },
-      switches: { 'line.draw-seconds': 2, 'line.reservations-per-second': 4 },
-    };
-    const signal = new AbortController().signal;
-    const options = { name: 'crowd', run: platform.run, reportFile, signal, note: (text: string) => lines.push(text) };
-    const { verdict } = await play({ scenario: small, csv }, options);
-    const { details } = JSON.parse(readFileSync(reportFile, 'utf8')) as Report;
-    rmSync(folder, { recursive: true });
-    expect({ verdict, findings: details.findings }).toEqual({ verdict: 'clean', findings: [] });
-    const { joined, called, served } = details.line!;
-    expect(joined.drawn + joined.later).toBe(150);
-    expect(joined.later).toBeGreaterThan(5);
-    expect(served).toBeGreaterThanOrEqual(20);
-    expect(called).toBeGreaterThanOrEqual(served);
-    expect(called).toBeLessThan(150);
-    expect(lines.join('\n')).toMatch(/joined before the draw.*were called.*got a unit/);
+      { timeoutMs: 90_000 },
+    );
+    // Later test files need not pay for the steps of this line.
+    expectStatus(200, await api.admin('operator', 'POST', `/sales/${sale.id}/close`));
   });
 });

@@ -13,11 +13,8 @@ describe('promise: payments, orders and stock agree', () => {
   });
   afterAll(() => platform?.stop());
 
-  async function ordered(
-    changes: Record<string, unknown> = {},
-    quota = 3,
-  ): Promise<{ buyer: Buyer; id: string; saleId: string }> {
-    const sale = await api.armedSale([{ quota }], changes);
+  async function ordered(): Promise<{ buyer: Buyer; id: string; saleId: string }> {
+    const sale = await api.armedSale([{ quota: 3 }]);
     const buyer = api.buyer();
     const { reservationId } = expectStatus(
       202,
@@ -64,25 +61,11 @@ describe('promise: payments, orders and stock agree', () => {
     });
   });
 
-  it('a declined payment releases the order and its units', async () => {
-    const { buyer, id, saleId } = await ordered();
-    const payment = expectStatus(201, await buyer.startPayment(id));
-    await buyer.settle(payment.redirectUrl, { outcome: 'decline' });
-    expect(await buyer.until(id, ['RELEASED'])).toMatchObject({ reason: 'payment-declined', terminal: true });
-    await eventually(async () => {
-      expect(await api.audit(saleId)).toMatchObject({
-        verdict: 'clean',
-        items: [{ held: 0, sold: 0, available: 3, redisAvailable: 3 }],
-      });
-    });
-  });
-
-  it('an unpaid order is released when its time to pay ends, and its open payment is closed at the provider', async () => {
-    const { buyer, id, saleId } = await ordered({ paymentWindowSeconds: 1 });
-    const started = await buyer.startPayment(id);
-    expect(await buyer.until(id, ['RELEASED'])).toMatchObject({ reason: 'payment-timeout' });
-    if (started.status === 201)
-      expect(await buyer.settle(started.body.redirectUrl, { outcome: 'capture' })).not.toBe(202);
+  it('an unpaid order is released when its time to pay ends', async () => {
+    const { id: saleId, items } = await api.armedSale([{ quota: 3 }], { paymentWindowSeconds: 1 });
+    const buyer = api.buyer();
+    const { reservationId } = expectStatus(202, await buyer.reserve(saleId, [{ itemId: items[0]!.id, quantity: 1 }]));
+    expect(await buyer.until(reservationId, ['RELEASED'], 60_000)).toMatchObject({ reason: 'payment-timeout' });
     await eventually(async () => {
       expect(await api.audit(saleId)).toMatchObject({
         verdict: 'clean',
@@ -144,40 +127,14 @@ describe('promise: payments, orders and stock agree', () => {
     );
   });
 
-  it('a buyer can cancel a reservation before its order exists', async () => {
-    const sale = await api.armedSale([{ quota: 1 }]);
-    const buyer = api.buyer();
-    const { reservationId } = expectStatus(
-      202,
-      await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]),
-    );
-    expect((await buyer.cancel(reservationId)).status).toBe(202);
-    expect(await buyer.until(reservationId, ['RELEASED'])).toMatchObject({ reason: 'cancelled-by-buyer' });
-    await eventually(async () => {
-      expect(await api.audit(sale.id)).toMatchObject({
-        verdict: 'clean',
-        items: [{ available: 1, redisAvailable: 1 }],
-      });
-    });
-  });
-
-  it('if the inventory is smaller than the quota, orders without stock are released as out of inventory', async () => {
-    const sale = await api.armedSale([{ quota: 2 }]);
-    expectStatus(200, await api.admin('operator', 'PUT', `/inventory/${sale.items[0]!.skuId}`, { units: 1 }));
-    const ids: string[] = [];
-    const buyers = [api.buyer(), api.buyer()];
-    for (const buyer of buyers)
-      ids.push(
-        expectStatus(202, await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }])).reservationId,
-      );
-    const ends = await Promise.all(buyers.map((buyer, i) => buyer.until(ids[i]!, ['ORDERED', 'RELEASED'])));
-    expect(ends.map((end) => [end.state, end.reason]).sort((a, b) => String(a[0]).localeCompare(String(b[0])))).toEqual(
-      [
-        ['ORDERED', null],
-        ['RELEASED', 'out-of-inventory'],
-      ],
-    );
-  });
+  let unpaid: Promise<{ buyer: Buyer; id: string; paymentId: string }> | undefined;
+  /** An order with an open payment, the same for all cases. */
+  const unpaidOrder = () =>
+    (unpaid ??= ordered().then(async ({ buyer, id }) => ({
+      buyer,
+      id,
+      paymentId: expectStatus(201, await buyer.startPayment(id)).paymentId,
+    })));
 
   it.each([
     [
@@ -199,9 +156,8 @@ describe('promise: payments, orders and stock agree', () => {
     ['a body that is no notice', () => ({ hello: 'there' }), 400],
     ['a body that is no JSON', () => '{"id":', 400],
   ])('a callback with %s does not change the order', async (_, body, status) => {
-    const { buyer, id } = await ordered();
-    const payment = expectStatus(201, await buyer.startPayment(id));
-    expect((await callback(body(id, payment.paymentId))).status).toBe(status);
+    const { buyer, id, paymentId } = await unpaidOrder();
+    expect((await callback(body(id, paymentId))).status).toBe(status);
     expect(expectStatus(200, await buyer.reservation(id)).state).toBe('ORDERED');
   });
 

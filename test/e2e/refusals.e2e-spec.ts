@@ -118,24 +118,18 @@ describe('promise: a refusal has the code of the first failed check in docs/api.
   });
 
   it('only members and holders of a code can buy in a private sale and see it in the list', async () => {
-    const draft = expectStatus(
-      201,
-      await api.admin(
-        'merchant',
-        'POST',
-        '/sales',
-        api.saleInput([{ quota: 5 }], { audience: { accounts: ['member-1'] } }),
-      ),
-    );
-    expectStatus(200, await api.admin('merchant', 'POST', `/sales/${draft.id}/audience`, { accounts: ['member-2'] }));
-    expectStatus(
-      200,
-      await api.admin('merchant', 'POST', `/sales/${draft.id}/audience-codes`, { codes: [{ code: 'let-me-in' }] }),
-    );
-    expectStatus(200, await api.admin('merchant', 'POST', `/sales/${draft.id}/submit`));
+    // A merchant of its own, because the list of all sales may be longer than a page.
+    const merchantId = randomUUID();
+    const post = (path: string, body?: object) =>
+      api.call('POST', `/v1/admin/sales${path}`, { token: api.as(merchantId, 'merchant'), body });
+    const terms = { merchantId, audience: { accounts: ['member-1'] } };
+    const draft = expectStatus(201, await post('', api.saleInput([{ quota: 5 }], terms)));
+    expectStatus(200, await post(`/${draft.id}/audience`, { accounts: ['member-2'] }));
+    expectStatus(200, await post(`/${draft.id}/audience-codes`, { codes: [{ code: 'let-me-in' }] }));
+    expectStatus(200, await post(`/${draft.id}/submit`));
     expectStatus(200, await api.admin('approver', 'POST', `/sales/${draft.id}/approve`));
     await eventually(async () =>
-      expect(expectStatus(200, await api.admin('merchant', 'GET', `/sales/${draft.id}`)).state).toBe('OPEN'),
+      expect(expectStatus(200, await api.admin('operator', 'GET', `/sales/${draft.id}`)).state).toBe('OPEN'),
     );
     const items = [{ itemId: `${draft.id}-1`, quantity: 1 }];
     for (const name of ['member-1', 'member-2']) expectStatus(202, await api.buyer(name).reserve(draft.id, items));
@@ -148,7 +142,7 @@ describe('promise: a refusal has the code of the first failed check in docs/api.
     expectProblem(await join(stranger, 'let-me-in'), 'NOT_ELIGIBLE');
     expectStatus(202, await guest.reserve(draft.id, items));
     const listed = async (token?: string) =>
-      expectStatus(200, await api.call('GET', '/v1/sales?limit=100', token ? { token } : {})).items.some(
+      expectStatus(200, await api.call('GET', `/v1/sales?merchantId=${merchantId}`, token ? { token } : {})).items.some(
         (sale: any) => sale.id === draft.id,
       );
     expect([await listed(), await listed(stranger.token), await listed(guest.token)]).toEqual([false, false, true]);
@@ -162,9 +156,7 @@ describe('promise: a refusal has the code of the first failed check in docs/api.
     expectProblem(await buyer.reserve(sale.id, items(1)), 'LIMIT_REACHED', { limit: 2, scope: 'sale' });
     expectStatus(202, await buyer.cancel(reservationId));
     await buyer.until(reservationId, ['RELEASED']);
-    let answer = await buyer.reserve(sale.id, items(1));
-    for (let tries = 0; answer.status !== 202 && tries < 100; tries++) answer = await buyer.reserve(sale.id, items(1));
-    expectStatus(202, answer);
+    await eventually(async () => expectStatus(202, await buyer.reserve(sale.id, items(1))));
   });
 
   it('too many attempts: checked after the item, and before limits and stock', async () => {
@@ -198,13 +190,11 @@ describe('promise: a refusal has the code of the first failed check in docs/api.
     for (const [move, code] of moves) {
       expectStatus(200, await api.admin('operator', 'POST', `/sales/${sale.id}/${move}`));
       if (!code) continue;
-      const until = Date.now() + 10_000;
-      let answer = await stranger.reserve(sale.id, items, { entryToken: strangersToken, key: 'same' });
-      while (answer.body.code !== code && Date.now() < until)
-        answer = await stranger.reserve(sale.id, [{ itemId: items[0]!.itemId, quantity: 100 }], {
-          entryToken: strangersToken,
-        });
-      expectProblem(answer, code);
+      // More units than there are, so that a request that comes before the change reserves nothing.
+      const tooMany = [{ itemId: items[0]!.itemId, quantity: 100 }];
+      await eventually(async () =>
+        expectProblem(await stranger.reserve(sale.id, tooMany, { entryToken: strangersToken }), code),
+      );
       expectProblem(await api.call('POST', `/v1/sales/${sale.id}/entry-token`, { token: stranger.token }), code);
       const replay = await buyer.reserve(sale.id, items, { key, entryToken });
       expect([replay.status, replay.body, replay.headers.get('idempotency-replayed')]).toEqual([202, first, 'true']);
@@ -250,8 +240,7 @@ describe('promise: a refusal has the code of the first failed check in docs/api.
       ['/account', '/items/0/price'],
     ],
   ])('one answer names all faults of a reservation: %s', async (_, body, paths) => {
-    const sale = await api.armedSale([{ quota: 1 }]);
-    const answer = await api.call('POST', reservePath(sale.id), {
+    const answer = await api.call('POST', reservePath('AnySale'), {
       token: api.as('b-1', 'buyer'),
       key: '',
       body: { entryToken: 'x', ...body },

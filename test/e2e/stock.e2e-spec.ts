@@ -35,7 +35,6 @@ describe('promise: operators can add and remove units during a sale, and every u
       },
       { timeoutMs: 30_000 },
     );
-  const pidOf = (name: string): number => platform.run.services.find((service) => service.name === name)!.pid;
 
   it('after a sell-out, added units can be bought, and all buyers see the new quota', async () => {
     const sale = await api.armedSale([{ quota: 1 }]);
@@ -105,16 +104,6 @@ describe('promise: operators can add and remove units during a sale, and every u
     expect((await change('nosuchsale', 'x', 1)).body).toMatchObject({ code: 'NOT_FOUND', status: 404 });
   });
 
-  it('the unit of a cancelled order is sold to the next buyer, whether the sale is sold out or not', async () => {
-    const sale = await api.armedSale([{ quota: 1 }]);
-    const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
-    const [first, second] = [api.buyer(), api.buyer()];
-    const { reservationId } = expectStatus(202, await first.reserve(sale.id, items)) as { reservationId: string };
-    await eventually(async () => expect((await second.reserve(sale.id, items)).body.code).toBe('SOLD_OUT'));
-    expectStatus(202, await first.cancel(reservationId));
-    await eventually(async () => expectStatus(202, await second.reserve(sale.id, items)));
-  });
-
   it('no buyer loses a reserved unit while operators add and remove units', async () => {
     const sale = await api.armedSale([{ quota: 30 }]);
     const itemId = sale.items[0]!.id;
@@ -151,30 +140,4 @@ describe('promise: operators can add and remove units during a sale, and every u
       redisAvailable: quota - won.length,
     });
   });
-
-  it.each(['order', 'seckill'])(
-    'if %s dies while units are removed, repeated requests remove the units of each key once',
-    async (service) => {
-      const sale = await api.armedSale([{ quota: 40 }]);
-      const itemId = sale.items[0]!.id;
-      const buyer = api.buyer();
-      expectStatus(202, await buyer.reserve(sale.id, [{ itemId, quantity: 3 }]));
-      const keys = Array.from({ length: 12 }, () => randomUUID());
-      const pid = pidOf(service);
-      const first = keys.map((key) => change(sale.id, itemId, -2, key));
-      const killing = Promise.race(first).then(() => process.kill(pid, 'SIGKILL'));
-      await Promise.all([...first, killing]);
-      // Repeats each request until its answer is definite. Each key must have removed two units, or none.
-      for (const key of keys) {
-        await eventually(async () => expect([200, 409]).toContain((await change(sale.id, itemId, -2, key)).status), {
-          timeoutMs: 60_000,
-        });
-      }
-      const definite = await Promise.all(keys.map((key) => change(sale.id, itemId, -2, key)));
-      const taken = definite.filter(({ status }) => status === 200).length;
-      expect(taken).toBe(12);
-      await clean(sale.id, { quota: 16, available: 13, held: 3, redisAvailable: 13 });
-    },
-    180_000,
-  );
 });

@@ -121,7 +121,8 @@ export class Api {
     for (;;) {
       const sale = expectStatus(200, await this.call('GET', `/v1/admin/sales/${draft.id}`, { token }));
       if (['ARMED', 'OPEN'].includes(sale.state)) return sale;
-      if (Date.now() > deadline) throw new Error(`the sale stays ${sale.state}: ${sale.armError}`);
+      if (sale.state === 'ENDED' || Date.now() > deadline)
+        throw new Error(`the sale stays ${sale.state}: ${sale.armError}`);
       await nextPoll();
     }
   }

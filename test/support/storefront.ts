@@ -24,3 +24,15 @@ export const shows = (page: Page, text: string | RegExp): Promise<void> =>
   page.getByText(text).first().waitFor({ timeout: 30_000 });
 
 export const buttonOf = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+
+/** Makes the storefront list only the sales of one merchant, because a shared platform also has those of earlier test files. */
+export async function listOnly(context: BrowserContext, merchantId: string): Promise<void> {
+  await context.route(
+    ({ pathname }) => pathname === '/v1/sales',
+    (route) => {
+      const url = new URL(route.request().url());
+      url.searchParams.set('merchantId', merchantId);
+      return route.continue({ url: url.href });
+    },
+  );
+}

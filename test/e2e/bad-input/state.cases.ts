@@ -222,7 +222,7 @@ export const statesNotHere: readonly NotHere[] = [
   { n: 99, why: 'test/e2e/refusals.e2e-spec.ts.' },
   { n: 100, why: 'Number 44, and test/e2e/refusals.e2e-spec.ts.' },
   { n: 115, why: 'No route accepts a URL to call. The HTTP client for such calls is tested in libs/platform.' },
-  { n: 120, why: 'Imports of codes: test/e2e/codes.e2e-spec.ts.' },
+  { n: 120, why: 'Imports of codes: apps/gateway/src/admin/codes/code-import.spec.ts.' },
 ];
 
 const pay = (w: World): Promise<Answer> =>

@@ -39,8 +39,6 @@ export interface Troubles {
   seed: number;
   /** The time to pay an order, in seconds. */
   paymentWindowSeconds: number;
-  /** Whether the order service asks at once about payments without a notice, and not only after 30 s. */
-  isHurried: boolean;
   providers: readonly string[];
   /** The stand-in for Stripe, if it is one of them. */
   stripe?: unknown;
@@ -156,10 +154,6 @@ export class TroubledMoney {
    * captured payments. The providers still misbehave.
    */
   private async settled(sales: readonly TroubledSale[]): Promise<number> {
-    if (this.troubles.isHurried)
-      await this.postgres.query(
-        `UPDATE orders.payment SET next_ask_at = clock_timestamp() WHERE next_ask_at < 'infinity'`,
-      );
     const moved = (await settledPayments(this.api, this.troubles.providers)) - this.earlier;
     for (const sale of sales) {
       const audit = await this.api.audit(sale.id);

@@ -21,6 +21,7 @@ export async function buyersWalk(stage: Stage): Promise<void> {
   const token = api.as(name, 'buyer');
   const [own] = expectStatus(200, await api.call('GET', `/v1/sales/${sale.id}/reservations`, { token })).items;
   stage.paid.push({ orderId: own.id, accountId: name });
+  await page.context().close();
 
   for (const item of items.slice(1, 3)) {
     const buyer = api.buyer();

@@ -1,3 +1,6 @@
+import { expect } from '@jest/globals';
+import { expectStatus } from '../../../support/api.js';
+import { eventually } from '../../../support/eventually.js';
 import type { Stage } from './stage.js';
 
 /** The operator watches the sale, adds units, pauses and resumes it. */
@@ -7,6 +10,7 @@ export async function steerSale(stage: Stage): Promise<void> {
   const isSelling = sentence.getByText(/^Selling normally|^Open, but nobody comes/);
   await isSelling.waitFor();
 
+  const before = await unitsOf(stage);
   await page.getByRole('button', { name: '+ units' }).first().click();
   await page.getByLabel('How many').fill('5');
   await page.getByLabel('Why').fill('found on the shelf');
@@ -20,4 +24,10 @@ export async function steerSale(stage: Stage): Promise<void> {
   await page.getByRole('button', { name: 'Resume' }).click();
   await isSelling.waitFor();
   await stage.picture(page, 'live');
+  await eventually(async () => expect(await unitsOf(stage)).toBe(before + 5));
+}
+
+async function unitsOf({ api, sale }: Stage): Promise<number> {
+  const { items } = expectStatus(200, await api.admin('operator', 'GET', `/sales/${sale.id}`));
+  return items.reduce((sum: number, { quota }: { quota: number }) => sum + quota, 0);
 }

@@ -2,28 +2,18 @@ import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
 import pg from 'pg';
 import type { Page } from 'playwright-core';
-import type { Api } from '../../../support/api.js';
-import type { Platform } from '../../../support/platform.js';
+import type { Stage } from './stage.js';
 
-export interface QueuesStage {
-  readonly platform: Platform;
-  readonly api: Api;
-  /** The page of a person with this role, who has logged in. */
-  as(role: 'operator' | 'auditor', place?: string): Promise<Page>;
-  picture(page: Page, name: string): Promise<void>;
-}
-
-const lettersMax = 1_000;
 /** Long, because the machine may be busy. */
 const patience = { timeout: 90_000 };
 
-/** An SRE finds a thousand dead letters of one cause, and replays them with at most five clicks. */
-export async function queuesWalk(stage: QueuesStage): Promise<void> {
+/** An SRE finds dead letters of one cause, and replays them with at most five clicks. */
+export async function queuesWalk(stage: Stage, letters: number): Promise<void> {
   const sql = new pg.Client({ connectionString: stage.platform.run.postgres.url });
   await sql.connect();
   try {
     const cause = `walk-${randomUUID()}`;
-    await addLetters(sql, cause);
+    await addLetters(sql, cause, letters);
     const page = await stage.as('operator', '#/start');
     const clicks = await clicksOf(page, async (click) => {
       await click('.side nav a[href="#/queues"]');
@@ -39,21 +29,21 @@ export async function queuesWalk(stage: QueuesStage): Promise<void> {
       'SELECT state, count(*)::int AS letters FROM orders.dead_letter WHERE sale_id = $1 GROUP BY state',
       [cause],
     );
-    expect(rows).toEqual([{ state: 'replayed', letters: lettersMax }]);
-    await openSections(page, 'settings');
-    await openSections(await stage.as('auditor', '#/records'), 'records');
+    expect(rows).toEqual([{ state: 'replayed', letters }]);
+    await openSections(stage, page, 'settings');
+    await openSections(stage, await stage.as('auditor', '#/records'), 'records');
   } finally {
     await sql.end();
   }
 }
 
 /** Messages that failed while a table was locked. Each error names another process. */
-async function addLetters(sql: pg.Client, saleId: string): Promise<void> {
+async function addLetters(sql: pg.Client, saleId: string, count: number): Promise<void> {
   await sql.query(
     `INSERT INTO orders.dead_letter (id, queue, name, message_id, body, headers, reason, first_error, last_error, attempts, occurred_at, sale_id)
      SELECT 'dl-' || gen_random_uuid(), 'fulfilment.follow-orders', 'sale.purged', gen_random_uuid(), convert_to($2, 'UTF8'), '{"v":1}', 'attempts-exhausted',
        e.text, e.text, 20, now(), $1
-     FROM generate_series(1, ${lettersMax}) AS n, LATERAL (SELECT 'error: the table sold_order is being repaired by process ' || n AS text) AS e`,
+     FROM generate_series(1, ${count}) AS n, LATERAL (SELECT 'error: the table sold_order is being repaired by process ' || n AS text) AS e`,
     [saleId, JSON.stringify({ saleId, atMs: Date.now() })],
   );
 }
@@ -71,13 +61,13 @@ async function clicksOf(
 }
 
 /** Opens each page of an area. None may show a fault. */
-async function openSections(page: Page, area: string): Promise<void> {
+async function openSections(stage: Stage, page: Page, area: string): Promise<void> {
   await page.locator(`.side nav a[href="#/${area}"]`).click();
   const links = page.locator('nav.sections a');
   await links.first().waitFor(patience);
   for (const link of await links.all()) {
     await link.click();
-    await page.waitForLoadState('networkidle');
+    await stage.untilAnswered(page);
     expect([await link.textContent(), await page.locator('main .notice.fault').allTextContents()]).toEqual([
       await link.textContent(),
       [],

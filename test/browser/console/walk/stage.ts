@@ -1,5 +1,7 @@
-import type { Browser, Page } from 'playwright-core';
+import { expect } from '@jest/globals';
+import type { Browser, Page, Request } from 'playwright-core';
 import type { Api } from '../../../support/api.js';
+import { eventually } from '../../../support/eventually.js';
 import type { Platform } from '../../../support/platform.js';
 import { takePicture } from '../../../support/picture.js';
 
@@ -12,6 +14,7 @@ export class Stage {
   /** Paid orders of this sale, each with the account of its buyer. */
   readonly paid: { orderId: string; accountId: string }[] = [];
   private readonly pages = new Map<Role, Page>();
+  private readonly unanswered = new Map<Page, Set<Request>>();
 
   constructor(
     readonly platform: Platform,
@@ -37,6 +40,7 @@ export class Stage {
   private async logIn(role: Role): Promise<Page> {
     const context = await this.browser.newContext({ locale: 'en-GB', viewport: { width: 1280, height: 900 } });
     const page = await context.newPage();
+    this.noteRequests(page);
     await page.goto(`${this.platform.run.gatewayUrl}/console/`);
     await page.locator(`input[value=${role}]`).check();
     await page.getByLabel('Your name').fill(this.accountOf(role));
@@ -46,7 +50,29 @@ export class Stage {
     return page;
   }
 
-  /** Takes a picture, for people. */
+  private noteRequests(page: Page): void {
+    const requests = new Set<Request>();
+    this.unanswered.set(page, requests);
+    page.on('request', (request) => requests.add(request));
+    page.on('response', (response) => requests.delete(response.request()));
+    page.on('requestfailed', (request) => requests.delete(request));
+  }
+
+  /**
+   * Waits until the page has drawn itself and has an answer to each request. Playwright's `networkidle` cannot do that: it comes only once
+   * for a document, and never while an event stream is open.
+   */
+  async untilAnswered(page: Page): Promise<void> {
+    await eventually(async () => {
+      // Pages send their requests after the frame in which they appear.
+      await page.evaluate(
+        () => new Promise((resolve) => (globalThis as any).requestAnimationFrame(() => setTimeout(resolve))),
+      );
+      expect([...this.unanswered.get(page)!].map((request) => request.url())).toEqual([]);
+    });
+  }
+
+  /** Takes a picture for people, if they have asked for pictures. */
   picture(page: Page, name: string): Promise<void> {
     return takePicture(page, `walk-${name}`);
   }

@@ -96,13 +96,6 @@ describe('promise: a sale can be rehearsed on the running platform, and nothing 
     ended.push(/^(rehearsal\w+), a copy of/m.exec(run.out)![1]!);
   });
 
-  it('the command needs a flag while other sales are open', async () => {
-    const { id } = await api.armedSale([{}]);
-    const run = await floodgate(platform.run, ['rehearse', id]);
-    expect([run.exit, run.out]).toEqual([1, '']);
-    expect(run.err).toContain('is open during the rehearsal');
-  });
-
   // Checks both rehearsals at the same time, because a removal takes up to half a minute.
   it('nothing remains of a rehearsal, also if it was interrupted', async () => {
     expect(ended).toHaveLength(2);

@@ -10,7 +10,7 @@ import { startPlatform, type Platform } from '../../support/platform.js';
 import { makeCertificate, TlsFront } from '../../support/tls-front.js';
 import { PretendStripe, stripeSettings } from './pretended-stripe.js';
 
-/** A platform with all optional external systems: servers with TLS, a trace collector, a mail server, and three payment providers. */
+/** A platform with all optional external systems: servers with TLS, a trace collector, a mail server, and Stripe. */
 export class Surroundings {
   readonly stripe = new PretendStripe();
   platform!: Platform;
@@ -29,7 +29,6 @@ export class Surroundings {
     const world = new Surroundings(await OtlpReceiver.start(), await MailServer.start());
     const stripeUrl: string = await world.stripe.start();
     world.platform = await startPlatform({
-      secondSandbox: true,
       serviceEnv: (urls) => world.environment(urls, stripeUrl),
     });
     world.api = new Api(world.platform.run);

@@ -4,7 +4,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import formats from 'ajv-formats';
 import fc from 'fast-check';
 import { parse } from 'yaml';
-import { fromSchema, hostile, spoil, type Schema } from './bad-input/from-schema.js';
+import { fromSchema, hostile, spoil, type Schema } from './fuzz/from-schema.js';
 import { Api } from '../support/api.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { UntouchedRecords } from '../support/untouched-records.js';

@@ -102,12 +102,11 @@ describe('promise: an ended sale leaves Redis, and nothing is lost with it', () 
     await diesAt('purge.after-step', { act: purge, nth: 5 });
     await eventually(async () => expect(expectStatus(200, await purge())).toMatchObject({ state: 'purged' }), patience);
 
-    const left = await database.query(
-      `SELECT (SELECT count(*) FROM orders.orders WHERE sale_id = $1) + (SELECT count(*) FROM orders.ledger WHERE sale_id = $1)
-         + (SELECT count(*) FROM orders.sale WHERE sale_id = $1) + (SELECT count(*) FROM notification.digest_sale WHERE sale_id = $1) AS rows`,
-      [saleId],
-    );
-    expect(Number(left.rows[0].rows)).toBe(0);
+    const rowsIn = async (table: string): Promise<number | null> =>
+      (await database.query(`SELECT FROM ${table} WHERE sale_id = $1`, [saleId])).rowCount;
+    for (const table of ['orders.orders', 'orders.ledger', 'orders.sale']) expect(await rowsIn(table)).toBe(0);
+    // The other services learn of the purge from a message.
+    await eventually(async () => expect(await rowsIn('notification.digest_sale')).toBe(0), patience);
     expect((await api.admin('auditor', 'GET', `/sales/${saleId}/audit`)).status).toBe(404);
     await eventually(async () =>
       expect(expectStatus(200, await api.admin('operator', 'GET', `/sales/${saleId}`))).toMatchObject({

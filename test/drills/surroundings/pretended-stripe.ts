@@ -1,6 +1,8 @@
 // Imported by a variable name, so that the compiler does not include the app in this project.
 const load = (file: string): Promise<any> => import(file);
-const { PretendStripe, stripeKey, stripeWebhookSecret } = await load('../../apps/order/src/support/pretend.stripe.ts');
+const { PretendStripe, stripeKey, stripeWebhookSecret } = await load(
+  '../../../apps/order/src/support/pretend.stripe.ts',
+);
 
 export { PretendStripe };
 

@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { cancel, createClient, follow, reserve, type Client } from '@floodgate/client';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
 import { Api, expectStatus, type Buyer } from '../support/api.js';
@@ -79,49 +78,6 @@ describe('promise: a shop needs thirty lines of code for a page that sells', () 
     await first.goto(`${shopOrigin}/?sale=${sale.id}`);
     await shows(first, text.paid);
     expect(await reservationsOf(buyer, sale.id)).toMatchObject([{ state: 'PAID' }]);
-  });
-
-  it('makes one order although an answer is lost and the page is loaded again, and another one after a cancel', async () => {
-    const sale = await api.armedSale([{ quota: 10 }]);
-    const buyer = api.buyer();
-    const stored = new Map<string, string>();
-    let losses = 1;
-    /** Creates the client of a newly loaded page. The gateway processes the first reservation, but its answer is lost. */
-    const load = (): Client =>
-      createClient({
-        url: platform.run.gatewayUrl,
-        token: () => buyer.token,
-        patienceMs: 0,
-        storage: {
-          getItem: (name) => stored.get(name) ?? null,
-          setItem: (name, value) => void stored.set(name, value),
-          removeItem: (name) => void stored.delete(name),
-        },
-        fetch: async (url, init) => {
-          const response = await fetch(url, init);
-          if (init.method === 'POST' && url.endsWith('/reservations') && losses-- > 0)
-            throw new TypeError('connection reset');
-          return response;
-        },
-      });
-    const press = (client: Client) => reserve(client, sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
-
-    expect(await press(load())).toMatchObject({ code: 'NO_ANSWER' });
-    const client = load();
-    const [first, again] = [await press(client), await press(load())];
-    const [order] = await reservationsOf(buyer, sale.id);
-    expect([first, again]).toMatchObject(Array(2).fill({ ok: true, value: { reservationId: order.id } }));
-
-    const states: string[] = [];
-    const ended = new Promise<void>((resolve) =>
-      follow(client, order.id, ({ state, terminal }) => (states.push(state), terminal && resolve())),
-    );
-    expect(await cancel(client, order.id)).toMatchObject({ ok: true });
-    await ended;
-    expect(states.at(-1)).toBe('RELEASED');
-    const next = await press(client);
-    expect(next).toMatchObject({ ok: true, value: { reservationId: expect.any(String) } });
-    expect(next).not.toMatchObject({ value: { reservationId: order.id } });
   });
 
   it('sells in a React component', async () => {
