@@ -217,4 +217,15 @@ export const saleMutants: readonly Mutant[] = [
     replace: 'collectBy',
     test: { path: 'apps/promotion/src/sale/judge/judge-sale.spec.ts', name: 'moves with the opening of a copy' },
   },
+  {
+    name: 'broker-fault-forgotten',
+    guard: 'the arming uses a check of the broker again only if it found no fault',
+    file: 'apps/promotion/src/sale/preflight/preflight.facts.ts',
+    find: 'faults?.length === 0 ? this.now() : -Infinity',
+    replace: 'this.now()',
+    test: {
+      path: 'apps/promotion/src/sale/preflight/preflight.facts.spec.ts',
+      name: 'is always made for a person, and for each arming after a fault',
+    },
+  },
 ];

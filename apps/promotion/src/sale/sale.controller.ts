@@ -82,7 +82,7 @@ export class SaleController {
   @Answers('preflight-sale')
   async preflight({ actor, saleId, nowMs }: Ask<'preflight-sale'>): Promise<Answer<'preflight-sale'>> {
     const found = await this.findFor(actor, saleId);
-    return found.ok ? accept(preflight(found.value, await this.facts.gather(found.value), nowMs)) : found;
+    return found.ok ? accept(preflight(found.value, await this.facts.gather(found.value, 'person'), nowMs)) : found;
   }
 
   /** Lists all public sales for the gateways, with their secrets. A secret must not leave the platform. */

@@ -25,7 +25,7 @@ export class ArmConsumer {
   private async noteArmed(saleId: string): Promise<void> {
     const found = await this.sales.find(saleId);
     if (found?.state !== 'APPROVED') return;
-    const facts = await this.facts.gather(found);
+    const facts = await this.facts.gather(found, 'loaded');
     const fault = armFault(found, facts, facts.clocks.postgres?.atMs ?? found.opensAtMs, 'loaded');
     // The job `arm-sales` requests the arming again, and the next result is checked in the same way.
     if (fault) return this.sales.noteArmError(saleId, fault);

@@ -67,7 +67,7 @@ export class ArmJob {
   }
 
   private async faultOf(sale: Sale, nowMs: number): Promise<string | null> {
-    return armFault(sale, await this.facts.gather(sale), nowMs, 'before')?.slice(0, 500) ?? null;
+    return armFault(sale, await this.facts.gather(sale, 'before'), nowMs, 'before')?.slice(0, 500) ?? null;
   }
 }
 

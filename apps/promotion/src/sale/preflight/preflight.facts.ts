@@ -29,11 +29,28 @@ export interface Facts extends SaleFacts {
 }
 
 /**
- * Collects the data for the checklist from all services at the same time. Nothing is cached, because the checklist must see the current
- * state.
+ * Who needs the facts: a person who asks for the checklist, or the arming in one of its steps. The step `loaded` has no check of the
+ * broker.
+ */
+export type FactsUse = 'person' | 'before' | 'loaded';
+
+/**
+ * For the arming, a check of the broker that found no fault is valid this long. It declares every queue, with hundreds of round trips, and
+ * thousands of sales may be armed in the same minute.
+ */
+const soundBrokerMs = 5 * 60_000;
+
+/**
+ * Collects the data for the checklist from all services at the same time. Only the check of the broker is ever used again, because the
+ * checklist must see the current state.
  */
 @Injectable()
 export class PreflightFacts {
+  /** Monotonic milliseconds. */
+  now: () => number = () => performance.now();
+  private brokerSoundAtMs = -Infinity;
+  private brokerCheck: Promise<readonly string[] | null> | null = null;
+
   constructor(
     private readonly client: RequestClient,
     private readonly inspector: QueueInspector,
@@ -41,13 +58,12 @@ export class PreflightFacts {
     private readonly members: AudienceMembers,
   ) {}
 
-  async gather(sale: Sale): Promise<Facts> {
+  async gather(sale: Sale, use: FactsUse): Promise<Facts> {
     const [ofSale, redis, postgres, brokerFaults, lanes] = await Promise.all([
       this.ofSale(sale),
       this.timed(() => unlessSilent(this.client.ask('check-redis', {}))),
       this.timed(() => this.database.query<{ atMs: number }>(clockSql)),
-      // If the broker does not answer, the check `broker` reports that.
-      this.inspector.topologyFaults().catch(() => null),
+      this.brokerFaults(use),
       this.lanesOf(sale),
     ]);
     const known = redis.value?.ok ? redis.value.value : null;
@@ -75,6 +91,22 @@ export class PreflightFacts {
       sale.audience ? this.members.isEmpty(sale.id) : false,
     ]);
     return { stock, audienceEmpty };
+  }
+
+  /** Null if the broker does not answer, or was not asked. */
+  async brokerFaults(use: FactsUse): Promise<readonly string[] | null> {
+    if (use === 'loaded') return null;
+    if (use === 'before' && this.now() - this.brokerSoundAtMs < soundBrokerMs) return [];
+    // Callers share a check that is under way.
+    this.brokerCheck ??= this.inspector
+      .topologyFaults()
+      .catch(() => null)
+      .then((faults) => {
+        this.brokerCheck = null;
+        this.brokerSoundAtMs = faults?.length === 0 ? this.now() : -Infinity;
+        return faults;
+      });
+    return this.brokerCheck;
   }
 
   private async lanesOf({ id: saleId, lanes: laneCount }: Sale): Promise<LaneRecord[] | null> {
