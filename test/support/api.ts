@@ -117,13 +117,13 @@ export class Api {
     const draft = expectStatus(201, await this.call('POST', '/v1/admin/sales', { token, body }));
     expectStatus(200, await this.call('POST', `/v1/admin/sales/${draft.id}/submit`, { token }));
     expectStatus(200, await this.admin('approver', 'POST', `/sales/${draft.id}/approve`));
-    const deadline = Date.now() + 60_000;
+    const startedAtMs = Date.now();
     for (;;) {
       const sale = expectStatus(200, await this.call('GET', `/v1/admin/sales/${draft.id}`, { token }));
       if (['ARMED', 'OPEN'].includes(sale.state)) return sale;
-      if (sale.state === 'ENDED' || Date.now() > deadline)
+      if (sale.state === 'ENDED' || Date.now() - startedAtMs > 60_000)
         throw new Error(`the sale stays ${sale.state}: ${sale.armError}`);
-      await nextPoll();
+      await nextPoll(startedAtMs);
     }
   }
 
@@ -175,13 +175,13 @@ export class Buyer {
 
   /** Polls until the reservation is in one of these states. */
   async until(id: string, states: string[], timeoutMs = 20_000): Promise<any> {
-    const deadline = Date.now() + timeoutMs;
+    const startedAtMs = Date.now();
     for (;;) {
       const answer = await this.reservation(id);
       if (answer.status === 200 && states.includes(answer.body.state)) return answer.body;
-      if (Date.now() > deadline)
+      if (Date.now() - startedAtMs > timeoutMs)
         throw new Error(`reservation ${id} is ${answer.body.state ?? answer.status}, not ${states.join(' or ')}`);
-      await nextPoll();
+      await nextPoll(startedAtMs);
     }
   }
 
@@ -223,5 +223,9 @@ export function expectStatus<T>(status: number, answer: ApiAnswer<T>): T {
   return answer.body;
 }
 
-/** Waits a moment between two polls. The caller must have its own time limit. */
-export const nextPoll = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 40));
+/**
+ * Waits a moment between two polls. The caller must have its own time limit.
+ * @param startedAtMs makes the pauses grow, so that a long wait does not take the CPU from the work that is awaited
+ */
+export const nextPoll = (startedAtMs = Date.now()): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, Math.min(40 + (Date.now() - startedAtMs) / 10, 500)));
