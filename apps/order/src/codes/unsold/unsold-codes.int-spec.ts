@@ -160,6 +160,6 @@ describe('a sale that needs a code for every unit', () => {
     expect(await at.service.client.ask('reissue-codes', reissue)).toMatchObject({ code: 'INSUFFICIENT_STOCK' });
     await at.database.transaction((tx) => at.arbiter.ending.begin(tx, sale.saleId, [order.rid], 'refunded-by-staff'));
     await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [order.rid], 'cancelled-by-buyer'));
-    expect(await at.units(sale)).toMatchObject({ free: 0, burned: 1 });
+    expect((await at.entries(order)).at(-1)).toMatch(/^BURN/);
   });
 });
