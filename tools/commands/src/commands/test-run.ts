@@ -1,3 +1,5 @@
+import { cpus } from 'node:os';
+
 import { readCpu } from '@floodgate/bench/process-cpu.js';
 import type { CommandContext } from './command.js';
 import { timeLines, type FileTime } from './file-times.js';
@@ -14,6 +16,7 @@ export interface JestStage extends Pick<JestOptions, 'root' | 'urls' | 'workersM
 /** Runs the stages of one test command, counts the results, and stores the time of each file. */
 export class TestRun {
   private tally = emptyTally;
+  private readonly machineAtStart = machineCpuSeconds();
   private readonly times: FileTime[] = [];
   private readonly retried: string[] = [];
 
@@ -45,7 +48,8 @@ export class TestRun {
   finish(): number {
     const { note, stop } = this.context;
     if (this.times.length > 0) for (const line of timeLines(this.times)) note(line);
-    if (process.platform === 'linux') note(`CPU time with servers and tools: ${ownCpuSeconds()} s`);
+    const own = process.platform === 'linux' ? `${ownCpuSeconds()} s with servers and tools, ` : '';
+    note(`CPU time: ${own}${Math.round(machineCpuSeconds() - this.machineAtStart)} s on the whole machine`);
     for (const line of this.retried) note(`ran again: ${line}`);
     if (this.retried.length === 0) note('no file ran again');
     if (stop.aborted) this.failed('interrupted');
@@ -60,3 +64,7 @@ export class TestRun {
 
 /** Of this process, and of all that it has started. */
 const ownCpuSeconds = (): number => Math.round(readCpu({ own: process.pid })['own']! / 1e6);
+
+/** Also has the processes that outlive their parents, as Chromium's do, and all other programs. */
+const machineCpuSeconds = (): number =>
+  cpus().reduce((sum, { times: { user, nice, sys, irq } }) => sum + user + nice + sys + irq, 0) / 1_000;
