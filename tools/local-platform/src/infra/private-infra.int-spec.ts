@@ -2,20 +2,20 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import amqp from 'amqplib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Redis } from 'ioredis';
 import { Client } from 'pg';
 
-import { eventually } from '../support/eventually.js';
 import { loadToolsConfig } from '../config.js';
 import { isRunning, identify } from '../process/process-identity.js';
+import { takeAfterChoice, type TakenPorts } from '../support/taken-ports.js';
 import { PrivateInfra } from './private-infra.js';
 import { loadSecrets } from './secrets.js';
 
 let stateDir: string;
 let infra: PrivateInfra;
-const againWithin = { timeoutMs: 60_000 };
+let taken: TakenPorts;
+const notes: string[] = [];
 
 beforeAll(async () => {
   stateDir = mkdtempSync(path.join(tmpdir(), 'floodgate-infra-'));
@@ -24,13 +24,15 @@ beforeAll(async () => {
     logDir: path.join(stateDir, 'logs'),
     config: loadToolsConfig(),
     passwords: loadSecrets(stateDir),
-    note: () => undefined,
+    note: (line) => void notes.push(line),
     onEvent: () => undefined,
   });
+  taken = takeAfterChoice(['epmd', 'postgres']);
   await infra.start();
 }, 120_000);
 
 afterAll(async () => {
+  taken.release();
   const processes = infra.pids.map((pid) => identify(pid)!);
   expect(processes.length).toBeGreaterThanOrEqual(4); // The three servers, and RabbitMQ's port mapper.
   await infra.stop();
@@ -57,16 +59,6 @@ async function postgres(statement: string): Promise<Record<string, unknown>[]> {
     return (await client.query<Record<string, unknown>>(statement)).rows;
   } finally {
     await client.end();
-  }
-}
-
-async function rabbitmq<T>(work: (channel: amqp.ConfirmChannel) => Promise<T>): Promise<T> {
-  const model = await amqp.connect(infra.urls.rabbitmq);
-  model.on('error', () => undefined);
-  try {
-    return await work(await model.createConfirmChannel());
-  } finally {
-    await model.close();
   }
 }
 
@@ -105,47 +97,12 @@ describe('the private servers', () => {
     ).toEqual([{ fsync: 'on', commit: 'on', pages: 'on' }]);
   });
 
-  it('restart after a SIGKILL with the same address and data', async () => {
-    await redis((client) => client.set('kept', 'yes'));
-    await postgres('create table kept as select 1 as it');
-    await rabbitmq(async (channel) => {
-      await channel.assertQueue('kept', { durable: true, arguments: { 'x-queue-type': 'quorum' } });
-      channel.sendToQueue('kept', Buffer.from('yes'), { persistent: true });
-      await channel.waitForConfirms();
-    });
-    // RabbitMQ 3.10 stores the names of quorum queues half a second late. If it is killed before, the queue has no leader
-    // afterwards.
-    const names = path.join(
-      stateDir,
-      'rabbitmq',
-      'mnesia',
-      'floodgate@localhost',
-      'quorum',
-      'floodgate@localhost',
-      'names.dets',
-    );
-    await eventually(() => expect(readFileSync(names, 'latin1')).toContain('_kept'));
-    const before = (['redis', 'rabbitmq', 'postgres'] as const).map((name) => infra.pid(name)!);
-    for (const pid of before) process.kill(pid, 'SIGKILL');
-
-    await eventually(async () => expect(await redis((client) => client.get('kept'))).toBe('yes'), againWithin);
-    await eventually(async () => expect(await postgres('select it from kept')).toEqual([{ it: 1 }]), againWithin);
-    await eventually(
-      async () =>
-        expect(await rabbitmq(async (channel) => (await channel.get('kept', { noAck: true })) || null)).toMatchObject({
-          content: Buffer.from('yes'),
-        }),
-      againWithin,
-    );
-    for (const pid of before) expect(infra.pids).not.toContain(pid);
-  }, 200_000);
-
-  it('start no other Erlang VM every minute', async () => {
-    const monitor = 'erlang:whereis(rabbit_epmd_monitor).';
-    await eventually(
-      async () => expect((await infra.controlBroker(['eval', monitor])).trim()).toBe('undefined'),
-      againWithin,
-    );
+  it('use other ports if theirs are taken between the choice and the start', () => {
+    expect(Object.keys(taken.ports).sort()).toEqual(['epmd', 'postgres']);
+    for (const [server, port] of Object.entries(taken.ports))
+      expect(notes).toContainEqual(
+        expect.stringContaining(`port ${port} is in use by another program: ${server} uses`),
+      );
   });
 
   it('do not show their passwords in the process table', () => {

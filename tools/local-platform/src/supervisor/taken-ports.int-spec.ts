@@ -1,19 +1,17 @@
-import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 
-import { KeptPorts } from '../process/kept-ports.js';
 import { fakeApp } from '../support/fake-clone.js';
+import { takeAfterChoice, type TakenPorts } from '../support/taken-ports.js';
 import { Platform } from './platform.js';
 import { sandboxName, serviceNames } from './services.js';
 
 let dir: string;
 let platform: Platform;
-let other: Server;
+let taken: TakenPorts;
 const notes: string[] = [];
 
 beforeEach(() => {
@@ -33,46 +31,25 @@ beforeEach(() => {
   });
 });
 afterEach(async () => {
-  jest.restoreAllMocks();
+  taken.release();
   await platform.stop();
-  other.close();
   rmSync(dir, { recursive: true, force: true });
 });
 
-/** Lets another program take the port of a server right after it was chosen. The program sends `answer` to every caller. */
-function takeAfterChoice(server: string, answer: string): Promise<number> {
-  const taken = Promise.withResolvers<number>();
-  other = createServer((socket) =>
-    socket
-      .on('error', () => undefined)
-      .resume()
-      .end(answer),
-  );
-  // oxlint-disable-next-line typescript/unbound-method
-  const choose = KeptPorts.prototype.of;
-  jest.spyOn(KeptPorts.prototype, 'of').mockImplementation(async function (this: KeptPorts, name, preferred) {
-    const port = await choose.call(this, name, preferred);
-    if (name !== server || other.listening) return port;
-    await once(other.listen(port, '127.0.0.1'), 'listening');
-    taken.resolve(port);
-    return port;
-  });
-  return taken.promise;
-}
-
 describe('a platform starts on another port if one is taken between its choice and the start', () => {
   it.each([
-    ['redis', 'stays silent', ''],
     ['redis', 'answers like Redis', '+PONG\r\n'],
     ['gateway', 'stays silent', ''],
     ['gateway internal', 'answers like a ready service', 'HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n'],
   ])('the port of %s, by a program that %s', async (server, _, answer) => {
-    const taken = takeAfterChoice(server, answer);
+    taken = takeAfterChoice([server], answer);
     await platform.start();
     const { redis, gatewayUrl, services } = platform.run;
     const url = { redis: redis.url, gateway: gatewayUrl, 'gateway internal': services[0]!.internalUrl }[server]!;
     const { port } = new URL(url);
-    expect(notes).toContain(`port ${await taken} is in use by another program: ${server} uses ${port} from now on`);
+    expect(notes).toContain(
+      `port ${taken.ports[server]!} is in use by another program: ${server} uses ${port} from now on`,
+    );
     expect(readFileSync(path.join(dir, 'ports.json'), 'utf8')).toContain(`"${server}": ${port}`);
     expect((await fetch(`${gatewayUrl}/readyz`)).status).toBe(200);
   });

@@ -8,10 +8,12 @@ import { Redis } from 'ioredis';
 import { Client } from 'pg';
 
 import { loadToolsConfig } from '../config.js';
+import { eventually } from '../support/eventually.js';
 import { postgresAccount, postgresDataDir } from './postgres-data-dir.js';
 import { PrivateInfra } from './private-infra.js';
 import { linkForFirstRelease, releasedDataDir, returnToFirstRelease } from './released-data.js';
 import { loadSecrets } from './secrets.js';
+import { serverNames } from './server-programs.js';
 
 /** A folder that the account of Postgres may not enter, like /root. */
 const parent = mkdtempSync(path.join(tmpdir(), 'floodgate-folder-'));
@@ -19,6 +21,7 @@ const first = path.join(parent, 'first');
 const renamed = path.join(parent, 'renamed, with spaces');
 const copy = path.join(parent, 'copy');
 const queue = { durable: true, arguments: { 'x-queue-type': 'quorum' } };
+const slowly = { timeoutMs: 60_000 };
 
 let running: PrivateInfra[] = [];
 async function start(stateDir: string): Promise<{ infra: PrivateInfra; notes: string[] }> {
@@ -114,6 +117,12 @@ describe('the data folder', () => {
     linkForFirstRelease(renamed, parent);
     expect(existsSync(path.join(releasedDataDir(renamed, parent), 'data'))).toBe(postgresAccount() !== undefined);
     await infra.controlBroker(['eval', 'true = is_integer(rabbit_disk_monitor:get_disk_free()).']);
+    // Without this part, the broker starts no other Erlang VM every minute.
+    const monitor = 'erlang:whereis(rabbit_epmd_monitor).';
+    await eventually(
+      async () => expect((await infra.controlBroker(['eval', monitor])).trim()).toBe('undefined'),
+      slowly,
+    );
   }, 120_000);
 
   it('can be copied, and the copy runs beside the original without touching it', async () => {
@@ -128,4 +137,14 @@ describe('the data folder', () => {
     expect(portsOf(original.infra)).toEqual(ports);
     expect(new Set([...ports, ...portsOf(second.infra)]).size).toBe(6);
   }, 120_000);
+
+  it('has all acknowledged data after a SIGKILL of its servers, which restart at the same addresses', async () => {
+    const { infra } = await start(renamed);
+    await write(infra, 'three');
+    const before = serverNames.map((name) => infra.pid(name)!);
+    for (const pid of before) process.kill(pid, 'SIGKILL');
+    await eventually(() => expect(serverNames.filter((name) => before.includes(infra.pid(name)!))).toEqual([]), slowly);
+    await Promise.all(serverNames.map((name) => infra.untilReady(name)));
+    await eventually(async () => expect(await read(infra)).toEqual(everywhere('one', 'three')), slowly);
+  }, 200_000);
 });
