@@ -97,7 +97,7 @@ describe('promise: an ended sale leaves Redis, and nothing is lost with it', () 
 
   async function purges(saleId: string): Promise<void> {
     const proof = await certificateOf(api, saleId);
-    const purge = async () => api.admin('operator', 'POST', `/sales/${saleId}/purge`, proof);
+    const purge = async () => api.admin('operator', 'POST', `/sales/${saleId}/purge?unfinished=abandon`, proof);
     // The service dies between two statements that delete rows.
     await diesAt('purge.after-step', { act: purge, nth: 5 });
     await eventually(async () => expect(expectStatus(200, await purge())).toMatchObject({ state: 'purged' }), patience);

@@ -104,7 +104,15 @@ describe("promise: a person's data can be exported, and erased when no sale and 
       accountId,
     ]);
     await sql.query(`ALTER TABLE orders.orders ENABLE TRIGGER orders_transition`);
-    expect(expectStatus(200, await api.admin('operator', 'DELETE', path))).toEqual({ accountId, kept: [] });
+    // The goods are not shipped yet.
+    expect((await api.admin('operator', 'DELETE', path)).body).toMatchObject({
+      state: 'order-open',
+      orders: [reservationId],
+    });
+    expect(expectStatus(200, await api.admin('operator', 'DELETE', `${path}?unfinished=abandon`))).toEqual({
+      accountId,
+      kept: [],
+    });
 
     expect(await placesOf(accountId)).toEqual([]);
     expect((await sql.query('SELECT FROM fulfilment.recipient WHERE rid = $1', [reservationId])).rowCount).toBe(0);

@@ -189,10 +189,10 @@ export const adminOperations: Record<string, AdminOperation> = {
     act: async ({ api, sql, oldSaleId }) => {
       await untilArchived(sql, oldSaleId);
       const proof = await certificateOf(api, oldSaleId);
-      expectStatus(200, await api.admin('operator', 'POST', `/sales/${oldSaleId}/purge`, proof));
+      expectStatus(200, await api.admin('operator', 'POST', `/sales/${oldSaleId}/purge?unfinished=abandon`, proof));
       return oldSaleId;
     },
-    entry: { action: 'purge', before: null, after: { chain: some({ entries: expect.any(Number) }) } },
+    entry: { action: 'purge', before: null, after: some({ chain: some({ entries: expect.any(Number) }) }) },
   },
   setInventory: {
     role: 'operator',

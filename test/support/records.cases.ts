@@ -105,7 +105,7 @@ export const recordCases = (stage: () => RecordsStage): Record<string, () => Pro
       `is the certificate of the sale ${id}`,
     );
     await ended(1, `sale purge ${id} --yes --certificate ${out}`, { roles: ['auditor'] });
-    expect((await ended(0, `sale purge ${id} --yes --certificate ${out}`)).out).toContain(
+    expect((await ended(0, `sale purge ${id} --yes --abandon --certificate ${out}`)).out).toContain(
       `every record of ${id} is deleted`,
     );
     expect(

@@ -16,6 +16,8 @@ import { HandOverController } from './closing/hand-over/hand-over.controller.js'
 import { RefundOrderController } from './closing/refund/refund-order.controller.js';
 import { StartRefund } from './closing/refund/start-refund.js';
 import { ShipmentController } from './closing/shipment/shipment.controller.js';
+import { UncollectedOrdersJob } from './closing/hand-over/uncollected-orders.job.js';
+import { WithdrawOrders } from './closing/withdrawal/withdraw-orders.js';
 import { DropUnits } from './lines/drop-units.js';
 import { OrderEnding } from './lines/order-ending.js';
 import { StaffOrders } from './closing/staff-orders.js';
@@ -162,6 +164,8 @@ const providers = [
   WithdrawalStore,
   OrderEnding,
   DropUnits,
+  WithdrawOrders,
+  UncollectedOrdersJob,
   WithdrawSaleJob,
   IdempotencyKeyStore,
   AdminActs,

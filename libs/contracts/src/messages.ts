@@ -202,6 +202,8 @@ export const orderNoticeSchema = z.object({
   linesVersion: z.int().min(0).optional(),
   /** One of `endCauses`, if the order ends. Any text is valid, so that later releases can add causes. */
   cause: z.string().optional(),
+  /** In `order.closed`: the order that has the rest of this one, because units were missing at its pickup. */
+  replacedBy: idSchema.optional(),
 });
 export type OrderNotice = z.infer<typeof orderNoticeSchema>;
 const orderNotices = z.object({ saleId: idSchema, orders: z.array(orderNoticeSchema).min(1) });

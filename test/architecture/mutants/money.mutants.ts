@@ -66,7 +66,7 @@ export const moneyMutants: readonly Mutant[] = [
     name: 'handed-over-and-sold-again',
     guard: 'goods that were handed over are not sold again',
     file: 'apps/order/src/closing/hand-over/hand-over-order.ts',
-    find: "await addMoves(tx, saleId, [{ rid, kind: 'out', cause: 'receipt', items }]);",
+    find: "await addMoves(tx, saleId, [{ rid, kind: 'out', cause: 'receipt', causeId: receipt, items }]);",
     replace: '',
     test: {
       path: 'apps/order/src/closing/hand-over/hand-over.int-spec.ts',

@@ -289,9 +289,9 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'withdrawal-forgets-fulfilled',
     guard: 'a withdrawal also refunds fulfilled orders without vouchers',
-    file: 'apps/order/src/closing/withdrawal/withdraw-sale.job.ts',
-    find: "for (const from of ['PAID', 'FULFILLED'] as const)",
-    replace: "for (const from of ['PAID'] as const)",
+    file: 'apps/order/src/lines/order-ending.ts',
+    find: "['PAID', 'FULFILLED'], cause",
+    replace: "['PAID'], cause",
     test: {
       path: 'apps/order/src/closing/withdrawal/withdraw-sale.int-spec.ts',
       name: 'closes unpaid orders, also with an open payment, refunds paid ones, and refuses later ones',

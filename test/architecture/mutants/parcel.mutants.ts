@@ -9,9 +9,9 @@ export const parcelMutants: readonly Mutant[] = [
   {
     name: 'withdrawal-refunds-shipped-order',
     guard: 'a withdrawal looks again which orders are shipped, after it has locked them',
-    file: 'apps/order/src/closing/withdrawal/withdraw-sale.job.ts',
-    find: ' && !shipped.has(rid)',
-    replace: '',
+    file: 'apps/order/src/closing/withdrawal/withdraw-orders.ts',
+    find: 'rids.filter((rid) => !keeping.has(rid))',
+    replace: 'rids',
     test: { path, name: 'a withdrawal refunds no order that is shipped while it runs' },
   },
   {

@@ -23,6 +23,10 @@ export const purgeCommands: readonly Command[] = [
         parse: integer('--wait', 0, 3_600),
         default: 60,
       },
+      {
+        flags: '--abandon',
+        about: 'also if orders still owe goods, or have unused vouchers, which then become invalid',
+      },
     ],
     confirm: ([id]) => `Delete all orders, payments and codes of the sale ${id} for good?`,
     run: purge,
@@ -33,7 +37,8 @@ async function purge({ gateway, args: [id = ''], options, stop }: Call): Promise
   const file = options['certificate'] as string | undefined;
   const proof = file === undefined ? undefined : readCertificate(path.resolve(file), id);
   const deadline = Date.now() + (options['wait'] as number) * 1_000;
-  const ask = () => gateway.post<SalePurgeView>(`${salePath(id)}/purge`, proof);
+  const ask = () =>
+    gateway.post<SalePurgeView>(`${salePath(id)}/purge`, proof, options['abandon'] ? { unfinished: 'abandon' } : {});
   let found = await ask();
   while (found.state === 'purging' && Date.now() < deadline) {
     await pause(pollMs, undefined, { signal: stop }).catch(() => {

@@ -111,8 +111,8 @@ export class Gateway {
     return this.call('PATCH', path, {}, body);
   }
 
-  delete<T = void>(path: string): Promise<T> {
-    return this.call('DELETE', path, {});
+  delete<T = void>(path: string, query: Query = {}): Promise<T> {
+    return this.call('DELETE', path, query);
   }
 
   /** The first `limit` items, from as many pages as needed. `more`: there may be further ones. */

@@ -4,7 +4,8 @@ import {
   type ItemQuantity,
   type Money,
   type OrderDocumentView,
-  type OrderRefundView,
+  type OrderLineView,
+  OrderRefundView,
   type OrderView,
   type RefundedOrderView,
   type StoryView,
@@ -89,13 +90,18 @@ async function show({ gateway, args }: Call): Promise<Result> {
     ['sale', order.saleId],
     ['buyer', order.accountId ?? ''],
     ['state', order.reason === null ? order.state : `${order.state} (${order.reason})`],
+    ...(order.cause && order.cause !== order.reason ? [['cause', order.cause] as const] : []),
     ['amount', moneyText(order.amount)],
     ...order.items.map(({ itemId, quantity, title }) => ['item', `${quantity} x ${title} (${itemId})`] as const),
+    ...(order.lines ?? []).filter(({ out, dropped }) => out + dropped > 0).map(linePair),
     ['ordered', order.createdAt],
     ...(order.refund ? [refundPair(order.refund)] : []),
   ]);
   return { value: order, lines };
 }
+
+const linePair = ({ itemId, kind, out, dropped, owed }: OrderLineView) =>
+  ['units', `${itemId}: ${out} ${kind === 'voucher' ? 'redeemed' : 'out'}, ${dropped} dropped, ${owed} owed`] as const;
 
 const refundPair = ({ isPart, amount, madeAt }: OrderRefundView) =>
   [isPart ? 'partial refund' : 'refund', `${moneyText(amount)}, ${madeAt ?? 'not made yet'}`] as const;
@@ -109,11 +115,12 @@ async function refund(call: Call): Promise<Result> {
   const { gateway, args, options } = call;
   const body = { reason: options['reason'], ...(await wishOf(call)) };
   const { value: refunded, isRepeated } = await gateway.postOnce<RefundedOrderView>(`${pathOf(args)}/refund`, body);
-  const { orderId, amount, left, units } = refunded;
+  const { orderId, amount, left, units, redeemed } = refunded;
+  const used = redeemed ? [`The buyer has redeemed ${redeemed} of its vouchers. These are not sold again`] : [];
   const line = units
     ? `${orderId} is being refunded: ${moneyText(amount)}. Its units are ${units === 'sell' ? 'sold again' : 'written off'}`
     : `${moneyText(amount)} of ${orderId} go back to the buyer, who keeps the order. ${moneyText(left!)} can still be refunded`;
-  return { value: refunded, lines: [line, ...repeatedLines(units === undefined && isRepeated)] };
+  return { value: refunded, lines: [line, ...used, ...repeatedLines(units === undefined && isRepeated)] };
 }
 
 /** What to refund: the whole order, an amount in its currency, or some of its units. */

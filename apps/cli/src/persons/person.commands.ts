@@ -40,9 +40,18 @@ export const personCommands: readonly Command[] = [
     about: 'removes an account from everything that is stored; orders and proofs keep a pseudonym',
     role: 'operator',
     parameters: [account],
+    options: [
+      {
+        flags: '--abandon',
+        about: 'also if orders still owe goods, which are then not shipped, or have unused vouchers',
+      },
+    ],
     confirm: ([accountId]) => `erase ${accountId}`,
-    run: async ({ gateway, args: [accountId] }) => {
-      const erased = await gateway.delete<Erased>(pathOf(accountId));
+    run: async ({ gateway, args: [accountId], options }) => {
+      const erased = await gateway.delete<Erased>(
+        pathOf(accountId),
+        options['abandon'] ? { unfinished: 'abandon' } : {},
+      );
       const kept = erased.kept.map(({ place, reason }) => `kept in ${place}: ${reason}`);
       return { value: erased, lines: [`${erased.accountId} is erased`, ...kept] };
     },

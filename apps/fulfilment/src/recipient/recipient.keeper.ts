@@ -42,6 +42,12 @@ export class RecipientKeeper {
     const ridsOf = (isUnpaid: boolean): string[] =>
       orders.filter((order) => wasNeverPaid(order) === isUnpaid).map(({ rid }) => rid);
     return this.database.transaction(async (tx) => {
+      // Units were missing at a pickup, and the buyer has got the others as a new order.
+      for (const { rid, replacedBy } of orders) {
+        if (replacedBy === undefined) continue;
+        await this.recipients.replace(tx, rid, replacedBy);
+        await this.recipients.deliver(tx, [replacedBy]);
+      }
       await this.recipients.release(tx, ridsOf(true));
       await this.recipients.deliver(tx, ridsOf(false));
     });

@@ -40,10 +40,11 @@ export const forwardedOperations = {
   })),
   exportSale: ask('export-sale', ({ path, query }) => ({ saleId: path.id, cursor: pageQuery(query).cursor })),
   // The body is the certificate of an export. The order service needs only two members of it.
-  purgeSale: ask('purge-sale', ({ actor, path, body }) => ({
+  purgeSale: ask('purge-sale', ({ actor, path, query, body }) => ({
     actor,
     saleId: path.id,
     proof: body ? { chain: body.chain, files: body.files } : null,
+    ...(query['unfinished'] === 'abandon' ? ({ unfinished: 'abandon' } as const) : {}),
   })),
   getSaleReport: ask('get-sale-report', ({ actor, path }) => ({ actor, saleId: path.id })),
   listSaleOrders: ask('list-sale-orders', ({ actor, path, query }) => ({

@@ -32,9 +32,10 @@ export class PersonController {
 
   /** The audit log comes last, because its new entry says that everything else is erased. */
   @Operation('erasePerson')
-  async erasePerson({ actor, path }: Call): Promise<Answer> {
+  async erasePerson({ actor, path, query }: Call): Promise<Answer> {
     const accountId = path.accountId;
-    const buyer = await this.services.ask('erase-buyer', { accountId });
+    const abandon = query['unfinished'] === 'abandon' ? ({ unfinished: 'abandon', actor } as const) : {};
+    const buyer = await this.services.ask('erase-buyer', { accountId, ...abandon });
     if (!buyer.ok) return buyer;
     const account = await this.services.ask('erase-account', { actor, accountId });
     return account.ok ? { ok: true, value: { accountId, kept: account.value.kept } } : account;

@@ -1,4 +1,4 @@
-import type { ReleaseReason } from '@floodgate/contracts';
+import type { EndCause, ReleaseReason } from '@floodgate/contracts';
 import type { LetterTexts } from './letter.js';
 
 const reasons: Record<ReleaseReason, string> = {
@@ -9,6 +9,19 @@ const reasons: Record<ReleaseReason, string> = {
   'order-rejected': '非常抱歉：您的订单超出剩余数量或本场活动的限购数量，无需付款。',
   'sale-withdrawn': '非常抱歉：商家取消了本场活动，您的订单已结束。',
 };
+/** These say more than the order's reason. */
+const causes: Partial<Record<string, string>> = {
+  'cancelled-by-staff': '商家已取消您的预留，无需付款。',
+  'cancelled-by-partner': '您的订单已在下单平台取消。',
+  'not-collected': '您未在期限内取货，订单已结束，无需付款。',
+  'units-missing': '非常抱歉：部分商品缺货，其余商品已作为新订单交付给您。',
+  'codes-missing': '非常抱歉：兑换码已发完，我们无法保留您的订单。',
+  'refunded-by-staff': '商家已为您退款，订单已结束。',
+  'refunded-by-shop': '商家已为您退款，订单已结束。',
+  'refunded-at-provider': '您的付款已由商家或银行撤回，订单已结束。',
+  'refunded-by-partner': '您的订单已在下单平台退款，订单已结束。',
+  refunded: '您的订单已结束。',
+} satisfies Record<Exclude<EndCause, ReleaseReason>, string>;
 const untilItArrives = '视银行而定，最长 10 个工作日到账。';
 
 export const chinese: LetterTexts = {
@@ -23,9 +36,12 @@ export const chinese: LetterTexts = {
             : `请在 ${payBy} 前付款 ${amount}，在此之前商品为您保留。`,
       ],
     }),
-    paid: ({ amount, isFree }) => ({
+    paid: ({ amount, isFree, isPickup, payBy }) => ({
       heading: isFree ? '商品归您了' : '感谢您的付款',
-      sentences: [isFree ? '无需付款。' : `已收到 ${amount}，商品归您了。`],
+      sentences: [
+        isFree ? '无需付款。' : `已收到 ${amount}，商品归您了。`,
+        ...(isFree && isPickup && payBy ? [`请在 ${payBy} 前到店取货。`] : []),
+      ],
     }),
     fulfilled: ({ order: { handedOver }, amount, isFree }) =>
       handedOver
@@ -57,15 +73,15 @@ export const chinese: LetterTexts = {
       heading: '您的付款将退还',
       sentences: [`您的付款 ${returned} 超过时限或重复支付，正在退还给您。${untilItArrives}`],
     }),
-    'part-refunded': ({ returned, returnedInAll, at }) => ({
+    'part-refunded': ({ order: { part }, returned, returnedInAll, at }) => ({
       heading: '您的部分付款已退还',
       sentences: [
-        `我们已于 ${at} 退还 ${returned}，您的订单保持不变。${untilItArrives}`,
+        `我们已于 ${at} 退还 ${returned}，${part?.items ? '这是部分商品的退款，其余商品不受影响。' : '您的订单保持不变。'}${untilItArrives}`,
         ...(returnedInAll === null ? [] : [`至此共退还 ${returnedInAll}。`]),
       ],
     }),
-    closed: ({ order: { reason, refunded, paidBack, amount: price }, returned, returnedInAll, at }) => {
-      const why = reason === null || paidBack ? '您的订单已结束。' : reasons[reason];
+    closed: ({ order: { reason, cause = '', refunded, paidBack, amount: price }, returned, returnedInAll, at }) => {
+      const why = causes[cause] ?? (reason === null || paidBack ? '您的订单已结束。' : reasons[reason]);
       if (price > 0 && (refunded || paidBack))
         return {
           heading: '您的付款已退还',

@@ -1,4 +1,4 @@
-import type { ReleaseReason } from '@floodgate/contracts';
+import type { EndCause, ReleaseReason } from '@floodgate/contracts';
 import type { LetterTexts } from './letter.js';
 
 const reasons: Record<ReleaseReason, string> = {
@@ -10,6 +10,19 @@ const reasons: Record<ReleaseReason, string> = {
     'We are sorry: your order did not fit into what was left, or into the limits of the sale. You do not pay anything.',
   'sale-withdrawn': 'We are sorry: the shop called this sale off, so your order has ended.',
 };
+/** These say more than the order's reason. */
+const causes: Partial<Record<string, string>> = {
+  'cancelled-by-staff': 'The shop cancelled your reservation. You do not pay anything.',
+  'cancelled-by-partner': 'Your order was cancelled on the platform where you placed it.',
+  'not-collected': 'Your order was not collected in time, so it has ended. You do not pay anything.',
+  'units-missing': 'We are sorry: some items were missing. You have got the others as a new order.',
+  'codes-missing': 'We are sorry: no voucher code was left, so we could not keep your order.',
+  'refunded-by-staff': 'The shop has refunded your order, so it has ended.',
+  'refunded-by-shop': 'The shop has refunded your order, so it has ended.',
+  'refunded-at-provider': 'Your payment was reversed by the shop or by your bank, so your order has ended.',
+  'refunded-by-partner': 'Your order was refunded on the platform where you placed it, so it has ended.',
+  refunded: 'Your order has ended.',
+} satisfies Record<Exclude<EndCause, ReleaseReason>, string>;
 const untilItArrives = 'Depending on your bank, it takes up to 10 working days until you see it on your account.';
 
 export const english: LetterTexts = {
@@ -24,9 +37,12 @@ export const english: LetterTexts = {
             : `Please pay ${amount} by ${payBy}. Until then, it is yours.`,
       ],
     }),
-    paid: ({ amount, isFree }) => ({
+    paid: ({ amount, isFree, isPickup, payBy }) => ({
       heading: isFree ? 'It is yours' : 'Thank you for your payment',
-      sentences: [isFree ? 'There is nothing to pay.' : `We have received ${amount}. It is yours.`],
+      sentences: [
+        isFree ? 'There is nothing to pay.' : `We have received ${amount}. It is yours.`,
+        ...(isFree && isPickup && payBy ? [`Please collect it by ${payBy}.`] : []),
+      ],
     }),
     fulfilled: ({ order: { handedOver }, amount, isFree }) =>
       handedOver
@@ -67,15 +83,15 @@ export const english: LetterTexts = {
       heading: 'You get your payment back',
       sentences: [`Your payment of ${returned} came too late or twice, so we are sending it back. ${untilItArrives}`],
     }),
-    'part-refunded': ({ returned, returnedInAll, at }) => ({
+    'part-refunded': ({ order: { part }, returned, returnedInAll, at }) => ({
       heading: 'You get a part of your money back',
       sentences: [
-        `We sent ${returned} back on ${at}. Your order stays as it is. ${untilItArrives}`,
+        `We sent ${returned} back on ${at}. ${part?.items ? 'It is for some of your items; the others stay yours.' : 'Your order stays as it is.'} ${untilItArrives}`,
         ...(returnedInAll === null ? [] : [`With this, you have got ${returnedInAll} back.`]),
       ],
     }),
-    closed: ({ order: { reason, refunded, paidBack, amount: price }, returned, returnedInAll, at }) => {
-      const why = reason === null || paidBack ? 'Your order has ended.' : reasons[reason];
+    closed: ({ order: { reason, cause = '', refunded, paidBack, amount: price }, returned, returnedInAll, at }) => {
+      const why = causes[cause] ?? (reason === null || paidBack ? 'Your order has ended.' : reasons[reason]);
       if (price > 0 && (refunded || paidBack))
         return {
           heading: 'You get your money back',

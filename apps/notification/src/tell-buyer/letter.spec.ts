@@ -1,5 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
-import { messageLanguages, releaseReasons, type MessageLanguage, type OrderNotice } from '@floodgate/contracts';
+import {
+  messageLanguages,
+  endCauses,
+  releaseReasons,
+  type MessageLanguage,
+  type OrderNotice,
+} from '@floodgate/contracts';
 import { html, plainText } from './letter.layout.js';
 import { isTimeZone, letterOf, letterTexts, type LetterKind, type OrderNews } from './letter.js';
 
@@ -104,6 +110,15 @@ Order: S1.abc`);
     (language) => {
       const reasons = releaseReasons.map((reason) => text('closed', { language, changes: { reason } }));
       expect(new Set(reasons).size).toBe(releaseReasons.length);
+      const said = endCauses
+        .filter((cause) => cause !== 'refunded-by-shop')
+        .map((cause) =>
+          text('closed', {
+            language,
+            changes: { cause, reason: releaseReasons.find((one) => one === cause) ?? 'cancelled-by-buyer' },
+          }),
+        );
+      expect(new Set(said).size).toBe(said.length);
       const sentBack = /We sent £12.34 back on Friday 27 November at 09:00 UTC|11月27日.*退还 £12.34/;
       for (const changes of [{ refunded: true }, { paidBack: true }] as const)
         for (const reason of releaseReasons)

@@ -42,7 +42,7 @@ export type LetterKind = (typeof kinds)[keyof typeof kinds];
 export type OrderNews = OrderNotice & {
   replacedBy?: string;
   /** A part of the money that was returned, and all parts so far. */
-  part?: { id: string; amount: number };
+  part?: { id: string; amount: number; items?: readonly unknown[] | null };
   returned?: number;
   returnedAtMs?: number;
   parcel?: { carrier: string | null; trackingNumber: string | null; to: string | null };

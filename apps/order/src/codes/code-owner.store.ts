@@ -1,5 +1,6 @@
 import { Database, type Transaction, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { isRefundedByItemSql } from '../lines/lines.sql.js';
 import { tellPartner } from '../partner/task/partner-task.store.js';
 import { OldCodeStore } from './merchant/old-code.store.js';
 
@@ -119,10 +120,10 @@ export class CodeOwnerStore {
     });
   }
 
-  /** Whether all money of an order has been returned, or is being returned. After a partial refund, the buyer keeps the codes. */
+  /** Whether all money of an order has been returned, or is being returned. After partial refunds, the buyer keeps the other codes. */
   async isPaidBack(tx: Transaction, { saleId, rid }: { saleId: string; rid: string }): Promise<boolean> {
     const rows = await tx.query(
-      `SELECT FROM payment p WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays
+      `SELECT FROM payment p WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays AND NOT ${isRefundedByItemSql}
          AND (p.state = 'REFUNDED' OR EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND NOT r.is_part))`,
       [saleId, rid],
     );

@@ -13,6 +13,7 @@ import { ManageCodes, OrderCodes } from './manage-codes.js';
 import { AddCodes } from './merchant/add-codes.js';
 import { MerchantCodeStore } from './merchant/merchant-code.store.js';
 import { OldCodeStore } from './merchant/old-code.store.js';
+import { CodeRedeemer } from './till/code-redeemer.js';
 import { CodeFinder } from './till/code-finder.js';
 import { RedeemAtTillController } from './till/redeem-at-till.controller.js';
 import { UnsoldCodeStore } from './unsold/unsold-code.store.js';
@@ -38,6 +39,7 @@ export const codeParts = {
     VoucherItems,
     CodeDispenser,
     CodeFinder,
+    CodeRedeemer,
     CodeIssuer,
     CodeStores,
     CodeTarget,

@@ -4,7 +4,6 @@ import {
   codeText,
   merchantOf,
   refuse,
-  type Actor,
   type Answer,
   type Ask,
   type Outcome,
@@ -22,7 +21,7 @@ import { SaleStore } from '../sale/sale.store.js';
 import { CodeReader } from './code-reader.js';
 import { CodeOwnerStore, type OwnedCode } from './code-owner.store.js';
 import { MissingCodesStore } from './issue/missing-codes.store.js';
-import { CodeFinder } from './till/code-finder.js';
+import { CodeRedeemer } from './till/code-redeemer.js';
 
 /** Finds the codes of an order, and records their use. */
 @Injectable()
@@ -31,8 +30,8 @@ export class OrderCodes {
     readonly owners: CodeOwnerStore,
     readonly reader: CodeReader,
     readonly sales: SaleStore,
-    readonly finder: CodeFinder,
     readonly acts: AdminActs,
+    readonly redeemer: CodeRedeemer,
   ) {}
 
   /** Finds the order's codes with these texts. All must be valid; a repeated code counts once. */
@@ -61,12 +60,6 @@ export class OrderCodes {
         })
       : { picked: known, owned };
   }
-
-  /** Records who has redeemed codes of an order: in the history of its codes, and in the audit log. */
-  async noteRedeemed(tx: Transaction, { accountId }: Actor, rid: string, codeIds: readonly number[]): Promise<void> {
-    await this.owners.record(tx, 'redeemed', { actor: accountId, owner: rid, codeIds });
-    await this.acts.note(tx, { accountId, action: 'redeem-codes', subject: rid, after: { redeemed: codeIds.length } });
-  }
 }
 
 /**
@@ -94,11 +87,14 @@ export class ManageCodes {
       if (sale?.merchantId !== merchantOf(actor)) return notFound();
       const found = await this.codes.pick(tx, order, codes);
       if ('ok' in found) return found;
-      const codeIds = found.picked.map(({ codeId }) => codeId);
-      await this.codes.owners.redeem(tx, codeIds);
-      await this.codes.noteRedeemed(tx, actor, rid, codeIds);
-      const left = found.owned.filter(({ state }) => state === 'ISSUED').length - codeIds.length;
-      return accept({ orderId: rid, redeemed: codeIds.length, left, redeemedAt: isoTime(sale.readAtMs) });
+      const refused = await this.codes.redeemer.redeem(
+        tx,
+        actor,
+        found.picked.map((code) => ({ order, code })),
+      );
+      if (refused) return refused.refusal;
+      const left = found.owned.filter(({ state }) => state === 'ISSUED').length - found.picked.length;
+      return accept({ orderId: rid, redeemed: found.picked.length, left, redeemedAt: isoTime(sale.readAtMs) });
     });
   }
 

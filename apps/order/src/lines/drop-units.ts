@@ -1,9 +1,10 @@
-import type { ItemQuantity } from '@floodgate/contracts';
+import { owedGoods, type ItemQuantity } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { CodeOwnerStore } from '../codes/code-owner.store.js';
 import { OrderAnnouncer } from '../purchase/order/order.announcer.js';
 import type { OrderRow } from '../purchase/order/order.row.js';
+import { OrderStore } from '../purchase/order/order.store.js';
 import { addMoves, readLinesOf, type NewMove } from './lines.store.js';
 import { OrderEnding } from './order-ending.js';
 
@@ -13,6 +14,7 @@ export class DropUnits {
   constructor(
     private readonly codes: CodeOwnerStore,
     private readonly announcer: OrderAnnouncer,
+    private readonly orders: OrderStore,
     readonly ending: OrderEnding,
   ) {}
 
@@ -27,6 +29,15 @@ export class DropUnits {
     await addMoves(tx, order.saleId, [{ rid: order.rid, kind: 'dropped', items, ...why }]);
     await this.burnSpareCodes(tx, order);
     await this.announcer.changed(tx, [order]);
+  }
+
+  /** Staff give up the goods that an order still owes, without a refund. Returns these goods. */
+  async dropOwedGoods(tx: Transaction, rid: string): Promise<ItemQuantity[]> {
+    const order = await this.orders.lock(tx, rid);
+    if (!order) return [];
+    const items = owedGoods((await readLinesOf(tx, order)).lines);
+    await this.drop(tx, order, items, { cause: 'missing' });
+    return items;
   }
 
   /** Burns unused codes, beginning with the last, until the buyer has one for each unit that is owed. */

@@ -1,3 +1,5 @@
+import { moneySql } from '../payment/money/payment-money.js';
+
 /* SQL for statements that filter or sum many orders. Each fragment needs the table `orders` with the alias o. */
 
 const isLiveSql = `o.state IN ('PAID', 'FULFILLED')`;
@@ -35,6 +37,13 @@ export const linesVersionSql = `(SELECT count(*)::int FROM ${movesSql} AS v)`;
 
 /** Whether the buyer still waits for goods, or has a voucher that is not used. */
 export const owesSql = `(${isLiveSql} AND ${hasLineSql('l.owed > 0')})`;
+
+/**
+ * Whether all money of the payment `p` goes back in parts, because staff have refunded by item everything that cost
+ * something. The order then goes on with its other units, also when the payment is REFUNDED.
+ */
+export const isRefundedByItemSql = `(EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.is_part AND r.items IS NOT NULL)
+  AND EXISTS (SELECT FROM (SELECT) AS one JOIN ${moneySql} WHERE m.parts >= m.taken))`;
 
 /** Whether a payment, a refund or a late payment of the order is under way. */
 export const moneyWaitsSql = `(o.state = 'REFUNDING' OR EXISTS (SELECT FROM payment p WHERE p.sale_id = o.sale_id AND p.rid = o.rid

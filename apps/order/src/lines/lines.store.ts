@@ -2,7 +2,7 @@ import type { ItemQuantity, OrderLineView } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
 import type { OrderRow } from '../purchase/order/order.row.js';
 import { linesOf, standingOuts, type LinedOrder, type Move } from './lines.js';
-import { movesSql, unusedCodesSql } from './lines.sql.js';
+import { isRefundedByItemSql, movesSql, unusedCodesSql } from './lines.sql.js';
 
 /*
  * Reads lines and adds moves. A transaction that decides by an order's lines locks the order's row first, and reads the
@@ -75,6 +75,16 @@ export async function addMoves(tx: Transaction, saleId: string, moves: readonly 
       ) AS a, jsonb_to_recordset(a.items) AS i ("itemId" text, quantity int)`,
     values: [saleId, JSON.stringify(acts)],
   });
+}
+
+/** Those of the payments whose orders go on, although all of their money goes back. */
+export async function refundedByItem(tx: Transaction, paymentIds: readonly string[]): Promise<Set<string>> {
+  if (paymentIds.length === 0) return new Set();
+  const rows = await tx.query<{ paymentId: string }>(
+    `SELECT p.payment_id AS "paymentId" FROM payment p WHERE p.payment_id = ANY ($1::text[]) AND p.pays AND ${isRefundedByItemSql}`,
+    [texts(paymentIds)],
+  );
+  return new Set(rows.map(({ paymentId }) => paymentId));
 }
 
 /** The moves that take back what parcels have taken out of the house. A hand-over stays. */

@@ -11,7 +11,7 @@ export interface Move {
   kind: 'out' | 'undone' | 'dropped';
   /** `missing`: the units do not exist, or staff have written them off. `withdrawal`: free goods of a withdrawn sale. */
   cause: 'parcel' | 'receipt' | 'code' | 'refund' | 'missing' | 'withdrawal';
-  /** The number of the parcel, the till's receipt, or the id of the code or the refund. */
+  /** The number of the parcel, the till's receipt, or the id of the code, the refund or the replacing order. */
   causeId: string | null;
   /** For `undone`: the number of the `out`. */
   undoes: number | null;
@@ -59,7 +59,7 @@ function droppedUnits(order: LinedOrder, itemId: string, moves: readonly Move[])
 }
 
 /** The `out` moves that were not undone. */
-export function standingOuts(moves: readonly Move[]): Move[] {
+export function standingOuts<M extends Move>(moves: readonly M[]): M[] {
   const undone = new Set(moves.map(({ undoes }) => undoes));
   return moves.filter(({ kind, cause, number }) => kind === 'out' && (cause === 'code' || !undone.has(number)));
 }

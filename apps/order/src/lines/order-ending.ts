@@ -15,6 +15,7 @@ const reasons = {
   'refunded-by-shop': 'cancelled-by-buyer',
   'refunded-by-partner': 'cancelled-by-buyer',
   'sale-withdrawn': 'sale-withdrawn',
+  'not-collected': 'payment-timeout',
   'codes-missing': 'out-of-inventory',
 } as const satisfies Partial<Record<EndCause, ReleaseReason>>;
 
@@ -60,9 +61,14 @@ export class OrderEnding {
     await this.store(work, new Map(lost.map(([rid, units]) => [rid, sum(gone.get(rid)!, units)])));
   }
 
-  /** Writes off units of a locked unpaid order that is about to be closed, because staff did not find them. */
-  async dropMissing(work: PurchaseWork, { rid }: OrderRow, items: readonly ItemQuantity[]): Promise<void> {
-    await addMoves(work.tx, work.sale.saleId, [{ rid, kind: 'dropped', cause: 'missing', items }]);
+  /** Writes off units of a locked unpaid order, because staff did not find them. The order `newRid` replaces it. */
+  async dropMissing(
+    work: PurchaseWork,
+    { rid }: OrderRow,
+    items: readonly ItemQuantity[],
+    newRid: string,
+  ): Promise<void> {
+    await addMoves(work.tx, work.sale.saleId, [{ rid, kind: 'dropped', cause: 'missing', causeId: newRid, items }]);
     await this.store(work, new Map([[rid, items]]));
   }
 

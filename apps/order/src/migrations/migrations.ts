@@ -45,6 +45,7 @@ import { CreateStripeSessionTable1765000002002 } from './create-stripe-session-t
 import { IndexLedgerBySale1766000014001 } from './index-ledger-by-sale.migration.js';
 import { CountUsageByPerson1769000031001 } from './count-usage-by-person.migration.js';
 import { KeepCodesOncePerMerchant1767000019002 } from './keep-codes-once-per-merchant.migration.js';
+import { ReopenWithdrawals1771000058102 } from './reopen-withdrawals.migration.js';
 import { ReopenFailedRefunds1767000020004 } from './reopen-failed-refunds.migration.js';
 import { PackLedger1768000023102 } from './pack-ledger.migration.js';
 import { SampleFewerRows1768000028001 } from './sample-fewer-rows.migration.js';
@@ -104,6 +105,7 @@ export const migrations = [
   AddPickup1770000047301,
   AddPartners1770000049001,
   AddMoves1771000058101,
+  ReopenWithdrawals1771000058102,
   CorrectOutsideRefunds1771000058201,
   AddPassedUnits1771000058301,
   AddStockRules1771000058302,

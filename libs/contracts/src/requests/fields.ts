@@ -40,6 +40,8 @@ export const saleId = idSchema;
 export const itemId = idSchema;
 export const accountId = accountSchema;
 /** A reservation, and its order. */
+/** `abandon`: staff go on although orders still owe goods, or have unused vouchers. */
+export const unfinished = z.enum(['wait', 'abandon']).optional();
 export const rid = idSchema;
 /** Of a channel, a webhook or a partner. */
 export const name = z.string().regex(/^[a-z0-9][a-z0-9-]{0,39}$/);

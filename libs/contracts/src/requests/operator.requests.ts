@@ -4,7 +4,7 @@ import { reservationStates } from '../sale-state.js';
 import { skuSchema } from '../sku.js';
 import type * as View from '../views.js';
 import type { ReconciliationView } from '../views/reconciliation.views.js';
-import { actor, listOf, nowMs, page, rid, saleId } from './fields.js';
+import { actor, listOf, nowMs, page, rid, saleId, unfinished } from './fields.js';
 import { toOrder } from './row.js';
 
 /** How many orders a person of the support may refund or cancel a day. */
@@ -58,7 +58,7 @@ export const operatorRequests = {
    * Deletes the records of a sale, if `proof` is the certificate of an export that still has all of them. A repetition returns how far it
    * is. INVALID_TRANSITION: orders or other work of the sale are not finished, or `proof` belongs to another export; nothing was deleted.
    */
-  'purge-sale': toOrder({ actor, saleId, proof: saleProofSchema.nullable() }).outcome<View.SalePurgeView>(),
+  'purge-sale': toOrder({ actor, saleId, proof: saleProofSchema.nullable(), unfinished }).outcome<View.SalePurgeView>(),
   'audit-sale': toOrder({ saleId }).outcome<View.AuditView>(),
   /**
    * Compares Redis with Postgres. With `fix` repairs what can be repaired, and logs the actor and the reason.

@@ -53,7 +53,7 @@ export interface OrderView {
   cause?: EndCause;
   /** The buyer pays when collecting the goods. */
   atPickup?: boolean;
-  /** The sale was withdrawn. An order that is FULFILLED all the same stays so, without a refund. */
+  /** The sale was withdrawn. The buyer keeps goods that have left and codes that were issued, without a refund. */
   saleWithdrawn?: boolean;
   /** Only for the owner, after Postgres has assigned the codes to the order. */
   codes?: string[];
@@ -104,6 +104,8 @@ export interface HandedOverView {
   state: 'FULFILLED';
   amount: Money;
   replaces?: string;
+  /** Absent if the order has no goods. */
+  handedOverAt?: string;
 }
 
 export interface PaymentView {

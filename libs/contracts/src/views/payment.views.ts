@@ -25,6 +25,8 @@ export interface RefundedOrderView {
   amount: Money;
   left?: Money;
   units?: 'sell' | 'missing';
+  /** The vouchers of the order that were used before. Their units are not sold again. Absent: none. */
+  redeemed?: number;
 }
 
 /** An order and its money, after the shop has reported a payment or a refund of its own. */

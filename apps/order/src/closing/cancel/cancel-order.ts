@@ -3,6 +3,7 @@ import {
   refuse,
   saleOfReservation,
   type Ask,
+  type EndCause,
   type Outcome,
   type Refusal,
   type ReleaseReason,
@@ -64,23 +65,27 @@ export class CancelOrder {
    * Does the same for a request without a key. Returns null once the units are released.
    * @param started is called in the transaction that starts the cancellation, but not if it was started before
    */
-  async release(ask: WithoutKey, started = async (_: Transaction) => {}): Promise<Refusal | null> {
+  async release(ask: WithoutKey, started = async (_: Transaction) => {}, cause?: EndCause): Promise<Refusal | null> {
     for (let round = 0; round < roundsMax; round++) {
       const order = await this.orders.find(ask.rid, ask.accountId);
       if (order?.state === 'CLOSED' && order.reason === reason) return null;
-      const refusal = order ? await this.takeStep(order, started) : await this.cancelUnplaced(ask);
+      const refusal = order ? await this.takeStep(order, started, cause) : await this.cancelUnplaced(ask);
       if (refusal) return refusal;
     }
     throw new Error(`order ${ask.rid} does not reach a final state`);
   }
 
   /** Takes one step towards the closed order. Returns a refusal if it cannot be cancelled. */
-  private async takeStep(order: OrderRow, started: (tx: Transaction) => Promise<void>): Promise<Refusal | null> {
+  private async takeStep(
+    order: OrderRow,
+    started: (tx: Transaction) => Promise<void>,
+    cause?: EndCause,
+  ): Promise<Refusal | null> {
     const { saleId, rid } = order;
     switch (order.state) {
       case 'PENDING':
         await this.commit(async (tx) => {
-          const closing = await this.orders.startClosing(tx, saleId, [rid], reason, leaseSeconds);
+          const closing = await this.orders.startClosing(tx, saleId, [rid], reason, leaseSeconds, cause);
           if (closing.length > 0) await started(tx);
         });
         return null;
@@ -92,7 +97,7 @@ export class CancelOrder {
       }
       case 'STUCK':
         await this.commit(async (tx) => {
-          const closed = await this.arbiter.closeOrders(tx, saleId, [rid], reason);
+          const closed = await this.arbiter.closeOrders(tx, saleId, [rid], reason, cause);
           if (closed.length > 0) await started(tx);
         });
         return null;

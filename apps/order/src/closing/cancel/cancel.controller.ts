@@ -43,17 +43,21 @@ export class CancelController {
     let isStarted = false;
     const refusal =
       (await this.whileBeingPaid(found.order)) ??
-      (await this.cancelOrder.release({ rid, accountId, reservation: null }, async (tx) => {
-        isStarted = true;
-        await this.acts.note(tx, {
-          accountId: actor.accountId,
-          action: 'cancel-order',
-          subject: rid,
-          reason,
-          before: { state },
-          after: { state: 'CLOSING' },
-        });
-      }));
+      (await this.cancelOrder.release(
+        { rid, accountId, reservation: null },
+        async (tx) => {
+          isStarted = true;
+          await this.acts.note(tx, {
+            accountId: actor.accountId,
+            action: 'cancel-order',
+            subject: rid,
+            reason,
+            before: { state },
+            after: { state: 'CLOSING' },
+          });
+        },
+        'cancelled-by-staff',
+      ));
     if (isNew && !isStarted) await this.staffOrders.limit.giveBack(actor);
     return refusal ?? accept({ id: rid, state: 'RELEASED' });
   }

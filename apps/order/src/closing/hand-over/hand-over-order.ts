@@ -1,9 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { owedGoods, refuse, refuseField, type ItemQuantity, type Refusal } from '@floodgate/contracts';
-import { texts, type Transaction } from '@floodgate/platform';
+import { isoTime, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../audit-log/admin-acts.js';
+import { standingOuts } from '../../lines/lines.js';
 import { addMoves, readLinesOf, undoParcels } from '../../lines/lines.store.js';
+import { shopPaymentId } from '../../payment/provider/outside/shop-money.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
@@ -45,37 +47,66 @@ export class HandOverOrder {
   /** The order that has replaced this one, or null. */
   async replacementOf(tx: Transaction, { saleId, rid }: OrderRow): Promise<OrderRow | null> {
     const [row] = await tx.query<{ newRid: string }>(
-      `SELECT new_rid AS "newRid" FROM reacquisition WHERE sale_id = $1 AND rid = $2 AND state = 'REACQUIRED'`,
+      `SELECT new_rid AS "newRid" FROM reacquisition WHERE sale_id = $1 AND rid = $2 AND state = 'REACQUIRED'
+       UNION SELECT cause_id FROM move WHERE sale_id = $1 AND rid = $2 AND cause = 'missing' AND cause_id IS NOT NULL`,
       [saleId, rid],
     );
     return row ? this.orders.lock(tx, row.newRid) : null;
   }
 
-  /** PAID → FULFILLED, for goods. Repeated, it changes nothing. */
-  async fulfil(tx: Transaction, accountId: string, order: OrderRow): Promise<OrderRow | Refusal> {
+  /**
+   * When the goods were handed over, or null. Refuses another till: one whose receipt is not that of the hand-over. Requests
+   * without a receipt cannot be told apart.
+   */
+  async handedOverAt(tx: Transaction, order: OrderRow, receipt: string | null): Promise<string | Refusal | null> {
+    const { moves } = await readLinesOf(tx, order);
+    const move = standingOuts(moves).find(({ cause }) => cause === 'receipt');
+    if (!move) return null;
+    const handedOverAt = isoTime(move.atMs);
+    if (move.causeId === receipt || (move.number === 0 && (await this.wasPaidWith(tx, order, receipt))))
+      return handedOverAt;
+    const detail = `The goods of this order were handed over at ${handedOverAt}, with another receipt.`;
+    return refuse('INVALID_TRANSITION', detail, { state: 'FULFILLED', handedOverAt });
+  }
+
+  /** Records that the goods leave. At a pickup this comes before the payment is handled, so that a second till is refused. */
+  async takeOut(tx: Transaction, accountId: string, order: OrderRow, receipt: string | null): Promise<Refusal | null> {
     const { saleId, rid, state } = order;
-    if (state === 'FULFILLED') return order;
-    if (state !== 'PAID') return notPaid(order);
-    if (await this.hasVouchers(tx, order))
+    const before = await readLinesOf(tx, order);
+    if (state === 'PAID' && before.lines.some(({ kind }) => kind === 'voucher'))
       return refuse('INVALID_TRANSITION', 'This order gets its codes by itself.', { state });
-    const [handedOver] = await this.orders.fulfil(tx, saleId, [rid]);
     // The goods may have come to the counter in a parcel. From now on, undoing that parcel takes nothing back.
-    await addMoves(tx, saleId, undoParcels(rid, (await readLinesOf(tx, order)).moves));
-    const items = owedGoods((await readLinesOf(tx, order)).lines);
-    await addMoves(tx, saleId, [{ rid, kind: 'out', cause: 'receipt', items }]);
+    await addMoves(tx, saleId, undoParcels(rid, before.moves));
+    const items = state === 'PENDING' ? order.items : owedGoods((await readLinesOf(tx, order)).lines);
+    await addMoves(tx, saleId, [{ rid, kind: 'out', cause: 'receipt', causeId: receipt, items }]);
+    // An order with codes is FULFILLED already, so only its lines change.
+    if (state !== 'FULFILLED' || items.length === 0) return null;
+    await this.announcer.changed(tx, [order]);
+    await this.noteAct(tx, accountId, order);
+    return null;
+  }
+
+  /** PAID → FULFILLED. Repeated, it changes nothing. */
+  async fulfil(tx: Transaction, accountId: string, order: OrderRow): Promise<OrderRow | Refusal> {
+    if (order.state === 'FULFILLED') return order;
+    if (order.state !== 'PAID') return notPaid(order);
+    const [handedOver] = await this.orders.fulfil(tx, order.saleId, [order.rid]);
     await this.announcer.sync(tx, [handedOver!]);
     await this.announcer.tell(tx, [handedOver!], { handedOver: true });
-    const act = { accountId, action: 'hand-over-order', subject: rid };
-    await this.acts.note(tx, { ...act, before: { state }, after: { state: 'FULFILLED' } });
+    await this.noteAct(tx, accountId, order);
     return handedOver!;
   }
 
-  private async hasVouchers(tx: Transaction, { saleId, items }: OrderRow): Promise<boolean> {
-    const rows = await tx.query(
-      `SELECT FROM sale_item WHERE sale_id = $1 AND item_id = ANY ($2::text[]) AND kind = 'voucher' LIMIT 1`,
-      [saleId, texts(items.map(({ itemId }) => itemId))],
+  private async noteAct(tx: Transaction, accountId: string, { rid, state }: OrderRow): Promise<void> {
+    const act = { accountId, action: 'hand-over-order', subject: rid };
+    await this.acts.note(tx, { ...act, before: { state }, after: { state: 'FULFILLED' } });
+  }
+
+  /** An earlier release has stored the receipt only with the payment. */
+  private async wasPaidWith(tx: Transaction, { rid }: OrderRow, receipt: string | null): Promise<boolean> {
+    return (
+      (await tx.query('SELECT FROM payment WHERE payment_id = $1', [shopPaymentId(rid, receipt ?? '')])).length > 0
     );
-    return rows.length > 0;
   }
 }
 

@@ -10,12 +10,13 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { isLive } from '../../lines/lines.js';
 import type { ProviderPayment } from '../../payment/provider/payment-provider.js';
 import { outsideName } from '../../payment/provider/outside/outside.provider.js';
 import { ShopMoney } from '../../payment/provider/outside/shop-money.js';
 import { NoticeHandler } from '../../payment/race/notice.handler.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
-import { orRefusal } from '../refused.js';
+import { orRefusal, Refused } from '../refused.js';
 import { StaffOrders, type FoundOrder } from '../staff-orders.js';
 import { HandOverOrder, notPaid } from './hand-over-order.js';
 
@@ -32,48 +33,61 @@ export class HandOverController {
     private readonly notices: NoticeHandler,
   ) {}
 
-  /** Repeated after a lost answer, it returns the same. Refusals: INVALID_REQUEST, NOT_FOUND, INVALID_TRANSITION, INSUFFICIENT_STOCK. */
+  /**
+   * Repeated with the same `reference`, it returns the same. Refusals: INVALID_REQUEST, NOT_FOUND, INSUFFICIENT_STOCK, and
+   * INVALID_TRANSITION, with `handedOverAt` if another till was first.
+   */
   @Answers('hand-over-order')
   async give({ actor, rid, ...wish }: Ask<'hand-over-order'>): Promise<Answer<'hand-over-order'>> {
-    const paying = await orRefusal(() => this.database.transaction((tx) => this.pay(tx, actor, rid, wish)));
-    if ('ok' in paying) return paying;
-    if (paying.payment) await this.notices.handleAnswer(outsideName, paying.payment);
+    const begun = await orRefusal(() => this.database.transaction((tx) => this.begin(tx, actor, rid, wish)));
+    if ('ok' in begun) return begun;
+    if (begun.payment) await this.notices.handleAnswer(outsideName, begun.payment);
     return this.database.transaction(async (tx) => {
-      const found = await this.find(tx, actor, paying.order.rid);
+      const found = await this.find(tx, actor, begun.order.rid);
       if ('ok' in found) return found;
       const order = await this.handOver.fulfil(tx, actor.accountId, found.order);
       if ('ok' in order) return order;
       const { amount, currency } = order;
-      const replaces = order.rid === rid ? {} : { replaces: rid };
-      return accept({ orderId: order.rid, state: 'FULFILLED', amount: { amount, currency }, ...replaces });
+      const at = await this.handOver.handedOverAt(tx, order, wish.reference ?? null);
+      const more = {
+        ...(order.rid === rid ? {} : { replaces: rid }),
+        ...(typeof at === 'string' ? { handedOverAt: at } : {}),
+      };
+      return accept({ orderId: order.rid, state: 'FULFILLED', amount: { amount, currency }, ...more });
     });
   }
 
-  /** Records the payment of an order that is paid when it is collected. Other orders stay as they are. */
-  private async pay(
+  /** Records that the goods leave, and the payment of an order that is paid when it is collected. */
+  private async begin(
     tx: Transaction,
     actor: Actor,
     rid: string,
-    { missing = [], reference = 'pickup' }: Wish,
+    { missing = [], reference }: Wish,
   ): Promise<{ order: OrderRow; payment?: ProviderPayment } | Refusal> {
     const found = await this.find(tx, actor, rid);
     if ('ok' in found) return found;
-    const { order, sale } = found;
     // An earlier request has replaced the order, but its answer may be lost.
-    const replacement = order.state === 'CLOSED' ? await this.handOver.replacementOf(tx, order) : null;
-    if (replacement) return { order: replacement };
-    const isPaid = order.state === 'PAID' || order.state === 'FULFILLED';
-    if (isPaid && missing.length > 0)
+    const replacement = found.order.state === 'CLOSED' ? await this.handOver.replacementOf(tx, found.order) : null;
+    const order = replacement ?? found.order;
+    const at = await this.handOver.handedOverAt(tx, order, reference ?? null);
+    if (at !== null && typeof at !== 'string') return at;
+    const isNew = at === null;
+    if (isLive(order) && missing.length > 0 && !replacement)
       return refuseField('/missing', 'is only for orders that are not paid', 'Refund the missing units instead.');
-    if (isPaid) return { order };
-    if (sale.collectByMs === null || order.state !== 'PENDING') return notPaid(order);
-    const whole = missing.length === 0 ? order : await this.handOver.shorten(tx, order, missing);
+    const isToPay = found.sale.collectByMs !== null && order.state === 'PENDING';
+    if (!isLive(order) && !isToPay) return notPaid(order);
+    const isShort = isToPay && isNew && missing.length > 0;
+    const whole = isShort ? await this.handOver.shorten(tx, order, missing) : order;
     if ('ok' in whole) return whole;
-    // What is left costs nothing.
-    if (whole.state === 'PAID') return { order: whole };
-    const recorded = await this.money.record(tx, actor, whole, { state: 'captured', reference });
-    if ('ok' in recorded) return recorded;
-    if (whole !== order) await this.handOver.link(tx, order, whole, recorded.payment.paymentId);
+    const refusal = isNew ? await this.handOver.takeOut(tx, actor.accountId, whole, reference ?? null) : null;
+    if (refusal) return refusal;
+    if (isLive(whole)) {
+      await this.handOver.fulfil(tx, actor.accountId, whole);
+      return { order: whole };
+    }
+    const recorded = await this.money.record(tx, actor, whole, { state: 'captured', reference: reference ?? 'pickup' });
+    if ('ok' in recorded) throw new Refused(recorded);
+    if (isShort) await this.handOver.link(tx, order, whole, recorded.payment.paymentId);
     return { order: whole, payment: recorded.payment };
   }
 

@@ -52,7 +52,12 @@ describe('goods that are handed over', () => {
   it('fulfil their order once, and its units are not sold again', async () => {
     const placed = await at.orderIn('PAID');
     const answers = await Promise.all([handedOver(placed), handedOver(placed)]);
-    const answer = { orderId: placed.rid, state: 'FULFILLED', amount: { amount: price, currency } };
+    const answer = {
+      orderId: placed.rid,
+      state: 'FULFILLED',
+      amount: { amount: price, currency },
+      handedOverAt: answers[0].handedOverAt,
+    };
     expect([...answers, await handedOver(placed)]).toEqual([answer, answer, answer]);
     expect(await seen(placed)).toMatchObject({ state: 'FULFILLED' });
     const told = () =>
@@ -85,6 +90,27 @@ describe('an order that is paid at pickup', () => {
   const pickupSale = (changes: Partial<SaleDocument> = {}, quota = 10) =>
     at.sale({ collectByMs: Date.now() + 48 * hourMs, ...changes }, quota);
 
+  /** A sale with an item for each price. */
+  function saleOf(prices: readonly number[]): Promise<SaleDocument> {
+    const saleId = randomUUID().slice(0, 8);
+    const goods = {
+      title: 'Mug',
+      imageUrl: null,
+      kind: 'goods',
+      listPrice: null,
+      quota: 10,
+      perAccount: null,
+    } as const;
+    const items = prices.map((cents, index) => ({
+      ...goods,
+      itemId: itemId(saleId, index + 1),
+      skuId: `${saleId}-${index}`,
+      price: cents,
+    }));
+    return pickupSale({ saleId, items });
+  }
+  const oneOfEach = ({ items }: SaleDocument) => items.map((item) => ({ itemId: item.itemId, quantity: 1 }));
+
   it('is kept until the date of the sale, and cannot be paid online', async () => {
     const sale = await pickupSale();
     const placed = await at.order(sale);
@@ -103,6 +129,55 @@ describe('an order that is paid at pickup', () => {
       state: 'FULFILLED',
       payments: [{ provider: 'outside', state: 'CAPTURED', reference: 'pickup' }],
       refunds: [],
+    });
+  });
+
+  it('is given to one of two tills. The other learns when, and its receipt is not recorded', async () => {
+    const placed = await at.order(await pickupSale());
+    const tills = () => Promise.all(['till-1', 'till-2'].map((reference) => handOver(placed, { reference })));
+    const answers = await tills();
+    const handedOverAt = answers.find((answer) => answer.ok)?.value.handedOverAt;
+    expect(answers.filter(({ ok }) => !ok)).toMatchObject([{ extra: { state: 'FULFILLED', handedOverAt } }]);
+    expect(await tills()).toEqual(answers);
+    expect(await at.database.query('SELECT FROM payment WHERE rid = $1', [placed.rid])).toHaveLength(1);
+  });
+
+  it('ends if it is free and nobody collects it', async () => {
+    const sale = await saleOf([0]);
+    const [left, collected] = [await orderOf(sale, oneOfEach(sale)), await orderOf(sale, oneOfEach(sale))];
+    await handedOver(collected);
+    await at.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE sale_id = $1', [sale.saleId]);
+    await at.database.query('UPDATE sale SET collect_by_ms = 1 WHERE sale_id = $1', [sale.saleId]);
+    await eventually(
+      async () => expect(await seen(left)).toMatchObject({ state: 'RELEASED', cause: 'not-collected' }),
+      20_000,
+    );
+    expect(await at.units(sale)).toEqual({ held: 0, sold: 1, free: 9 });
+    expect(await faultsOf(sale)).toEqual([]);
+  });
+
+  it('keeps its reference and its answer if only free units are left', async () => {
+    const sale = await saleOf([price, 0]);
+    const placed = await orderOf(sale, oneOfEach(sale));
+    await at.service.client.ask('set-reference', { actor: merchant, rid: placed.rid, reference: 'shop-17' });
+    const missing = oneOfEach(sale).slice(0, 1);
+    const answer = await handedOver(placed, { missing });
+    expect(await handedOver(placed, { missing })).toEqual(answer);
+    expect([await seen(placed), await seen({ ...placed, rid: answer.orderId })]).toMatchObject([
+      { cause: 'units-missing', replacedBy: answer.orderId, lines: [{ dropped: 1 }, { dropped: 0 }] },
+      { reference: 'shop-17', replaces: placed.rid, lines: [{ out: 1, owed: 0 }] },
+    ]);
+  });
+
+  it('is replaced also if a count of the shelf has missed the units before', async () => {
+    const sale = await pickupSale({}, 6);
+    const { itemId: item, skuId } = sale.items[0]!;
+    const three = [{ itemId: item, quantity: 3 }];
+    const [first] = [await orderOf(sale, three), await orderOf(sale, three)];
+    await at.service.client.ask('set-inventory', { actor: merchant, skuId, merchantId: 'm-1', units: 4 });
+    await handedOver(first, { missing: [{ itemId: item, quantity: 1 }] });
+    expect(await at.service.client.ask('get-inventory', { skuId, merchantId: 'm-1' })).toMatchObject({
+      value: { onShelf: 2 },
     });
   });
 

@@ -1,10 +1,12 @@
 import {
   moneyText,
+  owedGoods,
   refuse,
   refuseField,
   type Ask,
   type ItemQuantity,
   type Money,
+  type OrderLineView,
   type Refusal,
   type View,
 } from '@floodgate/contracts';
@@ -40,7 +42,8 @@ export class StartRefund {
   ) {}
 
   /**
-   * Returns a part of the money, or all that is left. The order ends when nothing is left. Call it under the lane's lock.
+   * Returns a part of the money, or all that is left. The order ends when no money is left, unless the refund
+   * names items and the order has others. Call it under the lane's lock.
    * Refusals: INVALID_REQUEST, and INVALID_TRANSITION with `state`, or with `rest` if less money is left.
    */
   async start(tx: Transaction, { order, sale }: FoundOrder, wish: Wish): Promise<StartedRefund | Refusal> {
@@ -59,17 +62,22 @@ export class StartRefund {
     const part = wish.units === undefined ? await this.partOf(tx, order, wish, payment) : null;
     if (part && 'ok' in part) return part;
     const amount = part?.amount ?? rest;
-    const refund = { orderId: rid, amount: { amount, currency }, left: { amount: rest - amount, currency } };
+    const refund = {
+      orderId: rid,
+      amount: { amount, currency },
+      left: { amount: rest - amount, currency },
+      ...usedOf(lines),
+    };
     if (part) {
       const refusal = this.faultOf(state, refund.amount, rest, payment);
       if (refusal) return refusal;
-      const isLast = amount === rest;
+      const isLast = amount === rest && !(part.items && leavesUnits(lines, part.items));
       const key = await this.refunds.requestPart(tx, payment!.paymentId, { ...part, isLast }, wish.reason);
       // The vouchers of the last refund come back with their codes when the order ends.
       const isVoucher = ({ itemId }: ItemQuantity) => lines.some((l) => l.itemId === itemId && l.kind === 'voucher');
       const dropped = (part.items ?? []).filter((item) => !isLast || !isVoucher(item));
       await this.units.drop(tx, order, dropped, { cause: 'refund', causeId: refundIdOf(key) });
-      if (amount < rest) return { refund, after: { state, amount: moneyText(refund.amount), items: part.items } };
+      if (!isLast) return { refund, after: { state, amount: moneyText(refund.amount), items: part.items } };
     }
     if (wish.units === 'missing') {
       const items = lines.flatMap(({ itemId, ordered, dropped }) =>
@@ -80,6 +88,26 @@ export class StartRefund {
     await this.units.ending.begin(tx, saleId, [rid], 'refunded-by-staff', sale.state === 'WITHDRAWN');
     const { units = hasLeft ? 'missing' : 'sell' } = wish;
     return { refund: { ...refund, units }, after: { state: 'REFUNDING', units } };
+  }
+
+  /** Refunds the goods that a locked order of a withdrawn sale still owes. Its buyer keeps the rest. */
+  async ofOwedGoods(tx: Transaction, order: FoundOrder['order']): Promise<void> {
+    const items = owedGoods((await readLinesOf(tx, order)).lines);
+    if (items.length === 0) return;
+    const payment = (await moneyOfOrders(tx, [order])).get(order.rid);
+    const part = await this.partOf(tx, order, { items, reason: 'sale-withdrawn' }, payment);
+    if ('ok' in part) throw new Error(part.detail);
+    const rest = payment ? moneyLeft(payment) : 0;
+    if (!payment || part.amount === 0 || rest === 0) return this.units.drop(tx, order, items, { cause: 'withdrawal' });
+    // Parts must stay below the price, so the part that reaches it returns all that is left.
+    const amount = payment.parts + part.amount >= payment.amount ? rest : Math.min(part.amount, rest);
+    const key = await this.refunds.requestPart(
+      tx,
+      payment.paymentId,
+      { amount, items, isLast: false },
+      'sale-withdrawn',
+    );
+    await this.units.drop(tx, order, items, { cause: 'refund', causeId: refundIdOf(key) });
   }
 
   /** The amount that staff want to return. For items, what the buyer has paid for them. */
@@ -146,6 +174,18 @@ export class StartRefund {
 
 const unitsOf = (items: readonly ItemQuantity[], itemId: string): number =>
   items.reduce((sum, item) => sum + (item.itemId === itemId ? item.quantity : 0), 0);
+
+/** Whether the buyer has or gets other units than these. */
+const leavesUnits = (lines: readonly OrderLineView[], items: readonly ItemQuantity[]): boolean =>
+  lines.some(
+    ({ itemId, ordered, dropped, refunded = 0 }) => ordered - Math.max(dropped, refunded) > unitsOf(items, itemId),
+  );
+
+/** Tells staff that the buyer has used vouchers of the order. */
+function usedOf(lines: readonly OrderLineView[]): { redeemed?: number } {
+  const redeemed = lines.reduce((sum, line) => sum + (line.redeemed ?? 0), 0);
+  return redeemed > 0 ? { redeemed } : {};
+}
 
 function notPaid({ state, payBy }: FoundOrder['order']): Refusal {
   if (state === 'REFUNDING') return refuse('INVALID_TRANSITION', 'This order is being refunded already.', { state });

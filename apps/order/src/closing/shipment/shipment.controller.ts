@@ -8,6 +8,8 @@ import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
 import { SaleStore } from '../../sale/sale.store.js';
+import { lockStock } from '../../stock/ledger/lane-stock.js';
+import { WithdrawalStore } from '../withdrawal/withdrawal.store.js';
 
 type Refused = Answer<'note-shipments'>['refused'];
 
@@ -19,6 +21,7 @@ export class ShipmentController {
     private readonly sales: SaleStore,
     private readonly orders: OrderStore,
     private readonly announcer: OrderAnnouncer,
+    private readonly withdrawals: WithdrawalStore,
   ) {}
 
   @Answers('note-shipments')
@@ -30,6 +33,7 @@ export class ShipmentController {
   }
 
   private async move(tx: Transaction, saleId: string, ask: Ask<'note-shipments'>): Promise<Refused> {
+    if (!ask.isShipped) await this.lockLanes(tx, saleId, ask.rids);
     const orders = new Map((await this.orders.lockAll(tx, saleId, ask.rids)).map((order) => [order.rid, order]));
     const found = await readLines(tx, [...orders.values()]);
     const isWithdrawn = (await this.sales.read(tx, saleId))?.state === 'WITHDRAWN';
@@ -48,9 +52,14 @@ export class ShipmentController {
     const moved = moves.map(({ rid }) => orders.get(rid)!);
     await this.announcer.changed(tx, moved);
     // The buyer has neither the goods nor the money now, so the withdrawal must look at the order again.
-    if (isWithdrawn && moves.length > 0)
-      await tx.query('UPDATE sale SET withdrawal_done = false WHERE sale_id = $1', [saleId]);
+    if (isWithdrawn && moves.length > 0) await this.withdrawals.reopen(tx, saleId);
     return refused;
+  }
+
+  /** A withdrawal waits for these locks before it reads the orders. So it sees an undo, or the undo sees the withdrawal. */
+  private async lockLanes(tx: Transaction, saleId: string, rids: readonly string[]): Promise<void> {
+    const orders = await this.orders.read(tx, saleId, rids);
+    if (orders.length > 0) await lockStock(tx, saleId, new Map(orders.map(({ lane }) => [lane, []])));
   }
 }
 

@@ -16,10 +16,11 @@ export class ClosingStore {
   constructor(private readonly database: Database) {}
 
   /** Orders whose time to pay is over by the database's clock, oldest first. */
-  async due(limit: number): Promise<{ saleId: string; rid: string }[]> {
-    return this.database.query<{ saleId: string; rid: string }>({
+  async due(limit: number): Promise<{ saleId: string; rid: string; isPickup: boolean }[]> {
+    return this.database.query({
       name: 'closing-due',
-      text: `SELECT sale_id AS "saleId", rid FROM orders WHERE state = 'PENDING' AND pay_by <= statement_timestamp() ORDER BY pay_by LIMIT $1`,
+      text: `SELECT sale_id AS "saleId", rid, (SELECT collect_by_ms IS NOT NULL FROM sale s WHERE s.sale_id = o.sale_id) AS "isPickup"
+        FROM orders o WHERE state = 'PENDING' AND pay_by <= statement_timestamp() ORDER BY pay_by LIMIT $1`,
       values: [limit],
     });
   }

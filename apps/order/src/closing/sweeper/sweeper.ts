@@ -63,7 +63,14 @@ export class Sweeper {
     for (const [saleId, group] of Map.groupBy(due, (order) => order.saleId)) {
       const rids = group.map((order) => order.rid);
       await this.database.transaction(async (tx) => {
-        await this.orders.startClosing(tx, saleId, rids, 'payment-timeout');
+        await this.orders.startClosing(
+          tx,
+          saleId,
+          rids,
+          'payment-timeout',
+          0,
+          group[0]!.isPickup ? 'not-collected' : undefined,
+        );
         crashPoint('sweep.before-commit');
       });
       crashPoint('sweep.after-commit');

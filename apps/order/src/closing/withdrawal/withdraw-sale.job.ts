@@ -3,16 +3,15 @@ import { Injectable } from '@nestjs/common';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
-import { OrderStore } from '../../purchase/order/order.store.js';
-import { Arbiter } from '../../purchase/place-order/arbiter.js';
-import { WithdrawalStore, type OpenOrder } from './withdrawal.store.js';
+import { WithdrawOrders } from './withdraw-orders.js';
+import { WithdrawalStore, type OpenOrder, type WithdrawnSale } from './withdrawal.store.js';
 
 const pauseMs = 1_000;
 /** The most orders in one transaction, because it locks their lanes. */
 export const pageMax = 500;
 
 /**
- * Closes or refunds the orders of a withdrawn sale, except those that were handed over or shipped. Unpaid orders are
+ * Closes or refunds the orders of a withdrawn sale, except what their buyers have received. Unpaid orders are
  * closed (through CLOSING if a payment is open); the others go to REFUNDING, and the refund worker and the sweeper
  * finish them. The job can stop at any point: each round reads which orders are left, and the sale is marked as done
  * when there are none.
@@ -23,8 +22,7 @@ export class WithdrawSaleJob {
 
   constructor(
     private readonly database: Database,
-    private readonly orders: OrderStore,
-    private readonly arbiter: Arbiter,
+    private readonly orders: WithdrawOrders,
     private readonly withdrawals: WithdrawalStore,
     private readonly announcer: OrderAnnouncer,
   ) {}
@@ -32,10 +30,11 @@ export class WithdrawSaleJob {
   /** One round over all withdrawn sales. Two instances may run at once: every step is a compare-and-set. */
   @Job({ name: 'withdraw-sale', everyMs: pauseMs })
   async run(stopping: AbortSignal): Promise<void> {
-    for (const { saleId, lanes } of await this.withdrawals.unfinished()) await this.withdraw(saleId, lanes, stopping);
+    for (const sale of await this.withdrawals.unfinished()) await this.withdraw(sale, stopping);
   }
 
-  private async withdraw(saleId: string, lanes: number, stopping: AbortSignal): Promise<void> {
+  private async withdraw(sale: WithdrawnSale, stopping: AbortSignal): Promise<void> {
+    const { saleId, lanes, isTold } = sale;
     // A transaction that has read the sale's old state holds the lock of its lane. Once this job has held every lock,
     // all later transactions see WITHDRAWN.
     await this.database.transaction((tx) => lockAllLanes(tx, { saleId, lanes }));
@@ -44,11 +43,11 @@ export class WithdrawSaleJob {
       if (stopping.aborted) return;
       const page: OpenOrder[] = await this.withdrawals.open(saleId, after, pageMax);
       seen += page.length;
-      if (page.length > 0) await this.moveOut(saleId, page);
+      if (page.length > 0) await this.moveOut(sale, page);
       after = page.at(-1)?.rid;
     }
     if (seen > 0) return;
-    await this.tellKept(saleId);
+    if (!isTold) await this.tellKept(saleId);
     await this.withdrawals.noteDone(saleId);
   }
 
@@ -65,34 +64,17 @@ export class WithdrawSaleJob {
    * Closes or refunds the orders in one transaction. If this fails for one order, the others are still changed, and the
    * next round tries the failed one again.
    */
-  private async moveOut(saleId: string, page: readonly OpenOrder[]): Promise<void> {
+  private async moveOut(sale: WithdrawnSale, page: readonly OpenOrder[]): Promise<void> {
     await isolateFailures(
       page,
       async (some) => {
         await this.database.transaction(async (tx) => {
-          await this.moveAllOut(tx, saleId, some);
+          await this.orders.withdraw(tx, sale, some);
           crashPoint('withdraw.before-commit');
         });
         crashPoint('withdraw.after-commit');
       },
       ({ rid }, error) => this.log.error({ rid, err: error }, 'an order of a withdrawn sale could not be closed'),
     );
-  }
-
-  private async moveAllOut(tx: Transaction, saleId: string, page: readonly OpenOrder[]): Promise<void> {
-    const rids = (fits: (order: OpenOrder) => boolean) => page.filter(fits).map((order) => order.rid);
-    const unpaid = rids(({ state, paying }) => state === 'STUCK' || (state === 'PENDING' && !paying));
-    await this.arbiter.closeOrders(tx, saleId, unpaid, 'sale-withdrawn');
-    const beingPaid = rids(({ state, paying }) => state === 'PENDING' && paying);
-    await this.orders.startClosing(tx, saleId, beingPaid, 'sale-withdrawn');
-    // An order may have been shipped since it was read.
-    const paid = rids(({ state }) => state === 'PAID' || state === 'FULFILLED');
-    const shipped = await this.withdrawals.lockShipped(tx, saleId, paid);
-    // Orders are refunded only from the state that was read, so an order that has received its vouchers meanwhile keeps
-    // them.
-    for (const from of ['PAID', 'FULFILLED'] as const) {
-      const refunded = rids(({ rid, state }) => state === from && !shipped.has(rid));
-      await this.orders.startRefunding(tx, saleId, refunded, 'sale-withdrawn', [from]);
-    }
   }
 }

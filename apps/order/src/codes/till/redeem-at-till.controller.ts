@@ -13,13 +13,9 @@ import { Controller } from '@nestjs/common';
 import { OrderListStore } from '../../purchase/order/order-list.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import type { OwnedCode } from '../code-owner.store.js';
 import { OrderCodes } from '../manage-codes.js';
-
-interface PickedCode {
-  order: OrderRow;
-  code: OwnedCode;
-}
+import { CodeFinder } from './code-finder.js';
+import type { PickedCode } from './code-redeemer.js';
 
 /** Redeems codes for a till, which has the codes but not their orders. */
 @Controller()
@@ -29,6 +25,7 @@ export class RedeemAtTillController {
     private readonly orders: OrderStore,
     private readonly lists: OrderListStore,
     private readonly codes: OrderCodes,
+    private readonly finder: CodeFinder,
   ) {}
 
   /** Redeems all of these codes, or none: then `errors` names the code. Refusals: NOT_FOUND, INVALID_TRANSITION. */
@@ -37,16 +34,14 @@ export class RedeemAtTillController {
     return this.database.transaction(async (tx) => {
       const picked = await this.pick(tx, merchantOf(actor), codes);
       if ('ok' in picked) return picked;
-      const codeIdsOf = (some: readonly PickedCode[]) => [...new Set(some.map(({ code }) => code.codeId))];
-      await this.codes.owners.redeem(tx, codeIdsOf(picked));
-      for (const [owner, ofOrder] of Map.groupBy(picked, ({ order }) => order.rid))
-        await this.codes.noteRedeemed(tx, actor, owner, codeIdsOf(ofOrder));
+      const refused = await this.codes.redeemer.redeem(tx, actor, picked);
+      if (refused) return refusalAt(refused.index, refused.refusal);
       return accept(await this.view(tx, picked));
     });
   }
 
   private async pick(tx: Transaction, merchantId: string, codes: readonly string[]): Promise<PickedCode[] | Refusal> {
-    const owners = await this.codes.finder.owners(tx, merchantId, codes);
+    const owners = await this.finder.owners(tx, merchantId, codes);
     const orders = await this.lock(tx, owners);
     const picked: PickedCode[] = [];
     for (const [at, text] of codes.entries()) {

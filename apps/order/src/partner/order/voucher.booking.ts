@@ -37,7 +37,8 @@ export class VoucherBooking {
     const all = (what: 'close' | 'block' | 'giveBack'): Voucher[] => changes.flatMap((change) => change[what] ?? []);
     // The public API cannot get a new reason, and this one is the nearest.
     const reason = 'cancelled-by-buyer';
-    if (all('close').length > 0) await this.arbiter.closeOrders(tx, saleId, ridsOf(all('close')), reason);
+    if (all('close').length > 0)
+      await this.arbiter.closeOrders(tx, saleId, ridsOf(all('close')), reason, 'cancelled-by-partner');
     await this.arbiter.ending.begin(tx, saleId, ridsOf(all('block')), 'refunded-by-partner');
     for (const voucher of all('giveBack')) await this.giveBack(tx, voucher, reason);
     await this.take(

@@ -1,5 +1,6 @@
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { refundedByItem } from '../../lines/lines.store.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
 import { ReacquisitionStore } from '../late-money/reacquisition.store.js';
 import { raceActions, raceStateOf, type RaceAction } from './payment-race.js';
@@ -86,7 +87,12 @@ export class PaymentEffects {
   }
 
   /** Ends orders whose payment was refunded without our request. */
-  private async endRefunded(tx: Transaction, saleId: string, payments: Standings): Promise<void> {
+  private async endRefunded(tx: Transaction, saleId: string, refunded: Standings): Promise<void> {
+    const goingOn = await refundedByItem(
+      tx,
+      refunded.map(({ paymentId }) => paymentId),
+    );
+    const payments = refunded.filter(({ paymentId }) => !goingOn.has(paymentId));
     const rids = ridsOf(payments);
     for (const [isShop, group] of Map.groupBy(payments, ({ provider }) => provider === outsideName)) {
       const cause = isShop ? 'refunded-by-shop' : 'refunded-at-provider';

@@ -1,6 +1,7 @@
 import type { ItemQuantity } from '@floodgate/contracts';
 import { neverSql, numbers, stateIs, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { refundedByItem } from '../../lines/lines.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { numberOfProviderRefund, type RefundKey } from './refund-id.js';
@@ -75,10 +76,11 @@ export class NoteRefunds {
   async whole(tx: Transaction, news: readonly RefundNews[]): Promise<void> {
     if (news.length === 0) return;
     const values = [texts(news.map((one) => one.paymentId)), texts(news.map((one) => one.occurredAt))];
-    await tx.query({
+    const made = await tx.query<ReturnedPart & { saleId: string; isPart: boolean }>({
       name: 'refund-made',
       text: `UPDATE refund r SET state = 'DONE', updated_at = clock_timestamp() FROM unnest($1::text[], $2::timestamptz[]) AS n (payment_id, at)
-        WHERE r.payment_id = n.payment_id AND ${stateIs('r.state', 'WAITING')} AND (r.failed_at IS NULL OR r.failed_at < n.at)`,
+        WHERE r.payment_id = n.payment_id AND ${stateIs('r.state', 'WAITING')} AND (r.failed_at IS NULL OR r.failed_at < n.at)
+        RETURNING r.payment_id AS "paymentId", r.number, r.sale_id AS "saleId", r.rid, r.amount::float8 AS amount, r.items, r.is_part AS "isPart"`,
       values,
     });
     await tx.query({
@@ -86,16 +88,32 @@ export class NoteRefunds {
       text: `${refundRestSql(`'made at the provider'`, 'DONE', `payment p JOIN ${moneySql} WHERE p.payment_id = ANY($1)`)} ON CONFLICT DO NOTHING`,
       values: [values[0]],
     });
+    const parts = Map.groupBy(
+      made.filter(({ isPart }) => isPart),
+      ({ paymentId }) => paymentId,
+    );
+    for (const paymentId of await refundedByItem(tx, [...parts.keys()])) {
+      const own = parts.get(paymentId)!;
+      await this.tell(tx, own[0]!.saleId, paymentId, own);
+    }
   }
 
   /** A part does not change its order. If the order is being refunded, the buyer hears of the whole refund at its end. */
   async part(tx: Transaction, saleId: string, news: RefundNews): Promise<void> {
-    const parts = await this.partMade(tx, news);
+    await this.tell(tx, saleId, news.paymentId, await this.partMade(tx, news));
+  }
+
+  private async tell(
+    tx: Transaction,
+    saleId: string,
+    paymentId: string,
+    parts: readonly ReturnedPart[],
+  ): Promise<void> {
     const [order] = await this.orders.read(tx, saleId, [...new Set(parts.map(({ rid }) => rid))]);
     if (order?.state !== 'PAID' && order?.state !== 'FULFILLED') return;
     // Money of a second payment is no refund of the order.
     const money = (await moneyOfOrders(tx, [order])).get(order.rid);
-    if (money?.paymentId === news.paymentId) await this.announcer.partRefunded(tx, order, parts, money.returned);
+    if (money?.paymentId === paymentId) await this.announcer.partRefunded(tx, order, parts, money.returned);
   }
 
   /** Records that a part of a payment was returned. Returns the parts that are new. */

@@ -13,6 +13,8 @@ export interface OurPayment {
   state: PaymentState;
   pays: boolean;
   orderState: OrderState;
+  /** Staff have refunded all money by item, and the order goes on with its other units. */
+  isRefundedByItem?: boolean;
   /** What the provider has refunded, what it still has to refund, and what staff gave back in another way. */
   made: number;
   owed: number;
@@ -35,7 +37,8 @@ export function differencesOf(ours: OurPayment | null, theirs: MovedMoney | null
   const given = Math.max(theirs.refunded, ours.made + ours.owed) + ours.outside;
   if (theirs.captured > given && !standing) found.push('no-order');
   const isPaid = ours.pays && (ours.orderState === 'PAID' || ours.orderState === 'FULFILLED');
-  if (theirs.refunded > 0 && theirs.refunded >= theirs.captured && isPaid) found.push('paid-and-refunded');
+  if (theirs.refunded > 0 && theirs.refunded >= theirs.captured && isPaid && !ours.isRefundedByItem)
+    found.push('paid-and-refunded');
   return found;
 }
 

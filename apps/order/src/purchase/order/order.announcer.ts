@@ -106,7 +106,11 @@ export class OrderAnnouncer {
    * event.
    * @param more fields for all of these notices
    */
-  async tell(tx: Transaction, orders: readonly OrderRow[], more: Pick<OrderNotice, 'handedOver'> = {}): Promise<void> {
+  async tell(
+    tx: Transaction,
+    orders: readonly OrderRow[],
+    more: Pick<OrderNotice, 'handedOver' | 'replacedBy'> = {},
+  ): Promise<void> {
     const announced = orders.filter(({ state }) => Object.hasOwn(events, state));
     if (announced.length > 0) tx.afterCommit(() => countOrders(announced));
     const money = await moneyOfOrders(tx, orders.filter(isRefunded));

@@ -110,8 +110,9 @@ export class OrderStore {
     rids: readonly string[],
     reason: ReleaseReason,
     leaseSeconds = 0,
+    cause?: EndCause,
   ): Promise<OrderRow[]> {
-    return this.move(tx, { saleId, rids, from: ['PENDING'], to: 'CLOSING', reason, leaseSeconds });
+    return this.move(tx, { saleId, rids, from: ['PENDING'], to: 'CLOSING', reason, leaseSeconds, cause });
   }
 
   /**
@@ -144,13 +145,32 @@ export class OrderStore {
    * Sets the state CLOSED. An order that has a reason already keeps it. Only for the saga, because this does not give
    * the units back.
    */
-  async close(tx: Transaction, saleId: string, rids: readonly string[], reason: ReleaseReason): Promise<OrderRow[]> {
-    return this.move(tx, { saleId, rids, from: ['PENDING', 'CLOSING', 'STUCK', 'REFUNDING'], to: 'CLOSED', reason });
+  async close(
+    tx: Transaction,
+    saleId: string,
+    rids: readonly string[],
+    reason: ReleaseReason,
+    cause?: EndCause,
+  ): Promise<OrderRow[]> {
+    return this.move(tx, {
+      saleId,
+      rids,
+      from: ['PENDING', 'CLOSING', 'STUCK', 'REFUNDING'],
+      to: 'CLOSED',
+      reason,
+      cause,
+    });
   }
 
   /** Sets the state PAID. Only for the saga, because this does not count the units as sold. */
   async pay(tx: Transaction, saleId: string, rids: readonly string[]): Promise<OrderRow[]> {
     return this.move(tx, { saleId, rids, from: ['PENDING', 'CLOSING'], to: 'PAID' });
+  }
+
+  /** Gives a new order the shop's reference of the order that it replaces. */
+  async inheritReference(tx: Transaction, { saleId, rid }: OrderRow, reference: string | null): Promise<void> {
+    if (reference !== null)
+      await tx.query('UPDATE orders SET reference = $3 WHERE sale_id = $1 AND rid = $2', [saleId, rid, reference]);
   }
 
   /** STUCK → PENDING: the order is accepted after all, and the buyer can pay until `payBy`. */

@@ -1,4 +1,4 @@
-import type { Allotment, ItemQuantity, ReleaseReason, Reservation } from '@floodgate/contracts';
+import type { Allotment, EndCause, ItemQuantity, ReleaseReason, Reservation } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderEnding } from '../../lines/order-ending.js';
@@ -123,10 +123,12 @@ export class Arbiter {
     saleId: string,
     rids: readonly string[],
     reason: ReleaseReason,
+    cause?: EndCause,
   ): Promise<OrderRow[]> {
     const locked = await this.lockOrders(tx, saleId, rids, 'close');
     if (!locked) return [];
     const { work, purchases } = locked;
+    work.cause = cause;
     const hasList = servesWishes(work) || keepsForWishes(work);
     if (hasList) [work.together, work.allotments] = [[], []];
     const refunded = ordersOf(purchases).filter(({ state }) => state === 'REFUNDING');
@@ -153,9 +155,10 @@ export class Arbiter {
     const locked = await this.lockOrders(tx, saleId, [before], 'close');
     const purchase = locked?.purchases[0];
     if (!locked || purchase?.order.state !== 'PENDING') return null;
-    const work: PurchaseWork = { ...locked.work, together: [], allotments: [] };
-    const { lane, accountId, ipHash, number, items, reservedAt } = purchase.order;
-    await this.ending.dropMissing(work, purchase.order, missing);
+    const work: PurchaseWork = { ...locked.work, together: [], allotments: [], replacedBy: rid };
+    const { lane, accountId, ipHash, number, items, reservedAt, reference } = purchase.order;
+    await this.saga.inventory.foundMissing(work, lane, missing);
+    await this.ending.dropMissing(work, purchase.order, missing, rid);
     await this.runner.undoFrom('await payment', work, [purchase], 'out-of-inventory');
     const left = items.flatMap(({ itemId, quantity }) => {
       const rest = quantity - (missing.find((item) => item.itemId === itemId)?.quantity ?? 0);
@@ -163,6 +166,7 @@ export class Arbiter {
     });
     const reservation = { rid, accountId, ipHash, number, items: left, reservedAtMs: reservedAt.getTime() };
     const [shorter] = await this.decide(work, lane, [reservation], 'PENDING');
+    if (shorter!.order.state === 'PENDING') await this.orders.inheritReference(tx, shorter!.order, reference);
     await this.payFree(work, [shorter!]);
     await this.saga.order.syncTogether(work);
     await this.saga.inventory.returned(work, [purchase]);

@@ -1,4 +1,4 @@
-import type { ReleaseReason } from '@floodgate/contracts';
+import type { ItemQuantity, ReleaseReason } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { InventoryStore } from '../../stock/inventory/inventory.store.js';
 import type { SkuUnits } from '../../stock/warehouse/warehouse.js';
@@ -18,6 +18,7 @@ export class CheckInventory {
 
   /** Returns the purchases for which the real stock has too few units. */
   async check(work: PurchaseWork, purchases: readonly Purchase[]): Promise<Failure<Purchase, ReleaseReason>[]> {
+    if (work.replacedBy) return [];
     const needs = purchases.map(({ order }) => doubtfulUnits(work, order));
     if (needs.every((need) => need.size === 0)) return [];
     const short = await this.inventory.lacking(work.tx, work.sale, needs);
@@ -39,6 +40,15 @@ export class CheckInventory {
       spare.set(skuId, left - Math.max(0, found));
     }
     return existing;
+  }
+
+  /** Call it before held units of one lane are written off, because staff did not find them on the shelf. */
+  async foundMissing({ tx, sale, stock }: PurchaseWork, lane: number, items: readonly ItemQuantity[]): Promise<void> {
+    const bySku = Map.groupBy(items, ({ itemId }) => stock.get(lane, itemId).skuId);
+    const units = [...bySku].map(
+      ([skuId, all]) => [skuId, all.reduce((sum, { quantity }) => sum + quantity, 0)] as const,
+    );
+    await this.inventory.explainShortage(tx, sale.merchantId, new Map(units));
   }
 
   /** Frees the units of closed orders for other sales, if this sale is over. */

@@ -45,12 +45,12 @@ export class CreateOrder {
   async close(work: PurchaseWork, purchases: readonly Purchase[], reason: ReleaseReason): Promise<void> {
     const existing = purchases.filter((purchase) => purchase.hasRow);
     if (existing.length === 0) return;
-    update(existing, await this.orders.close(work.tx, work.sale.saleId, ridsOf(existing), reason));
+    update(existing, await this.orders.close(work.tx, work.sale.saleId, ridsOf(existing), reason, work.cause));
     // For orders with missing units, write-off.ts informs Redis, which must get the smaller allotment together with
     // these rows.
     const whole = existing.filter(({ order }) => order.missing === null);
     await this.sync(work, ordersOf(whole));
-    await this.announcer.tell(work.tx, ordersOf(existing));
+    await this.announcer.tell(work.tx, ordersOf(existing), work.replacedBy ? { replacedBy: work.replacedBy } : {});
   }
 
   /** Changes the orders to PAID. A later step informs the buyers, after their voucher codes are claimed. */

@@ -1,4 +1,4 @@
-import type { Allotment, ItemQuantity, ReleaseReason, Reservation } from '@floodgate/contracts';
+import type { Allotment, EndCause, ItemQuantity, ReleaseReason, Reservation } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import type { SaleCopy } from '../../sale/sale.store.js';
 import { priceFor } from '../../sale/sale-versions.js';
@@ -21,6 +21,10 @@ export interface PurchaseWork {
   together?: OrderRow[];
   /** If present, the smaller allotments that belong to these orders are collected here. */
   allotments?: Allotment[];
+  /** Why the orders are closed, if their reason does not say it. */
+  cause?: EndCause | undefined;
+  /** The new order that gets the rest of the closed one, because staff have these units in their hands. */
+  replacedBy?: string;
 }
 
 /** An order in the saga, and what the order has taken so far. An undo gives back exactly this. */

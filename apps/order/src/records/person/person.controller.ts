@@ -1,8 +1,19 @@
 import { randomBytes } from 'node:crypto';
-import { accept, refuse, type Answer, type Ask, type PersonalRecords, type Refusal } from '@floodgate/contracts';
-import { Answers, RequestClient, RequestError } from '@floodgate/platform';
+import {
+  accept,
+  refuse,
+  type Actor,
+  type Answer,
+  type Ask,
+  type PersonalRecords,
+  type Refusal,
+} from '@floodgate/contracts';
+import { Answers, Database, RequestClient, RequestError } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { AdminActs } from '../../audit-log/admin-acts.js';
 import { chunks } from '../../chunks.js';
+import { DropUnits } from '../../lines/drop-units.js';
+import { refuseUnfinished, unfinishedOrders } from '../unfinished-orders.js';
 import { PersonStore, type Hindrance, type PersonOrder } from './person.store.js';
 
 const ordersAtOnce = 1_000;
@@ -24,6 +35,9 @@ export class PersonController {
   constructor(
     private readonly persons: PersonStore,
     private readonly client: RequestClient,
+    private readonly database: Database,
+    private readonly units: DropUnits,
+    private readonly acts: AdminActs,
   ) {}
 
   @Answers('find-buyer')
@@ -50,11 +64,16 @@ export class PersonController {
   }
 
   @Answers('erase-buyer')
-  erase({ accountId }: Ask<'erase-buyer'>): Promise<Answer<'erase-buyer'>> {
+  erase({ accountId, unfinished, actor }: Ask<'erase-buyer'>): Promise<Answer<'erase-buyer'>> {
     return orUnavailable(async () => {
       const orders = await this.persons.orders(accountId);
       const before = orders.length === 0 ? null : await this.persons.hindranceOf(accountId);
       if (before) return refused(before);
+      const waiting = await unfinishedOrders(this.database, 'account_id', accountId);
+      if (waiting.length > 0) {
+        if (unfinished !== 'abandon' || !actor) return refuseUnfinished(waiting);
+        await this.abandon(actor, orders);
+      }
       const name = `person-${randomBytes(16).toString('hex')}`;
       for (const { saleId, lane, rids } of groupsOf(orders)) {
         const renamed = await this.client.ask('rename-buyer', { saleId, lane, rids, name });
@@ -66,6 +85,16 @@ export class PersonController {
       const hindrance = await this.persons.erase(accountId, name);
       return hindrance ? refused(hindrance) : accept(null);
     });
+  }
+
+  /** Without a recipient, the goods cannot be shipped any more. Vouchers stay valid, because the buyer may have their codes. */
+  private async abandon({ accountId }: Actor, orders: readonly PersonOrder[]): Promise<void> {
+    for (const { rid } of orders)
+      await this.database.transaction(async (tx) => {
+        const dropped = await this.units.dropOwedGoods(tx, rid);
+        if (dropped.length > 0)
+          await this.acts.note(tx, { accountId, action: 'abandon-order', subject: rid, after: { dropped } });
+      });
   }
 }
 

@@ -1,6 +1,7 @@
 import { personSql, type PersonalRecords, type PlaceOf } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { moneyWaitsSql } from '../../lines/lines.sql.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 
@@ -77,9 +78,7 @@ export class PersonStore {
     const [row] = await from.query<{ hindrance: Hindrance | null }>(
       `SELECT CASE
          WHEN bool_or(o.state IN ('PENDING', 'CLOSING', 'STUCK')) THEN 'order-open'
-         WHEN bool_or(o.state = 'REFUNDING' OR EXISTS (SELECT FROM payment p WHERE p.sale_id = o.sale_id AND p.rid = o.rid AND (p.state IN ('STARTING', 'OPEN')
-           OR EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.state = 'WAITING')
-           OR EXISTS (SELECT FROM reacquisition q WHERE q.payment_id = p.payment_id AND q.state = 'WAITING')))) THEN 'refund-under-way'
+         WHEN bool_or(${moneyWaitsSql}) THEN 'refund-under-way'
          WHEN bool_or(s.state NOT IN ('ENDED', 'WITHDRAWN') AND s.closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000) THEN 'sale-running'
          WHEN EXISTS (SELECT FROM dead_letter t WHERE t.state = 'waiting' AND ${inBody}) THEN 'dead-letter-waiting'
          WHEN bool_or(o.updated_at > clock_timestamp() - interval '1 minute') THEN 'settling'

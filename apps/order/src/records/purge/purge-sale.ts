@@ -13,6 +13,7 @@ import { AdminActs } from '../../audit-log/admin-acts.js';
 import { SaleStore } from '../../sale/sale.store.js';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { SaleExporter, type Certificate } from '../proof/sale.exporter.js';
+import { refuseUnfinished, unfinishedOrders } from '../unfinished-orders.js';
 import { PurgeStore } from './purge.store.js';
 
 const reasons: Record<PurgeHindrance, string> = {
@@ -38,7 +39,7 @@ export class PurgeSale {
   ) {}
 
   @Answers('purge-sale')
-  purge({ actor, saleId, proof }: Ask<'purge-sale'>): Promise<Answer<'purge-sale'>> {
+  purge({ actor, saleId, proof, unfinished }: Ask<'purge-sale'>): Promise<Answer<'purge-sale'>> {
     return this.database.transaction(async (tx) => {
       const sale = await this.sales.read(tx, saleId);
       // Every decision about an order or a payment holds its lane's lock, so the records stay as they are checked here.
@@ -49,8 +50,10 @@ export class PurgeSale {
       const underWay = await this.purges.underWay(tx, saleId);
       if (underWay) return refused(underWay);
       if (!proof || !proves(proof, (await this.exporter.certify(tx, saleId))!)) return refused('other-export');
+      const orders = await unfinishedOrders(tx, 'sale_id', saleId);
+      if (orders.length > 0 && unfinished !== 'abandon') return refuseUnfinished(orders);
       const purge = await this.purges.add(tx, saleId, proof.chain);
-      const after = { chain: purge.chain };
+      const after = { chain: purge.chain, ...(orders.length > 0 ? { abandoned: orders } : {}) };
       await this.acts.note(tx, { accountId: actor.accountId, action: 'purge', subject: saleId, after });
       return accept(purge);
     });

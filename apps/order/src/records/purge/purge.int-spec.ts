@@ -170,6 +170,20 @@ describe('a sale is not purged', () => {
     expect(await sql('SELECT FROM sale_purge WHERE sale_id = $1', sale.saleId)).toEqual([]);
   });
 
+  it('while an order owes goods, until staff abandon it', async () => {
+    const ended = await harness.ended();
+    await sql('DELETE FROM old_move WHERE sale_id = $1', ended.saleId);
+    const { saleId } = ended;
+    const { proof } = await harness.export(saleId);
+    expect(await harness.ask({ saleId, proof })).toMatchObject({
+      extra: { state: 'order-open', orders: [ended.orders.paid.rid] },
+    });
+    const actor = { accountId: 'o-1', roles: ['operator'] };
+    expect(await at.service.client.ask('purge-sale', { actor, saleId, proof, unfinished: 'abandon' })).toMatchObject({
+      ok: true,
+    });
+  });
+
   it('without an export, or if there is no such sale', async () => {
     const sale = await harness.ended();
     expect(await harness.outcome({ ...sale, proof: null })).toBe('other-export');

@@ -118,6 +118,21 @@ export class InventoryStore {
     );
   }
 
+  /**
+   * Units that are written off leave the shelf. But if the last count has found too few, it did not contain them, so they must
+   * not be subtracted again.
+   */
+  async explainShortage(tx: Transaction, merchantId: string, missing: ReadonlyMap<string, number>): Promise<void> {
+    for (const { skuId, counted, free } of await this.positions.lock(tx, merchantId, [...missing.keys()])) {
+      if (!counted || free >= 0) continue;
+      await tx.query('UPDATE stock_count SET gone_before = gone_before + $3 WHERE merchant_id = $1 AND sku_id = $2', [
+        merchantId,
+        skuId,
+        Math.min(-free, missing.get(skuId)!),
+      ]);
+    }
+  }
+
   /** Refusals: NOT_FOUND; INVALID_REQUEST if several merchants have the SKU and none is named. */
   async find(skuId: string, merchantId: string | null): Promise<Outcome<View.InventoryView>> {
     const owner = merchantId === null ? await this.merchantOf(this.database, skuId) : accept(merchantId);

@@ -1,0 +1,29 @@
+import { refuse, type Refusal } from '@floodgate/contracts';
+import type { Database, Transaction } from '@floodgate/platform';
+import { isFinishedSql } from '../lines/lines.sql.js';
+
+/** The most orders that a refusal names. */
+const namedMax = 100;
+
+/** The first orders of a sale or an account that still owe goods, have unused vouchers, or wait for money. */
+export async function unfinishedOrders(
+  from: Transaction | Database,
+  column: 'sale_id' | 'account_id',
+  value: string,
+): Promise<string[]> {
+  const rows = await from.query<{ rid: string }>(
+    `SELECT o.rid FROM orders o WHERE o.${column} = $1 AND NOT ${isFinishedSql} ORDER BY o.rid LIMIT ${namedMax}`,
+    [value],
+  );
+  return rows.map(({ rid }) => rid);
+}
+
+/** Released answers cannot get a new `state`, and `order-open` is the nearest one. */
+export function refuseUnfinished(orders: readonly string[]): Refusal {
+  const named = `${orders.slice(0, 5).join(', ')}${orders.length > 5 ? ', and more' : ''}`;
+  return refuse(
+    'INVALID_TRANSITION',
+    `These orders still owe goods, or have vouchers that are not used: ${named}. Deliver or refund them, or set \`unfinished\` to \`abandon\`.`,
+    { state: 'order-open', orders },
+  );
+}
