@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import type { OrderLineView } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 
 import { exportOf, verdictOn } from './exports.js';
@@ -18,6 +19,34 @@ import { Platform } from '../../tools/local-platform/src/supervisor/platform.js'
 import { infraUrls } from '../support/infra.js';
 
 const patience = { timeoutMs: 60_000 };
+
+/** The lines of orders in the recording of 0c2b779: `out`, `dropped` and `owed` of each item. */
+const recordedLines = {
+  'to-ship': '0 0 2, 0 0 1',
+  packed: '0 0 1',
+  shipped: '2 0 0, 1 0 0',
+  'two-parcels': '2 0 0, 1 0 0',
+  'handed-over': '2 0 0',
+  'shipped-and-handed-over': '1 0 0',
+  'shipping-undone': '0 0 1',
+  'shipped-then-refunded': '2 0 0',
+  'refunded-as-missing': '0 1 0',
+  'shipped-then-refunded-at-provider': '1 0 0',
+  'withdrawn-shipped': '1 0 0',
+  'refunded-by-amount': '0 0 2',
+  'refunded-by-item': '0 1 2, 0 1 0',
+  'refunded-by-item-then-shipped': '2 1 0',
+  'shipped-then-refunded-by-item': '3 0 0',
+  'refund-by-item-waits': '0 1 1',
+  'voucher-and-goods': '0 0 1, 0 0 1',
+  'voucher-and-goods-shipped': '1 0 0, 0 0 1',
+  'voucher-refunded-by-item': '0 0 1, 0 1 1',
+  'one-of-two-redeemed': '1 0 1',
+  'pickup-waits': '0 0 0',
+  'pickup-collected': '2 0 0',
+  'pickup-with-missing': '0 1 0, 0 1 0',
+  'pickup-rest': '2 0 0',
+};
 
 /** Options for the servers of a data folder. They use the shared RabbitMQ; data-folder.int-spec.ts tests a move of its data. */
 const optionsFor = (stateDir: string) => ({
@@ -124,6 +153,18 @@ describe.each(releases)(
         const { items } = await call('POST', 'query', { ids: ['partner-redeemed'] });
         const { orderId } = names.orders['partner-redeemed']!;
         expect(items).toMatchObject([{ state: 'ISSUED', vouchers: [{ orderId, state: 'REDEEMED' }] }]);
+      });
+
+    if (release === '0c2b779')
+      it('shows its shipments, hand-overs, refunds by item and missing units as lines', async () => {
+        const found: Record<string, string> = {};
+        for (const name of Object.keys(recordedLines)) {
+          const order = expectStatus(200, await api.admin('operator', 'GET', `/orders/${names.orders[name]!.orderId}`));
+          found[name] = (order.lines as OrderLineView[])
+            .map(({ out, dropped, owed }) => `${out} ${dropped} ${owed}`)
+            .join(', ');
+        }
+        expect(found).toEqual(recordedLines);
       });
 
     it('continues to sell in the open sale', async () => {

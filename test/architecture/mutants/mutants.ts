@@ -14,6 +14,7 @@ const others = await Promise.all(
     'instance',
     'letter',
     'line',
+    'lines',
     'money',
     'notification',
     'parcel',

@@ -128,7 +128,17 @@ describe('units that have left', () => {
 
   it('cannot be freed by an instance of the previous release', async () => {
     const order = await buy({ mugs: 1 });
-    await ship(order);
+    const shipAsBefore = () =>
+      sql(
+        'INSERT INTO shipment (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 ON CONFLICT DO NOTHING',
+        order,
+      );
+    await shipAsBefore();
+    await sql('DELETE FROM shipment WHERE sale_id = $1', order);
+    expect(await fates(order)).toEqual([[0, 0, 1]]);
+    await shipAsBefore();
+    await shipAsBefore();
+    expect(await fates(order)).toEqual([[1, 0, 0]]);
     const close = vouchers.at.database.transaction(async (tx) => {
       await vouchers.at.orders.startRefunding(tx, order.saleId, [order.rid], 'cancelled-by-buyer');
       await vouchers.at.orders.close(tx, order.saleId, [order.rid], 'cancelled-by-buyer');

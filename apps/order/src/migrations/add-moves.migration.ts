@@ -43,7 +43,7 @@ const tablesSql = `
   CREATE TRIGGER move_stays AFTER DELETE ON move REFERENCING OLD TABLE AS gone FOR EACH STATEMENT EXECUTE FUNCTION keep_unless_purged('FG010');
 
   -- The orders that earlier releases have shipped or handed over. There can be millions, so they are not copied: the view
-  -- below shows them as moves. Under this name, no instance of the previous release can add or delete a row.
+  -- below shows them as moves. No row is added any more.
   ALTER TABLE shipment RENAME TO old_move;
   -- Why the order ends, if its reason does not say it.
   ALTER TABLE orders ADD COLUMN cause text;

@@ -50,6 +50,7 @@ import { ReopenFailedRefunds1767000020004 } from './reopen-failed-refunds.migrat
 import { PackLedger1768000023102 } from './pack-ledger.migration.js';
 import { SampleFewerRows1768000028001 } from './sample-fewer-rows.migration.js';
 import { ShortenPaymentRows1768000023101 } from './shorten-payment-rows.migration.js';
+import { ShowMovesAsShipments1771000058103 } from './show-moves-as-shipments.migration.js';
 import { StoreOutboxPlainly1768000027001 } from './store-outbox-plainly.migration.js';
 import { CorrectOutsideRefunds1771000058201 } from './correct-outside-refunds.migration.js';
 
@@ -106,6 +107,7 @@ export const migrations = [
   AddPartners1770000049001,
   AddMoves1771000058101,
   ReopenWithdrawals1771000058102,
+  ShowMovesAsShipments1771000058103,
   CorrectOutsideRefunds1771000058201,
   AddPassedUnits1771000058301,
   AddStockRules1771000058302,
