@@ -529,9 +529,13 @@ export interface components {
             codes?: string[];
             /** @description The shop's own reference. */
             reference?: string | null;
+            /** @description What became of each item, in the sequence of `items`. */
+            lines?: components["schemas"]["OrderLine"][];
+            /** @description Why the order has ended, or is being refunded. More exact than `reason`: `docs/money.md` lists the causes, and more can come. */
+            cause?: string;
             /** @description True: the buyer pays when collecting the goods. */
             atPickup?: boolean;
-            /** @description True: the sale was withdrawn. An order that is FULFILLED all the same stays so, without a refund. */
+            /** @description True: the sale was withdrawn. The buyer keeps goods that have left and codes that were issued, without a refund. */
             saleWithdrawn?: boolean;
             /** @description The new order that a late payment has bought. */
             replacedBy?: components["schemas"]["Id"];
@@ -544,6 +548,25 @@ export interface components {
             parcels?: components["schemas"]["Parcel"][];
             /** @description The parcel that is least far. */
             parcel?: components["schemas"]["Parcel"];
+        };
+        /** @description Once the order was paid, `ordered = out + dropped + owed`. An order that is not paid, is being refunded or has ended owes nothing. */
+        OrderLine: {
+            itemId: components["schemas"]["Id"];
+            /** @enum {string} */
+            kind: "goods" | "voucher";
+            ordered: number;
+            /** @description Units that were shipped or handed over, or whose codes were redeemed. */
+            out: number;
+            /** @description Units that the buyer no longer gets: refunded, or missing. */
+            dropped: number;
+            /** @description Goods that must still leave, or vouchers that can still be used. */
+            owed: number;
+            /** @description Units whose price was refunded by item. They may have left before. Absent: none. */
+            refunded?: number;
+            /** @description Only for vouchers: the codes that the buyer has, including the redeemed ones. */
+            issued?: number;
+            /** @description Only for vouchers. */
+            redeemed?: number;
         };
         /** @description Everything about an order, for staff and other systems. An order system can store it as it is. */
         OrderDocument: components["schemas"]["Order"] & {
@@ -1655,13 +1678,17 @@ export interface components {
             /** @description What can still be refunded. */
             left: components["schemas"]["Money"];
             /**
-             * @description Present if nothing is left, so the order ends.
+             * @description Present if the order ends.
              * @enum {string}
              */
             units?: "sell" | "missing";
+            /** @description Vouchers of the order that were used before. Absent: none. */
+            redeemed?: number;
         };
+        /** @description With `order-open`: the first 100 paid orders that still owe goods, or have unused vouchers. */
+        UnfinishedOrders: components["schemas"]["Id"][];
         HandOver: {
-            /** @description For a payment at pickup: the shop's own number of it, such as that of the receipt. */
+            /** @description The shop's own number of this hand-over, such as that of the receipt. It tells a repeated request from a second till. */
             reference?: string;
             /** @description For a payment at pickup: ordered units that do not exist. The buyer pays for the others, which become a new order. */
             missing?: components["schemas"]["ReservationItemInput"][];
@@ -1670,6 +1697,8 @@ export interface components {
             orderId: components["schemas"]["Id"];
             state: components["schemas"]["ReservationState"];
             amount: components["schemas"]["Money"];
+            /** @description Absent if the order has no goods. */
+            handedOverAt?: components["schemas"]["Timestamp"];
             /** @description The order that this one has replaced, because units were missing. */
             replaces?: components["schemas"]["Id"];
         };

@@ -1,4 +1,4 @@
-import { crashPoint, createLogger, Database, isolateFailures, Job, type Transaction } from '@floodgate/platform';
+import { crashPoint, createLogger, Database, isolateFailures, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
