@@ -200,6 +200,8 @@ export const orderNoticeSchema = z.object({
   /** Only if the order was paid. `linesVersion` rises with each move, also while `version` stays. */
   lines: z.array(orderLineSchema).optional(),
   linesVersion: z.int().min(0).optional(),
+  /** In `order.changed`: only the lines have changed, because fulfilment has announced a parcel. */
+  byParcel: z.boolean().optional(),
   /** One of `endCauses`, if the order ends. Any text is valid, so that later releases can add causes. */
   cause: z.string().optional(),
   /** In `order.closed`: the order that has the rest of this one, because units were missing at its pickup. */

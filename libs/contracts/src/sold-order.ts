@@ -8,6 +8,9 @@ import type { ParcelView } from './views/parcel.views.js';
 export const soldStates = ['PAID', 'FULFILLED', 'REFUNDING', 'RELEASED'] as const;
 export type SoldState = (typeof soldStates)[number];
 
+/** What staff can filter by. ORDERED: the buyer has reserved, and pays when collecting the goods. */
+export const listedStates = [...soldStates, 'ORDERED'] as const;
+
 /** How far the delivery of an order is. */
 export const deliveryStates = ['open', 'packed', 'shipped', 'delivered'] as const;
 export type DeliveryState = (typeof deliveryStates)[number];
@@ -26,7 +29,8 @@ export const soldPartSql = 'substr(o.rid, length(o.sale_id) + 2, 1)';
  * Summarizes a part of a sale's paid orders: their number, and a hash of everything that the order service and the list of fulfilment both
  * store. Both use this SQL, each for its own table with the alias o.
  * @param state the state as in {@link soldStates}
+ * @param linesVersion the version of the order's lines
  */
-export const soldSumSql = (state: string): string =>
+export const soldSumSql = (state: string, linesVersion: string): string =>
   `count(*) AS count, bit_xor(hashtextextended(o.rid, hashtextextended(coalesce(o.reference, ''), jsonb_hash_extended(o.items,
-    hashfloat8extended(date_part('epoch', o.paid_at), hashtextextended(${state}, o.version))))))::text AS hash`;
+    hashfloat8extended(date_part('epoch', o.paid_at), hashtextextended(${state}, hashint4extended(${linesVersion}, o.version)))))))::text AS hash`;

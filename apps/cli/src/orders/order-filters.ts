@@ -1,4 +1,4 @@
-import { deliveryStates, soldStates } from '@floodgate/contracts';
+import { deliveryStates, listedStates } from '@floodgate/contracts';
 import type { Option } from '../command/command.js';
 
 /** The gateway's filters for paid orders, by option. */
@@ -17,8 +17,8 @@ export const filterOptions: readonly Option[] = [
   { flags: '--sale <sale-id>', about: 'only those of this sale' },
   {
     flags: '--state <state>',
-    about: 'PAID: to be delivered; REFUNDING: the money is on its way back',
-    choices: soldStates,
+    about: 'PAID with --delivery open: to ship; REFUNDING: the money is on its way back; ORDERED: waits for its pickup',
+    choices: listedStates,
   },
   { flags: '--delivery <state>', about: 'only those whose delivery is this far', choices: deliveryStates },
   { flags: '--item <item-id>', about: 'only those with this item' },

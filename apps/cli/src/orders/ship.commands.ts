@@ -15,6 +15,7 @@ export const shipCommands: readonly Command[] = [
       { flags: '--carrier <name>', about: 'the carrier of all parcels that name none' },
       { flags: '--number <tracking-number>', about: 'the tracking number, for one order' },
       { flags: '--further', about: 'new tracking numbers belong to further parcels, and correct no earlier ones' },
+      { flags: '--needs-address', about: 'refuses orders whose address is missing, instead of warning about them' },
       { flags: '--preview', about: 'shows what would happen, and changes nothing' },
       { flags: '--column <name>', about: 'the column with the orders, if it has another name' },
       { flags: '--charset <name>', about: 'of a file that is not in UTF-8 or UTF-16, such as windows-1252' },
@@ -33,6 +34,7 @@ async function ship({ gateway, options }: Call): Promise<Result> {
     ...(column && { column }),
     ...(isPreview && { preview: 'true' }),
     ...(options['further'] === true && { further: 'true' }),
+    ...(options['needsAddress'] === true && { needsAddress: 'true' }),
   };
   const orders = order?.split(',').map((orderId) => ({ orderId: orderId.trim() })) ?? [];
   if (number !== undefined && orders.length !== 1) throw usageFailure('--number belongs to one --order');

@@ -3,7 +3,8 @@ import { constants, crc32, deflateRaw } from 'node:zlib';
 import { Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
-import { SoldOrderStore, type Position } from '../sold-orders/sold-order.store.js';
+import { OrderList } from '../sold-orders/order-list.js';
+import type { Position } from '../sold-orders/sold-order.store.js';
 import type { Cell, FileFormat } from './format/file-format.js';
 import { formats } from './format/formats.js';
 import { columnNames, rowsOf } from './order-rows.js';
@@ -31,7 +32,7 @@ interface Page {
 export class MakeExportsJob {
   constructor(
     private readonly exports: OrderExportStore,
-    private readonly orders: SoldOrderStore,
+    private readonly orders: OrderList,
     private readonly documents: OrderDocuments,
     private readonly openings: Openings,
   ) {}

@@ -10,8 +10,8 @@ import {
 } from '@floodgate/contracts';
 import { Answers, isoTime, packCursor, unpackCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { OrderList } from '../sold-orders/order-list.js';
 import { OrderSearch, scopeOf } from '../sold-orders/order-search.js';
-import { SoldOrderStore } from '../sold-orders/sold-order.store.js';
 import { formats } from './format/formats.js';
 import { OrderExportStore, viewOf, type StoredExport } from './order-export.store.js';
 
@@ -25,7 +25,7 @@ const piecesMax = 8;
 export class OrderExportController {
   constructor(
     private readonly exports: OrderExportStore,
-    private readonly orders: SoldOrderStore,
+    private readonly orders: OrderList,
     private readonly search: OrderSearch,
   ) {}
 

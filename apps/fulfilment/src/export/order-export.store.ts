@@ -185,7 +185,7 @@ export class OrderExportStore {
 
 export function viewOf(stored: StoredExport, nowMs: number): OrderExportView {
   const { pieces: _pieces, coversUntil: _until, createdAt, updatedAt, filters, state, ...view } = stored;
-  const { paidFromMs, paidUntilMs, ...others } = filters;
+  const { paidFromMs, paidUntilMs, state: listed, ...others } = filters;
   const expiresAtMs = updatedAt.getTime() + keptMs;
   const known = Object.entries(others).filter(([, value]) => value !== null && value !== undefined);
   return {
@@ -193,6 +193,7 @@ export function viewOf(stored: StoredExport, nowMs: number): OrderExportView {
     state: state === 'DONE' && expiresAtMs <= nowMs ? 'EXPIRED' : state,
     filters: {
       ...Object.fromEntries(known),
+      ...(listed === 'ORDERED' ? { waiting: true } : listed && { state: listed }),
       ...(typeof paidFromMs === 'number' && { paidFrom: isoTime(paidFromMs) }),
       ...(typeof paidUntilMs === 'number' && { paidUntil: isoTime(paidUntilMs) }),
     },

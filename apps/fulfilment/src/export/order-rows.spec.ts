@@ -34,3 +34,19 @@ it('names the account, the payment and each refund of an order, and keeps a seco
     { ...named, taken: null, refunded: null, refunds: null },
   ]);
 });
+
+it.each([
+  ['paid', { state: 'PAID' }, { owed: 2, dropped: 1, refunded: 1 }, ['2', '1']],
+  ['paid, of vouchers', { state: 'FULFILLED' }, { kind: 'voucher', owed: 3 }, ['0', '0']],
+  ['waiting for its pickup', { state: 'ORDERED', atPickup: true, paidAt: null }, {}, ['3', '0']],
+  ['refunded', { state: 'RELEASED' }, { dropped: 3 }, ['0', '3']],
+])('has the units to pack and the refunded ones of an order that is %s', (_, more, line, units) => {
+  const order = {
+    ...{ sale: {}, paidAt: '2026-12-01T09:30:15.250Z', amount: eur(1), payments: [], refunds: [], ...more },
+    money: { taken: eur(1), returned: eur(0), waiting: eur(0), refunded: eur(0) },
+    items: [{ itemId: 'S-1', quantity: 3, price: eur(1) }],
+    lines: [{ itemId: 'S-1', kind: 'goods', ordered: 3, out: 0, dropped: 0, owed: 0, ...line }],
+  } as unknown as OrderDocumentView;
+  const cells = ['units to pack', 'units refunded'].map((name) => rowsOf(order)[0]![columnNames.indexOf(name)]);
+  expect(cells).toMatchObject(units.map((digits) => ({ digits })));
+});

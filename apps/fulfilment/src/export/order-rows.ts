@@ -2,10 +2,12 @@ import {
   amountText,
   decimalsOf,
   type Money,
+  type OrderLineView,
   type OrderDocumentView,
   type OrderPaymentView,
   type OrderRefundDocumentView,
 } from '@floodgate/contracts';
+import { cellOf } from '../parcel/parcel-cell.js';
 import type { Cell } from './format/file-format.js';
 
 interface Row {
@@ -24,7 +26,7 @@ const columns: Readonly<Record<string, (row: Row) => Cell>> = {
   sale: ({ order }) => order.sale.title,
   sku: ({ item }) => item.skuId,
   item: ({ item }) => item.title,
-  quantity: ({ item }) => ({ digits: String(item.quantity), decimals: 0 }),
+  quantity: ({ item }) => count(item.quantity),
   price: ({ item }) => money(item.price),
   amount: ({ order, isFirst }) => (isFirst ? money(order.amount) : null),
   refunded: ({ order, isFirst }) => (isFirst ? money(order.money.refunded) : null),
@@ -42,8 +44,8 @@ const columns: Readonly<Record<string, (row: Row) => Cell>> = {
   region: ({ order }) => order.recipient?.region ?? null,
   country: ({ order }) => order.recipient?.country ?? null,
   delivery: ({ order }) => order.parcel?.state ?? 'open',
-  carrier: ({ order }) => ofParcels(order, 'carrier'),
-  'tracking number': ({ order }) => ofParcels(order, 'trackingNumber'),
+  carrier: ({ order }) => cellOf(order.parcels ?? []).carrier,
+  'tracking number': ({ order }) => cellOf(order.parcels ?? []).trackingNumber,
   'shipped at (UTC)': ({ order }) => timeOf(order.parcel?.shippedAt ?? null),
   account: ({ order }) => order.accountId,
   provider: ({ order }) => paymentOf(order)?.provider ?? null,
@@ -56,6 +58,9 @@ const columns: Readonly<Record<string, (row: Row) => Cell>> = {
   'refunded at (UTC)': ({ order, isFirst }) =>
     isFirst ? ofRefunds(order, ({ madeAt }) => (madeAt ? timeText(madeAt) : 'waiting')) : null,
   'other payments': ({ order, isFirst }) => (isFirst ? otherPayments(order) : null),
+  'units to pack': (row) => ofLine(row, (line) => unitsToPack(row.order, line)),
+  'units refunded': (row) => ofLine(row, (line) => unitsRefunded(row.order, line)),
+  cause: ({ order }) => order.cause ?? null,
 };
 const valuesOf = Object.values(columns);
 
@@ -64,9 +69,22 @@ export const columnNames = Object.keys(columns);
 export const rowsOf = (order: OrderDocumentView): Cell[][] =>
   order.items.map((item, at) => valuesOf.map((valueOf) => valueOf({ order, item, isFirst: at === 0 })));
 
-/** Several parcels have several numbers, but usually one carrier. */
-const ofParcels = ({ parcels = [] }: OrderDocumentView, name: 'carrier' | 'trackingNumber'): string | null =>
-  [...new Set(parcels.flatMap((parcel) => parcel[name] ?? []))].join(', ') || null;
+function ofLine({ order, item }: Row, unitsOf: (line: OrderLineView) => number): Cell {
+  // An older order service sends no lines.
+  const line = order.lines?.find(({ itemId }) => itemId === item.itemId);
+  return line ? count(unitsOf(line)) : null;
+}
+
+/** An order that waits for its pickup owes nothing yet, but the shop prepares it. */
+function unitsToPack({ state, atPickup }: OrderDocumentView, { kind, ordered, dropped, owed }: OrderLineView): number {
+  if (kind !== 'goods') return 0;
+  return state === 'ORDERED' && atPickup ? ordered - dropped : owed;
+}
+
+const unitsRefunded = ({ paidAt, state, refunding }: OrderDocumentView, line: OrderLineView): number =>
+  refunding || (paidAt && state === 'RELEASED') ? line.ordered : (line.refunded ?? 0);
+
+const count = (units: number): Cell => ({ digits: String(units), decimals: 0 });
 const timeOf = (text: string | null): Date | null => (text === null ? null : new Date(text));
 const money = (value: Money): Cell => ({ digits: amountText(value), decimals: decimalsOf(value.currency) });
 

@@ -7,6 +7,7 @@ import { OrderExport1770000046400 } from './1770000046400-order-export.migration
 import { Opening1770000046410 } from './1770000046410-opening.migration.js';
 import { Event1770000046500 } from './1770000046500-event.migration.js';
 import { Webhook1770000046600 } from './1770000046600-webhook.migration.js';
+import { Lines1771000058500 } from './1771000058500-lines.migration.js';
 
 /**
  * In the order in which they run. Each part has its own numbers: `sold-orders` 17700000461xx, `recipient` 462xx, `parcel` 463xx,
@@ -22,4 +23,5 @@ export const migrations = [
   Opening1770000046410,
   Event1770000046500,
   Webhook1770000046600,
+  Lines1771000058500,
 ];

@@ -10,18 +10,13 @@ import { Answers, Database, Outbox, type Transaction } from '@floodgate/platform
 import { Controller } from '@nestjs/common';
 import { adminAct } from '../audit-log/admin-act.js';
 import { RecipientStore } from '../recipient/recipient.store.js';
-import { isDelivered, isShipped, moveAll, type Parcels } from './parcel.steps.js';
+import { moveOrders, type MovedOrders } from './move-orders.js';
+import { isDelivered, isShipped, type Parcels } from './parcel.steps.js';
 import { ParcelStore, type DeliveredOrder } from './parcel.store.js';
 import { ShipmentDoubts } from './shipment-doubts.js';
 
-const stateTexts: Readonly<Record<string, string>> = {
-  REFUNDING: 'is being refunded',
-  RELEASED: 'was refunded or cancelled',
-  WITHDRAWN: 'belongs to a sale that was withdrawn, so it is being refunded',
-  HANDED_OVER: 'was handed over to its buyer',
-  NOTHING_OWED: 'has no goods left to ship, because they were refunded',
-};
-const faultOf = (state: string | null): string => stateTexts[state ?? ''] ?? 'is not paid';
+/** Another attempt is needed only if a different request undoes a parcel of the same order at that moment. */
+const attemptsMax = 5;
 
 /** Merchants pack and ship orders. */
 @Controller()
@@ -41,43 +36,52 @@ export class ParcelController {
 
   @Answers('move-parcels')
   async move(ask: Ask<'move-parcels'>): Promise<Answer<'move-parcels'>> {
-    const { actor, step, isPreview = false } = ask;
-    const before = await this.database.transaction((tx) =>
-      this.parcels.lock(tx, [...new Set(ask.parcels.map(({ rid }) => rid))]),
-    );
-    const own = before.filter((order) => maySeeSale(actor, order));
-    const isLeaving = !isPreview && (step === 'shipped' || step === 'delivered');
-    const leaving = isLeaving ? own.filter(({ parcels }) => !isShipped(parcels)).map(({ rid }) => rid) : [];
-    const withheld = leaving.length > 0 ? await this.doubts.announce(leaving) : [];
-    const rids = own.map(({ rid }) => rid);
-    const faults = new Map(withheld.map(({ rid, state }) => [rid, faultOf(state)]));
-    return this.database.transaction(async (tx) => {
-      const orders = await this.parcels.lock(tx, rids);
-      const { results, changed } = moveOrders(ask, orders, faults);
-      if (!isPreview) await this.store(tx, ask, leaving, orders, changed);
-      return accept({ results });
-    });
+    for (let attempt = 1; attempt <= attemptsMax; attempt++) {
+      const found = await this.parcels.read([...new Set(ask.parcels.map(({ rid }) => rid))]);
+      const own = found.filter((order) => maySeeSale(ask.actor, order));
+      const wanted = moveOrders(ask, own);
+      if (ask.isPreview)
+        return accept({ results: moveOrders(ask, own, await this.doubts.foresee(wanted.sending)).results });
+      const rids = own.map(({ rid }) => rid);
+      await this.doubts.note(firstShipped(own, wanted));
+      const results = await this.database.transaction((tx) => this.moveLocked(tx, ask, rids));
+      if (results) return accept({ results });
+    }
+    throw new Error('other requests keep changing the parcels of these orders');
+  }
+
+  /** Null: nothing has happened, because a crash now would leave the order service with a parcel that never left. */
+  private async moveLocked(
+    tx: Transaction,
+    ask: Ask<'move-parcels'>,
+    rids: readonly string[],
+  ): Promise<MovedParcelView[] | null> {
+    const orders = await this.parcels.lock(tx, rids);
+    const wanted = moveOrders(ask, orders);
+    if (!(await this.doubts.hasAll(tx, firstShipped(orders, wanted)))) return null;
+    const withheld = await (ask.step === 'packed'
+      ? this.doubts.foresee(wanted.sending)
+      : this.doubts.announce(wanted.leaving));
+    const { results, changed, leaving } = moveOrders(ask, orders, withheld);
+    await this.doubts.remove(tx, [...leaving.keys()]);
+    if (changed.size > 0) await this.store(tx, ask, orders, changed);
+    return results;
   }
 
   private async store(
     tx: Transaction,
     { actor, step }: Ask<'move-parcels'>,
-    leaving: readonly string[],
     orders: readonly DeliveredOrder[],
     changed: ReadonlyMap<string, Parcels>,
   ): Promise<void> {
-    const left = leaving.filter((rid) => changed.has(rid));
-    if (!(await this.doubts.remove(tx, left))) throw new Error('the order service may not know these parcels any more');
-    if (changed.size === 0) return;
-    await this.parcels.put(tx, changed);
+    await this.parcels.put(tx, orders, changed);
     /** The orders that have become so, or are so no longer. */
     const turned = (isSo: (parcels: Parcels) => boolean, now: boolean): string[] =>
       orders.flatMap(({ rid, parcels }) => {
         const next = changed.get(rid);
         return next && isSo(next) === now && isSo(parcels) !== now ? [rid] : [];
       });
-    const returned = turned(isShipped, false);
-    if (returned.length > 0) await this.doubts.add(tx, returned, 0);
+    await this.doubts.add(tx, turned(isShipped, false), 0);
     await this.recipients.deliver(tx, turned(isDelivered, true));
     await this.recipients.deliver(tx, turned(isDelivered, false), false);
     // The audit log gets an entry about one order, or about several of a sale.
@@ -88,29 +92,6 @@ export class ParcelController {
   }
 }
 
-/** Does the step in memory. `changed`: the new parcels of the orders that have moved. */
-function moveOrders(
-  { step, isPreview, parcels: wishes }: Ask<'move-parcels'>,
-  orders: readonly DeliveredOrder[],
-  faults: ReadonlyMap<string, string>,
-): { results: MovedParcelView[]; changed: Map<string, Parcels> } {
-  const found = new Map(orders.map((order) => [order.rid, order]));
-  const changed = new Map<string, Parcels>();
-  const nowMs = Date.now();
-  const resultOf = (wish: (typeof wishes)[number]): MovedParcelView => {
-    const order = found.get(wish.rid);
-    if (!order) return { result: 'refused', message: 'is no paid order of yours' };
-    const parcels = changed.get(wish.rid) ?? order.parcels;
-    // Of orders that are being shipped, the order service has said whether it holds them back.
-    const mustBePaid = step === 'packed' || (isPreview && step !== 'undo' && !isShipped(parcels));
-    const isPaid = order.state === 'PAID' || order.state === 'FULFILLED';
-    const fault = faults.get(wish.rid) ?? (mustBePaid && !isPaid ? faultOf(order.state) : undefined);
-    if (fault !== undefined) return { result: 'refused', message: fault };
-    const moved = moveAll(parcels, { ...wish, step }, nowMs);
-    if (moved === 'unchanged') return { result: 'unchanged' };
-    if ('fault' in moved) return { result: 'refused', message: moved.fault };
-    changed.set(wish.rid, moved.parcels);
-    return { result: 'moved' };
-  };
-  return { results: wishes.map(resultOf), changed };
-}
+/** The orders whose first parcel leaves. A further one changes nothing in the order service. */
+const firstShipped = (orders: readonly DeliveredOrder[], { leaving }: MovedOrders): string[] =>
+  orders.filter(({ rid, parcels }) => leaving.has(rid) && !isShipped(parcels)).map(({ rid }) => rid);

@@ -1,5 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
-import { isDelivered, isShipped, move, moveAll, undoMs, type Parcel, type Parcels, type Wish } from './parcel.steps.js';
+import { cellOf } from './parcel-cell.js';
+import {
+  eventsOf,
+  isDelivered,
+  isShipped,
+  move,
+  moveAll,
+  undoMs,
+  type Parcel,
+  type Parcels,
+  type Wish,
+} from './parcel.steps.js';
 
 /** Does the steps one minute after the other, and returns the state, or why the last one is impossible. */
 function after(...steps: (Wish | Wish['step'])[]): string {
@@ -75,8 +86,41 @@ describe('the parcels of an order', () => {
       ['has 20 parcels, which is the most'],
       Array.from({ length: 21 }, (_, at) => further(`${at}`)),
     ],
+    ['two numbers in a cell are two parcels', ['A 1 shipped', 'B shipped'], ['A 1; B']],
+    ['a cell that lists a known number corrects nothing', ['B shipped', 'A shipped'], ['B', 'A, B']],
     ['all can be undone', [], ['A', further('B'), { step: 'undo' }]],
   ])('%s', (_, expected, wishes) => expect(shown(...wishes)).toEqual(expected));
+
+  const parcelsOf = (...wishes: Partial<Wish>[]): Parcels =>
+    wishes.reduce<Parcels>(
+      (parcels, wish) => (moveAll(parcels, { step: 'shipped', ...wish }, 0) as { parcels: Parcels }).parcels,
+      new Map(),
+    );
+
+  it('do not change when their own cells are uploaded', () => {
+    const parcels = parcelsOf(
+      { trackingNumber: 'A, B', carrier: 'DHL, UPS' },
+      { trackingNumber: 'C,1', carrier: 'DHL', parcel: 3 },
+    );
+    const cells = cellOf([...parcels.values()]);
+    expect(cells).toEqual({ trackingNumber: 'A, B, C,1', carrier: 'DHL, UPS' });
+    expect(moveAll(parcels, { step: 'shipped', ...cells }, 0)).toBe('unchanged');
+  });
+
+  it('have an event each, and one for the last that arrives', () => {
+    const steps: Partial<Wish>[] = [
+      { trackingNumber: 'A, B' },
+      further('C'),
+      { step: 'delivered', trackingNumber: 'A' },
+      { step: 'delivered' },
+      { step: 'undo', trackingNumber: 'B' },
+    ];
+    const upTo = (count: number) => parcelsOf(...steps.slice(0, count));
+    expect(steps.map((_, at) => eventsOf(upTo(at), upTo(at + 1)).join())).toEqual([
+      ...['order.shipped,order.shipped', 'order.shipped'],
+      ...['order.changed', 'order.delivered', 'order.changed'],
+    ]);
+  });
 
   it('are shipped with the first, and delivered with the last', () => {
     const one = (state: Parcel['state']) => ({ state }) as Parcel;

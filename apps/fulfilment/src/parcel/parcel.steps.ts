@@ -1,4 +1,5 @@
 import type { ParcelStep } from '@floodgate/contracts';
+import { wishesIn } from './parcel-cell.js';
 
 /** A parcel as it is stored. `before` is the row before the last step, and `{}` if there was none. */
 export interface Parcel {
@@ -44,8 +45,41 @@ const nothing: Parcel = {
   ...{ tellAt: null, before: null },
 };
 
+/** Does the step with all parcels that a row names, or with none. */
+export function moveAll(parcels: Parcels, row: Wish, nowMs: number): { parcels: Parcels } | 'unchanged' | Fault {
+  let next = parcels;
+  for (const wish of wishesIn(parcels, row)) {
+    const moved = moveMeant(next, wish, nowMs);
+    if (moved === 'unchanged') continue;
+    if ('fault' in moved) return moved;
+    next = moved.parcels;
+  }
+  return next === parcels ? 'unchanged' : { parcels: next };
+}
+
+/** The parcels that are further than before, as their numbers and their new states. */
+export const advanced = (before: Parcels, after: Parcels): [number, Parcel['state']][] =>
+  [...after].flatMap(([number, { state }]): [number, Parcel['state']][] => {
+    const earlier = before.get(number);
+    return !earlier || ranks[earlier.state] < ranks[state] ? [[number, state]] : [];
+  });
+
+/** The number of the first parcel that was in the house before, and is not afterwards. */
+export const firstLeaving = (before: Parcels, after: Parcels): number | undefined =>
+  advanced(before, after).find(
+    ([number, state]) => state !== 'packed' && (before.get(number)?.state ?? 'packed') === 'packed',
+  )?.[0];
+
+/** The events of a change: one for each parcel that is packed or shipped, and one when the last has arrived. */
+export function eventsOf(before: Parcels, after: Parcels): string[] {
+  const states = advanced(before, after).map(([, state]) => state);
+  const types = states.filter((state) => state !== 'delivered').map((state) => `order.${state}`);
+  if (states.includes('delivered') && isDelivered(after)) types.push('order.delivered');
+  return types.length > 0 ? types : ['order.changed'];
+}
+
 /** Does the step with the parcels that are meant. One that cannot make it does not keep the others. */
-export function moveAll(parcels: Parcels, wish: Wish, nowMs: number): { parcels: Parcels } | 'unchanged' | Fault {
+function moveMeant(parcels: Parcels, wish: Wish, nowMs: number): { parcels: Parcels } | 'unchanged' | Fault {
   const meant = meantBy(parcels, wish);
   if ('fault' in meant) return meant;
   const next = new Map(parcels);

@@ -1,13 +1,17 @@
 import type { ParcelView } from '@floodgate/contracts';
 import { Database, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { Parcel, Parcels } from './parcel.steps.js';
+import { awaitsAddressSql } from '../recipient/recipient.store.js';
+import { eventsOf, type Parcel, type Parcels } from './parcel.steps.js';
 
 /** A paid order that a merchant delivers. */
 export interface DeliveredOrder {
   rid: string;
   merchantId: string;
   state: string;
+  owesGoods: boolean;
+  /** The sale asks for an address, and the buyer has not given it yet. */
+  awaitsAddress: boolean;
   parcels: Parcels;
 }
 
@@ -49,8 +53,13 @@ export class ParcelStore {
   /** The paid orders among these. Locks them until the transaction ends. */
   async lock(tx: Transaction, rids: readonly string[]): Promise<DeliveredOrder[]> {
     await tx.query('SELECT FROM sold_order WHERE rid = ANY ($1::text[]) ORDER BY rid FOR NO KEY UPDATE', [texts(rids)]);
-    const rows = await tx.query<Omit<DeliveredOrder, 'parcels'> & { parcels: Record<string, Parcel> | null }>(
-      `SELECT o.rid, o.state, m.merchant_id AS "merchantId",
+    return this.read(rids, tx);
+  }
+
+  /** The paid orders among these. */
+  async read(rids: readonly string[], from: Database | Transaction = this.database): Promise<DeliveredOrder[]> {
+    const rows = await from.query<Omit<DeliveredOrder, 'parcels'> & { parcels: Record<string, Parcel> | null }>(
+      `SELECT o.rid, o.state, m.merchant_id AS "merchantId", o.owes_goods AS "owesGoods", ${awaitsAddressSql} AS "awaitsAddress",
          (SELECT jsonb_object_agg(p.number, p.parcel) FROM parcel p WHERE p.rid = o.rid) AS parcels
        FROM sold_order o JOIN merchant m USING (merchant_no) WHERE o.rid = ANY ($1::text[])`,
       [texts(rids)],
@@ -61,8 +70,8 @@ export class ParcelStore {
     }));
   }
 
-  /** Stores all parcels of locked orders. */
-  async put(tx: Transaction, orders: ReadonlyMap<string, Parcels>): Promise<void> {
+  /** Stores all parcels of locked orders, and their events. @param before these orders as they were locked */
+  async put(tx: Transaction, before: readonly DeliveredOrder[], orders: ReadonlyMap<string, Parcels>): Promise<void> {
     const rids = texts([...orders.keys()]);
     const all = [...orders].flatMap(([rid, own]) => [...own].map(([number, parcel]) => ({ rid, number, parcel })));
     await tx.query('DELETE FROM parcel WHERE rid = ANY ($1::text[])', [rids]);
@@ -75,9 +84,19 @@ export class ParcelStore {
         texts(all.map(({ parcel }) => JSON.stringify(parcel))),
       ],
     );
+    // The trigger of the list would write one event for an order, however many of its parcels have moved.
+    await tx.query(`SET LOCAL floodgate.own_events = 'on'`);
     await tx.query(
       `UPDATE sold_order o SET changed_at = now(), delivery = ${deliverySql('o.rid')} WHERE rid = ANY ($1::text[])`,
       [rids],
+    );
+    const events = before.flatMap(({ rid, parcels }) =>
+      orders.has(rid) ? eventsOf(parcels, orders.get(rid)!).map((type) => ({ rid, type })) : [],
+    );
+    await tx.query(
+      `INSERT INTO new_event (merchant_no, type, subject) SELECT o.merchant_no, n.type, n.rid
+       FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS n (rid, type, place) JOIN sold_order o ON o.rid = n.rid ORDER BY n.place`,
+      [texts(events.map(({ rid }) => rid)), texts(events.map(({ type }) => type))],
     );
   }
 

@@ -1,7 +1,7 @@
 import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Database, deleteRows, texts, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { RecipientStore } from './recipient.store.js';
+import { awaitsRecipientSql, RecipientStore } from './recipient.store.js';
 
 /** Answers who gets an order. The gateway has checked that the caller may know and change it. */
 @Controller()
@@ -43,11 +43,11 @@ export class RecipientController {
   }
 }
 
-/** Until the transaction ends, the order cannot be packed. */
+/** Whether the recipient is fixed. A missing one can be given until the delivery. Until the transaction ends, the order cannot be packed. */
 async function isPacked(tx: Transaction, rid: string): Promise<boolean> {
-  const [order] = await tx.query<{ delivery: string }>(
-    'SELECT delivery FROM sold_order WHERE rid = $1 FOR NO KEY UPDATE',
+  const [order] = await tx.query<{ delivery: string; isMissing: boolean }>(
+    `SELECT delivery, delivery <> 'delivered' AND ${awaitsRecipientSql} AS "isMissing" FROM sold_order o WHERE rid = $1 FOR NO KEY UPDATE`,
     [rid],
   );
-  return order !== undefined && order.delivery !== 'open';
+  return order !== undefined && order.delivery !== 'open' && !order.isMissing;
 }

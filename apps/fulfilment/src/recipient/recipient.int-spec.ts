@@ -102,6 +102,8 @@ it('is kept for 180 days from the end of a paid order, and no longer than the re
   const [refunded, fulfilled, open] = rids as [string, string, string];
   for (const rid of rids) await set(rid);
   await sold(open);
+  const lamp = { itemId: 'S-1', kind: 'goods', ordered: 1, out: 0, dropped: 0, owed: 1 };
+  await publish('order.fulfilled', notice(open, { state: 'FULFILLED', paidAtMs: 1, lines: [lamp] }));
   await publish('order.closed', notice(refunded, { paidAtMs: 1 }));
   await publish('order.fulfilled', notice(fulfilled, { state: 'FULFILLED', paidAtMs: 1 }));
   const counted = 'SELECT rid FROM recipient WHERE delivered_at IS NOT NULL ORDER BY rid';

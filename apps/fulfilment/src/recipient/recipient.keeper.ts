@@ -1,4 +1,4 @@
-import { isRehearsal, type MessageBody, type OrderNotice } from '@floodgate/contracts';
+import { isRehearsal, owedGoods, type MessageBody, type OrderNotice } from '@floodgate/contracts';
 import { Database, deleteRows, type DeliveryOf } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { RecipientStore } from './recipient.store.js';
@@ -19,6 +19,7 @@ export class RecipientKeeper {
       else if (name === 'sale.purged') await this.forgetSale(body.saleId);
       else if (name === 'order.replaced') await this.replace(body);
       else if (name === 'order.closed' || name === 'order.fulfilled') await this.settle(body);
+      else if (name === 'order.changed') await this.settleFulfilled(body);
     }
   }
 
@@ -40,7 +41,7 @@ export class RecipientKeeper {
   /** The orders are over: handed over, given back, or released without a payment. */
   private settle({ orders }: MessageBody<'order.closed'>): Promise<void> {
     const ridsOf = (isUnpaid: boolean): string[] =>
-      orders.filter((order) => wasNeverPaid(order) === isUnpaid).map(({ rid }) => rid);
+      orders.filter((order) => !owesGoods(order) && wasNeverPaid(order) === isUnpaid).map(({ rid }) => rid);
     return this.database.transaction(async (tx) => {
       // Units were missing at a pickup, and the buyer has got the others as a new order.
       for (const { rid, replacedBy } of orders) {
@@ -53,6 +54,12 @@ export class RecipientKeeper {
     });
   }
 
+  /** An order with codes is FULFILLED before its goods are handed over or refunded. A parcel settles it when it arrives. */
+  private async settleFulfilled({ saleId, orders }: MessageBody<'order.changed'>): Promise<void> {
+    const over = orders.filter(({ state, lines, byParcel }) => state === 'FULFILLED' && lines && !byParcel);
+    if (over.length > 0) await this.settle({ saleId, orders: over });
+  }
+
   private async forgetSale(saleId: string): Promise<void> {
     // The ids of a sale's orders begin with its own id and a dot; "/" follows the dot.
     await deleteRows(this.database, 'recipient', "rid > $1 || '.' AND rid < $1 || '/'", [saleId]);
@@ -60,4 +67,5 @@ export class RecipientKeeper {
   }
 }
 
+const owesGoods = ({ lines = [] }: OrderNotice): boolean => owedGoods(lines).length > 0;
 const wasNeverPaid = ({ state, paidAtMs }: OrderNotice): boolean => state === 'RELEASED' && paidAtMs === undefined;

@@ -15,6 +15,10 @@ const sealedColumns = 'rid, key_id AS "keyId", sealed';
 export const awaitsRecipientSql = `(EXISTS (SELECT FROM sale_recipient s WHERE s.sale_id = o.sale_id AND s.asked <> 'none')
   AND NOT EXISTS (SELECT FROM recipient r WHERE r.rid = o.rid AND r.sealed IS NOT NULL))`;
 
+/** The same, for sales that ask for an address. */
+export const awaitsAddressSql = `(${awaitsRecipientSql}
+  AND EXISTS (SELECT FROM sale_recipient s WHERE s.sale_id = o.sale_id AND s.asked = 'address'))`;
+
 /** Who gets the orders. Texts are stored encrypted. */
 @Injectable()
 export class RecipientStore {

@@ -69,14 +69,16 @@ export class CompareOrdersJob {
       this.orders.sums(saleId, paidBeforeMs),
     ]);
     let rows = 0;
-    for (const part of different(there.sums, here)) rows += await this.repair.run(saleId, part, stopping);
+    const parts = different(there.sums, here);
+    for (const part of parts) rows += await this.repair.run(saleId, part, stopping);
     if (rows > 0) {
       repaired.inc(rows);
       this.log.warn({ saleId, rows }, 'the list of paid orders differed from the order service, and was repaired');
     }
     const seconds = (performance.now() - startedMs) / 1_000;
-    // After a repair, the change itself makes another comparison due.
-    await this.sales.noteCompared(due, restShare * seconds, sales[0].isArchived ? null : againSeconds);
+    // After a repair, the change itself makes another comparison due. A difference can stay while the order service is an older release.
+    const isSettled = sales[0].isArchived && parts.length === 0;
+    await this.sales.noteCompared(due, restShare * seconds, isSettled ? null : againSeconds);
   }
 }
 

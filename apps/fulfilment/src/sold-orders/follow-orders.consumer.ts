@@ -30,28 +30,36 @@ export class FollowOrdersConsumer {
   async follow(all: DeliveryOf<'fulfilment.follow-orders'>[]): Promise<void> {
     const newest = new Map<string, SoldOrder>();
     const changed = new Map<string, SoldOrder>();
+    const moved = new Map<string, SoldOrder>();
     for (const { name, body } of all) {
       // The buyers of a rehearsal are virtual. An order that was replaced was never paid.
       if (isRehearsal(body.saleId) || name === 'order.replaced' || name === 'refund.wanted' || !('orders' in body))
         continue;
       const orders = sameVersion.has(name) ? changed : newest;
-      for (const order of body.orders.flatMap(soldOrder))
-        if (order.version >= (orders.get(order.rid)?.version ?? 0)) orders.set(order.rid, order);
+      for (const notice of body.orders) {
+        // A parcel has its own event.
+        if (!notice.byParcel) keepNewest(orders, notice);
+        keepNewest(moved, notice);
+      }
     }
     const wanted = all.flatMap(({ name, body }) => (name === 'refund.wanted' ? [body.saleId] : []));
     await this.finder.learn([
       ...wanted,
       ...[...newest.keys(), ...changed.keys()].map((rid) => saleOfReservation(rid)!),
     ]);
-    await this.orders.follow([...newest.values()], [...changed.values()]);
+    await this.orders.follow([...newest.values()], [...changed.values()], [...moved.values()]);
     await this.recipients.follow(all);
     await this.news.follow(all);
     for (const { name, body } of all) if (name === 'sale.purged') await this.sales.remove(body.saleId);
   }
 }
 
-/** Nothing for an order that was never paid. */
-function soldOrder({ rid, state, refunding, version, paidAtMs, items, reference = null }: OrderNotice): SoldOrder[] {
-  if (paidAtMs === undefined || state === 'QUEUED' || state === 'ORDERED') return [];
-  return [{ rid, state: refunding ? 'REFUNDING' : state, version, paidAtMs, items, reference }];
+/** Ignores an order that was never paid. */
+function keepNewest(orders: Map<string, SoldOrder>, notice: OrderNotice): void {
+  const { rid, state, refunding, version, paidAtMs, items, reference = null, lines, linesVersion } = notice;
+  if (paidAtMs === undefined || state === 'QUEUED' || state === 'ORDERED') return;
+  const known = orders.get(rid);
+  if (known && (version - known.version || (linesVersion ?? 0) - (known.linesVersion ?? 0)) < 0) return;
+  const order = { rid, version, paidAtMs, items, reference, lines, linesVersion };
+  orders.set(rid, { ...order, state: refunding ? 'REFUNDING' : state });
 }

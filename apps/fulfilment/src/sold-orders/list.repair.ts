@@ -6,7 +6,7 @@ import { SoldOrderStore } from './sold-order.store.js';
 const rowsMax = 1_000;
 
 /** `isPlaced`: the row belongs to the merchant of its sale. */
-type ListRow = SoldOrder & { isPlaced: boolean };
+type ListRow = SoldOrder & { isPlaced: boolean; linesVersion: number };
 
 /** Makes a part of the list equal to the order service. */
 @Injectable()
@@ -39,7 +39,7 @@ export class ListRepair {
   private rows(after: string, end: string): Promise<ListRow[]> {
     return this.database.page<ListRow>(
       `SELECT o.rid, o.state, o.version, (extract(epoch FROM o.paid_at) * 1000)::float8 AS "paidAtMs", o.items, o.reference,
-         o.merchant_no = s.merchant_no AS "isPlaced"
+         o.lines_version AS "linesVersion", o.merchant_no = s.merchant_no AS "isPlaced"
        FROM sold_order o JOIN sold_sale s USING (sale_id) WHERE o.rid > $1 AND o.rid < $2 ORDER BY o.rid LIMIT ${rowsMax}`,
       [after, end],
     );
@@ -47,28 +47,37 @@ export class ListRepair {
 
   /** Changes only rows that are still as they were read, because an event may have changed them since. */
   private async replace(here: readonly ListRow[], there: readonly SoldOrder[]): Promise<number> {
-    const right = new Map(there.map((order) => [order.rid, JSON.stringify(order)]));
-    const [wrong, extra]: [SoldOrder[], SoldOrder[]] = [[], []];
-    const seen = new Set<string>();
-    for (const { isPlaced, ...row } of here) {
-      seen.add(row.rid);
-      if (!right.has(row.rid)) extra.push(row);
-      else if (!isPlaced || right.get(row.rid) !== JSON.stringify(row)) wrong.push(row);
+    const right = new Map(there.map((order) => [order.rid, order]));
+    const [wrong, extra, withoutLines]: [ListRow[], ListRow[], SoldOrder[]] = [[], [], []];
+    const seen = new Set(here.map(({ rid }) => rid));
+    for (const row of here) {
+      const order = right.get(row.rid);
+      if (!order) extra.push(row);
+      else if (!row.isPlaced || textOf(order) !== textOf(row)) wrong.push(row);
+      // An earlier release has listed the order. That is no fault.
+      else if (row.linesVersion < 0) withoutLines.push(order);
+      else if (row.linesVersion !== (order.linesVersion ?? row.linesVersion)) wrong.push(row);
     }
     const wrongIds = new Set(wrong.map(({ rid }) => rid));
     const missing = there.filter(({ rid }) => !seen.has(rid) || wrongIds.has(rid));
-    if (missing.length + extra.length === 0) return 0;
+    if (missing.length + extra.length + withoutLines.length === 0) return 0;
     await this.database.transaction(async (tx) => {
-      const asRead = 'unnest($1::text[], $2::int[]) AS n (rid, version) WHERE o.rid = n.rid AND o.version = n.version';
-      const valuesOf = (rows: readonly SoldOrder[]) => [
+      const asRead = `unnest($1::text[], $2::int[], $3::int[]) AS n (rid, version, lines_version)
+        WHERE o.rid = n.rid AND o.version = n.version AND o.lines_version = n.lines_version`;
+      const valuesOf = (rows: readonly ListRow[]) => [
         texts(rows.map(({ rid }) => rid)),
         rows.map(({ version }) => version),
+        rows.map(({ linesVersion }) => linesVersion),
       ];
       await tx.query(`DELETE FROM sold_order o USING ${asRead}`, valuesOf(extra));
       // Any order of the order service is newer than version 0.
       await tx.query(`UPDATE sold_order o SET version = 0 FROM ${asRead}`, valuesOf(wrong));
       await this.orders.put(tx, missing);
+      await this.orders.putLines(tx, withoutLines);
     });
     return missing.length + extra.length;
   }
 }
+
+const textOf = ({ state, version, paidAtMs, items, reference }: SoldOrder): string =>
+  JSON.stringify([state, version, paidAtMs, items, reference]);

@@ -40,6 +40,12 @@ export class OrderSearch {
     if (refusal) return refusal;
     if (filters.recipient && !filters.saleId)
       return refuseField(`${place}/saleId`, 'is needed with recipient', 'The filter recipient needs a sale.');
+    if (filters.recipient && filters.state === 'ORDERED')
+      return refuseField(
+        `${place}/recipient`,
+        'is only for paid orders',
+        'The filter recipient is only for paid orders.',
+      );
     const rids = search ? await this.find(search) : undefined;
     if (rids === null)
       return refuseField(

@@ -1,5 +1,6 @@
 import {
   deliveryStates,
+  owedGoods,
   soldPartSql,
   soldStates,
   soldSumSql,
@@ -28,6 +29,7 @@ export interface SoldOrderQuery extends Pick<
 }
 
 export interface Position {
+  /** For an order that waits for its pickup: when it was created. */
   paidAtMs: number;
   rid: string;
 }
@@ -40,12 +42,23 @@ const endOfTimeMs = 1e14;
 export class SoldOrderStore {
   constructor(private readonly database: Database) {}
 
-  /** @param changed orders whose documents have changed, but not their versions */
-  async follow(newest: readonly SoldOrder[], changed: readonly SoldOrder[]): Promise<void> {
-    if (newest.length + changed.length === 0) return;
+  /**
+   * @param changed orders whose documents have changed, but not their versions
+   * @param moved all of these orders, and those whose lines a parcel has changed
+   */
+  async follow(
+    newest: readonly SoldOrder[],
+    changed: readonly SoldOrder[],
+    moved: readonly SoldOrder[],
+  ): Promise<void> {
+    if (moved.length === 0) return;
     await this.database.transaction(async (tx) => {
       await this.put(tx, newest);
       await this.put(tx, changed, true);
+      await this.putLines(
+        tx,
+        moved.filter(({ linesVersion = 0 }) => linesVersion > 0),
+      );
     });
   }
 
@@ -55,19 +68,22 @@ export class SoldOrderStore {
    */
   async put(tx: Transaction, orders: readonly SoldOrder[], again = false): Promise<void> {
     if (orders.length === 0) return;
+    const newer = (column: string): string =>
+      `${column} = CASE WHEN sold_order.version < excluded.version THEN excluded.${column} ELSE sold_order.${column} END`;
     await tx.query({
       name: 'sold-order-put',
-      text: `INSERT INTO sold_order (rid, sale_id, merchant_no, version, paid_at, state, items, reference, delivery)
+      text: `INSERT INTO sold_order (rid, sale_id, merchant_no, version, paid_at, state, items, reference, delivery, lines, lines_version, owes_goods)
         SELECT n.rid, s.sale_id, s.merchant_no, n.version, to_timestamp(n.paid_at_ms / 1000), n.state, n.items, n.reference,
-          ${deliverySql('n.rid')}
-        FROM unnest($1::text[], $2::int[], $3::float8[], $4::text[], $5::jsonb[], $6::text[]) AS n (rid, version, paid_at_ms, state, items, reference)
+          ${deliverySql('n.rid')}, n.lines, n.lines_version, n.owes_goods = 1
+        FROM unnest(${linesValuesSql}, $6::float8[], $7::text[], $8::jsonb[], $9::text[])
+          AS n (${linesNames}, paid_at_ms, state, items, reference)
         JOIN sold_sale s ON s.sale_id = split_part(n.rid, '.', 1) ORDER BY n.rid
         ON CONFLICT (rid) DO UPDATE SET merchant_no = excluded.merchant_no, version = excluded.version, paid_at = excluded.paid_at,
-          state = excluded.state, items = excluded.items, reference = excluded.reference, changed_at = now()
-        WHERE sold_order.version < excluded.version OR ($7 AND sold_order.version = excluded.version)`,
+          state = excluded.state, items = excluded.items, reference = excluded.reference, changed_at = now(),
+          ${['lines', 'lines_version', 'owes_goods'].map(newer).join(', ')}
+        WHERE sold_order.version < excluded.version OR ($10 AND sold_order.version = excluded.version)`,
       values: [
-        texts(orders.map(({ rid }) => rid)),
-        numbers(orders.map(({ version }) => version)),
+        ...linesValues(orders),
         numbers(orders.map(({ paidAtMs }) => paidAtMs)),
         texts(orders.map(({ state }) => state)),
         texts(orders.map(({ items }) => JSON.stringify(items))),
@@ -77,38 +93,54 @@ export class SoldOrderStore {
     });
   }
 
+  /**
+   * Stores newer lines of orders whose version is the same. This is no event, unless it shows goods to ship that an earlier release has
+   * overlooked.
+   */
+  async putLines(tx: Transaction, orders: readonly SoldOrder[]): Promise<void> {
+    if (orders.length === 0) return;
+    await tx.query({
+      name: 'sold-order-put-lines',
+      text: `UPDATE sold_order o SET lines = n.lines, lines_version = n.lines_version, owes_goods = n.owes_goods = 1,
+          changed_at = CASE WHEN o.lines IS NULL AND o.state = 'FULFILLED' AND n.owes_goods = 1 THEN now() ELSE o.changed_at END
+        FROM unnest(${linesValuesSql}) AS n (${linesNames})
+        WHERE o.rid = ANY ($1::text[]) AND o.rid = n.rid AND o.version = n.version AND o.lines_version < n.lines_version`,
+      values: linesValues(orders),
+    });
+  }
+
   /** Newest payment first. Merges the pages of each state, because an index has the orders of one state in this sequence. */
   async page({ limit, after, ...query }: SoldOrderQuery): Promise<Position[]> {
     const values: unknown[] = [
-      query.state ? [query.state] : soldStates,
       query.delivery ? [query.delivery] : deliveryStates,
       after?.paidAtMs ?? endOfTimeMs,
       after?.rid ?? '',
       limit,
     ];
     const filters = filtersSql(query, values);
+    const pages = statesSql(query).map(
+      (state) => `(SELECT o.rid, o.paid_at FROM sold_order o WHERE ${state} AND o.delivery = d.delivery
+           AND o.paid_at <= to_timestamp($2::float8 / 1000) AND (o.paid_at, o.rid) < (to_timestamp($2::float8 / 1000), $3)
+           ${filters}
+         ORDER BY o.paid_at DESC, o.rid DESC LIMIT $4)`,
+    );
+    if (pages.length === 0) return [];
     return this.database.query<Position>(
       `SELECT o.rid, (extract(epoch FROM o.paid_at) * 1000)::float8 AS "paidAtMs"
-       FROM unnest($1::text[]) AS s (state), unnest($2::text[]) AS d (delivery), LATERAL (
-         SELECT o.rid, o.paid_at FROM sold_order o WHERE o.state = s.state AND o.delivery = d.delivery
-           AND o.paid_at <= to_timestamp($3::float8 / 1000) AND (o.paid_at, o.rid) < (to_timestamp($3::float8 / 1000), $4)
-           ${filters}
-         ORDER BY o.paid_at DESC, o.rid DESC LIMIT $5) AS o ORDER BY o.paid_at DESC, o.rid DESC LIMIT $5`,
+       FROM unnest($1::text[]) AS d (delivery), LATERAL (${pages.join(' UNION ALL ')}) AS o
+       ORDER BY o.paid_at DESC, o.rid DESC LIMIT $4`,
       values,
     );
   }
 
   /** @param countMax counts no further */
-  async count(
-    { state, delivery, ...query }: Omit<SoldOrderQuery, 'limit' | 'after'>,
-    countMax: number | null = null,
-  ): Promise<number> {
-    const values: unknown[] = [state ?? null, delivery ?? null, countMax];
+  async count(query: Omit<SoldOrderQuery, 'limit' | 'after'>, countMax: number | null = null): Promise<number> {
+    const values: unknown[] = [query.delivery ?? null, countMax];
     const filters = filtersSql(query, values);
     const [row] = await this.database.query<{ count: number }>(
       `SELECT count(*)::int AS count FROM (
-         SELECT FROM sold_order o WHERE ($1::text IS NULL OR o.state = $1) AND ($2::text IS NULL OR o.delivery = $2)
-         ${filters} LIMIT $3) AS counted`,
+         SELECT FROM sold_order o WHERE (${statesSql(query).join(' OR ') || 'false'}) AND ($1::text IS NULL OR o.delivery = $1)
+         ${filters} LIMIT $2) AS counted`,
       values,
     );
     return row!.count;
@@ -125,11 +157,14 @@ export class SoldOrderStore {
   /** Units of each item. Refunded ones include those whose money is on the way back. */
   countItems(saleId: string): Promise<{ itemId: string; sold: number; open: number; refunded: number }[]> {
     return this.database.query(
-      `SELECT i."itemId", coalesce(sum(i.quantity * n) FILTER (WHERE NOT refunded), 0)::int AS sold,
-         coalesce(sum(i.quantity * n) FILTER (WHERE state = 'PAID' AND delivery IN ('open', 'packed')), 0)::int AS open,
-         coalesce(sum(i.quantity * n) FILTER (WHERE refunded), 0)::int AS refunded
-       FROM (SELECT items, state, delivery, state IN ('REFUNDING', 'RELEASED') AS refunded, count(*) AS n FROM sold_order WHERE sale_id = $1 GROUP BY 1, 2, 3) AS o,
-         jsonb_to_recordset(o.items) AS i ("itemId" text, quantity int)
+      `SELECT i."itemId", sum((u.ordered - u.refunded) * n)::int AS sold,
+         coalesce(sum(u.owed * n) FILTER (WHERE delivery IN ('open', 'packed')), 0)::int AS open, sum(u.refunded * n)::int AS refunded
+       FROM (SELECT coalesce(lines, items) AS lines, state, delivery, count(*) AS n FROM sold_order WHERE sale_id = $1 GROUP BY 1, 2, 3) AS o,
+         jsonb_to_recordset(o.lines) AS i ("itemId" text, kind text, ordered int, owed int, refunded int, quantity int),
+         -- An order whose lines are not read yet has only the quantities of its items.
+         LATERAL (SELECT coalesce(i.ordered, i.quantity) AS ordered,
+           CASE WHEN state IN ('REFUNDING', 'RELEASED') THEN coalesce(i.ordered, i.quantity) ELSE coalesce(i.refunded, 0) END AS refunded,
+           CASE WHEN i.kind = 'goods' THEN i.owed WHEN state = 'PAID' THEN i.quantity END AS owed) AS u
        GROUP BY 1 ORDER BY length(i."itemId"), 1`,
       [saleId],
     );
@@ -138,11 +173,36 @@ export class SoldOrderStore {
   /** The same summary as the order service makes of its own table. Rows with another merchant do not count. */
   sums(saleId: string, paidBeforeMs: number): Promise<SoldSum[]> {
     return this.database.query<SoldSum>(
-      `SELECT ${soldPartSql} AS part, ${soldSumSql('o.state')} FROM sold_order o JOIN sold_sale s USING (sale_id, merchant_no)
+      `SELECT ${soldPartSql} AS part, ${soldSumSql('o.state', 'o.lines_version')} FROM sold_order o JOIN sold_sale s USING (sale_id, merchant_no)
        WHERE o.sale_id = $1 AND o.paid_at < to_timestamp($2::float8 / 1000) GROUP BY 1`,
       [saleId, paidBeforeMs],
     );
   }
+}
+
+const linesNames = 'rid, version, lines, lines_version, owes_goods';
+const linesValuesSql = '$1::text[], $2::int[], $3::jsonb[], $4::int[], $5::int[]';
+const linesValues = (orders: readonly SoldOrder[]): string[] => [
+  texts(orders.map(({ rid }) => rid)),
+  numbers(orders.map(({ version }) => version)),
+  texts(orders.map(({ lines }) => (lines ? JSON.stringify(lines) : null))),
+  numbers(orders.map(({ linesVersion = -1 }) => linesVersion)),
+  numbers(orders.map(({ lines = [] }) => Number(owedGoods(lines).length > 0))),
+];
+
+/** A PAID order without a parcel is to ship also just after an undo, while its lines still say that the goods are out. */
+const toShipSql = [
+  `o.state = 'PAID' AND (o.lines IS NULL OR o.lines @? '$[*] ? (@.kind == "goods" && @.ordered > @.dropped)')`,
+  `o.state = 'FULFILLED' AND o.owes_goods`,
+];
+
+/**
+ * A condition for each state that the query wants. PAID with a delivery that has not begun means "to ship", so it also finds orders that
+ * have their codes and still wait for goods.
+ */
+function statesSql({ state, delivery }: Pick<SoldOrderQuery, 'state' | 'delivery'>): string[] {
+  if (state === 'PAID' && (delivery === 'open' || delivery === 'packed')) return toShipSql;
+  return soldStates.filter((one) => one === (state ?? one)).map((one) => `o.state = '${one}'`);
 }
 
 /** An `AND` for each filter of the query. Adds their parameters to `values`. */

@@ -2,6 +2,7 @@ import { accept, refuseCursor, type Answer, type Ask } from '@floodgate/contract
 import { Answers, packCursor, unpackCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
+import { OrderList } from './order-list.js';
 import { OrderSearch } from './order-search.js';
 import { SaleFinder } from './sale-finder.js';
 import { SoldOrderStore, type Position } from './sold-order.store.js';
@@ -14,6 +15,7 @@ const countedMax = 10_000;
 export class SoldOrdersController {
   constructor(
     private readonly orders: SoldOrderStore,
+    private readonly found: OrderList,
     private readonly sales: SaleFinder,
     private readonly search: OrderSearch,
     private readonly documents: OrderDocuments,
@@ -27,8 +29,8 @@ export class SoldOrdersController {
     const query = await this.search.queryFor(actor, filters, '/query');
     if ('ok' in query) return query;
     const [found, total] = await Promise.all([
-      this.orders.page({ ...query, after, limit: limit + 1 }),
-      isCounted ? this.orders.count(query, countedMax + 1) : null,
+      this.found.page({ ...query, after, limit: limit + 1 }),
+      isCounted ? this.found.count(query, countedMax + 1) : null,
     ]);
     const page = found.slice(0, limit);
     const last = page.at(-1);

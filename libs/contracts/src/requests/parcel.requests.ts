@@ -26,11 +26,13 @@ export const parcelRequests = {
   /**
    * Does one step for several parcels, and returns the results in the same sequence. A refused parcel does not keep the others.
    * `isPreview`: changes nothing. `parcel`: its number in the order. `isFurther`: an unknown tracking number belongs to another parcel.
+   * `needsAddress`: refuses orders whose address is missing, instead of warning about them.
    */
   'move-parcels': toFulfilment({
     actor,
     step: z.enum(parcelSteps),
     isPreview: z.boolean().optional(),
+    needsAddress: z.boolean().optional(),
     parcels: listOf(
       z.object({
         rid,

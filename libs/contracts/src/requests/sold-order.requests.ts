@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { itemQuantitySchema } from '../messages.js';
 import { orderLineSchema } from '../order-lines.js';
-import { deliveryStates, soldStates } from '../sold-order.js';
+import { deliveryStates, listedStates, soldStates } from '../sold-order.js';
 import type * as View from '../views.js';
 import { actor, itemId, listOf, page, rid, saleId } from './fields.js';
 import { toFulfilment, toOrder } from './row.js';
@@ -39,7 +39,7 @@ export interface SoldSum {
 /** Which paid orders staff want. `search`: an id, a reference, or data about the buyer, as a whole. */
 export const soldOrderFilters = {
   saleId: saleId.nullish(),
-  state: z.enum(soldStates).nullish(),
+  state: z.enum(listedStates).nullish(),
   delivery: z.enum(deliveryStates).nullish(),
   itemId: itemId.nullish(),
   paidFromMs: timeMs.nullish(),
@@ -59,8 +59,21 @@ export const soldOrderRequests = {
     orders: View.OrderDocumentView[];
     purged: string[];
   }>(),
-  /** Paid orders by the id of a payment, or the newest thousand of an account. */
+  /** Paid orders by the id of a payment, or the newest thousand of an account; orders that wait for their pickup by account or reference. */
   'find-paid-orders': toOrder({ text: z.string() }).checkedAnswer({ rids: z.array(rid) }),
+  /**
+   * Unpaid orders of sales that are paid at pickup, the newest first. `atMs`: when the order was created. `total`: all that fit the
+   * filters, on all pages.
+   */
+  'list-waiting-orders': toOrder({
+    merchantId: z.string().nullish(),
+    saleId: saleId.nullish(),
+    itemId: itemId.nullish(),
+    rids: z.array(z.string()).nullish(),
+    changedSinceMs: timeMs.nullish(),
+    after: z.object({ atMs: z.number(), rid: z.string() }).nullish(),
+    limit: z.int().min(1).max(1_000),
+  }).answer<{ orders: { rid: string; atMs: number }[]; total: number }>(),
   /** Sales that have opened, by id. `archived`: also those that have left Redis. */
   'list-sold-sales': toOrder({ archived: z.boolean(), after: z.string() }).answer<{
     sales: SoldSale[];

@@ -9,6 +9,8 @@ export interface OrderExportView {
   filters: {
     saleId?: string;
     state?: SoldState;
+    /** The filter was `state: ORDERED`, which released programs do not know as a value of `state`. */
+    waiting?: true;
     delivery?: DeliveryState;
     itemId?: string;
     paidFrom?: string;

@@ -53,6 +53,8 @@ export interface OrderView {
   cause?: EndCause;
   /** The buyer pays when collecting the goods. */
   atPickup?: boolean;
+  /** When staff have handed the goods to the buyer. */
+  handedOverAt?: string;
   /** The sale was withdrawn. The buyer keeps goods that have left and codes that were issued, without a refund. */
   saleWithdrawn?: boolean;
   /** Only for the owner, after Postgres has assigned the codes to the order. */

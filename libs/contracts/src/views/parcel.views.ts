@@ -14,4 +14,6 @@ export interface ParcelView {
 }
 
 /** What became of one parcel in a request. `unchanged`: it was there already. */
-export type MovedParcelView = { result: 'moved' | 'unchanged' } | { result: 'refused'; message: string };
+export type MovedParcelView =
+  | { result: 'moved' | 'unchanged'; warning?: string }
+  | { result: 'refused'; message: string };

@@ -13,6 +13,8 @@ export interface ParcelInput {
 
 /** The most characters of a carrier's name and of a tracking number. */
 export const parcelTextMax = 100;
+/** A cell has room for the 20 parcels of an order. */
+const cellMax = 20 * (parcelTextMax + 2);
 
 export interface ParcelOptions {
   step: ParcelStep;
@@ -20,6 +22,8 @@ export interface ParcelOptions {
   preview?: boolean;
   /** A tracking number that an order does not have yet belongs to a further parcel. Otherwise it corrects the known one. */
   further?: boolean;
+  /** Refuses orders whose address is missing. Otherwise the answer warns about them. */
+  needsAddress?: boolean;
   /** Also returns the result of each row. */
   rows?: boolean;
   /** The column with the orders, and the carrier of rows without one. */
@@ -34,10 +38,13 @@ export interface ParcelRow {
   trackingNumber: string | null;
   result: 'moved' | 'unchanged' | 'refused';
   message?: string;
+  warning?: string;
 }
 
 /** The most rows whose results are returned. */
 const rowsMax = 5_000;
+/** The most orders that warnings name. */
+const warningsMax = 100;
 /** The last orders of a file that are remembered. Rows of one order are usually beside each other. */
 const rememberedMax = 100_000;
 
@@ -51,6 +58,8 @@ export class ParcelList implements UploadedList<ParcelInput> {
 
   /** The results of the first rows, if they are wanted. */
   readonly rows: ParcelRow[] = [];
+  private readonly warned = new Map<string, string>();
+  private unnamedWarnings = 0;
   /** Several rows of an order are its parcels. */
   private readonly named = new Set<string>();
 
@@ -86,10 +95,22 @@ export class ParcelList implements UploadedList<ParcelInput> {
     ];
   }
 
-  read([orderId = '', trackingNumber = '', carrier = '']: readonly string[]): Read<ParcelInput> {
+  /** The orders that have made the step, but need a look. */
+  get warnings(): string[] {
+    const named = [...this.warned].map(([orderId, warning]) => `The order ${orderId} ${warning}.`);
+    return this.unnamedWarnings > 0 ? [...named, `Further rows with such a warning: ${this.unnamedWarnings}.`] : named;
+  }
+
+  read([orderId = '', cell = '', carrier = '']: readonly string[]): Read<ParcelInput> {
+    // A cell can list several tracking numbers, also one on each line.
+    const trackingNumber = cell.replaceAll(/[\r\n]+/g, ', ');
     if (!idSchema.safeParse(orderId).success) return { fault: `is no number of an order` };
     for (const [name, text] of Object.entries({ 'tracking number': trackingNumber, carrier }))
-      if (text.length > parcelTextMax || /\p{Cc}/u.test(text))
+      if (
+        text.length > cellMax ||
+        text.split(/[,;] ?/).some(({ length }) => length > parcelTextMax) ||
+        /\p{Cc}/u.test(text)
+      )
         return { fault: `the ${name} must have at most ${parcelTextMax} printable characters` };
     return {
       value: { orderId, trackingNumber: trackingNumber || undefined, carrier: carrier || this.options.carrier },
@@ -97,13 +118,19 @@ export class ParcelList implements UploadedList<ParcelInput> {
   }
 
   async store({ items, lines }: Pick<Chunk<ParcelInput>, 'items' | 'lines'>): Promise<Required<Stored> | Refusal> {
-    const { step, preview = false, further = false } = this.options;
+    const { step, preview = false, further = false, needsAddress = false } = this.options;
     const parcels = items.map(({ orderId: rid, ...parcel }) => ({
       rid,
       ...parcel,
       isFurther: this.isNamed(rid) || further,
     }));
-    const moved = await this.services.ask('move-parcels', { actor: this.actor, step, isPreview: preview, parcels });
+    const moved = await this.services.ask('move-parcels', {
+      actor: this.actor,
+      step,
+      isPreview: preview,
+      ...(needsAddress && { needsAddress }),
+      parcels,
+    });
     if (isRefusal(moved)) return moved;
     const rows = moved.value.results.map((one, at): ParcelRow => ({
       line: lines[at]!,
@@ -112,6 +139,11 @@ export class ParcelList implements UploadedList<ParcelInput> {
       ...one,
     }));
     if (this.options.rows) this.rows.push(...rows.slice(0, rowsMax - this.rows.length));
+    for (const { orderId, warning } of rows) {
+      if (warning === undefined) continue;
+      if (this.warned.size < warningsMax) this.warned.set(orderId, warning);
+      else this.unnamedWarnings++;
+    }
     const countOf = (result: ParcelRow['result']): number => rows.filter((row) => row.result === result).length;
     return {
       added: countOf('moved'),

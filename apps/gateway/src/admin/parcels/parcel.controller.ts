@@ -27,7 +27,13 @@ export class ParcelController {
     const moved = file
       ? withoutGuesses(await this.uploads.run(list, file))
       : await storeAll(list, body.parcels.map(withCarrier));
-    return moved.ok && options.rows ? accept({ ...moved.value, rows: list.rows }) : moved;
+    if (!moved.ok) return moved;
+    const warnings = [...(moved.value.warnings ?? []), ...list.warnings];
+    return accept({
+      ...moved.value,
+      ...(warnings.length > 0 && { warnings }),
+      ...(options.rows && { rows: list.rows }),
+    });
   }
 }
 

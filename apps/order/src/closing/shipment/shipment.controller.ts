@@ -50,7 +50,7 @@ export class ShipmentController {
     });
     await addMoves(tx, saleId, moves);
     const moved = moves.map(({ rid }) => orders.get(rid)!);
-    await this.announcer.changed(tx, moved);
+    await this.announcer.changed(tx, moved, ask.isShipped ? { byParcel: true } : {});
     // The buyer has neither the goods nor the money now, so the withdrawal must look at the order again.
     if (isWithdrawn && moves.length > 0) await this.withdrawals.reopen(tx, saleId);
     return refused;

@@ -1,7 +1,7 @@
 import type { OrderView, ReservationState } from '@floodgate/contracts';
 import { Database, packCursor, texts, unpackCursor, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { linesOf } from '../../lines/lines.js';
+import { linesOf, standingOuts } from '../../lines/lines.js';
 import { readLines } from '../../lines/lines.store.js';
 import { orderColumns, type OrderRow } from './order.row.js';
 import { publicStateSql } from './order.transitions.js';
@@ -101,7 +101,9 @@ export class OrderListStore {
     const vouchers = new Set([...facts].flatMap(([itemId, { isVoucher }]) => (isVoucher ? [itemId] : [])));
     return orders.map((order) => {
       const lines = moved.get(order.rid)?.lines ?? linesOf(order, vouchers);
-      return orderView(order, facts, { ...later.get(order.rid), lines });
+      const view = orderView(order, facts, { ...later.get(order.rid), lines });
+      const handOver = standingOuts(moved.get(order.rid)?.moves ?? []).find(({ cause }) => cause === 'receipt');
+      return handOver ? { ...view, handedOverAt: new Date(handOver.atMs).toISOString() } : view;
     });
   }
 

@@ -128,9 +128,14 @@ export class OrderAnnouncer {
   }
 
   /** Sends order.changed. Ignores orders that were never paid. */
-  async changed(tx: Transaction, orders: readonly OrderRow[]): Promise<void> {
+  async changed(tx: Transaction, orders: readonly OrderRow[], more: Pick<OrderNotice, 'byParcel'> = {}): Promise<void> {
     const paid = orders.filter(({ paidAt }) => paidAt !== null);
-    await this.outbox.add(tx, 'order.changed', bodiesOf(paid, await withLines(tx, paid)));
+    const noticeOf = await withLines(tx, paid);
+    await this.outbox.add(
+      tx,
+      'order.changed',
+      bodiesOf(paid, (order) => ({ ...noticeOf(order), ...more })),
+    );
   }
 
   /** Sends order.replaced: the buyer's late payment bought the units again, as order `newRid`. */

@@ -18,6 +18,8 @@ const salesMax = 500;
 const ordersMax = 1_000;
 
 const soldStateSql = `CASE WHEN o.state = 'CLOSED' THEN 'RELEASED' ELSE o.state END`;
+/** The orders `o` that wait for their pickup, with their sales `s`. */
+const waitingSql = `sale s JOIN orders o ON o.sale_id = s.sale_id AND o.state = 'PENDING' WHERE s.collect_by_ms IS NOT NULL`;
 const salesSql = `SELECT sale_id AS "saleId", merchant_id AS "merchantId", archived_at IS NOT NULL AS "isArchived" FROM sale s`;
 
 /**
@@ -31,15 +33,32 @@ export class SoldOrdersController {
     private readonly documents: OrderDocumentStore,
   ) {}
 
-  /** The newest orders of an account, or the order of a payment. */
+  /** The newest orders of an account, the order of a payment, or waiting orders, which fulfilment has no copy of. */
   @Answers('find-paid-orders')
   async find({ text }: Ask<'find-paid-orders'>): Promise<Answer<'find-paid-orders'>> {
     const rows = await this.database.query<{ rid: string }>(
       `SELECT rid FROM payment WHERE payment_id = $1
-       UNION (SELECT rid FROM orders WHERE account_id = ANY ($2::text[]) AND paid_at IS NOT NULL ORDER BY created_at DESC LIMIT ${ordersMax})`,
+       UNION (SELECT rid FROM orders WHERE account_id = ANY ($2::text[]) AND paid_at IS NOT NULL ORDER BY created_at DESC LIMIT ${ordersMax})
+       UNION (SELECT o.rid FROM ${waitingSql} AND (o.account_id = ANY ($2::text[]) OR o.reference = $1) LIMIT ${ordersMax})`,
       [text, [text, personOf(text)]],
     );
     return { rids: rows.map(({ rid }) => rid) };
+  }
+
+  @Answers('list-waiting-orders')
+  async waiting(ask: Ask<'list-waiting-orders'>): Promise<Answer<'list-waiting-orders'>> {
+    const { merchantId, saleId, itemId, rids, changedSinceMs, after, limit } = ask;
+    const [page] = await this.database.query<Answer<'list-waiting-orders'>>(
+      `WITH found AS (
+         SELECT o.rid COLLATE "C" AS rid, floor(extract(epoch FROM o.created_at) * 1000)::float8 AS "atMs" FROM ${waitingSql}
+           AND ($1::text IS NULL OR s.merchant_id = $1) AND ($2::text IS NULL OR s.sale_id = $2)
+           AND ($3::text IS NULL OR o.items @> jsonb_build_array(jsonb_build_object('itemId', $3::text)))
+           AND ($4::text[] IS NULL OR o.rid = ANY ($4)) AND ($5::float8 IS NULL OR o.updated_at >= to_timestamp($5 / 1000)))
+       SELECT (SELECT count(*)::int FROM found) AS total, (SELECT coalesce(json_agg(p ORDER BY "atMs" DESC, rid DESC), '[]') FROM (
+         SELECT * FROM found WHERE $6::float8 IS NULL OR ("atMs", rid) < ($6, $7::text) ORDER BY "atMs" DESC, rid DESC LIMIT $8) AS p) AS orders`,
+      [merchantId, saleId, itemId, rids, changedSinceMs, after?.atMs, after?.rid, limit].map((value) => value ?? null),
+    );
+    return page!;
   }
 
   /** Sales that have opened. Without `archived`, an index finds the few that are still in Redis. */
@@ -64,7 +83,8 @@ export class SoldOrdersController {
   @Answers('sum-sold-orders')
   async sums({ saleId, paidBeforeMs }: Ask<'sum-sold-orders'>): Promise<Answer<'sum-sold-orders'>> {
     const sums = await this.database.query<SoldSum>(
-      `SELECT ${soldPartSql} AS part, ${soldSumSql(soldStateSql)} FROM orders o
+      `SELECT ${soldPartSql} AS part, ${soldSumSql(soldStateSql, 'coalesce(m.moves, 0)')} FROM orders o
+       LEFT JOIN (SELECT rid, count(*)::int AS moves FROM order_move WHERE sale_id = $1 GROUP BY 1) AS m ON m.rid = o.rid
        WHERE o.sale_id = $1 AND o.paid_at < to_timestamp($2::float8 / 1000) GROUP BY 1`,
       [saleId, paidBeforeMs],
     );

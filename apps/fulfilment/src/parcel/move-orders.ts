@@ -1,0 +1,59 @@
+import type { Ask, MovedParcelView } from '@floodgate/contracts';
+import { advanced, firstLeaving, moveAll, type Parcels } from './parcel.steps.js';
+import type { DeliveredOrder } from './parcel.store.js';
+
+export interface MovedOrders {
+  results: MovedParcelView[];
+  /** The new parcels of the orders that have moved. */
+  changed: Map<string, Parcels>;
+  /** The orders of which a parcel is newly packed or leaves. */
+  sending: DeliveredOrder[];
+  /** The number of the first parcel that leaves, by order. */
+  leaving: Map<string, number>;
+}
+
+const stateTexts: Readonly<Record<string, string>> = {
+  REFUNDING: 'is being refunded',
+  RELEASED: 'was refunded or cancelled',
+  WITHDRAWN: 'belongs to a sale that was withdrawn, so it is being refunded',
+  HANDED_OVER: 'was handed over to its buyer',
+  NOTHING_OWED: 'has no goods left to ship, because they were refunded',
+};
+const noAddress = 'has no address yet';
+
+/**
+ * Does the step in memory.
+ * @param withheld the orders of which nothing more may be packed or leave, with their states
+ */
+export function moveOrders(
+  { step, needsAddress, parcels: wishes }: Omit<Ask<'move-parcels'>, 'actor'>,
+  orders: readonly DeliveredOrder[],
+  withheld: ReadonlyMap<string, string | null> = new Map(),
+): MovedOrders {
+  const found = new Map(orders.map((order) => [order.rid, order]));
+  const changed = new Map<string, Parcels>();
+  const leaving = new Map<string, number>();
+  const sending = new Set<DeliveredOrder>();
+  const nowMs = Date.now();
+  const resultOf = (wish: (typeof wishes)[number]): MovedParcelView => {
+    const order = found.get(wish.rid);
+    if (!order) return { result: 'refused', message: 'is no paid order of yours' };
+    const parcels = changed.get(wish.rid) ?? order.parcels;
+    const moved = moveAll(parcels, { ...wish, step }, nowMs);
+    if (moved === 'unchanged') return { result: 'unchanged' };
+    if ('fault' in moved) return { result: 'refused', message: moved.fault };
+    // A parcel that is on its way can be corrected and can arrive, whatever has become of its order.
+    const number = firstLeaving(parcels, moved.parcels);
+    const isSending = number !== undefined || advanced(parcels, moved.parcels).some(([, state]) => state === 'packed');
+    if (isSending && withheld.has(order.rid))
+      return { result: 'refused', message: stateTexts[withheld.get(order.rid) ?? ''] ?? 'is not paid' };
+    const lacksAddress = isSending && order.awaitsAddress;
+    if (lacksAddress && needsAddress) return { result: 'refused', message: noAddress };
+    changed.set(order.rid, moved.parcels);
+    if (isSending) sending.add(order);
+    if (number !== undefined && !leaving.has(order.rid)) leaving.set(order.rid, number);
+    return { result: 'moved', ...(lacksAddress && { warning: noAddress }) };
+  };
+  const results = wishes.map(resultOf);
+  return { results, changed, sending: [...sending], leaving };
+}

@@ -1,0 +1,53 @@
+import type { Answer } from '@floodgate/contracts';
+import { RequestClient } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { SoldOrderStore, type Position, type SoldOrderQuery } from './sold-order.store.js';
+
+/**
+ * The orders that staff list and export: the paid ones, and those that wait for their pickup. The order service lists the waiting ones
+ * itself, because a copy of unpaid orders would cost every reservation a row.
+ */
+@Injectable()
+export class OrderList {
+  constructor(
+    private readonly orders: SoldOrderStore,
+    private readonly client: RequestClient,
+  ) {}
+
+  /** The newest first. */
+  async page(query: SoldOrderQuery): Promise<Position[]> {
+    // The paid orders are read first, so that an order that is paid meanwhile is not found twice.
+    const paid = await this.orders.page(query);
+    const { orders } = await this.waiting(query);
+    if (orders.length === 0) return paid;
+    return [...paid, ...orders.map(({ rid, atMs }) => ({ rid, paidAtMs: atMs }))]
+      .sort((one, other) => other.paidAtMs - one.paidAtMs || (one.rid < other.rid ? 1 : -1))
+      .slice(0, query.limit);
+  }
+
+  /** @param countMax counts no further */
+  async count(query: Omit<SoldOrderQuery, 'limit' | 'after'>, countMax: number | null = null): Promise<number> {
+    const [paid, { total }] = await Promise.all([
+      this.orders.count(query, countMax),
+      this.waiting({ ...query, limit: 1 }),
+    ]);
+    return Math.min(paid + total, countMax ?? Infinity);
+  }
+
+  private async waiting(query: SoldOrderQuery): Promise<Answer<'list-waiting-orders'>> {
+    if (!wantsWaiting(query)) return { orders: [], total: 0 };
+    const { merchantId, saleId, itemId, rids, changedSince, after, limit } = query;
+    return this.client.ask('list-waiting-orders', {
+      ...{ merchantId, saleId, itemId, limit, rids: rids && [...rids] },
+      // A stored query has the time as text.
+      changedSinceMs: changedSince && new Date(changedSince).getTime(),
+      after: after && { atMs: after.paidAtMs, rid: after.rid },
+    });
+  }
+}
+
+/** Only their own state and a search find waiting orders, because programs take every order of the plain list for paid. */
+function wantsWaiting({ state, rids, delivery, recipient, paidFromMs, paidUntilMs }: SoldOrderQuery): boolean {
+  if ((delivery ?? 'open') !== 'open' || recipient || typeof (paidFromMs ?? paidUntilMs) === 'number') return false;
+  return state === 'ORDERED' || (!state && !delivery && Boolean(rids?.length));
+}
