@@ -359,6 +359,7 @@ export const scenes: Record<string, () => Scene> = {
       { ...tickets(), id: 'S1.c', state: 'PAID', parcel, parcels: [parcel] },
       tickets(),
       { ...refunded(), ...tickets(), id: 'S1.b', state: 'RELEASED' },
+      { ...tickets(), id: 'S1.d', state: 'RELEASED', reason: 'payment-timeout', cause: 'not-collected' },
     ],
   }),
   'no-orders': () => ({ ...scene(), orders: [] }),

@@ -38,8 +38,10 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
     if (!found.ok) return setReadFault(found);
     const parcels = found.value.map(({ id }) => ({ orderId: id, ...(carrier ? { carrier } : {}) }));
     const { rows, failure } = await moveParcels(run, step, parcels);
-    setRefused(rows.filter(({ result }) => result === 'refused'));
-    if (!failure) onClear();
+    const held = rows.filter(({ result }) => result === 'refused');
+    setRefused(held);
+    // The results are part of this bar, which goes away with the selection.
+    if (!failure && held.length === 0) onClear();
   };
   const print = (): void =>
     filters ? place.go(['slips']) : place.go(['slips'], { ids: orders.map(({ id }) => id).join(',') });
@@ -80,7 +82,15 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
           onClose={() => setShipping(false)}
         />
       )}
-      {refused.length > 0 && <Results rows={refused} onClose={() => setRefused([])} />}
+      {refused.length > 0 && (
+        <Results
+          rows={refused}
+          onClose={() => {
+            setRefused([]);
+            if (!fault) onClear();
+          }}
+        />
+      )}
     </>
   );
 }

@@ -15,6 +15,10 @@ import { useFilterText } from './filter-bar.js';
 
 type Export = Schemas['OrderExport'];
 
+/** The filters of a file, as a request names them. */
+const filtersOf = ({ filters: { waiting, ...filters } }: Export) =>
+  waiting ? { ...filters, state: 'ORDERED' } : filters;
+
 /** Files with orders: starts one with the present filters, shows how far each is, and downloads it. */
 export function Exports({ place }: { place: Place }): JSX.Element {
   const t = useExportTexts();
@@ -68,9 +72,9 @@ export function Exports({ place }: { place: Place }): JSX.Element {
           <ExportCard
             key={one.id}
             file={one}
-            about={inWords(one.filters)}
+            about={inWords(filtersOf(one))}
             onSince={() =>
-              void run('POST', '/v1/admin/order-exports', { ...one.filters, format: one.format, since: one.id })
+              void run('POST', '/v1/admin/order-exports', { ...filtersOf(one), format: one.format, since: one.id })
             }
           />
         ))}

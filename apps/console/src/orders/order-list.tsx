@@ -13,7 +13,7 @@ import { Amount, Time, useLanguage } from '../parts/values.js';
 import { BulkBar } from './bulk-bar.js';
 import { collectedMax } from './collect.js';
 import { emptied, FilterBar } from './filter-bar.js';
-import { filtersIn, listPath, shortId, type Filters, type Order } from './order.js';
+import { filtersIn, listPath, remaining, shortId, type Filters, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { StandingChip } from './standing.js';
 import { itemsText } from './story.texts.js';
@@ -101,7 +101,7 @@ function useColumns(): Column<Order>[] {
           </>
         ),
       },
-      { title: t.items, show: (order) => <span dir="auto">{itemsText(order, language)}</span> },
+      { title: t.items, show: (order) => <span dir="auto">{itemsText(remaining(order), language)}</span> },
       { title: t.amount, show: ({ amount }) => <Amount value={amount} />, isNumber: true },
       { title: t.state, show: (order) => <StandingChip order={order} /> },
       { title: t.paidAt, show: ({ paidAt }) => paidAt && <Time iso={paidAt} /> },
@@ -118,6 +118,7 @@ function DailyFilters({ place }: { place: Place }): JSX.Element {
     { name: t.toShip, query: { state: 'PAID', delivery: 'open' } },
     { name: t.deliveries.packed, query: { state: 'PAID', delivery: 'packed' } },
     { name: t.deliveries.shipped, query: { delivery: 'shipped' } },
+    { name: t.states.ORDERED, query: { state: 'ORDERED' } },
     { name: t.refunds, query: { state: 'REFUNDING' } },
   ];
   return <SavedFilters place={place} given={given} />;

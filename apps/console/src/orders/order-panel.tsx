@@ -9,7 +9,17 @@ import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/notice.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
-import { addressLines, shortId, standingOf, type Order, type Parcel, type Recipient } from './order.js';
+import {
+  addressLines,
+  itemsOf,
+  shortId,
+  standingOf,
+  toPack,
+  type Item,
+  type Order,
+  type Parcel,
+  type Recipient,
+} from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { moveParcels, type ParcelInput, type ParcelRow, type ParcelStep } from './parcels.js';
 import { RefundDialog } from './refund-dialog.js';
@@ -24,10 +34,13 @@ interface Props {
   place: Place;
 }
 
+/** Another till can hand the goods over while the order is open here. */
+const everyMs = 10_000;
+
 /** One order, beside the list. */
 export function OrderPanel({ id, me, place }: Props): JSX.Element {
   const t = useOrdersTexts();
-  const { value: order, fault, reload } = useAnswer<Order>(`/v1/admin/orders/${encodeURIComponent(id)}`);
+  const { value: order, fault, reload } = useAnswer<Order>(`/v1/admin/orders/${encodeURIComponent(id)}`, { everyMs });
   const close = (): void => {
     place.go([]);
     // The keys of the list continue at the row of this order.
@@ -44,6 +57,11 @@ export function OrderPanel({ id, me, place }: Props): JSX.Element {
         </a>
       </div>
       <Fault fault={fault} onRetry={reload} />
+      {order?.handedOverAt && (
+        <p class="notice handed-over" role="status">
+          {t.handedOver} <Time iso={order.handedOverAt} withSeconds />
+        </p>
+      )}
       {order && <Actions order={order} me={me} place={place} />}
       {order && <Details order={order} me={me} />}
     </article>
@@ -64,7 +82,7 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
     setRefused(rows.filter(({ result }) => result === 'refused'));
   };
   const print = (): void => place.go(['slips'], { ids: order.id });
-  const toShip = mayShip && isPaid && !isLeft && standing !== 'codes';
+  const toShip = mayShip && (standing === 'open' || standing === 'packed');
   useKeys({
     ...(toShip ? { s: { does: t.keys.ship, press: () => setOpen('ship') } } : {}),
     ...(isPaid ? { r: { does: t.keys.refund, press: () => setOpen('refund') } } : {}),
@@ -91,7 +109,7 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
         {isPaid && <button onClick={() => setOpen('refund')}>{t.refund}</button>}
         {mayShip && isPaid && isLeft && <button onClick={() => setOpen('parcel')}>{t.anotherParcel}</button>}
         {order.state === 'ORDERED' && <CancelOrder order={order} />}
-        {isPaid && <button onClick={print}>{t.print}</button>}
+        {toPack(order).length > 0 && <button onClick={print}>{t.print}</button>}
         <button onClick={() => copy(location.href, t.copied)}>{t.copyLink}</button>
       </div>
       <Fault fault={fault} />
@@ -138,14 +156,15 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
     <>
       <table class="goods" aria-label={t.items}>
         <tbody>
-          {order.items.map(({ itemId, title, skuId, quantity, price }) => (
-            <tr key={itemId}>
-              <td>{quantity} ×</td>
+          {itemsOf(order).map((item) => (
+            <tr key={item.itemId}>
+              <td>{item.quantity} ×</td>
               <td>
-                <span dir="auto">{title}</span> <small>{skuId}</small>
+                <span dir="auto">{item.title}</span> <small>{item.skuId}</small>
+                <Units item={item} />
               </td>
               <td class="number">
-                <Amount value={{ ...price, amount: price.amount * quantity }} />
+                <Amount value={{ ...item.price, amount: item.price.amount * item.quantity }} />
               </td>
             </tr>
           ))}
@@ -177,6 +196,17 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
       <Story order={order} />
     </>
   );
+}
+
+/** What became of the units of an item, unless all of them are still owed. */
+function Units({ item: { kind, ordered, owed, redeemed = 0, refunded = 0 } }: { item: Item }): JSX.Element | null {
+  const t = useOrdersTexts();
+  const facts = [
+    redeemed > 0 && t.unitsUsed(redeemed),
+    refunded > 0 && t.unitsRefunded(refunded),
+    kind === 'goods' && owed > 0 && owed < ordered && t.unitsOwed(owed),
+  ].filter(Boolean);
+  return facts.length > 0 ? <b class="units">{facts.join(' · ')}</b> : null;
 }
 
 function ParcelFacts({ parcel }: { parcel: Parcel }): JSX.Element {

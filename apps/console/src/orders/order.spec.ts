@@ -1,8 +1,17 @@
 import { expect, it } from '@jest/globals';
-import { minorUnits, standingOf, type Order } from './order.js';
+import { minorUnits, notRefunded, standingOf, toPack, type Order } from './order.js';
 
+const line = { itemId: 'mug', kind: 'goods', ordered: 3, out: 0, dropped: 0, owed: 3 };
 const order = (more: object): Order =>
-  ({ state: 'PAID', paidAt: '2026-11-27T10:00:00.000Z', refunding: false, refunds: [], ...more }) as unknown as Order;
+  ({
+    items: [{ itemId: 'mug', quantity: 3 }],
+    lines: [line],
+    state: 'PAID',
+    paidAt: '2026-11-27T10:00:00.000Z',
+    refunding: false,
+    refunds: [],
+    ...more,
+  }) as unknown as Order;
 
 it.each([
   ['open', {}],
@@ -11,8 +20,25 @@ it.each([
   ['refunded', { state: 'RELEASED' }],
   ['released', { state: 'RELEASED', paidAt: null }],
   ['unpaid', { state: 'ORDERED', paidAt: null }],
-  ['codes', { state: 'FULFILLED' }],
+  ['waiting', { state: 'ORDERED', paidAt: null, atPickup: true }],
+  ['open', { state: 'FULFILLED' }],
+  ['codes', { state: 'FULFILLED', lines: [{ ...line, kind: 'voucher' }] }],
+  ['collected', { state: 'FULFILLED', handedOverAt: '2026-11-27T11:00:00.000Z' }],
 ])('an order is %s', (standing, more) => expect(standingOf(order(more))).toBe(standing));
+
+it.each([
+  [[2], { lines: [{ ...line, dropped: 1, owed: 2 }] }],
+  [[3], { state: 'ORDERED', atPickup: true }],
+  [[], { lines: [{ ...line, dropped: 3, owed: 0 }] }],
+  [[], { refunding: true, lines: [{ ...line, out: 3, owed: 0 }] }],
+])('the slip has the units %j', (units, more) =>
+  expect(toPack(order(more)).map(({ quantity }) => quantity)).toEqual(units),
+);
+
+it('units that were refunded after they had left cannot be refunded again', () => {
+  const lines = [{ ...line, out: 3, owed: 0, refunded: 2 }];
+  expect(notRefunded(order({ lines }))).toMatchObject([{ quantity: 1 }]);
+});
 
 it.each([
   ['12.50', 'EUR', 1250],

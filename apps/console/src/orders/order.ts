@@ -5,14 +5,68 @@ export type Parcel = NonNullable<Order['parcels']>[number];
 export type Recipient = NonNullable<Order['recipient']>;
 
 /** What somebody has to do with an order, or what became of it. Each has a text and a colour. */
-export type Standing = 'unpaid' | 'released' | 'refunding' | 'refunded' | 'codes' | 'open' | Parcel['state'];
+export type Standing =
+  | 'unpaid'
+  | 'waiting'
+  | 'released'
+  | 'refunding'
+  | 'refunded'
+  | 'codes'
+  | 'collected'
+  | 'kept'
+  | 'open'
+  | Parcel['state'];
 
-export function standingOf({ state, refunding, paidAt, parcel }: Order): Standing {
+export function standingOf(order: Order): Standing {
+  const { state, refunding, paidAt, parcel, atPickup, handedOverAt } = order;
   if (state === 'RELEASED') return paidAt ? 'refunded' : 'released';
   if (refunding) return 'refunding';
-  if (state === 'FULFILLED' && !parcel) return 'codes';
-  if (state !== 'PAID' && state !== 'FULFILLED') return 'unpaid';
-  return parcel?.state ?? 'open';
+  if (handedOverAt) return 'collected';
+  if (state !== 'PAID' && state !== 'FULFILLED') return atPickup ? 'waiting' : 'unpaid';
+  if (parcel) return parcel.state;
+  if (toPack(order).length > 0) return 'open';
+  return state === 'FULFILLED' ? 'codes' : 'kept';
+}
+
+/** An item of an order, and what became of its units. */
+export type Item = Order['items'][number] & Schemas['OrderLine'];
+
+export const itemsOf = ({ items, lines = [], state }: Order): Item[] =>
+  items.map((item) => {
+    const { quantity: ordered, itemId } = item;
+    // An older order service sends no lines.
+    const plain = {
+      kind: state === 'FULFILLED' ? 'voucher' : 'goods',
+      ordered,
+      out: 0,
+      dropped: 0,
+      owed: ordered,
+    } as const;
+    return { ...item, ...(lines.find((line) => line.itemId === itemId) ?? plain) };
+  });
+
+/** The goods that belong into the parcel or the bag. Shipped ones count too, so that a slip can be printed again. */
+export function toPack(order: Order): Item[] {
+  const { state, refunding, atPickup, handedOverAt } = order;
+  const isWanted = state === 'PAID' || state === 'FULFILLED' || (state === 'ORDERED' && atPickup);
+  if (!isWanted || refunding || handedOverAt) return [];
+  return itemsOf(order)
+    .filter(({ kind, ordered, dropped }) => kind === 'goods' && ordered > dropped)
+    .map((item) => ({ ...item, quantity: item.ordered - item.dropped }));
+}
+
+/** The items that the buyer keeps, with their units that are not refunded. */
+export const notRefunded = (order: Order): Item[] =>
+  itemsOf(order)
+    .map((item) => ({ ...item, quantity: item.ordered - (item.refunded ?? 0) }))
+    .filter(({ quantity }) => quantity > 0);
+
+/** The items as lists and messages name them: without dropped units, unless the order has no others. */
+export function remaining(order: Order): Pick<Order, 'items'> {
+  const items = itemsOf(order)
+    .map((item) => ({ ...item, quantity: item.ordered - item.dropped }))
+    .filter(({ quantity }) => quantity > 0);
+  return items.length === 0 || order.refunding || order.state === 'RELEASED' ? order : { items };
 }
 
 /** The end of an order's number, by which people tell orders apart. */

@@ -52,7 +52,7 @@ export function noteDone(step: ParcelStep, rows: readonly ParcelRow[], atMs = Da
   if (parcels.length > 0) lastDone.value = { step, parcels, atMs };
 }
 
-/** Does a step with many orders. Returns the result of each, also if a later request gets no answer. */
+/** Does a step with many orders, and holds back those without an address. Returns the result of each, also if a later request gets no answer. */
 export async function moveParcels(
   run: Action['run'],
   step: ParcelStep,
@@ -60,9 +60,13 @@ export async function moveParcels(
 ): Promise<{ rows: ParcelRow[]; failure: Result<unknown> | null }> {
   const rows: ParcelRow[] = [];
   for (let at = 0; at < parcels.length; at += atOnce) {
-    const answer = await run<Schemas['ParcelsMoved']>('POST', `/v1/admin/parcels?step=${step}&rows=true`, {
-      parcels: parcels.slice(at, at + atOnce),
-    });
+    const answer = await run<Schemas['ParcelsMoved']>(
+      'POST',
+      `/v1/admin/parcels?step=${step}&rows=true&needsAddress=true`,
+      {
+        parcels: parcels.slice(at, at + atOnce),
+      },
+    );
     if (!answer.ok) return { rows, failure: answer };
     rows.push(...(answer.value.rows ?? []).map((row) => ({ ...row, line: row.line + at })));
     noteDone(step, rows);

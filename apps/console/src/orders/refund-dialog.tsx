@@ -7,7 +7,7 @@ import { Fault } from '../parts/fault.js';
 import { Field } from '../parts/field.js';
 import { say } from '../parts/notice.js';
 import { useLanguage } from '../parts/values.js';
-import { minorUnits, shortId, standingOf, type Order } from './order.js';
+import { itemsOf, minorUnits, notRefunded, shortId, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 
 type Share = 'all' | 'amount' | 'items';
@@ -21,8 +21,9 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
   const [share, setShare] = useState<Share>('all');
   const [problem, setProblem] = useState<string | null>(null);
   const { left } = order.money;
-  const isGone = ['shipped', 'delivered'].includes(standingOf(order));
-  const hasSeveral = order.items.reduce((sum, { quantity }) => sum + quantity, 0) > 1;
+  const isGone = itemsOf(order).some(({ kind, out }) => kind === 'goods' && out > 0);
+  const refundable = notRefunded(order);
+  const hasSeveral = refundable.reduce((sum, { quantity }) => sum + quantity, 0) > 1;
   const refund = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const form = new FormData(event.currentTarget as HTMLFormElement);
@@ -44,6 +45,7 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
   return (
     <Dialog title={t.refundTitle(shortId(order.id))} onClose={onClose}>
       <form class="consequence refund" onSubmit={(event) => void refund(event)}>
+        <UsedVouchers order={order} />
         <fieldset>
           <legend>{t.money}</legend>
           {choice('all', t.everything(formatMoney(left, language)))}
@@ -55,8 +57,8 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
           )}
           {hasSeveral && choice('items', t.someUnits)}
           {share === 'items' &&
-            order.items.map(({ itemId, title, quantity }) => (
-              <Field key={itemId} label={title}>
+            refundable.map(({ itemId, title, quantity }) => (
+              <Field key={itemId} label={title} hint={t.atMost(quantity)}>
                 <input type="number" name={`units ${itemId}`} min={0} max={quantity} defaultValue="0" />
               </Field>
             ))}
@@ -66,7 +68,7 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
             </p>
           )}
         </fieldset>
-        {share === 'all' ? <UnitsQuestion isGone={isGone} /> : <p>{t.partHint}</p>}
+        {share === 'all' ? <UnitsQuestion isGone={isGone} /> : <p>{share === 'items' ? t.unitsHint : t.partHint}</p>}
         <Field label={t.reason} hint={t.reasonHint}>
           <input name="reason" required maxLength={500} />
         </Field>
@@ -84,7 +86,20 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
   );
 }
 
-/** Units that have left with a parcel cannot be sold again. */
+function UsedVouchers({ order }: { order: Order }): JSX.Element | null {
+  const t = useOrdersTexts();
+  const used = itemsOf(order).filter(({ redeemed = 0 }) => redeemed > 0);
+  if (used.length === 0) return null;
+  return (
+    <div class="notice used" role="note">
+      {used.map(({ itemId, title, redeemed = 0, ordered }) => (
+        <p key={itemId}>{t.usedHint(title, redeemed, ordered)}</p>
+      ))}
+    </div>
+  );
+}
+
+/** Units that were shipped or handed over cannot be sold again. */
 function UnitsQuestion({ isGone }: { isGone: boolean }): JSX.Element {
   const t = useOrdersTexts();
   return (

@@ -34,7 +34,7 @@ export function ResultTable({
           </tr>
         </thead>
         <tbody>
-          {sorted.slice(0, shownMax).map(({ line, orderId, trackingNumber, result, message }) => (
+          {sorted.slice(0, shownMax).map(({ line, orderId, trackingNumber, result, message, warning }) => (
             <tr key={`${line} ${orderId}`}>
               {withLines && <td>{line}</td>}
               <td title={orderId}>{orderId && `…${shortId(orderId)}`}</td>
@@ -45,6 +45,7 @@ export function ResultTable({
                   : isPreview && result === 'moved'
                     ? t.canShip
                     : t[result]}
+                {warning && ` · ${refusalText(warning, language)}`}
               </td>
             </tr>
           ))}

@@ -7,7 +7,7 @@ import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
 import { Time } from '../parts/values.js';
 import { collect, ordersOf } from './collect.js';
-import { addressLines, filtersIn, type Order } from './order.js';
+import { addressLines, filtersIn, toPack, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 
 /** More pages would keep the browser busy for minutes. */
@@ -19,6 +19,7 @@ export function Slips({ place }: { place: Place }): JSX.Element {
   const [orders, setOrders] = useState<Order[] | null>(null);
   const [fault, setFault] = useState<Refusal | null>(null);
   const [count, setCount] = useState(0);
+  const [leftOut, setLeftOut] = useState(0);
   const button = useRef<HTMLButtonElement>(null);
   const wanted = JSON.stringify([place.query['ids'], filtersIn(place.query)]);
   const load = async (): Promise<void> => {
@@ -26,7 +27,9 @@ export function Slips({ place }: { place: Place }): JSX.Element {
     const ids = place.query['ids']?.split(',');
     const found = await (ids ? ordersOf(ids) : collect(filtersIn(place.query), setCount, slipsMax));
     if (!found.ok) return setFault(found);
-    setOrders(found.value);
+    const withGoods = found.value.filter((order) => toPack(order).length > 0);
+    setOrders(withGoods);
+    setLeftOut(found.value.length - withGoods.length);
     // Enter prints.
     requestAnimationFrame(() => button.current?.focus());
   };
@@ -47,7 +50,8 @@ export function Slips({ place }: { place: Place }): JSX.Element {
       </div>
       <Fault fault={fault} onRetry={() => void load()} />
       {orders === null && !fault && <p role="status">{t.collecting(count)}</p>}
-      {orders?.length === 0 && <Empty>{t.none}</Empty>}
+      {leftOut > 0 && <p class="notice no-print">{t.noSlips(leftOut)}</p>}
+      {orders?.length === 0 && leftOut === 0 && <Empty>{t.none}</Empty>}
       <div class="slips">
         {orders?.map((order) => (
           <Slip key={order.id} order={order} />
@@ -95,7 +99,7 @@ function Slip({ order }: { order: Order }): JSX.Element {
           </tr>
         </thead>
         <tbody>
-          {order.items.map(({ itemId, quantity, title, skuId }) => (
+          {toPack(order).map(({ itemId, quantity, title, skuId }) => (
             <tr key={itemId}>
               <td class="quantity">{quantity}</td>
               <td dir="auto">{title}</td>

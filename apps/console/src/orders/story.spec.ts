@@ -12,6 +12,7 @@ const order = {
   amount: money(4990),
   state: 'RELEASED',
   reason: 'cancelled-by-buyer',
+  cause: 'refunded-by-staff',
   ...{ reservedAt: at(0), createdAt: at(1), payBy: at(10), paidAt: at(3), updatedAt: at(30) },
   payments: [
     { provider: 'stripe', state: 'DECLINED', createdAt: at(1), updatedAt: at(2) },
@@ -32,7 +33,7 @@ it('the history of an order is told in words, oldest first', () => {
     'Shipped with DHL T1',
     'Refund of €49.90 began: broken',
     '€49.90 went back to the buyer',
-    'Cancelled',
+    'Ended, because staff refunded it',
   ]);
   expect(storyOf(order, 'zh-CN')).toHaveLength(10);
 });

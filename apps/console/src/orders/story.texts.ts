@@ -1,12 +1,10 @@
 import { formatMoney, type Language, type Money } from '@floodgate/client';
-import type { Order } from './order.js';
+import { itemsOf, type Order } from './order.js';
 
 export interface StoryEvent {
   at: string;
   text: string;
 }
-
-type Reason = NonNullable<Order['reason']>;
 
 /** The words in which the history of an order is told. */
 const english = {
@@ -23,6 +21,7 @@ const english = {
   shipped: (by: string) => `Shipped${by && ` with ${by}`}`,
   delivered: 'Delivered',
   codes: 'Got the voucher codes',
+  handedOver: 'Collected the goods',
   refunding: (amount: string, reason: string) => `Refund of ${amount} began: ${reason}`,
   refunded: (amount: string) => `${amount} went back to the buyer`,
   ended: {
@@ -32,7 +31,17 @@ const english = {
     'out-of-inventory': 'Released, because fewer units existed than the sale had offered',
     'order-rejected': 'Refused, because too few units were left or a limit was reached',
     'sale-withdrawn': 'Ended, because the sale was withdrawn',
-  } as Record<Reason, string>,
+    'cancelled-by-staff': 'Cancelled by staff',
+    'cancelled-by-partner': 'Cancelled by the sales partner',
+    'not-collected': 'Released, because it was not collected in time',
+    'units-missing': 'Ended, because units were missing at the pickup',
+    'codes-missing': 'Ended, because no voucher code was left',
+    'refunded-by-staff': 'Ended, because staff refunded it',
+    'refunded-at-provider': 'Ended, because the money was returned at the payment provider',
+    'refunded-by-shop': 'Ended, because the shop returned the money',
+    'refunded-by-partner': 'Ended, because the sales partner returned the money',
+    refunded: 'Ended with a refund',
+  } as Record<string, string>,
   times: ' × ',
   and: ', ',
 };
@@ -47,6 +56,7 @@ const chinese: typeof english = {
   shipped: (by) => `已发货${by && `（${by}）`}`,
   delivered: '已送达',
   codes: '已获得兑换码',
+  handedOver: '已取货',
   refunding: (amount, reason) => `开始退款 ${amount}：${reason}`,
   refunded: (amount) => `已退还买家 ${amount}`,
   ended: {
@@ -56,6 +66,16 @@ const chinese: typeof english = {
     'out-of-inventory': '实际库存不足，订单已释放',
     'order-rejected': '库存不足或超出限购，未能下单',
     'sale-withdrawn': '活动已撤回，订单结束',
+    'cancelled-by-staff': '已由工作人员取消',
+    'cancelled-by-partner': '已由销售伙伴取消',
+    'not-collected': '未及时取货，订单已释放',
+    'units-missing': '取货时缺货，订单结束',
+    'codes-missing': '兑换码不足，订单结束',
+    'refunded-by-staff': '工作人员已退款，订单结束',
+    'refunded-at-provider': '已在支付机构退款，订单结束',
+    'refunded-by-shop': '商店已退款，订单结束',
+    'refunded-by-partner': '销售伙伴已退款，订单结束',
+    refunded: '已退款，订单结束',
   },
   times: ' × ',
   and: '、',
@@ -71,6 +91,7 @@ export const itemsText = ({ items }: Pick<Order, 'items'>, language: Language): 
 export function storyOf(order: Order, language: Language): StoryEvent[] {
   const t = words[language];
   const money = (value: Money): string => formatMoney(value, language);
+  const hasVouchers = itemsOf(order).some(({ kind }) => kind === 'voucher');
   const told: [at: string | null, text: string][] = [
     [order.reservedAt, t.reserved(itemsText(order, language))],
     [order.payBy && order.createdAt, t.ordered(money(order.amount))],
@@ -84,12 +105,16 @@ export function storyOf(order: Order, language: Language): StoryEvent[] {
       [parcel.shippedAt, t.shipped([parcel.carrier, parcel.trackingNumber].filter(Boolean).join(' '))],
       [parcel.deliveredAt, t.delivered],
     ]),
-    [order.state === 'FULFILLED' ? order.updatedAt : null, t.codes],
+    [order.state === 'FULFILLED' && hasVouchers ? order.updatedAt : null, t.codes],
+    [order.handedOverAt ?? null, t.handedOver],
     ...order.refunds.flatMap(({ amount, reason, createdAt, madeAt }): [string | null, string][] => [
       [createdAt, t.refunding(money(amount), reason)],
       [madeAt, t.refunded(money(amount))],
     ]),
-    [order.state === 'RELEASED' ? order.updatedAt : null, t.ended[order.reason ?? 'order-rejected']],
+    [
+      order.state === 'RELEASED' ? order.updatedAt : null,
+      t.ended[order.cause ?? ''] ?? t.ended[order.reason ?? 'order-rejected']!,
+    ],
   ];
   const events = told.flatMap(([at, text]) => (at ? [{ at, text }] : []));
   // Several parcels are often packed together.

@@ -31,6 +31,7 @@ describe('the answer to a buyer', () => {
     [/payment was declined/, { state: 'RELEASED', paidAt: null, reason: 'payment-declined' }],
     [/fewer units were there/, { state: 'RELEASED', paidAt: null, reason: 'out-of-inventory' }],
     [/Please pay €49.90|please pay €49.90/, { state: 'ORDERED', paidAt: null }],
+    [/was not collected by/, { state: 'RELEASED', paidAt: null, reason: 'payment-timeout', cause: 'not-collected' }],
     [/will ship it soon/, {}],
     [
       /on its way to you: DHL T1\./,

@@ -1,5 +1,5 @@
 import { formatMoney, type Language, type Schemas } from '@floodgate/client';
-import { standingOf, type Order, type Standing } from '../orders/order.js';
+import { remaining, standingOf, type Order, type Standing } from '../orders/order.js';
 import { itemsText } from '../orders/story.texts.js';
 
 type Story = Schemas['Story'];
@@ -19,6 +19,7 @@ interface Facts {
   refunded: string;
   madeAt: string | null;
   tracking: string;
+  collected: string;
 }
 
 /** What support tells the buyer about an order, by what became of it. */
@@ -49,6 +50,12 @@ const english = {
   delivered: (f: Facts) =>
     `your order of ${f.items} was delivered${f.tracking && ` (${f.tracking})`}. If you have not got it, please ask your neighbours first, and then tell us.`,
   codes: (f: Facts) => `the codes of your order of ${f.items} are on the page “My orders”.`,
+  waiting: (f: Facts) =>
+    `you have reserved ${f.items} in “${f.sale}”. Please collect it by ${f.payBy}, and pay ${f.amount} then.`,
+  collected: (f: Facts) => `your order of ${f.items} was collected on ${f.collected}.`,
+  uncollected: (f: Facts) =>
+    `you had reserved ${f.items} in “${f.sale}” on ${f.reserved}. The order was not collected by ${f.payBy}, so the units went to other buyers. You were not charged.`,
+  kept: (f: Facts) => `your order of ${f.items} is paid.`,
   noOrder: (sale: string) => `you have no order in “${sale}”.`,
   line: (number: number) => `Your number in the waiting line was ${number}.`,
   soldOut: (item: string, at: string) => `${item} was sold out on ${at}.`,
@@ -79,6 +86,11 @@ const chinese: typeof english = {
   delivered: (f) =>
     `您的订单（${f.items}）已送达${f.tracking && `（${f.tracking}）`}。如未收到，请先询问邻居，再告诉我们。`,
   codes: (f) => `您的订单（${f.items}）的兑换码在“我的订单”页面。`,
+  waiting: (f) => `您在“${f.sale}”中抢到了 ${f.items}。请在 ${f.payBy} 之前取货，取货时支付 ${f.amount}。`,
+  collected: (f) => `您的订单（${f.items}）已于 ${f.collected} 取货。`,
+  uncollected: (f) =>
+    `您于 ${f.reserved} 在“${f.sale}”中抢到了 ${f.items}，但未在 ${f.payBy} 之前取货，商品已转给其他买家。您没有被扣款。`,
+  kept: (f) => `您的订单（${f.items}）已付款。`,
   noOrder: (sale) => `您在“${sale}”中没有订单。`,
   line: (number) => `您的排队号码是 ${number}。`,
   soldOut: (item, at) => `${item} 于 ${at} 售罄。`,
@@ -86,7 +98,15 @@ const chinese: typeof english = {
 };
 const words: Record<Language, typeof english> = { en: english, 'zh-CN': chinese };
 /** A released order is told by its reason, and an open one may lack its address. */
-type Case = Exclude<Standing, 'released'> | 'late' | 'declined' | 'cancelled' | 'short' | 'withdrawn' | 'address';
+type Case =
+  | Exclude<Standing, 'released'>
+  | 'late'
+  | 'declined'
+  | 'cancelled'
+  | 'short'
+  | 'withdrawn'
+  | 'address'
+  | 'uncollected';
 
 const ends: Partial<Record<NonNullable<Order['reason']>, Case>> = {
   'payment-timeout': 'late',
@@ -98,8 +118,9 @@ const ends: Partial<Record<NonNullable<Order['reason']>, Case>> = {
 /** What the buyer has to know most. @param needsRecipient the sale asks for a recipient, and the buyer has not given it */
 export function caseOf(order: Order, needsRecipient: boolean): Case {
   const standing = standingOf(order);
+  if (order.cause === 'not-collected') return 'uncollected';
   if (standing === 'released') return ends[order.reason ?? 'order-rejected'] ?? 'short';
-  return standing === 'open' && needsRecipient ? 'address' : standing;
+  return (standing === 'open' || standing === 'packed') && needsRecipient ? 'address' : standing;
 }
 
 const timeFor =
@@ -124,12 +145,13 @@ export function answerFor(order: Order, reader: Reader, needsRecipient = false):
   const { taken, refunded } = order.money;
   const isWhole = order.refunding || order.state === 'RELEASED';
   const facts: Facts = {
-    items: itemsText(order, reader.language),
+    items: itemsText(remaining(order), reader.language),
     sale: order.sale.title,
     amount: formatMoney(order.amount, reader.language),
     reserved: time(order.reservedAt),
     payBy: order.payBy ? time(order.payBy) : '',
     refunded: formatMoney(isWhole ? taken : refunded, reader.language),
+    collected: order.handedOverAt ? time(order.handedOverAt) : '',
     madeAt: made ? time(made) : null,
     tracking: (order.parcels ?? [])
       .map(({ carrier, trackingNumber }) => [carrier, trackingNumber].filter(Boolean).join(' '))

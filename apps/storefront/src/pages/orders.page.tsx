@@ -12,6 +12,7 @@ import type { JSX } from 'preact';
 import { useCallback, useEffect, useState, type Dispatch, type StateUpdater } from 'preact/hooks';
 import { Codes } from '../sale/codes.js';
 import { useWords } from '../texts/words.js';
+import { useOrderTexts } from './order-texts.js';
 import { linkTo } from './route.js';
 
 /** The buyer's orders in all sales, newest first. */
@@ -103,15 +104,20 @@ async function renew(client: Client, setOrders: Dispatch<StateUpdater<Order[] | 
 
 function OrderCard({ order, client }: { order: Order; client: Client }): JSX.Element {
   const { t, time, language } = useWords();
+  const more = useOrderTexts();
+  const cause = more.causes[order.cause ?? ''];
+  const state = stateText({ ...order, payment: order.atPickup ? 'at-pickup' : null }, language);
+  const refundedOf = (id: string): number => order.lines?.find(({ itemId }) => itemId === id)?.refunded ?? 0;
   return (
     <li class={`card ${order.state.toLowerCase()}`}>
       <p class="when">{time(order.createdAt)}</p>
-      <h2>{stateText({ ...order, payment: order.atPickup ? 'at-pickup' : null }, language)}</h2>
+      <h2>{order.refund ? state : (cause ?? state)}</h2>
+      {order.refund && cause && <p>{cause}</p>}
       <ul class="lines">
         {order.items.map(({ itemId, title, quantity, price }) => (
           <li key={itemId}>
             <span dir="auto">
-              {quantity} × {title}
+              {quantity} × {title} {refundedOf(itemId) > 0 && <small>({more.refunded(refundedOf(itemId))})</small>}
             </span>
             <span>{formatMoney({ ...price, amount: price.amount * quantity }, language)}</span>
           </li>
@@ -124,6 +130,7 @@ function OrderCard({ order, client }: { order: Order; client: Client }): JSX.Ele
       {order.state === 'ORDERED' && order.payBy && !order.atPickup && (
         <p class="pay-until">{t.payBy(time(order.payBy))}</p>
       )}
+      {order.handedOverAt && <p class="parcel">{more.collected(time(order.handedOverAt))}</p>}
       {order.parcels?.map(({ number, state, carrier, trackingNumber }) => (
         <p key={number} class="parcel">
           {t.parcel[state]} <span dir="auto">{[carrier, trackingNumber].filter(Boolean).join(' ')}</span>

@@ -52,13 +52,32 @@ const shippedParcel = (number: number) => ({
   ...{ packedAt: inMinutes(-4), shippedAt: inMinutes(-2), deliveredAt: null },
 });
 const shipped = orderOf(2, { parcels: [shippedParcel(1), shippedParcel(2)], parcel: shippedParcel(1) });
+const line = { out: 0, dropped: 0 };
+/** One of three mugs is refunded, and one of two vouchers is used. */
+const mixed = orderOf(9, {
+  state: 'FULFILLED',
+  items: [
+    { itemId: 'S1-1', skuId: 'MUG-1', title: 'Mug', quantity: 3, price: eur(1660) },
+    { itemId: 'S1-2', skuId: 'KINO-1', title: 'Cinema voucher', quantity: 2, price: eur(2500) },
+  ],
+  lines: [
+    { ...line, itemId: 'S1-1', kind: 'goods', ordered: 3, dropped: 1, owed: 2, refunded: 1 },
+    { ...line, itemId: 'S1-2', kind: 'voucher', ordered: 2, out: 1, owed: 1, issued: 2, redeemed: 1 },
+  ],
+});
+const collected = orderOf(10, {
+  ...{ state: 'FULFILLED', atPickup: true, handedOverAt: inMinutes(-3) },
+  lines: [{ ...line, itemId: 'S1-1', kind: 'goods', ordered: 1, out: 1, owed: 0 }],
+});
 const some = [
   orderOf(1),
   shipped,
   orderOf(3, { recipient: null, reference: 'SHOP-20931' }),
   orderOf(4, { refunding: true }),
   orderOf(5, { state: 'RELEASED', reason: 'cancelled-by-buyer' }),
-  ...[6, 7, 8].map((number) => orderOf(number)),
+  orderOf(6, { state: 'ORDERED', atPickup: true, paidAt: null, payments: [] }),
+  mixed,
+  collected,
 ];
 const many = Array.from({ length: 100 }, (_, at) => orderOf(at));
 
@@ -180,7 +199,12 @@ export const scenes: Scenes = {
       }),
     shows: '.results .refused',
   },
-  slips: { ...merchant, at: `#/orders/slips?ids=${some[0]!.id},${shipped.id}`, answers, shows: '.slip table' },
+  slips: {
+    ...merchant,
+    at: `#/orders/slips?ids=${mixed.id},${shipped.id},${some[4]!.id}`,
+    answers,
+    shows: '.slip table',
+  },
   exports: {
     ...merchant,
     at: '#/orders/exports?state=PAID&delivery=open',
@@ -225,5 +249,36 @@ export const scenes: Scenes = {
     at: '#/orders?state=PAID&delivery=open',
     answers: { ...answers, 'GET /v1/admin/orders': pageOf([]) },
     shows: '.empty a',
+  },
+  collected: { ...merchant, at: `#/orders/${collected.id}`, answers, shows: '.order .handed-over time' },
+  'used-voucher': {
+    ...merchant,
+    at: `#/orders/${mixed.id}`,
+    answers,
+    act: async (page) => {
+      await page.locator('.order .goods .units').first().waitFor();
+      await page.keyboard.press('r');
+      await page.locator('dialog input[value=items]').click();
+    },
+    shows: 'dialog:has(.used) input[name="units S1-1"][max="2"]',
+  },
+  'held-back': {
+    ...merchant,
+    at: '#/orders',
+    answers: {
+      ...answers,
+      'POST /v1/admin/parcels': ({ query }) => {
+        const result = query.has('needsAddress')
+          ? { result: 'refused', message: 'has no address yet' }
+          : { result: 'moved' };
+        return { rows: [{ line: 1, orderId: some[2]!.id, trackingNumber: null, ...result }] };
+      },
+    },
+    act: async (page) => {
+      await press(page, 'j', 'j', 'j', 'x', 's');
+      await page.locator('dialog input[name=carrier]').fill('DHL');
+      await page.keyboard.press('Enter');
+    },
+    shows: 'dialog .results .refused',
   },
 };
