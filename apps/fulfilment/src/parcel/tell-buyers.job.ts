@@ -70,11 +70,20 @@ const noticeOf = (order: OrderDocumentView, { carrier, trackingNumber, shippedAt
   currency: order.amount.currency,
   payByMs: null,
   updatedAtMs: Date.parse(deliveredAt ?? shippedAt ?? order.updatedAt),
-  items: order.items.map(({ itemId, quantity }) => ({ itemId, quantity })),
+  items: sentItems(order),
   number: order.number,
   reference: order.reference,
   parcel: { carrier, trackingNumber, to: order.recipient ? addressOf(order.recipient) : null },
 });
+
+/** The goods that have left, without refunded units. All items if the parcel has only printed vouchers. */
+function sentItems({ items, lines }: OrderDocumentView): Notice['items'] {
+  // An older order service sends no lines.
+  const goods = lines?.filter(({ kind, out }) => kind === 'goods' && out > 0) ?? [];
+  return goods.length > 0
+    ? goods.map(({ itemId, out }) => ({ itemId, quantity: out }))
+    : items.map(({ itemId, quantity }) => ({ itemId, quantity }));
+}
 
 const addressOf = ({ name, lines = [], postalCode, city, region, country }: Recipient): string =>
   [name, ...lines, [postalCode, city].filter(Boolean).join(' '), region, country].filter(Boolean).join(', ');
