@@ -5,7 +5,8 @@ import { Database } from '@floodgate/platform';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
 import { ShipmentDoubts } from '../../../apps/fulfilment/src/parcel/shipment-doubts.js';
-import { CompareOrdersJob } from '../../../apps/fulfilment/src/sold-orders/compare-orders.job.js';
+import { ListRepair } from '../../../apps/fulfilment/src/sold-orders/list.repair.js';
+import { SoldOrderStore } from '../../../apps/fulfilment/src/sold-orders/sold-order.store.js';
 import { recipientKeys } from '../../../apps/fulfilment/src/support/start-fulfilment.js';
 import { OrderHarness } from '../../../apps/order/src/support/order.harness.js';
 
@@ -88,19 +89,21 @@ it('goods are to ship while they are owed, whatever the state, also in rows of a
   const rid = await bought(sale);
   await refund(rid, { items: [{ itemId: mug, quantity: 1 }] });
   await eventually(() => counted({ sold: 2, open: 2, refunded: 1 }), patienceMs);
+  await eventually(async () => expect((await documentOf(rid)).money.returned.amount).toBe(250), patienceMs);
 
-  // As if the order had got voucher codes a minute ago, and an earlier release had listed it.
-  const earlier = `SET state = 'FULFILLED', version = 9, paid_at = paid_at - interval '1 minute'`;
-  await orders.database.query(`UPDATE orders ${earlier} WHERE rid = $1`, [rid]);
+  // As if the order had got voucher codes, and an earlier release had listed it.
+  const fulfil = `SET state = 'FULFILLED', version = version + 1`;
+  await orders.database.query(`UPDATE orders ${fulfil} WHERE rid = $1`, [rid]);
   await database.query(
-    `UPDATE sold_order ${earlier}, lines = NULL, lines_version = -1, owes_goods = false WHERE rid = $1`,
+    `UPDATE sold_order ${fulfil}, lines = NULL, lines_version = -1, owes_goods = false WHERE rid = $1`,
     [rid],
   );
-  await eventually(async () => {
-    await database.query(`UPDATE sold_sale SET compare_at = '-infinity' WHERE sale_id = $1`, [saleId]);
-    await fulfilment.get(CompareOrdersJob).run(new AbortController().signal);
-    expect(await page({ saleId, ...toShip, isCounted: true })).toMatchObject({ items: [{ id: rid }], total: 1 });
-  }, patienceMs);
+  const part = rid[saleId.length + 1]!;
+  expect(await fulfilment.get(ListRepair).run(saleId, part, new AbortController().signal)).toBe(0);
+  const paidBeforeMs = Date.now() + 60_000;
+  const { sums } = await orders.service.client.ask('sum-sold-orders', { saleId, paidBeforeMs });
+  expect(await fulfilment.get(SoldOrderStore).sums(saleId, paidBeforeMs)).toEqual(sums);
+  expect(await page({ saleId, ...toShip, isCounted: true })).toMatchObject({ items: [{ id: rid }], total: 1 });
   await counted({ sold: 2, open: 2, refunded: 1 });
 
   await orders.service.client.ask('hand-over-order', { actor, rid });

@@ -225,6 +225,8 @@ describe('rows that were changed by hand', () => {
     }, 20_000);
     await database.query(`UPDATE sold_sale SET compare_at = '-infinity'`);
     await compare();
+    // On a busy machine the comparison takes so long that the sale would rest.
+    await database.query(`UPDATE sold_sale SET rest_until = '-infinity'`);
     await database.query(
       `INSERT INTO parcel (rid, parcel) VALUES ($1, '{"state": "shipped"}') ON CONFLICT DO NOTHING`,
       [placed.paid.rid],

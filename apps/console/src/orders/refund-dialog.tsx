@@ -21,7 +21,6 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
   const [share, setShare] = useState<Share>('all');
   const [problem, setProblem] = useState<string | null>(null);
   const { left } = order.money;
-  const isGone = itemsOf(order).some(({ kind, out }) => kind === 'goods' && out > 0);
   const refundable = notRefunded(order);
   const hasSeveral = refundable.reduce((sum, { quantity }) => sum + quantity, 0) > 1;
   const refund = async (event: SubmitEvent): Promise<void> => {
@@ -68,7 +67,7 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
             </p>
           )}
         </fieldset>
-        {share === 'all' ? <UnitsQuestion isGone={isGone} /> : <p>{share === 'items' ? t.unitsHint : t.partHint}</p>}
+        {share === 'all' ? <UnitsQuestion order={order} /> : <p>{share === 'items' ? t.unitsHint : t.partHint}</p>}
         <Field label={t.reason} hint={t.reasonHint}>
           <input name="reason" required maxLength={500} />
         </Field>
@@ -100,8 +99,9 @@ function UsedVouchers({ order }: { order: Order }): JSX.Element | null {
 }
 
 /** Units that were shipped or handed over cannot be sold again. */
-function UnitsQuestion({ isGone }: { isGone: boolean }): JSX.Element {
+function UnitsQuestion({ order }: { order: Order }): JSX.Element {
   const t = useOrdersTexts();
+  const isGone = itemsOf(order).some(({ kind, out }) => kind === 'goods' && out > 0);
   return (
     <fieldset>
       <legend>{t.units}</legend>

@@ -106,7 +106,12 @@ function OrderCard({ order, client }: { order: Order; client: Client }): JSX.Ele
   const { t, time, language } = useWords();
   const more = useOrderTexts();
   const cause = more.causes[order.cause ?? ''];
-  const state = stateText({ ...order, payment: order.atPickup ? 'at-pickup' : null }, language);
+  // An order with codes is FULFILLED before its goods have arrived.
+  const awaitsGoods = order.parcel
+    ? order.parcel.state !== 'delivered'
+    : order.lines?.some(({ kind, owed }) => kind === 'goods' && owed > 0);
+  const shown = order.state === 'FULFILLED' && awaitsGoods && !order.handedOverAt ? 'PAID' : order.state;
+  const state = stateText({ ...order, state: shown, payment: order.atPickup ? 'at-pickup' : null }, language);
   const refundedOf = (id: string): number => order.lines?.find(({ itemId }) => itemId === id)?.refunded ?? 0;
   return (
     <li class={`card ${order.state.toLowerCase()}`}>

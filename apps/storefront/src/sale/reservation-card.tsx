@@ -46,7 +46,7 @@ export function ReservationCard(props: Props): JSX.Element {
     <li class={`reservation card ${isConfirming ? 'confirming' : state.toLowerCase()}`}>
       <div role="status">
         <h3 ref={heading} tabIndex={-1}>
-          {stateText(reservation, language)}
+          {stateText(asShown(props), language)}
         </h3>
       </div>
       <ul class="held">
@@ -93,6 +93,13 @@ export function ReservationCard(props: Props): JSX.Element {
       </div>
     </li>
   );
+}
+
+/** An order with vouchers and goods is FULFILLED as soon as it has its codes, so it is not called delivered. */
+function asShown({ reservation, sale }: Props): MyReservation {
+  const items = sale.items.filter(({ id }) => reservation.items.some(({ itemId }) => itemId === id));
+  const isMixed = new Set(items.map(({ kind }) => kind)).size > 1;
+  return reservation.state === 'FULFILLED' && isMixed ? { ...reservation, state: 'PAID' } : reservation;
 }
 
 /** What happens after the payment. */

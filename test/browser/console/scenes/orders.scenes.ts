@@ -256,8 +256,7 @@ export const scenes: Scenes = {
     at: `#/orders/${mixed.id}`,
     answers,
     act: async (page) => {
-      await page.locator('.order .goods .units').first().waitFor();
-      await page.keyboard.press('r');
+      await page.getByRole('button', { name: /^(Refund|退款)$/ }).click();
       await page.locator('dialog input[value=items]').click();
     },
     shows: 'dialog:has(.used) input[name="units S1-1"][max="2"]',
@@ -275,7 +274,8 @@ export const scenes: Scenes = {
       },
     },
     act: async (page) => {
-      await press(page, 'j', 'j', 'j', 'x', 's');
+      await page.locator('.list td.select input').nth(2).click();
+      await page.locator('.bulk .primary').click();
       await page.locator('dialog input[name=carrier]').fill('DHL');
       await page.keyboard.press('Enter');
     },
