@@ -535,6 +535,8 @@ export interface components {
             cause?: string;
             /** @description True: the buyer pays when collecting the goods. */
             atPickup?: boolean;
+            /** @description When staff have handed the goods over. */
+            handedOverAt?: components["schemas"]["Timestamp"];
             /** @description True: the sale was withdrawn. The buyer keeps goods that have left and codes that were issued, without a refund. */
             saleWithdrawn?: boolean;
             /** @description The new order that a late payment has bought. */
@@ -834,6 +836,8 @@ export interface components {
                 result: "moved" | "unchanged" | "refused";
                 /** @description Why it was refused, as the end of a sentence about the order. */
                 message?: string;
+                /** @description What to check although it has moved, in the same form. */
+                warning?: string;
             }[];
         };
         Parcel: {
@@ -856,7 +860,7 @@ export interface components {
             /** @description An earlier export. The file has only orders that are new or have changed since then. */
             since?: components["schemas"]["Id"];
             saleId?: components["schemas"]["Id"];
-            state?: components["schemas"]["SoldState"];
+            state?: components["schemas"]["ListedState"];
             delivery?: components["schemas"]["DeliveryState"];
             itemId?: components["schemas"]["Id"];
             paidFrom?: components["schemas"]["TimestampInput"];
@@ -877,6 +881,8 @@ export interface components {
             filters: {
                 saleId?: components["schemas"]["Id"];
                 state?: components["schemas"]["SoldState"];
+                /** @description True: the filter was `state: ORDERED`. */
+                waiting?: boolean;
                 delivery?: components["schemas"]["DeliveryState"];
                 itemId?: components["schemas"]["Id"];
                 paidFrom?: components["schemas"]["Timestamp"];
@@ -905,6 +911,8 @@ export interface components {
         /** @enum {string} */
         SoldState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED";
         /** @enum {string} */
+        ListedState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED" | "ORDERED";
+        /** @enum {string} */
         DeliveryState: "open" | "packed" | "shipped" | "delivered";
         SoldItems: {
             saleId: components["schemas"]["Id"];
@@ -912,7 +920,7 @@ export interface components {
                 itemId: components["schemas"]["Id"];
                 /** @description Units that were paid, without refunded ones. */
                 sold: number;
-                /** @description Of the sold units, those that are still to be shipped. */
+                /** @description Of the sold units, the goods that are still to be shipped. */
                 open: number;
                 /** @description Units whose money was given back or is on its way back. */
                 refunded: number;

@@ -1,15 +1,17 @@
 import { textsOf } from '@floodgate/pages';
 
+const causes: Record<string, string> = {
+  'not-collected': 'This order was not collected in time, so your reservation has ended.',
+  'units-missing': 'Some items were missing at the pickup. The others are in a new order.',
+  'codes-missing': 'No voucher code was left for this order. If you have paid, you get your money back.',
+  'cancelled-by-staff': 'The shop cancelled this order.',
+  'cancelled-by-partner': 'The seller cancelled this order.',
+};
+
 /** What "My orders" says about an order beyond its state. A cause without a text is told by the order's reason. */
 export const useOrderTexts = textsOf({
   en: {
-    causes: {
-      'not-collected': 'This order was not collected in time, so your reservation has ended.',
-      'units-missing': 'Some items were missing at the pickup. The others are in a new order.',
-      'codes-missing': 'No voucher code was left for this order. If you have paid, you get your money back.',
-      'cancelled-by-staff': 'The shop cancelled this order.',
-      'cancelled-by-partner': 'The seller cancelled this order.',
-    } as Record<string, string>,
+    causes,
     refunded: (count: number) => `${count} refunded`,
     collected: (time: string) => `Collected: ${time}`,
   },
