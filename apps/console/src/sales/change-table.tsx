@@ -11,7 +11,7 @@ type Words = ReturnType<typeof useWords>;
 /** The value of a field in words. */
 function valueText(field: string, value: unknown, words: Words, language: Language): string {
   if (value === null || value === undefined || value === '') return words.none;
-  if (field.endsWith('At')) return timeText(value as string, language);
+  if (field.endsWith('At') || field === 'collectBy') return timeText(value as string, language);
   if (field === 'price' || field === 'listPrice') return formatMoney(value as Money, language);
   if (field === 'audience') {
     const { accounts } = value as { accounts: number | string[] };
