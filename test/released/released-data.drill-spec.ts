@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import type { OrderLineView } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 
+import { corrected } from './corrections.js';
 import { exportOf, verdictOn } from './exports.js';
 import { partnerClient } from './partner.client.js';
 import { pageAt, platformData, readRecording, releases, usesWallets, type Recording } from './released-data.js';
@@ -137,7 +138,7 @@ describe.each(releases)(
       const waiting = answers.values();
       await Promise.all(
         Array.from({ length: 8 }, async () => {
-          for (const answer of waiting) await expectSame(answer);
+          for (const answer of waiting) await expectSame(corrected(recording, answer));
         }),
       );
     });
