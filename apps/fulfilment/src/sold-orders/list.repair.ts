@@ -1,6 +1,7 @@
-import type { SoldOrder } from '@floodgate/contracts';
+import { owedGoods, type SoldOrder } from '@floodgate/contracts';
 import { Database, RequestClient, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { RecipientStore } from '../recipient/recipient.store.js';
 import { SoldOrderStore } from './sold-order.store.js';
 
 const rowsMax = 1_000;
@@ -15,6 +16,7 @@ export class ListRepair {
     private readonly database: Database,
     private readonly client: RequestClient,
     private readonly orders: SoldOrderStore,
+    private readonly recipients: RecipientStore,
   ) {}
 
   /** Returns the number of repaired rows. */
@@ -74,6 +76,9 @@ export class ListRepair {
       await tx.query(`UPDATE sold_order o SET version = 0 FROM ${asRead}`, valuesOf(wrong));
       await this.orders.put(tx, missing);
       await this.orders.putLines(tx, withoutLines);
+      // An earlier release took an order with codes for delivered, and would delete the address that its goods still need.
+      const owing = withoutLines.filter(({ lines = [] }) => owedGoods(lines).length > 0).map(({ rid }) => rid);
+      await this.recipients.deliver(tx, owing, false);
     });
     return missing.length + extra.length;
   }
