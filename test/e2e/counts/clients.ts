@@ -8,6 +8,8 @@ import type { Report } from './protocol.js';
 
 export interface Watcher {
   readonly isCounting: () => boolean;
+  /** The time of day by the stopped clock. */
+  readonly dateMs: () => number;
   readonly report: (report: Report) => void;
   /** Notes a call that is under way. @returns the function that notes its end */
   readonly begin: () => () => void;
@@ -18,6 +20,7 @@ export interface Watcher {
 /** Marks the messages that were sent after the stop of the clock. */
 const marker = 'x-counted';
 const folder = path.dirname(process.argv[1]!);
+const isGateway = path.basename(folder) === 'gateway';
 const load = (name: string): Promise<any> => import(path.join(folder, '..', 'packages', `${name}.mjs`));
 
 export async function watchClients(watcher: Watcher): Promise<void> {
@@ -133,10 +136,16 @@ function watchBroker(channel: any, watcher: Watcher): void {
       if (message?.properties.type === 'presence') searches.add(message.properties.correlationId);
       const mark = message?.properties.headers?.[marker];
       if (mark === undefined) onMessage(message);
-      else watcher.hold(`${mark} ${queue}`, () => onMessage(message));
+      else watcher.hold(`${mark} ${queue}`, () => onMessage(isGateway ? readNow(message, watcher.dateMs()) : message));
     };
     return call(queue, holding, options);
   });
+}
+
+/** A board has the times of Redis's real clock. On a fast machine the test's clock runs ahead of it, and every board would look old. */
+function readNow(message: any, dateMs: number): any {
+  const body = message.content.toString('latin1').replaceAll(/"atMs":\d+/g, `"atMs":${dateMs}`);
+  return Object.assign(message, { content: Buffer.from(body, 'latin1') });
 }
 
 /** The calls to the payment provider are not counted, but the service is not idle before their end. */

@@ -29,6 +29,7 @@ export function startWithoutLimit(...[run, delayMs = 0, ...args]: Parameters<Sta
 export class Clock {
   private readonly timers = new Map<unknown, Timer>();
   private stoppedAtMs: number | null = null;
+  private stoppedDateMs = 0;
   private passedMs = 0;
 
   install(): void {
@@ -58,6 +59,11 @@ export class Clock {
     return this.stoppedAtMs !== null;
   }
 
+  /** The time of day that this clock would show, in epoch milliseconds. */
+  get dateMs(): number {
+    return this.stoppedDateMs + this.passedMs;
+  }
+
   /** When the next timer is due, in milliseconds since the stop. */
   get nextMs(): number | null {
     return this.timers.size === 0 ? null : Math.min(...[...this.timers.values()].map(({ dueMs }) => dueMs));
@@ -66,6 +72,7 @@ export class Clock {
   /** All timers begin anew, so that their order does not depend on how long the start took. */
   stop(): void {
     this.stoppedAtMs = Math.ceil(real.now());
+    this.stoppedDateMs = Date.now();
     for (const handle of this.timers.keys()) real.clearTimeout(handle as NodeJS.Timeout);
   }
 

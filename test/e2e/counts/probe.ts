@@ -34,6 +34,7 @@ async function probe(): Promise<void> {
   clock.install();
   await watchClients({
     isCounting: () => clock.isStopped,
+    dateMs: () => clock.dateMs,
     report,
     begin: () => {
       const { promise, resolve } = Promise.withResolvers<void>();
