@@ -255,7 +255,7 @@ function checkOrder({ id, state, items, paidAt, missing }, operation, report) {
   if (held.size > items.length) report(`order ${id} holds more than it is for`);
 }
 
-/** Checks that the units which a buyer has got were sold to this buyer, and that none of them became free again. */
+/** Checks that the units which a buyer has got were taken for this buyer, and that none of them became free again. */
 function checkMoves({ id, items }, moves, operation, report) {
   for (const { itemId } of items) {
     const own = moves.filter((move) => move.itemId === itemId);
@@ -267,12 +267,13 @@ function checkMoves({ id, items }, moves, operation, report) {
     }
     const out = outs.reduce((sum, { quantity }) => sum + quantity, 0);
     const found = operation?.items.get(itemId);
-    const kept = found?.fate === 'sold' ? found.left + found.burned : 0;
+    // At a pickup, held units leave just before they are sold.
+    const kept = found ? found.left + found.burned : 0;
     if (own.some(({ quantity }) => !Number.isInteger(quantity) || quantity < 1))
       report(`order ${id} has a move of no units`);
     if (out > kept)
       report(
-        `oversold: the buyer of order ${id} has ${out} of ${itemId}, the ledger has freed or never sold ${out - kept} of them`,
+        `oversold: the buyer of order ${id} has ${out} of ${itemId}, the ledger has freed or never held ${out - kept} of them`,
       );
   }
 }

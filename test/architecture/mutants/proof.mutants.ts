@@ -211,7 +211,7 @@ export const proofMutants: readonly Mutant[] = [
     file: 'apps/order/src/records/reconcile/excess.sql.ts',
     find: 'sum(gone) > greatest(0, sum(kept))',
     replace: 'false',
-    test: { path: excessTest, name: 'holds no sold unit' },
+    test: { path: excessTest, name: 'holds no unit' },
   },
   {
     name: 'verifier-ignores-moves',
@@ -219,7 +219,7 @@ export const proofMutants: readonly Mutant[] = [
     file: 'tools/verify.mjs',
     find: 'if (out > kept)',
     replace: 'if (false)',
-    test: { path: excessTest, name: 'holds no sold unit' },
+    test: { path: excessTest, name: 'holds no unit' },
   },
   {
     name: 'audit-ignores-sessions',

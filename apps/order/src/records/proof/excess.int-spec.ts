@@ -33,14 +33,14 @@ const move = ({ saleId, rid, reservation }: Placed, what: Omit<NewMove, 'rid' | 
 const ship = (placed: Placed) => move(placed, { kind: 'out', cause: 'parcel' });
 
 describe('units that have left', () => {
-  it('are right if they stay sold or are written off, or if their parcel was taken back', async () => {
-    const { paid, burned, refunded } = await exportableSale(at);
-    for (const placed of [paid, burned, refunded]) await ship(placed);
+  it('are right if they stay held or sold, or are written off, or if their parcel was taken back', async () => {
+    const { open, paid, burned, refunded } = await exportableSale(at);
+    for (const placed of [open, paid, burned, refunded]) await ship(placed);
     await move(refunded, { kind: 'undone', cause: 'parcel', undoes: 1 });
     expect(await judged(paid.saleId)).toEqual(right);
   });
 
-  it.each(['refunded', 'open'] as const)('are oversold if their order is %s, and holds no sold unit', async (state) => {
+  it.each(['refunded', 'closed'] as const)('are oversold if their order is %s, and holds no unit', async (state) => {
     const placed = (await exportableSale(at))[state];
     await ship(placed);
     const findings = expect.stringContaining(`oversold: the buyer of order ${placed.rid} has 1 of`);

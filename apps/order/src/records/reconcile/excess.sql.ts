@@ -1,11 +1,11 @@
 import { passesSql } from '../../stock/stock-change/passes.sql.js';
 
-/** Units that buyers have, although the ledger has not sold them to these buyers, or has freed them again. */
+/** Units that buyers have, although the ledger does not keep them for these buyers. At a pickup, held units leave just before they are sold. */
 const freedUnitsSql = `
   SELECT rid, item_id, sum(gone) - sum(kept) AS units FROM (
     SELECT rid, item_id, CASE kind WHEN 'out' THEN quantity ELSE -quantity END, 0 FROM order_move WHERE sale_id = $1 AND kind <> 'dropped'
-    UNION ALL SELECT operation_id, item_id, 0, CASE entry WHEN 'SELL' THEN quantity ELSE -quantity END FROM ledger
-      WHERE sale_id = $1 AND entry IN ('SELL', 'RELEASE') AND EXISTS (SELECT FROM order_move WHERE sale_id = $1 AND kind = 'out')
+    UNION ALL SELECT operation_id, item_id, 0, CASE entry WHEN 'HOLD' THEN quantity ELSE -quantity END FROM ledger
+      WHERE sale_id = $1 AND entry IN ('HOLD', 'RELEASE') AND EXISTS (SELECT FROM order_move WHERE sale_id = $1 AND kind = 'out')
   ) AS parts (rid, item_id, gone, kept) GROUP BY 1, 2 HAVING sum(gone) > greatest(0, sum(kept))`;
 
 /**
