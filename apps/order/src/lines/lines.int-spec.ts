@@ -104,7 +104,7 @@ describe('units that have left', () => {
     const order = await buy({ tickets: 2, mugs: 1 });
     await ship(order);
     await redeem(order, [order.codes[0]!]);
-    await chargeBack(order);
+    await expect(chargeBack(order)).resolves.toBeUndefined();
     await ended(order, 'refunded-at-provider');
     expect(await fates(order)).toEqual([
       [1, 1, 0],
