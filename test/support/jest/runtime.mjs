@@ -1,6 +1,6 @@
 // Jest loads and links every module anew for every test file, which costs more CPU than most tests. Here a worker loads the bundled packages
 // once. All its test files run in one vm context (shared-environment.mjs), so that the packages and the tests have the same `Error`.
-import { readFileSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -10,7 +10,8 @@ import { packagesFolder } from './bundled-packages.mjs';
 
 const require = createRequire(import.meta.url);
 const root = path.resolve(import.meta.dirname, '../../..');
-const bundles = `${pathToFileURL(packagesFolder(root)).href}/`;
+// Jest knows modules by their real paths, and in the copy of `npm run mutants` this folder is a link.
+const bundles = `${pathToFileURL(realpathSync(packagesFolder(root))).href}/`;
 const packages = new Map();
 
 /**
