@@ -1,5 +1,3 @@
-import { textsOf } from '@floodgate/pages';
-
 const causes: Record<string, string> = {
   'not-collected': 'This order was not collected in time, so your reservation has ended.',
   'units-missing': 'Some items were missing at the pickup. The others are in a new order.',
@@ -8,22 +6,24 @@ const causes: Record<string, string> = {
   'cancelled-by-partner': 'The seller cancelled this order.',
 };
 
+const chineseCauses: Record<string, string> = {
+  'not-collected': '未及时取货，预留已失效。',
+  'units-missing': '取货时部分商品缺货，其余商品已转入新订单。',
+  'codes-missing': '该订单的兑换码不足。如已付款，将原路退款。',
+  'cancelled-by-staff': '商家已取消该订单。',
+  'cancelled-by-partner': '销售方已取消该订单。',
+};
+
 /** What "My orders" says about an order beyond its state. A cause without a text is told by the order's reason. */
-export const useOrderTexts = textsOf({
+export const orderTexts = {
   en: {
     causes,
     refunded: (count: number) => `${count} refunded`,
     collected: (time: string) => `Collected: ${time}`,
   },
   'zh-CN': {
-    causes: {
-      'not-collected': '未及时取货，预留已失效。',
-      'units-missing': '取货时部分商品缺货，其余商品已转入新订单。',
-      'codes-missing': '该订单的兑换码不足。如已付款，将原路退款。',
-      'cancelled-by-staff': '商家已取消该订单。',
-      'cancelled-by-partner': '销售方已取消该订单。',
-    },
-    refunded: (count) => `已退款 ${count} 件`,
-    collected: (time) => `取货时间：${time}`,
+    causes: chineseCauses,
+    refunded: (count: number) => `已退款 ${count} 件`,
+    collected: (time: string) => `取货时间：${time}`,
   },
-});
+};

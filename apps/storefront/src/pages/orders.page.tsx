@@ -7,12 +7,11 @@ import {
   type Order,
   type Refusal,
 } from '@floodgate/client';
-import { LoginForm, type LoginStore } from '@floodgate/pages';
+import { LoginForm, useLater, type LoginStore } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useCallback, useEffect, useState, type Dispatch, type StateUpdater } from 'preact/hooks';
 import { Codes } from '../sale/codes.js';
 import { useWords } from '../texts/words.js';
-import { useOrderTexts } from './order-texts.js';
 import { linkTo } from './route.js';
 
 /** The buyer's orders in all sales, newest first. */
@@ -104,8 +103,10 @@ async function renew(client: Client, setOrders: Dispatch<StateUpdater<Order[] | 
 
 function OrderCard({ order, client }: { order: Order; client: Client }): JSX.Element {
   const { t, time, language } = useWords();
-  const more = useOrderTexts();
-  const cause = more.causes[order.cause ?? ''];
+  // Few orders need these texts, so they are no part of the first view.
+  const more = useLater(Boolean(order.cause ?? order.refund ?? order.handedOverAt), () => import('./order-texts.js'))
+    ?.orderTexts[language];
+  const cause = more?.causes[order.cause ?? ''];
   // An order with codes is FULFILLED before its goods have arrived.
   const awaitsGoods = order.parcel
     ? order.parcel.state !== 'delivered'
@@ -122,7 +123,8 @@ function OrderCard({ order, client }: { order: Order; client: Client }): JSX.Ele
         {order.items.map(({ itemId, title, quantity, price }) => (
           <li key={itemId}>
             <span dir="auto">
-              {quantity} × {title} {refundedOf(itemId) > 0 && <small>({more.refunded(refundedOf(itemId))})</small>}
+              {quantity} × {title}{' '}
+              {more && refundedOf(itemId) > 0 && <small>({more.refunded(refundedOf(itemId))})</small>}
             </span>
             <span>{formatMoney({ ...price, amount: price.amount * quantity }, language)}</span>
           </li>
@@ -135,7 +137,7 @@ function OrderCard({ order, client }: { order: Order; client: Client }): JSX.Ele
       {order.state === 'ORDERED' && order.payBy && !order.atPickup && (
         <p class="pay-until">{t.payBy(time(order.payBy))}</p>
       )}
-      {order.handedOverAt && <p class="parcel">{more.collected(time(order.handedOverAt))}</p>}
+      {more && order.handedOverAt && <p class="parcel">{more.collected(time(order.handedOverAt))}</p>}
       {order.parcels?.map(({ number, state, carrier, trackingNumber }) => (
         <p key={number} class="parcel">
           {t.parcel[state]} <span dir="auto">{[carrier, trackingNumber].filter(Boolean).join(' ')}</span>
