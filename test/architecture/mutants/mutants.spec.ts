@@ -9,7 +9,7 @@ const read = (file: string): string => readFileSync(path.resolve(import.meta.dir
 describe.each(mutants.map((mutant) => [mutant.name, mutant] as const))('the mutant %s', (_, mutant) => {
   it('matches the code, and names an existing test', () => {
     expect(mutate(read(mutant.file), mutant)).not.toBe(read(mutant.file));
-    expect(mutant.test.path).toMatch(/\.(int-)?spec\.ts$/);
+    expect(mutant.test.path).toMatch(/\.(int-|e2e-|drill-)?spec\.ts$/);
     expect(read(mutant.test.path)).toContain(mutant.test.name);
   });
 });

@@ -67,6 +67,8 @@ async function passUnchanged(
   const report = await run(copy, mutants, urls, stop);
   const results =
     report?.testResults.flatMap((file) => file.assertionResults.map((test) => ({ ...test, file: file.name }))) ?? [];
+  for (const { message, assertionResults } of report?.testResults ?? [])
+    if (assertionResults.length === 0) note(message.slice(0, 2_000));
   const missing = mutants.filter(
     ({ test }) =>
       !results.some(
@@ -102,15 +104,20 @@ async function killAll(
   return killed;
 }
 
-function run(
+/** End-to-end tests and drills start the built services, so the copy is built first. */
+async function run(
   copy: MutantCopy,
   mutants: readonly Mutant[],
   urls: InfraUrls,
   stop: AbortSignal,
 ): Promise<TestReport | null> {
-  return jestReport({
+  const needsBuild = mutants.some(({ test }) => /\.(?:e2e|drill)-spec\.ts$/.test(test.path));
+  const problem = needsBuild ? await copy.build(stop) : null;
+  if (problem !== null)
+    return { testResults: [{ name: copy.root, message: `the build failed: ${problem.trim()}`, assertionResults: [] }] };
+  return await jestReport({
     root: copy.root,
-    projects: ['unit', 'integration'],
+    projects: ['unit', 'integration', 'e2e', 'drill', 'drill-main', 'drill-alone'],
     urls,
     workersMax: 1,
     stop,

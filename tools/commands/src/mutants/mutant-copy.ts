@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import {
   cpSync,
   mkdirSync,
@@ -12,6 +13,8 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
+import { spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
+import { toolEnvironment } from '../commands/tool-run.js';
 import { mutate, type Mutant } from './mutant.js';
 
 const notCopied = new Set(['node_modules', 'dist', '.git', '.nx', '.floodgate', 'coverage']);
@@ -20,6 +23,8 @@ const workspace = '@floodgate';
 /** A copy of the sources that can be changed. Installed packages are links to the original's. */
 export class MutantCopy {
   readonly root = mkdtempSync(path.join(tmpdir(), 'floodgate-mutants-'));
+
+  private isBuilt = false;
 
   constructor(original: string) {
     cpSync(original, this.root, { recursive: true, filter: (file) => !notCopied.has(path.basename(file)) });
@@ -39,6 +44,23 @@ export class MutantCopy {
     } finally {
       writeFileSync(file, text);
     }
+  }
+
+  /** Builds the copy as it is now, for tests that start the platform. Returns the output of a failed build, otherwise null. */
+  async build(stop: AbortSignal): Promise<string | null> {
+    // The build would write through the link, into the original.
+    if (!this.isBuilt) rmSync(path.join(this.root, 'dist', 'packages'));
+    this.isBuilt = true;
+    const logFile = path.join(this.root, 'dist', 'build.log');
+    writeFileSync(logFile, '');
+    // Unlike `build`, `prepare` never installs packages, which are links here.
+    const args = [path.join(this.root, 'tools', 'bootstrap.mjs'), 'prepare'];
+    const child = spawnOwned({ command: process.execPath, args, env: toolEnvironment(), cwd: this.root, logFile });
+    const end = (): void => void child.kill('SIGTERM');
+    stop.addEventListener('abort', end, { once: true });
+    const [code] = (await once(child, 'exit')) as [number | null];
+    stop.removeEventListener('abort', end);
+    return code === 0 ? null : readFileSync(logFile, 'utf8');
   }
 
   remove(): void {

@@ -9,7 +9,7 @@ export interface Mutant {
   /** Must occur exactly once in the file. Line breaks by the formatter do not matter. */
   readonly find: string;
   readonly replace: string;
-  /** A unit or integration test: its file, and a part of its full name, as literally written in the file. */
+  /** The test's file, and a part of its full name, as literally written there. For an end-to-end test or a drill, the copy is built. */
   readonly test: { readonly path: string; readonly name: string };
 }
 
