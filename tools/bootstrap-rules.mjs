@@ -42,7 +42,8 @@ export function dataFolder({ root, isClone, home, env }) {
  */
 export function projectsToBuild(command, args) {
   if (command === 'package' && args[0] === 'client') return ['client'];
-  if (['start', 'up', 'drills', 'chaos', 'bench', 'build', 'package', 'prepare'].includes(command)) return 'all';
+  if (['start', 'up', 'drills', 'walk', 'chaos', 'bench', 'build', 'package', 'prepare'].includes(command))
+    return 'all';
   if (command === 'test' && (args.length === 0 || !args.every((arg) => /(?:\.|int-)spec/.test(arg)))) return 'all';
   return ['tools'];
 }

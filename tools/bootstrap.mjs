@@ -30,6 +30,7 @@ const commands = [
   'infra',
   'mutants',
   'model',
+  'walk',
   'chaos',
   'bench',
   'build',

@@ -27,6 +27,7 @@ const others = await Promise.all(
     'rehearsal',
     'sale',
     'start',
+    'walk',
     'wish',
   ].map(
     async (name) => ((await import(`./${name}.mutants.ts`)) as Record<string, readonly Mutant[]>)[`${name}Mutants`]!,

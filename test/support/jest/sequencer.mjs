@@ -16,6 +16,7 @@ const secondsOf = {
   'private-infra.int': 25,
   'reconcile.int': 25,
   'beacon.draw.int': 25,
+  'walk.e2e': 120,
   'cli.e2e': 55,
   'operators.e2e': 45,
   'console.e2e': 40,

@@ -14,6 +14,7 @@ import { reconcileCommand } from './commands/reconcile.command.js';
 import { startCommand } from './commands/start.command.js';
 import { drillsCommand, testCommand, unitCommand } from './commands/test.command.js';
 import { upCommand } from './commands/up.command.js';
+import { walkCommand } from './commands/walk.command.js';
 import { loadToolsConfig } from '@floodgate/local-platform/config.js';
 import { parseLaunchers, watchLaunchers } from '@floodgate/local-platform/process/launchers.js';
 
@@ -32,6 +33,7 @@ const commands: Readonly<Record<string, Command>> = {
   infra: infraCommand,
   mutants: mutantsCommand,
   model: modelCommand,
+  walk: walkCommand,
   chaos: chaosCommand,
   bench: benchCommand,
   bots: botsCommand,

@@ -1,0 +1,47 @@
+import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
+
+const test = { path: 'test/e2e/walk/walk.e2e-spec.ts', name: 'the platform agrees with the books of random walks' };
+
+/** These guards have tests of their own. The mutants show that the walk finds such faults without being told where to look. */
+export const walkMutants: readonly Mutant[] = [
+  {
+    name: 'walk-left-unit-is-freed',
+    guard: 'the end of an order frees no unit that has left',
+    file: 'apps/order/src/lines/order-ending.ts',
+    find: 'Math.min(ordered, out + unitsOf(',
+    replace: 'Math.min(ordered, unitsOf(',
+    test,
+  },
+  {
+    name: 'walk-passed-units-stay',
+    guard: 'units that pass to the next session leave the old one',
+    file: 'apps/order/src/stock/stock-change/pass-on-units.job.ts',
+    find: 'await this.booking.passOut(tx, change, { lanes, isArchived });',
+    replace: '',
+    test,
+  },
+  {
+    name: 'walk-refunded-ticket-stays-valid',
+    guard: 'a refund by item takes the code from the buyer',
+    file: 'apps/order/src/lines/drop-units.ts',
+    find: 'await this.burnSpareCodes(tx, order);',
+    replace: '',
+    test,
+  },
+  {
+    name: 'walk-withdrawal-keeps-money',
+    guard: 'a withdrawal refunds the goods that an order with vouchers still owes',
+    file: 'apps/order/src/closing/refund/start-refund.ts',
+    find: '!payment || part.amount === 0 || rest === 0',
+    replace: 'items.length > 0',
+    test,
+  },
+  {
+    name: 'walk-collected-twice',
+    guard: 'a second till learns that the goods are gone',
+    file: 'apps/order/src/closing/hand-over/hand-over-order.ts',
+    find: 'move.causeId === receipt ||',
+    replace: 'move.causeId !== null ||',
+    test,
+  },
+];

@@ -1,0 +1,39 @@
+import type { Order, Session } from '../books.js';
+import { isOver } from '../books.js';
+import type { Scene } from '../purchase.js';
+import type { World } from '../world.js';
+
+/** Something that the story can name: an order, a session, a product, a wish. */
+export interface Subject {
+  readonly name: string;
+}
+
+/** One thing that a person or a program can do. */
+export interface Act<S extends Subject = Subject> {
+  /** Who acts, and what they do. `%` stands for the subject. */
+  readonly does: string;
+  /** How often it is drawn, compared with other acts. */
+  readonly weight: number;
+  /** The operations that it sends, without those that only read. */
+  readonly sends: readonly string[];
+  /** When it is possible: the subjects that the books allow for it. */
+  on(world: World): readonly S[];
+  /** It is never played at the same moment as another act, because the books could not tell the result. */
+  readonly isAlone?: true;
+  /** Sends the requests, and writes the result into the books. `die` (0 to 59) decides details. Returns words for the story. */
+  play(scene: Scene, subject: S, die: number): Promise<string>;
+}
+
+/** Infers the subject of a row. */
+export const act = <S extends Subject>(row: Act<S>): Act => row;
+
+export const orders =
+  (fits: (order: Order, world: World) => boolean) =>
+  (world: World): Order[] =>
+    world.books.orders.filter((order) => fits(order, world));
+
+export const runningSessions = ({ books }: World): Session[] => books.sessions.filter((session) => !isOver(session));
+export const openSessions = (world: World): Session[] =>
+  runningSessions(world).filter(({ opensAtMs }) => opensAtMs < Date.now());
+
+export const pick = <T>(values: readonly T[], die: number): T => values[die % values.length]!;

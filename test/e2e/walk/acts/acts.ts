@@ -1,0 +1,35 @@
+import type { Act } from './act.js';
+import { buyerActs } from './buyer.acts.js';
+import { deliveryActs } from './delivery.acts.js';
+import { moneyActs } from './money.acts.js';
+import { partnerActs } from './partner.acts.js';
+import { saleActs } from './sale.acts.js';
+
+export const acts: readonly Act[] = [...buyerActs, ...moneyActs, ...deliveryActs, ...partnerActs, ...saleActs];
+
+/** The operations that change something, and are no act, by the reason. */
+export const noActs: Readonly<Record<string, readonly string[]>> = {
+  'each walk sends it at its start': [
+    ...['createSale', 'submitSale', 'approveSale', 'createActivity', 'submitActivity', 'approveActivity'],
+    ...['savePartner', 'changePartnerSecret'],
+  ],
+  'each walk sends it at its end': ['startOrderExport'],
+  'the providers send it when an act pays or refunds there': ['receivePaymentCallback'],
+  'it only reads': ['queryForPartner', 'loginDeveloper'],
+  "it translates to the partner's calls, which are acts": ['receivePartnerCall'],
+  'it only keeps a draft or a change from taking effect': ['rejectSale', 'rejectActivity', 'rejectProposal'],
+  'it decides who may buy, and moves no unit and no money': [
+    ...['joinAudience', 'createChallenge', 'importAudience', 'addAudienceCodes'],
+    ...['blockAccount', 'unblockAccount', 'removePartner'],
+  ],
+  'it changes only texts, or where messages go': [
+    ...['saveShop', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
+    ...['saveWebhook', 'removeWebhook', 'testWebhook', 'changeWebhookSecret', 'sendEventsAgain'],
+  ],
+  'it concerns the whole platform, which many walks share': ['setSwitch', 'startRehearsal', 'endRehearsal'],
+  'it repairs damage, and a walk fails if there is any': [
+    ...['reconcileSale', 'replayDeadLetter', 'discardDeadLetter'],
+    ...['replayDeadLetterGroup', 'discardDeadLetterGroup', 'prolongDeadLetterGroup'],
+  ],
+  'it is refused until a minute after the last change, or a day after the sale': ['erasePerson', 'purgeSale'],
+};

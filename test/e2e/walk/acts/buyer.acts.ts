@@ -1,0 +1,182 @@
+import { isOver, priceOf } from '../books.js';
+import type { Order, Product, Session, Wish } from '../books.js';
+import { freeOf } from '../fate.js';
+import {
+  asBuyer,
+  learnOutcome,
+  newBuyer,
+  outcomeOf,
+  payOnline,
+  providerOf,
+  receiveOrder,
+  reserve,
+} from '../purchase.js';
+import type { Scene } from '../purchase.js';
+import type { World } from '../world.js';
+import { act, openSessions, orders, pick } from './act.js';
+
+const payable = orders(({ state }, { features }) => state === 'unpaid' && features.payment === 'online');
+const waitingWishes = ({ books }: World): Wish[] => books.wishes.filter(({ isWaiting }) => isWaiting);
+const withUnits = (world: World): Session[] => (inStock(world).length > 0 ? openSessions(world) : []);
+
+export const buyerActs = [
+  act({
+    does: 'a buyer buys in %',
+    weight: 14,
+    sends: ['createEntryToken', 'createReservation', 'startPayment', 'usePaymentPage'],
+    on: withUnits,
+    async play(scene, session, die) {
+      const order = await reserve(scene, session, basket(scene, die));
+      if (typeof order === 'string') return order;
+      const paysNow = order.state === 'unpaid' && scene.features.payment === 'online';
+      return `${describe(order)}, ${paysNow ? await payOnline(scene, order, 'capture') : order.state}`;
+    },
+  }),
+  act({
+    does: 'a buyer reserves in %',
+    weight: 6,
+    sends: ['createEntryToken', 'createReservation'],
+    on: withUnits,
+    async play(scene, session, die) {
+      const order = await reserve(scene, session, basket(scene, die));
+      return typeof order === 'string' ? order : describe(order);
+    },
+  }),
+  act({
+    does: 'the buyer pays %',
+    weight: 4,
+    sends: ['startPayment', 'usePaymentPage'],
+    on: payable,
+    play: (scene, order) => payOnline(scene, order, 'capture'),
+  }),
+  act({
+    does: 'the bank declines the payment of %',
+    weight: 3,
+    sends: ['startPayment', 'usePaymentPage'],
+    on: payable,
+    play: (scene, order) => payOnline(scene, order, 'decline'),
+  }),
+  act({
+    does: 'the buyer opens another provider for %, and does not pay there',
+    weight: 2,
+    sends: ['startPayment'],
+    on: payable,
+    async play(scene, order) {
+      const body = { provider: providerOf(scene, order, 1) };
+      return outcomeOf(await scene.caller.send(asBuyer(order.buyer), 'startPayment', { at: [order.id], body }));
+    },
+    isAlone: true,
+  }),
+  act({
+    does: 'the buyer or the support cancels %',
+    weight: 2,
+    sends: ['cancelOrder', 'cancelBuyersOrder'],
+    on: orders(({ state }) => state === 'unpaid'),
+    play: (scene, order, die) => cancel(scene, order, pick(['buyer', 'support'] as const, die)),
+  }),
+  act({
+    does: 'the buyer says who gets %',
+    weight: 3,
+    sends: ['setRecipient'],
+    on: orders((order, { features }) => features.recipient !== 'none' && isOwn(order) && order.recipient === null),
+    play: giveRecipient,
+    // A replacing order copies the recipient at some moment.
+    isAlone: true,
+  }),
+  act({
+    does: 'the shop puts its reference on %',
+    weight: 1,
+    sends: ['setReservationReference'],
+    on: orders((order) => isOwn(order) && order.reference === null),
+    async play({ caller, cast }, order) {
+      const body = { reference: `shop's ${order.name}` };
+      const answer = await caller.send(cast.merchant, 'setReservationReference', { at: [order.id], body });
+      if (answer.isAccepted) order.reference = body.reference;
+      return outcomeOf(answer);
+    },
+    isAlone: true,
+  }),
+  act({
+    does: 'a buyer joins the waitlist of %',
+    weight: 6,
+    sends: ['createWish'],
+    on: (world) => (world.features.returns === 'list' && soldOut(world).length > 0 ? openSessions(world) : []),
+    async play(scene, session, die) {
+      const [buyer, product] = [newBuyer(scene), pick(soldOut(scene), die)];
+      const body = { items: [{ itemId: session.itemIds.get(product), quantity: 1 }] };
+      const answer = await scene.caller.send(asBuyer(buyer), 'createWish', { at: [session.id], body });
+      const name = `wish ${scene.books.wishes.length + 1}`;
+      if (answer.isAccepted || answer.isRepeated)
+        scene.books.wishes.push({ name, buyer, session, product, isWaiting: true });
+      return answer.isAccepted ? `${name}, for 1 ${product.name}` : outcomeOf(answer);
+    },
+  }),
+  act({ does: 'the buyer looks at %', weight: 4, sends: [], on: waitingWishes, play: lookAtWish }),
+  act({ does: 'the buyer deletes %', weight: 1, sends: ['deleteWish'], on: waitingWishes, play: deleteWish }),
+];
+
+export async function cancel(scene: Scene, order: Order, who: 'buyer' | 'support'): Promise<string> {
+  const { caller, cast } = scene;
+  const at = [order.id];
+  const answer = await (who === 'buyer'
+    ? caller.send(asBuyer(order.buyer), 'cancelOrder', { at })
+    : caller.send(cast.support, 'cancelBuyersOrder', { at, body: { reason: 'The buyer asked' } }));
+  return `${outcomeOf(answer)}, ${await learnOutcome(scene, order)}`;
+}
+
+export async function giveRecipient({ caller }: Scene, order: Order): Promise<string> {
+  const body = {
+    name: `Buyer of ${order.name}`,
+    phone: '+49 30 1234567',
+    lines: ['Weg 1'],
+    city: 'Berlin',
+    country: 'DE',
+  };
+  const answer = await caller.send(asBuyer(order.buyer), 'setRecipient', { at: [order.id], body });
+  if (answer.isAccepted) order.recipient = body.name;
+  return outcomeOf(answer);
+}
+
+export async function lookAtWish(scene: Scene, wish: Wish): Promise<string> {
+  const { body, isAccepted } = await scene.caller.send(asBuyer(wish.buyer), 'getWish', { at: [wish.session.id] });
+  if (body.state === 'WAITING') return 'it waits';
+  wish.isWaiting = false;
+  return isAccepted ? describe(await receiveOrder(scene, body.reservationId, wish.buyer)) : 'it is gone';
+}
+
+/** The wish may be served until the last moment. */
+export async function deleteWish(scene: Scene, wish: Wish): Promise<string> {
+  const { caller, cast } = scene;
+  const at = [wish.session.id];
+  await caller.send(asBuyer(wish.buyer), 'deleteWish', { at });
+  wish.isWaiting = false;
+  const { items } = await caller.read(cast.merchant, 'listSaleOrders', { at, query: { accountId: wish.buyer } });
+  return items[0] ? `it has got ${describe(await receiveOrder(scene, items[0].id, wish.buyer))}` : 'done';
+}
+
+/** A partner's buyers have no account here. */
+export const isOwn = ({ buyer }: Order): boolean => !buyer.startsWith('partner:');
+
+/** Only what the books say, to draw few acts that must be refused. */
+function leftOf({ books }: World, product: Product): number {
+  const unpaid = books.orders.filter(({ state, session }) => state === 'unpaid' && !isOver(session));
+  const held = unpaid.flatMap(({ items }) => items).filter((item) => item.product === product);
+  return held.reduce((left, { quantity }) => left - quantity, freeOf(books, product, true)[1]);
+}
+
+const inStock = (world: World): Product[] => world.books.products.filter((product) => leftOf(world, product) > 0);
+const soldOut = (world: World): Product[] => world.books.products.filter((product) => leftOf(world, product) <= 0);
+
+/** One of everything, one product alone, or two units of one and one of the others. */
+function basket(world: World, die: number): Map<Product, number> {
+  const products = inStock(world);
+  const chosen = pick(products, Math.floor(die / 3));
+  const kind = pick(['everything', 'one', 'more'], die);
+  const most = kind === 'more' ? Math.min(2, leftOf(world, chosen)) : 1;
+  return new Map((kind === 'one' ? [chosen] : products).map((product) => [product, product === chosen ? most : 1]));
+}
+
+function describe(order: Order): string {
+  const items = order.items.map(({ quantity, product }) => `${quantity} ${product.name}`);
+  return `${order.name} (${items.join(', ')}, for ${priceOf(order)})`;
+}

@@ -1,0 +1,189 @@
+import { isOver, sum } from '../books.js';
+import type { Product, Session } from '../books.js';
+import { outcomeOf, type Scene } from '../purchase.js';
+import { awaited, demand } from '../waiting.js';
+import { hourMs, newCodes, timeOf, uploadCodes, yuan, type World } from '../world.js';
+import { act, openSessions, pick, runningSessions } from './act.js';
+
+const lastSession = ({ books }: World): Session => books.sessions.at(-1)!;
+/** Codes are uploaded to the last session, because it passes none on. */
+export const vouchers = (world: World): Product[] =>
+  isOver(lastSession(world)) ? [] : world.books.products.filter(({ kind }) => kind === 'voucher');
+const placeOf = (session: Session, product: Product): string[] => [session.id, session.itemIds.get(product)!];
+/** Acts that end the selling wait for some orders, or the rest of the walk would have nothing to do. */
+const afterOrders = (count: number) => (world: World) => (world.books.orders.length < count ? [] : openSessions(world));
+
+export const saleActs = [
+  act({
+    does: 'an operator changes the stock of %',
+    weight: 4,
+    sends: ['changeStock', 'importCodes'],
+    on: openSessions,
+    async play(scene, session, die) {
+      const [product, delta] = [pick(scene.books.products, Math.floor(die / 4)), pick([1, 2, 1, -1], die)];
+      const at = placeOf(session, product);
+      if (product.kind === 'voucher' && scene.features.codes === 'all' && delta > 0)
+        await uploadCodes(scene.caller, scene, at, newCodes(product, delta));
+      const answer = await scene.caller.send(scene.cast.operator, 'changeStock', {
+        at,
+        body: { delta, reason: 'Walk' },
+      });
+      if (answer.isAccepted) product.units += delta;
+      return `${delta} ${product.name}, ${outcomeOf(answer)}`;
+    },
+  }),
+  act({
+    does: 'an operator counts the shelf, and finds enough of %',
+    weight: 1,
+    sends: ['setInventory'],
+    // Units of a counted SKU are not passed on to the next session.
+    on: ({ books }) => (books.sessions.length === 1 ? books.products.filter(({ kind }) => kind === 'goods') : []),
+    play: async ({ caller, cast }, { skuId }) =>
+      outcomeOf(await caller.send(cast.operator, 'setInventory', { at: [skuId], body: { units: 100 } })),
+  }),
+  act({
+    does: 'the merchant lowers the prices of %, and an approver agrees',
+    weight: 1,
+    sends: ['updateSale', 'approveProposal'],
+    on: runningSessions,
+    async play({ caller, cast }, { id }) {
+      const sale = await caller.read(cast.merchant, 'getAdminSale', { at: [id] });
+      const items = sale.items.map((item: any) => ({
+        ...item,
+        price: yuan(item.price.amount - (item.price.amount > 300 ? 50 : 0)),
+      }));
+      await caller.send(cast.merchant, 'updateSale', { at: [id], body: { items } });
+      const { proposal } = await caller.read(cast.approver, 'getAdminSale', { at: [id] });
+      if (!proposal) return 'no change';
+      return outcomeOf(
+        await caller.send(cast.approver, 'approveProposal', { at: [id], body: { proposedAt: proposal.proposedAt } }),
+      );
+    },
+    isAlone: true,
+  }),
+  act({
+    does: 'an operator pauses %, and resumes it',
+    weight: 1,
+    sends: ['pauseSale', 'resumeSale'],
+    on: openSessions,
+    async play({ caller, cast }, session) {
+      await caller.send(cast.operator, 'pauseSale', { at: [session.id] });
+      return outcomeOf(await caller.send(cast.operator, 'resumeSale', { at: [session.id] }));
+    },
+  }),
+  act({
+    does: 'an operator closes %, so that the next session gets its units',
+    weight: 5,
+    sends: ['closeSale'],
+    on: (world) => afterOrders(2)(world).filter((session) => session !== lastSession(world)),
+    async play(scene, session) {
+      await close(scene, session);
+      return passesUnitsOn(scene) ? untilPassedOn(scene, session) : 'they stay for late buyers';
+    },
+    isAlone: true,
+  }),
+  act({
+    does: 'an operator closes %',
+    weight: 0.3,
+    sends: ['closeSale'],
+    on: afterOrders(3),
+    play: close,
+    isAlone: true,
+  }),
+  act({
+    does: 'an operator withdraws %',
+    weight: 0.8,
+    sends: ['withdrawSale'],
+    on: afterOrders(2),
+    async play({ caller, cast }, session) {
+      session.isWithdrawn = true;
+      await caller.must(cast.operator, 'withdrawSale', { at: [session.id] });
+      return 'done';
+    },
+    // Its job runs later, and races with the next acts.
+    isAlone: true,
+  }),
+  act({
+    does: 'the merchant moves a code for % from a draft into the sale',
+    weight: 2,
+    sends: ['copySale', 'importCodes', 'moveCodes', 'deleteSale'],
+    on: vouchers,
+    async play(scene, product) {
+      const { caller, cast } = scene;
+      const [saleId, itemId] = placeOf(lastSession(scene), product);
+      const body = { opensAt: timeOf(Date.now() + 24 * hourMs), closesAt: timeOf(Date.now() + 25 * hourMs) };
+      const draft = await caller.must(cast.merchant, 'copySale', { at: [saleId!], body });
+      const at = [draft.id, draft.items.find(({ skuId }: any) => skuId === product.skuId).id];
+      await uploadCodes(caller, scene, at, newCodes(product, 1));
+      await caller.must(cast.merchant, 'moveCodes', { at, body: { to: { saleId, itemId } } });
+      await caller.must(cast.merchant, 'deleteSale', { at: [draft.id] });
+      return 'done';
+    },
+    isAlone: true,
+  }),
+  act({
+    does: 'the merchant uploads all codes for % again',
+    weight: 1,
+    sends: ['importCodes'],
+    on: vouchers,
+    play: uploadAgain,
+    isAlone: true,
+  }),
+  act({
+    does: 'the merchant removes the unsold codes for %, and uploads all codes again',
+    weight: 1,
+    sends: ['removeCodes', 'importCodes'],
+    on: (world) => (world.features.codes === 'spare' && world.books.sessions.length === 1 ? vouchers(world) : []),
+    async play(scene, product) {
+      const at = placeOf(lastSession(scene), product);
+      await scene.caller.must(scene.cast.merchant, 'removeCodes', { at });
+      return outcomeOf(await uploadCodes(scene.caller, scene, at, product.codes));
+    },
+    isAlone: true,
+  }),
+  act({
+    does: 'the merchant lets refunded codes for % be sold again',
+    weight: 1,
+    sends: ['setCodePolicy'],
+    on: (world) => vouchers(world).filter(({ resellsCodes }) => !resellsCodes),
+    async play(scene, product) {
+      product.resellsCodes = true;
+      const request = { at: placeOf(lastSession(scene), product), body: { onRefund: 'return' } };
+      return outcomeOf(await scene.caller.send(scene.cast.merchant, 'setCodePolicy', request));
+    },
+    isAlone: true,
+  }),
+];
+
+/** Otherwise the units stay for late payments and wishes, until the session leaves Redis. */
+export const passesUnitsOn = ({ features }: World): boolean =>
+  features.returns === 'line' && features.latePayment === 'refund';
+
+export async function uploadAgain(scene: Scene, product: Product): Promise<string> {
+  const { body } = await uploadCodes(scene.caller, scene, placeOf(lastSession(scene), product), product.codes);
+  demand(body.added === 0, 'the merchant has each code once', `the same file adds ${body.added} codes`);
+  return 'nothing is added';
+}
+
+async function close({ caller, cast }: Scene, session: Session): Promise<string> {
+  session.isClosed = true;
+  await caller.must(cast.operator, 'closeSale', { at: [session.id] });
+  return 'done';
+}
+
+/** Waits for the job, so that the next acts meet units that were passed on. Vouchers without a code stay. */
+async function untilPassedOn(scene: Scene, session: Session): Promise<string> {
+  const { caller, cast, features, books } = scene;
+  const moving = books.products.filter(({ kind }) => kind === 'goods' || features.codes === 'spare');
+  if (isOver(lastSession(scene))) return 'no session follows';
+  return caller.until(async () => {
+    const { items } = await caller.read(cast.auditor, 'auditSale', { at: [session.id] });
+    const left = sum(
+      moving.map((one) => items.find(({ itemId }: any) => itemId === session.itemIds.get(one)).available),
+    );
+    const next = await caller.read(cast.merchant, 'getAdminSale', { at: [lastSession(scene).id] });
+    const hasGrown = next.items.some(({ quota }: any) => quota > features.units);
+    awaited(left === 0 || hasGrown, 'units that are left go to the next session', `${left} stay`);
+    return 'done';
+  });
+}

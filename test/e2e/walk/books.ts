@@ -1,0 +1,121 @@
+import type { ProviderName } from './providers.js';
+
+// The books contain what people outside of the platform know: what they asked for, paid and received. Two acts may run at the same
+// moment, so the books store facts whose sequence does not matter. fate.ts derives from them what the platform must show.
+
+export interface Product {
+  readonly name: string;
+  readonly skuId: string;
+  readonly kind: 'goods' | 'voucher';
+  /** The units that staff have put into all sessions, with waves. */
+  units: number;
+  /** The codes that the merchant has uploaded, without their PINs. */
+  readonly codes: string[];
+  /** The merchant lets the codes of refunded orders be sold again. */
+  resellsCodes: boolean;
+}
+
+export interface Session {
+  readonly name: string;
+  readonly id: string;
+  readonly opensAtMs: number;
+  readonly itemIds: ReadonlyMap<Product, string>;
+  /** The units of each product that come in a later wave. */
+  readonly waveUnits: number;
+  isClosed: boolean;
+  isWithdrawn: boolean;
+}
+
+export interface Code {
+  /** As the buyer sees it, with its PIN. */
+  readonly text: string;
+  /** `replaced`: by staff. `resold`: another buyer has got it after a refund. */
+  state: 'issued' | 'redeemed' | 'replaced' | 'resold';
+}
+
+export interface Item {
+  readonly product: Product;
+  readonly itemId: string;
+  readonly quantity: number;
+  readonly price: number;
+  readonly codes: Code[];
+  /** Units whose price staff have refunded. */
+  refunded: number;
+  /** Units that were not there at pickup. */
+  missing: number;
+}
+
+export interface Payment {
+  readonly takenBy: ProviderName | 'shop' | 'partner';
+  /** The provider's id, or the reference of the shop or the partner. */
+  readonly reference: string;
+  readonly taken: number;
+  /** It came when the order was paid already or had ended, so all of it must go back. */
+  isSpare: boolean;
+  /** What the shop or the partner has given back, by refund. Providers have their own books. */
+  readonly returns: Map<string, number>;
+  /** The shop or the partner has given back all that was left. */
+  isReturned: boolean;
+}
+
+export interface Order {
+  readonly name: string;
+  readonly id: string;
+  readonly buyer: string;
+  readonly session: Session;
+  readonly items: readonly Item[];
+  /** `released`: it has ended without a payment. A `paid` order stays so after a refund. */
+  state: 'unpaid' | 'released' | 'paid';
+  readonly payments: Payment[];
+  /** The partial refunds that staff have asked for, and those in the provider's dashboard. */
+  refundedByStaff: number;
+  refundedAtProvider: number;
+  /** Staff have refunded all money by item, and the buyer keeps the other units, such as a free ticket. */
+  goesOnWithoutMoney: boolean;
+  /** The platform has confirmed that the order ends, and what becomes of its units. */
+  end: 'sell' | 'missing' | 'no-code' | null;
+  parcel: 'none' | 'packed' | 'shipped';
+  wasShipped: boolean;
+  isHandedOver: boolean;
+  recipient: string | null;
+  reference: string | null;
+}
+
+export interface Wish {
+  readonly name: string;
+  readonly buyer: string;
+  readonly session: Session;
+  readonly product: Product;
+  isWaiting: boolean;
+}
+
+/** A partner's order for which vouchers are held. */
+export interface PreOrder {
+  readonly name: string;
+  readonly product: Product;
+  readonly quantity: number;
+  isOpen: boolean;
+}
+
+export interface Books {
+  readonly products: readonly Product[];
+  readonly sessions: readonly Session[];
+  readonly orders: Order[];
+  readonly wishes: Wish[];
+  readonly preOrders: PreOrder[];
+}
+
+export const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
+export const priceOf = ({ items }: Order): number => sum(items.map(({ price, quantity }) => price * quantity));
+export const isVoucher = ({ product }: Item): boolean => product.kind === 'voucher';
+export const isOver = ({ isClosed, isWithdrawn }: Session): boolean => isClosed || isWithdrawn;
+export const withoutPin = (code: string): string => code.split(' ')[0]!;
+export const takesOwnMoney = ({ takenBy }: Payment): boolean => takenBy === 'shop' || takenBy === 'partner';
+
+/** Adds a payment, unless the books have it. */
+export function addPayment(order: Order, facts: Pick<Payment, 'takenBy' | 'reference' | 'taken'>): Payment {
+  const known = order.payments.find(({ reference }) => reference === facts.reference);
+  if (known) return known;
+  order.payments.push({ ...facts, isSpare: false, returns: new Map(), isReturned: false });
+  return order.payments.at(-1)!;
+}

@@ -1,0 +1,154 @@
+import { openSessions } from './acts/act.js';
+import { cancel, deleteWish, giveRecipient, lookAtWish } from './acts/buyer.acts.js';
+import { codesOf, hasGoodsToShip, redeem, ship } from './acts/delivery.acts.js';
+import { returnMoney } from './acts/money.acts.js';
+import { cancelPreOrder, returnAll } from './acts/partner.acts.js';
+import { passesUnitsOn, uploadAgain, vouchers } from './acts/sale.acts.js';
+import { isOver, takesOwnMoney } from './books.js';
+import type { Product, Session } from './books.js';
+import { Caller, type Stage } from './caller.js';
+import { compareEvents, compareFile, compareLists, compareMoney, compareOrders, compareReport } from './comparisons.js';
+import { freeOf, hasEnded, payerOf, usable } from './fate.js';
+import { compareAudit, compareProof } from './proofs.js';
+import { handOver, payOnline, reserve, type Scene } from './purchase.js';
+import { awaited, demand, Fault } from './waiting.js';
+import type { World } from './world.js';
+
+type Phase = (scene: Scene, story: string[]) => Promise<void>;
+
+/** These finish all open business, sell what is left, and compare the books with the platform. */
+export const closingPhases: readonly Phase[] = [
+  serveWishes,
+  endOpenOrders,
+  settleMoney,
+  compareOrders,
+  compareLists,
+  compareReport,
+  compareFile,
+  uploadCodesAgain,
+  sellTheRest,
+  deliverTheRest,
+  settleMoney,
+  compareOrders,
+  compareLists,
+  compareEvents,
+];
+
+/** An audit has no verdict while messages of any sale are under way, so these wait until all walks have ended. */
+export const provingPhases: readonly Phase[] = [compareAudit, compareProof];
+
+/** After the first fault the platform has had its time, and the other phases only add to the picture. */
+const patienceAfterFaultMs = 3_000;
+
+/** Repeats each phase until the platform agrees, so no phase may do anything twice. Adds the broken rules to `faults`. */
+export async function runPhases(
+  phases: readonly Phase[],
+  stage: Stage,
+  world: World,
+  { story, faults }: { story: string[]; faults: Fault[] },
+): Promise<void> {
+  for (const phase of phases) {
+    const caller = new Caller(faults.length === 0 ? stage : { ...stage, patienceMs: patienceAfterFaultMs });
+    try {
+      await caller.until(() => phase({ ...world, caller }, story));
+    } catch (error) {
+      if (!(error instanceof Fault)) throw error;
+      if (!faults.some(({ rule }) => rule === error.rule)) faults.push(error);
+    }
+  }
+}
+
+const free = ({ books, features }: World, product: Product) => freeOf(books, product, features.codes === 'spare');
+
+/** No wish may wait while a unit is free. The books can tell only in a single sale, because they count all sessions together. */
+async function serveWishes(scene: Scene): Promise<void> {
+  const { wishes, sessions } = scene.books;
+  for (const wish of wishes) if (wish.isWaiting) await lookAtWish(scene, wish);
+  if (sessions.length > 1 || sessions.some(isOver)) return;
+  for (const { name, product } of wishes.filter(({ isWaiting }) => isWaiting))
+    awaited(
+      free(scene, product)[0] === 0,
+      'a free unit goes to the waitlist first',
+      `${name} waits for ${product.name}`,
+    );
+}
+
+async function endOpenOrders(scene: Scene): Promise<void> {
+  const { wishes, preOrders, orders } = scene.books;
+  for (const wish of wishes) if (wish.isWaiting) await deleteWish(scene, wish);
+  for (const preOrder of preOrders) if (preOrder.isOpen) await cancelPreOrder(scene, preOrder);
+  for (const order of orders) if (order.state === 'unpaid') await cancel(scene, order, 'buyer');
+}
+
+/** The shop and the partner return what they are told to. Then each buyer must have the right amount back. */
+async function settleMoney(scene: Scene): Promise<void> {
+  for (const order of scene.books.orders.filter(({ payments }) => payments.some(takesOwnMoney))) {
+    const payer = payerOf(order);
+    if (payer?.takenBy === 'partner' && hasEnded(order) && !payer.isReturned) await returnAll(scene, order);
+    await returnMoney(scene, order, false);
+  }
+  await compareMoney(scene);
+}
+
+async function uploadCodesAgain(scene: Scene): Promise<void> {
+  for (const product of vouchers(scene)) await uploadAgain(scene, product);
+}
+
+/** New buyers buy until nothing is left. They must get all units that are free by the books, and no other. */
+async function sellTheRest(scene: Scene, story: string[]): Promise<void> {
+  const { caller, cast, books } = scene;
+  const selling = openSessions(scene);
+  for (const session of selling) {
+    const { items } = await caller.read(cast.auditor, 'auditSale', { at: [session.id] });
+    for (const [product, itemId] of session.itemIds) {
+      const { available } = items.find((item: any) => item.itemId === itemId);
+      await buy(scene, session, product, available, story);
+    }
+  }
+  // Units of a session that is over can be bought only if the next one gets them.
+  const [first, last] = [books.sessions[0]!, books.sessions.at(-1)!];
+  const areAllOffered = selling.includes(last) && (!isOver(first) || (!first.isWithdrawn && passesUnitsOn(scene)));
+  for (const product of books.products) {
+    const [min, max] = free(scene, product);
+    demand(max >= 0, 'no unit is sold twice', `buyers have got ${-max} ${product.name} more than there were`);
+    awaited(min === 0 || !areAllOffered, 'each free unit can be bought', `${min} ${product.name} are not offered`);
+  }
+}
+
+async function buy(scene: Scene, session: Session, product: Product, units: number, story: string[]): Promise<void> {
+  // An order gets all of its codes or none.
+  const quantity = product.kind === 'voucher' && scene.features.codes !== 'spare' ? 1 : units;
+  for (let left = units; left > 0; left -= quantity) {
+    const order = await reserve(scene, session, new Map([[product, quantity]]));
+    if (typeof order === 'string') return awaited(false, 'each free unit can be bought', `${product.name}: ${order}`);
+    const isOnline = scene.features.payment === 'online';
+    if (order.state === 'unpaid') await (isOnline ? payOnline(scene, order, 'capture') : handOver(scene, order, null));
+    story.push(
+      `at the end a new buyer buys ${quantity} ${product.name} in ${session.name}: ${order.name}, ${order.end ?? order.state}`,
+    );
+  }
+}
+
+/** The merchant can ship all that is owed, and the till accepts exactly the codes that are paid and unused. */
+async function deliverTheRest(scene: Scene): Promise<void> {
+  for (const order of scene.books.orders) {
+    if (hasGoodsToShip(order)) {
+      if (scene.features.recipient !== 'none' && order.recipient === null) await giveRecipient(scene, order);
+      const outcome = await ship(scene, order, 'shipped');
+      demand(order.parcel === 'shipped', 'goods that are owed can be shipped', `${order.name}: ${outcome}`);
+    }
+    for (const [item, code] of codesOf(order)) {
+      if (code.state === 'redeemed') continue;
+      const wasUsable = usable(order, item) > 0;
+      await redeem(scene, order, item, code, 0);
+      const detail = `${code.text} of ${order.name}`;
+      demand(wasUsable || code.state !== ('redeemed' as string), 'the till refuses a refunded code', detail);
+    }
+    for (const item of order.items.filter((one) => codesOf(order).some(([shown]) => shown === one)))
+      demand(
+        usable(order, item) === 0,
+        'the till accepts each code that is paid',
+        `${item.product.name} of ${order.name}`,
+      );
+  }
+}

@@ -1,0 +1,77 @@
+import { isOver, isVoucher, priceOf, sum, takesOwnMoney } from './books.js';
+import type { Books, Item, Order, Payment, Product } from './books.js';
+
+// The rules of docs/money.md, written a second time. This file imports nothing of the platform, so a wrong rule there is not wrong here.
+
+/** The least and the most. They differ where the books cannot know which of two events the platform has handled first. */
+export type Range = readonly [min: number, max: number];
+
+/** The payment that pays for the order. If the shop and a provider have both taken money, the shop's answer has told which. */
+export function payerOf({ state, payments }: Order): Payment | undefined {
+  const able = state === 'paid' ? payments.filter(({ isSpare }) => !isSpare) : [];
+  return able.find(takesOwnMoney) ?? able[0];
+}
+
+/** What the buyer has paid for the order. It is less than the price with a coupon. Of late money, what exceeds a lowered price goes back. */
+export const paidFor = (order: Order): number => Math.min(payerOf(order)?.taken ?? 0, priceOf(order));
+
+export const haveGoodsLeft = ({ parcel, isHandedOver }: Order): boolean => parcel === 'shipped' || isHandedOver;
+export const redeemedOf = ({ codes }: Item): number => codes.filter(({ state }) => state === 'redeemed').length;
+
+/** Whether a paid order has ended, or will as soon as its money is back. */
+export function hasEnded(order: Order): boolean {
+  if (order.end !== null) return true;
+  const isAllBack = order.refundedAtProvider > 0 && order.refundedAtProvider + order.refundedByStaff >= paidFor(order);
+  if (isAllBack && !order.goesOnWithoutMoney) return true;
+  const hasVoucher = (item: Item): boolean =>
+    item.codes.length > 0 && (redeemedOf(item) > 0 || item.refunded < item.quantity);
+  const keepsSomething = haveGoodsLeft(order) || order.items.some(hasVoucher);
+  return order.session.isWithdrawn && !keepsSomething;
+}
+
+export const isStanding = (order: Order): boolean => order.state === 'paid' && !hasEnded(order);
+
+/** Goods that the merchant must still send. */
+export const toShip = (order: Order, item: Item): number => (order.session.isWithdrawn ? 0 : inHouse(order, item));
+
+/** Codes that the till must still accept. */
+export const usable = (order: Order, item: Item): number =>
+  isVoucher(item) && isStanding(order) ? Math.max(0, item.quantity - item.refunded - redeemedOf(item)) : 0;
+
+/** The money that the merchant keeps. A withdrawal returns the price of the goods that have not left. */
+export function keptOf(order: Order): number {
+  if (!isStanding(order)) return 0;
+  const withdrawn = order.session.isWithdrawn ? sum(order.items.map((item) => inHouse(order, item) * item.price)) : 0;
+  const share = withdrawn === 0 ? 0 : (withdrawn * paidFor(order)) / priceOf(order);
+  return Math.max(0, paidFor(order) - order.refundedByStaff - order.refundedAtProvider - share);
+}
+
+/** The units of a product that can still be sold, in all sessions. A negative maximum means that a unit was sold twice. */
+export function freeOf(books: Books, product: Product, hasSpareCodes: boolean): Range {
+  const gone = books.orders.flatMap((order) =>
+    order.items.filter((item) => item.product === product).map((item) => goneOf(order, item)),
+  );
+  const held = sum(books.preOrders.filter((one) => one.isOpen && one.product === product).map((one) => one.quantity));
+  const lostWaves = sum(books.sessions.filter(isOver).map(({ waveUnits }) => waveUnits));
+  const min = product.units - lostWaves - held - sum(gone.map(([, most]) => most));
+  // A voucher without a code may be written off.
+  const isSure = product.kind === 'goods' || hasSpareCodes;
+  return [isSure ? Math.max(0, min) : 0, product.units - sum(gone.map(([least]) => least))];
+}
+
+function inHouse(order: Order, item: Item): number {
+  return isVoucher(item) || !isStanding(order) || haveGoodsLeft(order) ? 0 : item.quantity - item.refunded;
+}
+
+/** The units of an order that no other buyer can get. */
+function goneOf(order: Order, item: Item): Range {
+  const { quantity, refunded, missing } = item;
+  if (order.state === 'unpaid') return [0, quantity];
+  if (order.state === 'released') return [missing, missing];
+  if (!hasEnded(order) || order.end === 'missing') return [quantity, quantity];
+  if (isVoucher(item)) return [redeemedOf(item), Math.min(quantity, redeemedOf(item) + refunded)];
+  if (haveGoodsLeft(order)) return [quantity, quantity];
+  // The order may have ended before its parcel was taken back, or after a withdrawal has dropped its goods.
+  const mayBeGone = order.wasShipped || (order.session.isWithdrawn && order.items.some(isVoucher));
+  return [refunded, mayBeGone ? quantity : refunded];
+}

@@ -1,0 +1,59 @@
+import fc from 'fast-check';
+
+/** The first value of each feature is the plain one. A failed walk shrinks towards it. */
+const choices = {
+  products: [
+    ['lamp'],
+    ['ticket'],
+    ['lamp', 'ticket'],
+    ['lamp', 'mug', 'ticket'],
+    ['lamp', 'ticket', 'free ticket'],
+    ['lamp', 'free sticker'],
+    ['mug', 'free ticket'],
+  ],
+  units: [3, 2, 5],
+  /** The second session is open too, or is armed and opens after the walk. */
+  sessions: ['one', 'one', 'one', 'two open ones', 'a later one'],
+  payment: ['online', 'online', 'online', 'online', 'at-pickup'],
+  returns: ['line', 'line', 'list'],
+  latePayment: ['refund', 'refund', 'reacquire'],
+  afterDecline: ['release', 'retry'],
+  recipient: ['none', 'contact', 'address'],
+  /** `spare`: there are always enough codes. `few`: one for each unit. `all`: the same, and the sale has `codes: "all"`. */
+  codes: ['spare', 'spare', 'few', 'all'],
+  pins: [false, true],
+  waves: [false, false, true],
+  partner: [false, true, true],
+} as const;
+
+export type Features = { readonly [Name in keyof typeof choices]: (typeof choices)[Name][number] };
+export type ProductName = Features['products'][number];
+
+/** Prices are in fen, because Alipay and WeChat Pay take only yuan. */
+export const catalogue = {
+  lamp: { kind: 'goods', price: 1_000 },
+  mug: { kind: 'goods', price: 400 },
+  ticket: { kind: 'voucher', price: 600 },
+  'free ticket': { kind: 'voucher', price: 0 },
+  'free sticker': { kind: 'goods', price: 0 },
+} as const satisfies Record<ProductName, { kind: 'goods' | 'voucher'; price: number }>;
+
+export const anyFeatures = fc
+  .record(
+    Object.fromEntries(Object.entries(choices).map(([name, values]) => [name, fc.constantFrom<unknown>(...values)])),
+  )
+  .map((drawn) => allowed(drawn as Features));
+
+/** Names the products, and the features that are not the plain ones. */
+export function describeFeatures({ products, units, ...others }: Features): string {
+  const special = Object.entries(others).filter(([name, value]) => value !== choices[name as keyof Features][0]);
+  return [`${units} units of ${products.join(', ')}`, ...special.map((feature) => feature.join(': '))].join('; ');
+}
+
+function allowed(features: Features): Features {
+  const hasVouchers = features.products.some((name) => catalogue[name].kind === 'voucher');
+  // A sale that is paid at pickup has only goods.
+  return features.payment === 'at-pickup' && hasVouchers
+    ? { ...features, products: ['lamp', 'free sticker'] }
+    : features;
+}

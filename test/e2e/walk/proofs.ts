@@ -1,0 +1,62 @@
+import { execFile } from 'node:child_process';
+import { appendFileSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { isOver, sum, type Session } from './books.js';
+import { freeOf } from './fate.js';
+import type { Scene } from './purchase.js';
+import { awaited, demand } from './waiting.js';
+
+const verifier = path.resolve(import.meta.dirname, '../../../tools/verify.mjs');
+
+/** The audit of each session is clean, and has the free units of the books. */
+export async function compareAudit({ caller, cast, books, features }: Scene): Promise<void> {
+  const items: { itemId: string; available: number }[] = [];
+  for (const session of books.sessions) {
+    const audit = await caller.read(cast.auditor, 'auditSale', { at: [session.id] });
+    awaited(audit.verdict === 'clean', 'the audit is clean', `${session.name}: ${JSON.stringify(audit)}`);
+    items.push(...audit.items);
+  }
+  for (const product of books.products) {
+    const freeIn = (session: Session): number =>
+      items.find(({ itemId }) => itemId === session.itemIds.get(product))!.available;
+    const [min, max] = freeOf(books, product, features.codes === 'spare');
+    const offered = sum(books.sessions.filter((session) => !isOver(session)).map(freeIn));
+    awaited(
+      offered <= max,
+      'no unit is sold twice',
+      `${offered} ${product.name} are on offer, by the books at most ${max}`,
+    );
+    const shown = sum(books.sessions.map(freeIn));
+    const detail = `${shown} ${product.name} are free, by the books ${min} to ${max}`;
+    awaited(shown >= min && shown <= max, 'the stock has the units that no buyer has', detail);
+  }
+}
+
+/** The verifier accepts the export of each session. It is called through a link, as on an auditor's machine. */
+export async function compareProof({ caller, cast, books }: Scene): Promise<void> {
+  for (const { id, name } of books.sessions) {
+    const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-walk-'));
+    try {
+      for (let cursor: string | null = ''; cursor !== null;) {
+        const page: any = await caller.read(cast.auditor, 'exportSale', { at: [id], query: cursor ? { cursor } : {} });
+        appendFileSync(path.join(folder, page.file), page.text);
+        writeFileSync(path.join(folder, 'certificate.json'), JSON.stringify(page.certificate));
+        cursor = page.nextCursor;
+      }
+      const link = path.join(folder, 'verify.mjs');
+      symlinkSync(verifier, link);
+      const { stdout } = await promisify(execFile)(process.execPath, [link, folder], { env: {} }).catch(
+        (error: { stdout: string; stderr: string }) => ({ stdout: error.stdout + error.stderr }),
+      );
+      demand(
+        /^verified$/m.test(stdout),
+        'the verifier accepts the export',
+        `${name}: ${stdout || 'it prints nothing'}`,
+      );
+    } finally {
+      rmSync(folder, { recursive: true, force: true });
+    }
+  }
+}

@@ -1,0 +1,149 @@
+import { randomUUID } from 'node:crypto';
+import { addPayment, isVoucher, priceOf, withoutPin } from './books.js';
+import type { Item, Order, Product, Session } from './books.js';
+import type { Actor, Answer, Caller } from './caller.js';
+import { hasEnded } from './fate.js';
+import { providerNames, type ProviderName } from './providers.js';
+import { awaited, demand } from './waiting.js';
+import type { World } from './world.js';
+
+// The steps of a purchase, which several acts and the end of a walk share.
+
+/** A world, and the caller that sends the requests of one act. */
+export interface Scene extends World {
+  readonly caller: Caller;
+}
+
+export const asBuyer = (account: string): Actor => ({ account, role: 'buyer' });
+export const newBuyer = ({ name }: World): string => `${name}-${randomUUID()}`;
+export const outcomeOf = ({ status, body, isAccepted }: Answer): string =>
+  isAccepted ? 'done' : `refused with ${status} (${body.detail})`;
+
+/** A new buyer reserves. Returns the order, or why there is none. */
+export async function reserve(
+  scene: Scene,
+  session: Session,
+  wanted: ReadonlyMap<Product, number>,
+): Promise<Order | string> {
+  const { caller } = scene;
+  const [account, at] = [newBuyer(scene), [session.id]];
+  const buyer = asBuyer(account);
+  const entry = await caller.send(buyer, 'createEntryToken', { at, body: {} });
+  if (!entry.isAccepted) return outcomeOf(entry);
+  const items = [...wanted].map(([product, quantity]) => ({ itemId: session.itemIds.get(product), quantity }));
+  const won = await caller.send(buyer, 'createReservation', { at, body: { entryToken: entry.body.token, items } });
+  if (!won.isAccepted) return outcomeOf(won);
+  const { id, state, reason, payBy } = await caller.until(async () => {
+    const reservation = await caller.read(buyer, 'getReservation', { at: [won.body.reservationId] });
+    awaited(reservation.state !== 'QUEUED', 'a reservation becomes an order', reservation.id);
+    return reservation;
+  });
+  return state === 'RELEASED' && payBy === null ? `released (${reason})` : receiveOrder(scene, id, account);
+}
+
+/** Writes an order into the books, with the items and prices that its buyer was told. */
+export async function receiveOrder(scene: Scene, id: string, buyer: string): Promise<Order> {
+  const { caller, cast, books } = scene;
+  const told = await caller.read(cast.merchant, 'getStaffOrder', { at: [id] });
+  const known = books.orders.find((order) => order.id === id);
+  if (known) return known;
+  const items = told.items.map(({ skuId, itemId, quantity, price }: any): Item => ({
+    product: books.products.find((product) => product.skuId === skuId)!,
+    ...{ itemId, quantity, price: price.amount, codes: [], refunded: 0, missing: 0 },
+  }));
+  const order: Order = {
+    ...{ name: `order ${books.orders.length + 1}`, id, buyer, items, state: 'unpaid', payments: [] },
+    session: books.sessions.find((session) => session.id === told.saleId)!,
+    ...{ refundedByStaff: 0, refundedAtProvider: 0, goesOnWithoutMoney: false, end: null },
+    ...{ parcel: 'none', wasShipped: false, isHandedOver: false, recipient: null, reference: null },
+  };
+  books.orders.push(order);
+  if (told.state !== 'ORDERED' && !buyer.startsWith('partner:')) await learnOutcome(scene, order);
+  return order;
+}
+
+/** The order that has replaced another one. It must keep the recipient and the reference. */
+export async function receiveSuccessor(scene: Scene, before: Order, id: string): Promise<Order> {
+  const { recipient, reference } = before;
+  const order = await receiveOrder(scene, id, before.buyer);
+  before.state = 'released';
+  return Object.assign(order, { recipient, reference });
+}
+
+/** Waits as the buyer does, until the order has ended or is paid, and has its codes. */
+export async function learnOutcome(scene: Scene, order: Order): Promise<string> {
+  const { caller, cast, features } = scene;
+  const at = [order.id];
+  return caller.until(async () => {
+    const { state, paidAt, refunding, reason } = await caller.read(cast.merchant, 'getStaffOrder', { at });
+    awaited(state !== 'ORDERED' && state !== 'QUEUED', 'an order is paid or released', `${order.name} is ${state}`);
+    if (paidAt === null) return `${(order.state = 'released')} (${reason})`;
+    if (order.items.some(isVoucher) && order.state !== 'paid') {
+      const { items } = await caller.read(asBuyer(order.buyer), 'getOrder', { at });
+      const hasCodes = items.some(({ codes }: any) => codes?.length > 0);
+      awaited(hasCodes || refunding || state === 'RELEASED', 'a paid voucher gets a code', order.name);
+      for (const [index, item] of order.items.entries()) receiveCodes(scene, item, items[index].codes ?? []);
+      if (!hasCodes) {
+        const isAllowed = features.codes === 'few' || order.session.isWithdrawn;
+        demand(isAllowed, 'no buyer pays for a voucher without a code', `${order.name} has ended (${reason})`);
+        order.end = 'no-code';
+      }
+    }
+    order.state = 'paid';
+    return order.end === 'no-code' ? 'paid, but no code is left' : 'paid';
+  });
+}
+
+/** Writes codes into the books. Each must be one of the merchant's, with its PIN, and no other buyer's. */
+export function receiveCodes({ books, features }: World, item: Item, texts: readonly string[]): void {
+  for (const text of texts.filter((one) => !item.codes.some((code) => code.text === one))) {
+    const isWhole = item.product.codes.includes(withoutPin(text)) && text.includes('PIN') === features.pins;
+    demand(isWhole, 'a buyer gets a code as it was uploaded', text);
+    for (const order of books.orders)
+      for (const { codes, refunded } of order.items)
+        for (const code of codes.filter((one) => withoutPin(one.text) === withoutPin(text) && one.state !== 'resold')) {
+          const isGivenUp = item.product.resellsCodes && code.state === 'issued' && (hasEnded(order) || refunded > 0);
+          demand(isGivenUp, 'no two buyers get the same code', `${order.name} has ${text} too`);
+          code.state = 'resold';
+        }
+    item.codes.push({ text, state: 'issued' });
+  }
+}
+
+/** Each order has its provider, so that two acts at the same moment cannot both take money online. */
+export function providerOf({ books }: World, order: Order, shift = 0): ProviderName {
+  return providerNames[(books.orders.indexOf(order) + shift) % providerNames.length]!;
+}
+
+/** The buyer goes to the provider's page, and presses a button. */
+export async function payOnline(scene: Scene, order: Order, button: 'capture' | 'decline'): Promise<string> {
+  const { caller, providers, features } = scene;
+  const provider = providerOf(scene, order);
+  const started = await caller.send(asBuyer(order.buyer), 'startPayment', { at: [order.id], body: { provider } });
+  if (!started.isAccepted) return outcomeOf(started);
+  const state = await providers.press(caller, started.body, button);
+  const isTaken = state === 'captured' || state === 'refunded';
+  if (isTaken) addPayment(order, { takenBy: provider, reference: started.body.paymentId, taken: priceOf(order) });
+  // Alipay and WeChat Pay report a declined payment as closed, so the order goes on.
+  const isDeclined = state === 'declined' && provider.startsWith('sandbox');
+  const isDecided = isTaken || (isDeclined && features.afterDecline === 'release');
+  return `${state} at ${provider}${isDecided ? `, ${await learnOutcome(scene, order)}` : ''}`;
+}
+
+/** The buyer comes to the counter. In a sale with pickup the till takes the money, too. */
+export async function handOver(scene: Scene, order: Order, missing: Item | null): Promise<string> {
+  const { caller, cast } = scene;
+  const [paysNow, hadEnded] = [order.state === 'unpaid', order.end !== null];
+  const body = { reference: 'till-1', ...(missing && { missing: [{ itemId: missing.itemId, quantity: 1 }] }) };
+  const answer = await caller.send(cast.merchant, 'handOverOrder', { at: [order.id], body });
+  demand(!(answer.isAccepted && hadEnded && !order.isHandedOver), 'nothing leaves after a whole refund', order.name);
+  const given = answer.body.replaces ? await receiveSuccessor(scene, order, answer.body.orderId) : order;
+  for (const item of order.items)
+    if (given !== order)
+      item.missing = item.quantity - (given.items.find((one) => one.itemId === item.itemId)?.quantity ?? 0);
+  if (answer.isAccepted) given.isHandedOver = true;
+  if (paysNow) await learnOutcome(scene, given);
+  if (paysNow && given.state === 'paid' && priceOf(given) > 0)
+    addPayment(given, { takenBy: 'shop', reference: 'till-1', taken: priceOf(given) });
+  return given === order ? outcomeOf(answer) : `the rest becomes ${given.name}`;
+}

@@ -1,0 +1,86 @@
+import { acts } from './acts/acts.js';
+import type { Stage } from './caller.js';
+import { killAtRandom } from './killer.js';
+import { planOf, shrink, type Failure } from './shrinking.js';
+import { anyPlan, walk, type Outcome } from './walk.js';
+
+export interface Walks {
+  readonly seeds: readonly number[];
+  /** Kills a service or the broker now and then. */
+  readonly kills: boolean;
+  /** The first failed walk stops the others. */
+  readonly endsAtFault: boolean;
+  /** How long the shortest failed walk may be shrunk. */
+  readonly shrinkMs: number;
+  readonly note: (line: string) => void;
+}
+
+interface Walked extends Pick<Failure, 'plan'> {
+  readonly seed: number;
+  readonly plans: ReturnType<typeof anyPlan>;
+  outcome: Outcome;
+}
+
+/** A walk mostly waits. More at once would only make each of them slower. */
+const walksAtOnce = 24;
+/** A smaller walk that fails only because it has waited too briefly is no harm: it must break the same rule. */
+const shrinkingPatienceMs = 12_000;
+
+/** Walks once for each seed, and returns the story of each walk that has failed. */
+export async function runWalks(stage: Stage, walks: Walks): Promise<string[]> {
+  const { shrinkMs, note } = walks;
+  const all = await walkAll(stage, walks);
+  const played = all.flatMap(({ outcome }) => outcome.played);
+  note(`${played.length} acts of ${new Set(played).size} kinds were played; there are ${acts.length} kinds`);
+  if (!walks.endsAtFault || !all.some(hasFailed)) {
+    note('comparing with audits and the verifier');
+    await eachOf(all, ({ outcome }) => outcome.prove());
+  }
+  const failed = all.filter(hasFailed);
+  const [first] = failed.toSorted((a, b) => a.outcome.played.length - b.outcome.played.length);
+  if (first && shrinkMs > 0) {
+    note(`${storyOf(first)}\nshrinking this walk, for at most ${shrinkMs / 60_000} minutes`);
+    const onShorter = ({ played }: Outcome): void => note(`${played.length} acts break the same rule`);
+    const calm = { ...stage, patienceMs: shrinkingPatienceMs };
+    first.outcome = await shrink(calm, first.plans, first, { withinMs: shrinkMs, onShorter });
+  }
+  // The shortest story comes last, where a terminal shows it.
+  return failed.toSorted((a, b) => b.outcome.played.length - a.outcome.played.length).map(storyOf);
+}
+
+async function walkAll(stage: Stage, { seeds, kills, endsAtFault, note }: Walks): Promise<Walked[]> {
+  const [failed, ended] = [new AbortController(), new AbortController()];
+  const killing = kills && killAtRandom(stage.platform, seeds[0]!, ended.signal, note);
+  const all: Walked[] = [];
+  await eachOf(seeds, async (seed) => {
+    const plans = anyPlan();
+    const plan = planOf(plans, seed);
+    const outcome = await walk({ ...stage, stop: failed.signal }, plan.value);
+    if (failed.signal.aborted) return;
+    all.push({ seed, plans, plan, outcome });
+    const [fault] = outcome.faults;
+    note(
+      `${all.length}/${seeds.length} seed ${seed}: ${outcome.played.length} acts${fault ? `, BROKEN: ${fault.message}` : ''}`,
+    );
+    if (fault && endsAtFault) failed.abort();
+  });
+  ended.abort();
+  await killing;
+  return all;
+}
+
+async function eachOf<T>(values: readonly T[], work: (value: T) => Promise<void>): Promise<void> {
+  const waiting = values.values();
+  await Promise.all(
+    Array.from({ length: walksAtOnce }, async () => {
+      for (const value of waiting) await work(value);
+    }),
+  );
+}
+
+const hasFailed = ({ outcome }: Walked): boolean => outcome.faults.length > 0;
+
+function storyOf({ seed, outcome: { story, faults } }: Walked): string {
+  const lines = [...story, ...faults.map(({ message }) => `BROKEN: ${message}`)];
+  return [`seed ${seed} (npm run walk -- --seed ${seed})`, ...lines.map((line) => `  ${line}`)].join('\n');
+}

@@ -1,0 +1,39 @@
+import { setTimeout as pause } from 'node:timers/promises';
+
+/** The platform has broken a rule. Shrinking keeps a shorter walk only if it breaks the same rule. */
+export class Fault extends Error {
+  constructor(
+    readonly rule: string,
+    detail: string,
+  ) {
+    super(`${rule}: ${detail}`);
+  }
+}
+
+/** A difference that may still disappear, because the services work in the background. */
+export class NotYet extends Fault {}
+
+export function demand(isTrue: boolean, rule: string, detail: string): void {
+  if (!isTrue) throw new Fault(rule, detail);
+}
+
+export function awaited(isTrue: boolean, rule: string, detail: string): void {
+  if (!isTrue) throw new NotYet(rule, detail);
+}
+
+/**
+ * Repeats `look` while it throws {@link NotYet}. Unlike `eventually`, it ends at once at any other fault, and it asks less often,
+ * because dozens of walks wait at the same time.
+ */
+export async function until<T>(patienceMs: number, look: () => Promise<T>): Promise<T> {
+  const startedAtMs = performance.now();
+  for (;;) {
+    try {
+      return await look();
+    } catch (error) {
+      const waitedMs = performance.now() - startedAtMs;
+      if (!(error instanceof NotYet) || waitedMs > patienceMs) throw error;
+      await pause(Math.min(150 + waitedMs / 3, 2_000));
+    }
+  }
+}

@@ -1,0 +1,119 @@
+import fc from 'fast-check';
+import type { Act, Subject } from './acts/act.js';
+import { acts } from './acts/acts.js';
+import { Caller, type Repetition, type Stage } from './caller.js';
+import { closingPhases, provingPhases, runPhases } from './ending.js';
+import { anyFeatures, describeFeatures, type Features } from './features.js';
+import { Fault } from './waiting.js';
+import { openWorld, type World } from './world.js';
+
+/** What a walk has done, and which rules the platform broke. */
+export interface Outcome {
+  readonly story: readonly string[];
+  readonly faults: readonly Fault[];
+  readonly played: readonly Act[];
+  /** Compares with audit and verifier, and adds to `faults`. Call it when no other walk is under way. */
+  readonly prove: () => Promise<void>;
+}
+
+interface Run {
+  readonly stage: Stage;
+  readonly story: string[];
+  readonly played: Act[];
+}
+
+/** An act, with the dice for its subject and its details. */
+interface Draw {
+  readonly act: Act;
+  readonly subjectDie: number;
+  readonly die: number;
+}
+
+export type Plan = readonly [Features, Iterable<fc.AsyncCommand<World, Run>>];
+
+/** About half of the steps are skipped, because the books allow no subject for them. */
+export const stepsMin = 35;
+const stepsMax = 50;
+
+/** One act, or two at the same moment. */
+class Step implements fc.AsyncCommand<World, Run> {
+  constructor(
+    private readonly first: Draw,
+    private readonly repetition: Repetition,
+    private readonly others: readonly Draw[],
+  ) {}
+
+  check(world: World): boolean {
+    return this.first.act.on(world).length > 0;
+  }
+
+  async run(world: World, { stage, story, played }: Run): Promise<void> {
+    const subject = subjectOf(world, this.first);
+    const start = ({ act, subject, die }: Draw & { subject: Subject }) => {
+      played.push(act);
+      return {
+        act,
+        subject,
+        result: act.play({ ...world, caller: new Caller(stage, this.repetition, act.sends) }, subject, die),
+      };
+    };
+    // The first act may write into the books at its start, so the second is chosen after that.
+    const parts = [start({ ...this.first, subject }), ...this.companion(world, subject).map(start)];
+    const results = await Promise.allSettled(parts.map(({ result }) => result));
+    const lines = parts.map(({ act, subject }, at) => {
+      const result = results[at]!;
+      const manner = this.repetition === 'once' ? '' : ` (sent ${this.repetition})`;
+      return `${act.does.replace('%', subject.name)}${manner}: ${result.status === 'fulfilled' ? result.value : 'FAULT'}`;
+    });
+    story.push(lines.join('\n    at the same moment '));
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+  }
+
+  /** The second act. Acts on the same subject come first, because they race. */
+  private companion(world: World, subject: Subject): (Draw & { subject: Subject })[] {
+    const able = this.first.act.isAlone
+      ? []
+      : this.others.filter(({ act }) => !act.isAlone && act.on(world).length > 0);
+    const rival = able.find(({ act }) => act.on(world).includes(subject));
+    if (rival) return [{ ...rival, subject }];
+    return able.slice(0, 1).map((draw) => ({ ...draw, subject: subjectOf(world, draw) }));
+  }
+}
+
+/** The newest subject is the most likely one, so that several acts meet in one order. */
+function subjectOf(world: World, { act, subjectDie }: Draw): Subject {
+  const subjects = act.on(world);
+  return subjects.at(-1 - (Math.max(0, subjectDie - 5) % subjects.length))!;
+}
+
+const anyDraw = fc.record({
+  act: fc.oneof(...acts.map((act) => ({ weight: act.weight * 10, arbitrary: fc.constant(act) }))),
+  subjectDie: fc.nat(17),
+  die: fc.nat(59),
+});
+const anyRepetition = fc.constantFrom<Repetition>('once', 'once', 'once', 'once', 'twice', 'twice at once');
+const anyOthers = fc.option(fc.array(anyDraw, { minLength: 4, maxLength: 4 }), { freq: 2, nil: [] });
+const anyStep = fc.tuple(anyDraw, anyRepetition, anyOthers).map((parts) => new Step(...parts));
+
+/** A new one for each walk, because the arbitrary of commands stores which steps were played. */
+export const anyPlan = (): fc.Arbitrary<Plan> =>
+  fc
+    .tuple(fc.commands<World, Run, false>([anyStep], { maxCommands: stepsMax, size: 'max' }), anyFeatures)
+    .map(([steps, features]) => [features, steps] as const);
+
+/** Opens a sale, plays the steps, and compares the books with the platform, except with audit and verifier. */
+export async function walk(stage: Stage, [features, steps]: Plan): Promise<Outcome> {
+  const run: Run = { stage, story: [`the sale has ${describeFeatures(features)}`], played: [] };
+  const outcome = { ...run, faults: [] as Fault[], prove: () => Promise.resolve() };
+  const note = (error: Error): void =>
+    void outcome.faults.push(error instanceof Fault ? error : new Fault('the walk runs', String(error.stack)));
+  try {
+    const world = await openWorld(stage, features);
+    await fc.asyncModelRun(() => ({ model: world, real: run }), steps);
+    await runPhases(closingPhases, stage, world, outcome);
+    outcome.prove = () => runPhases(provingPhases, stage, world, outcome).catch(note);
+  } catch (error) {
+    note(error as Error);
+  }
+  return outcome;
+}

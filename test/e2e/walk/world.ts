@@ -1,0 +1,138 @@
+import { randomBytes } from 'node:crypto';
+import type { Books, Product, Session } from './books.js';
+import { Caller, type Actor, type Stage } from './caller.js';
+import { catalogue, type Features } from './features.js';
+import { Providers } from './providers.js';
+import { awaited } from './waiting.js';
+
+const staffRoles = ['merchant', 'operator', 'approver', 'support', 'auditor'] as const;
+export type Cast = Record<(typeof staffRoles)[number] | 'partner', Actor>;
+
+/** One walk's own merchant with a sale, and the books about it. */
+export interface World {
+  /** Unique, so it can be the name of the merchant and the partner, and the beginning of other names. */
+  readonly name: string;
+  readonly features: Features;
+  readonly cast: Cast;
+  readonly books: Books;
+  readonly providers: Providers;
+}
+
+export const yuan = (amount: number) => ({ amount, currency: 'CNY' });
+export const timeOf = (ms: number): string => new Date(ms).toISOString();
+export const hourMs = 3_600_000;
+/** More than the refunds, replaced codes and added units of a walk can use up. */
+const spareCodes = 40;
+/** Most walks are still under way then. */
+const waveAfterMs = 25_000;
+/**
+ * The openings, in minutes from now. None is near, because files with orders are written slowly then. A sale is armed ten minutes
+ * before its opening, and a partner sells from the session that is nearest in time.
+ */
+const openings = { one: [-10], 'two open ones': [-10, -9], 'a later one': [-10, 9.9] } as const;
+/** A new platform first declares its queues, and then arms the sales of all walks. */
+const openingPatienceMs = 240_000;
+
+/** Makes the sale with the features, and waits until it is open. */
+export async function openWorld(stage: Stage, features: Features): Promise<World> {
+  const name = `walk-${randomBytes(6).toString('hex')}`;
+  const cast = Object.fromEntries(
+    staffRoles.map((role) => [role, { account: role === 'merchant' ? name : `${name}-${role}`, role }]),
+  ) as Cast;
+  const products = features.products.map((title, at): Product => ({
+    ...{ name: title, skuId: `${name}-${at}`, kind: catalogue[title].kind },
+    ...{ units: 0, codes: [], resellsCodes: false },
+  }));
+  const sessions: Session[] = [];
+  const books = { products, sessions, orders: [], wishes: [], preOrders: [] };
+  const world = { name, features, cast, books, providers: new Providers(stage) };
+  const caller = new Caller({ ...stage, patienceMs: openingPatienceMs });
+
+  const nowMs = Date.now();
+  for (const minutes of openings[features.sessions])
+    sessions.push(await draft(caller, world, nowMs + minutes * 60_000));
+  await approve(caller, world);
+  if (features.partner) await connectPartner(caller, world);
+  await caller.until(async () => {
+    for (const { id, opensAtMs } of sessions) {
+      const { state, armError } = await caller.read(cast.merchant, 'getAdminSale', { at: [id] });
+      awaited(state === 'OPEN' || (state === 'ARMED' && opensAtMs > nowMs), 'the sale opens', `${state}: ${armError}`);
+    }
+  });
+  return world;
+}
+
+/** Makes codes that the merchant has not uploaded yet. */
+export function newCodes({ skuId, codes }: Product, count: number): string[] {
+  const made = Array.from({ length: count }, (_, at) => `${skuId}-${codes.length + at}`.toUpperCase());
+  codes.push(...made);
+  return made;
+}
+
+export function uploadCodes(
+  caller: Caller,
+  { cast, features }: World,
+  at: readonly string[],
+  codes: readonly string[],
+) {
+  const rows = features.pins ? ['code,pin', ...codes.map((code) => `${code},4711`)] : ['code', ...codes];
+  return caller.send(cast.merchant, 'importCodes', {
+    at,
+    ...(features.pins && { query: { pin: 'pin' } }),
+    body: rows.join('\n'),
+  });
+}
+
+async function draft(caller: Caller, world: World, opensAtMs: number): Promise<Session> {
+  const { name, features, cast, books } = world;
+  const { units, payment, returns, latePayment, afterDecline, recipient, codes } = features;
+  const waveUnits = features.waves && books.sessions.length === 0 ? 1 : 0;
+  const waves = [
+    { at: timeOf(opensAtMs), units: units - waveUnits },
+    { at: timeOf(Date.now() + waveAfterMs), units: waveUnits },
+  ];
+  const items = features.products.map((title, at) => ({
+    ...{ skuId: books.products[at]!.skuId, title, kind: catalogue[title].kind, price: yuan(catalogue[title].price) },
+    ...(waveUnits > 0 ? { waves } : { quota: units }),
+  }));
+  const body = {
+    ...{ title: 'Walk', merchantId: name, mode: 'race', limits: {}, challenge: 'none', items },
+    ...{ opensAt: timeOf(opensAtMs), closesAt: timeOf(opensAtMs + hourMs), paymentWindowSeconds: 1_800 },
+    ...{ payment, returns, latePayment, afterDecline, recipient },
+    ...(payment === 'at-pickup' && { collectBy: timeOf(opensAtMs + 2 * hourMs) }),
+    ...(codes === 'all' && { codes }),
+  };
+  const sale = await caller.must(cast.merchant, 'createSale', { body });
+  const itemIds = new Map(books.products.map((product, at) => [product, sale.items[at].id as string]));
+  for (const [product, itemId] of itemIds) {
+    product.units += units;
+    if (product.kind === 'goods') continue;
+    await uploadCodes(
+      caller,
+      world,
+      [sale.id, itemId],
+      newCodes(product, units + (codes === 'spare' ? spareCodes : 0)),
+    );
+  }
+  const facts = { isClosed: false, isWithdrawn: false };
+  return { name: `session ${books.sessions.length + 1}`, id: sale.id, opensAtMs, itemIds, waveUnits, ...facts };
+}
+
+async function approve(caller: Caller, { cast, books }: World): Promise<void> {
+  const saleIds = books.sessions.map(({ id }) => id);
+  const isActivity = saleIds.length > 1;
+  const activity =
+    isActivity && (await caller.must(cast.merchant, 'createActivity', { body: { title: 'Walk', saleIds } }));
+  const at = isActivity ? [activity.id] : saleIds;
+  await caller.must(cast.merchant, isActivity ? 'submitActivity' : 'submitSale', { at });
+  await caller.must(cast.approver, isActivity ? 'approveActivity' : 'approveSale', { at });
+}
+
+async function connectPartner(caller: Caller, { name, cast, books }: World): Promise<void> {
+  const body = { skuIds: books.products.map(({ skuId }) => skuId) };
+  const { secret } = await caller.must(cast.merchant, 'savePartner', { at: [name], body });
+  // Only the first answer has the secret, and it may be lost.
+  const partnerSecret =
+    secret ?? (await caller.must(cast.merchant, 'changePartnerSecret', { at: [name], body: {} })).secret;
+  cast.partner = { partnerSecret };
+}

@@ -1,0 +1,67 @@
+import { parseArgs } from 'node:util';
+
+import type { CommandContext } from './command.js';
+import { jestReport } from './jest-run.js';
+import { serversAtHand, withServers } from './with-servers.js';
+
+const usage = 'npm run walk -- [--seeds COUNT] [--seed FIRST] [--kills] [--shrink MINUTES]';
+const seedsDefault = 50;
+const shrinkMinutesDefault = 5;
+
+/** The arguments of `npm run walk`. */
+export interface WalkArguments {
+  readonly firstSeed: number;
+  /** The number of walks. Their seeds follow each other. */
+  readonly seeds: number;
+  /** Kills a service or the broker now and then. */
+  readonly kills: boolean;
+  /** How long a failed walk may be shrunk. */
+  readonly shrinkMinutes: number;
+}
+
+/** Runs the random walks of test/e2e/walk on a platform of their own. Exit code 0: all are right. */
+export async function walkCommand(context: CommandContext): Promise<number> {
+  const { note, stop } = context;
+  const walks = readArguments(context.args);
+  const report = await withServers(context, serversAtHand(), async (ready) => {
+    const urls = await ready();
+    if (stop.aborted) return null;
+    note('starting a platform');
+    const env = { WALK: JSON.stringify(walks) };
+    return await jestReport({ projects: ['e2e'], patterns: ['test/e2e/walk/'], urls, workersMax: 1, stop, env });
+  });
+  const results = report?.testResults.flatMap((file) => file.assertionResults) ?? [];
+  const isRight = results.length > 0 && results.every(({ status }) => status === 'passed');
+  const count = walks.seeds === 1 ? '1 walk' : `${walks.seeds} walks`;
+  note(stop.aborted ? 'interrupted' : `${count}: ${isRight ? 'right' : 'FAILED'}`);
+  return isRight ? 0 : 1;
+}
+
+/** @throws a one-sentence error with the usage */
+export function readArguments(args: readonly string[]): WalkArguments {
+  const { seed, seeds, shrink, kills = false } = parseOrExplain(args);
+  return {
+    firstSeed: wholeNumber('seed', seed, [0, 1_000_000_000]) ?? 1,
+    seeds: wholeNumber('seeds', seeds, [1, 10_000]) ?? (seed === undefined ? seedsDefault : 1),
+    kills,
+    shrinkMinutes: wholeNumber('shrink', shrink, [0, 600]) ?? shrinkMinutesDefault,
+  };
+}
+
+function wholeNumber(name: string, text: string | undefined, [min, max]: readonly [number, number]): number | null {
+  if (text === undefined) return null;
+  if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+  throw new Error(`--${name} must be a whole number from ${min} to ${max}, not ${text || 'nothing'}: ${usage}`);
+}
+
+function parseOrExplain(args: readonly string[]): { seed?: string; seeds?: string; shrink?: string; kills?: boolean } {
+  const text = { type: 'string' } as const;
+  try {
+    return parseArgs({
+      args: [...args],
+      options: { seed: text, seeds: text, shrink: text, kills: { type: 'boolean' } },
+    }).values;
+  } catch (error) {
+    throw new Error(`${(error as Error).message}: ${usage}`, { cause: error });
+  }
+}
