@@ -7,7 +7,9 @@ import { runWalks } from './run-walks.js';
 const given = process.env['WALK'];
 const { firstSeed, seeds, kills, shrinkMinutes }: WalkArguments = given
   ? JSON.parse(given)
-  : { firstSeed: 1, seeds: 20, kills: false, shrinkMinutes: 0 };
+  : { firstSeed: 1, seeds: 12, kills: false, shrinkMinutes: 0 };
+/** Few walks withdraw a sale with vouchers and goods, or pass units on. These do. After a change of the acts, the mutants of the walk tell. */
+const rareSeeds = given ? [] : [40, 56, 69, 78, 81, 84, 91, 119, 149, 187];
 const note = (line: string): void => void (given && process.stderr.write(`${line}\n`));
 /** Each wait of a walk has its own limit. */
 const timeoutMs = given ? 2 ** 31 - 1 : 600_000;
@@ -30,11 +32,10 @@ describe('promise: whatever people do, no unit is sold twice, and every cent is 
     async () => {
       const stage = {
         platform,
-
         patienceMs: kills ? 240_000 : 60_000,
       };
       const walks = {
-        seeds: Array.from({ length: seeds }, (_, at) => firstSeed + at),
+        seeds: [...Array.from({ length: seeds }, (_, at) => firstSeed + at), ...rareSeeds],
         kills,
         endsAtFault: !given,
         shrinkMs: shrinkMinutes * 60_000,

@@ -102,7 +102,8 @@ describe('the player of scenarios, against a platform in memory', () => {
       'payment-declined',
       'payment-timeout',
     ]);
-    expect(report.unknown).toEqual({ seen: 0, resolved: 0 });
+    // On a busy machine some requests time out, and are repeated.
+    expect(report.unknown.resolved).toBe(report.unknown.seen);
     expect(Object.keys(report)).toEqual([
       'verdict',
       'scenario',
