@@ -68,11 +68,14 @@ describe('promise: a sale in several lanes works like one with a single lane', (
   it('removes units from the sale in one request, although no single lane has so many', async () => {
     const sale = await api.armedSale([{ quota: units }]);
     const itemId = sale.items[0]!.id;
-    const change = (delta: number) =>
-      api.call('POST', `/v1/admin/sales/${sale.id}/items/${itemId}/stock`, {
-        token: api.as('o-test', 'operator'),
-        key: randomUUID(),
-        body: { delta, reason: 'test' },
+    // Redis has three seconds to hold the units. After a 503, clients repeat the request with its key.
+    const change = (delta: number, key = randomUUID()) =>
+      eventually(async () => {
+        const token = api.as('o-test', 'operator');
+        const path = `/v1/admin/sales/${sale.id}/items/${itemId}/stock`;
+        const answer = await api.call('POST', path, { token, key, body: { delta, reason: 'test' } });
+        expect(answer.status).not.toBe(503);
+        return answer;
       });
     expect((await change(-units - 1)).body).toMatchObject({ code: 'INSUFFICIENT_STOCK', available: units });
     expect((await change(-units + 10)).body).toMatchObject({ quota: 10 });

@@ -102,9 +102,9 @@ describe('arming is blocked by', () => {
     async (check) => {
       for (const fault of faults[check]!) {
         const id = await submitted();
-        await spoil(id, fault.sale ?? {});
         at.facts.set(id, (sale) => soundFacts(sale, fault.facts?.(sale)));
         expect(await approve(id)).toMatchObject({ ok: true });
+        await spoil(id, fault.sale ?? {});
         expect((await job.armDue(dueMs())).asked).not.toContain(id);
         expect(await at.get(id)).toMatchObject({
           value: { state: 'APPROVED', armError: expect.stringContaining(`${check}: `) },
