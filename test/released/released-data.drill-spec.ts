@@ -49,7 +49,7 @@ const recordedLines = {
   'pickup-rest': '2 0 0',
 };
 
-/** Options for the servers of a data folder. They use the shared RabbitMQ; data-folder.int-spec.ts tests a move of its data. */
+/** Options for the servers of a data folder. They use the shared RabbitMQ; data-folder.drill-spec.ts tests a move of its data. */
 const optionsFor = (stateDir: string) => ({
   stateDir,
   logDir: path.join(stateDir, 'logs'),

@@ -5,9 +5,9 @@ import Sequencer from '@jest/test-sequencer';
 /** About how many seconds the slowest files take, by their names without `-spec.ts`. */
 const secondsOf = {
   'scenes.int': 60,
-  'reacquire.int': 50,
+  'reacquire.int': 30,
   'play.int': 40,
-  'data-folder.int': 35,
+
   'rush.int': 35,
   'orders.int': 35,
   'payment-race.int': 30,
@@ -17,6 +17,7 @@ const secondsOf = {
   'reconcile.int': 25,
   'beacon.draw.int': 25,
   'walk.e2e': 120,
+  'counts.e2e': 60,
   'cli.e2e': 55,
   'operators.e2e': 45,
   'console.e2e': 40,
@@ -48,6 +49,7 @@ const secondsOf = {
   'released-data.drill': 50,
   'cache.drill': 40,
   'dead-link.drill': 30,
+  'data-folder.drill': 35,
   'faults.drill': 25,
 };
 

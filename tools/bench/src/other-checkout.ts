@@ -55,7 +55,7 @@ export async function buildCheckout(
     await run('npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error');
   }
   note(`building ${folder}`);
-  await run('nx', 'run-many', '--target', 'build', '--outputStyle', 'static');
+  await run('npm', 'run', 'build');
   const missing = [...serviceNames, sandboxName].find(
     (name) => existsSync(path.join(folder, 'apps', name)) && !existsSync(path.join(folder, 'dist', name, 'main.js')),
   );

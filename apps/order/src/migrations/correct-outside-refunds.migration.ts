@@ -1,6 +1,6 @@
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
-/** Refunds of money that shops took are in the shops' book, whoever reported them, and none asks for more than the buyer paid. */
+/** Refunds of money that shops took are in the shops' book, also if staff settled them, and none asks for more than the buyer paid. */
 export class CorrectOutsideRefunds1771000058201 implements MigrationInterface {
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(`
