@@ -5,6 +5,7 @@ import { validSecrets } from '../../../apps/order/src/partner/account/partner.se
 import { signatureOf, type SignedCall } from '../../../tools/scenario/src/partner/partner-client.js';
 import { merchant, PartnerStage, type Caller } from './partner-stage.js';
 import { PretendDouyin } from './pretend-douyin.js';
+import { NonceStore } from '../../../apps/order/src/partner/call/nonce.store.js';
 
 jest.setTimeout(60_000);
 
@@ -49,6 +50,10 @@ describe("a partner's request", () => {
     const call = signedAt(-200);
     const [, ...answers] = await Promise.all([query(), call, call, call, call].map((one) => stage.send(one)));
     expect([...answers, await stage.send(call)]).toEqual([accepted, refused, refused, refused, refused]);
+    // Requests may arrive one by one. Here the first nonce keeps the store busy, so the others share a statement.
+    const nonces = stage.services.order.service.get(NonceStore);
+    const used = ['first', 'twice', 'twice'].map((nonce) => nonces.use('in-one-batch', nonce));
+    expect(await Promise.all(used)).toEqual([true, true, false]);
   });
 
   it('may have two secrets during a rotation, and none after the removal', async () => {

@@ -33,7 +33,9 @@ describe('the currency', () => {
   it('can change only before the approval', () => {
     expect(patched(draftSale(), inYen)).toMatchObject({ items: [{ price: yen }, { price: yen }] });
     for (const state of ['APPROVED', 'ARMED'] as const)
-      expect(patched(draftSale({ state }), inYen)).toContain('currency of an approved sale cannot change');
+      expect(patched(draftSale({ state }), inYen)).toEqual(
+        expect.stringContaining('currency of an approved sale cannot change'),
+      );
   });
 
   it('does not change by a proposal that an older version has stored', () => {
@@ -55,7 +57,7 @@ describe('a session of an activity with one session for each buyer', () => {
     ['/closesAt', tooLong],
   ])('cannot get another %s than the activity allows', (path, patch) => {
     for (const state of ['DRAFT', 'APPROVED'] as const)
-      expect(patched(draftSale({ state, activity }), patch, [next])).toContain(path);
+      expect(patched(draftSale({ state, activity }), patch, [next])).toEqual(expect.stringContaining(path));
   });
 
   it('may take the time of a session that never opened', () => {
