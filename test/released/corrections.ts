@@ -1,11 +1,44 @@
 import type { ReadAnswer } from './reads.js';
 import type { Recording } from './released-data.js';
 
+/**
+ * The counts of each item as [sold, open, refunded], by sale. The release ignored refunds by item, and the goods in orders with vouchers.
+ * It counted vouchers without a code as open, and an order that the order service has as shipped.
+ */
+const itemCounts: Readonly<Record<string, readonly (readonly [number, number, number])[]>> = {
+  parcels: [
+    [15, 5, 4],
+    [3, 1, 0],
+  ],
+  refunds: [
+    [13, 8, 8],
+    [0, 0, 1],
+    [6, 0, 2],
+  ],
+  'waiting-refund': [[1, 1, 1]],
+  exported: [
+    [7, 3, 3],
+    [2, 0, 1],
+  ],
+  'shop-money': [[6, 6, 3]],
+  'first-session': [
+    [1, 1, 0],
+    [1, 0, 0],
+  ],
+  'waiting-partner': [[1, 0, 1]],
+};
+
 /** A recorded answer as it must be today. The released version has given some wrong results, which this version corrects. */
 export function corrected({ names }: Recording, answer: ReadAnswer): ReadAnswer {
   // The release has freed a delivered unit after a chargeback, and its audit did not notice.
   if (answer.path === `/v1/admin/sales/${names.sales['chargeback']}/audit`)
     return { ...answer, body: { ...(answer.body as object), verdict: 'broken', oversold: 1 } };
+  for (const [sale, counts] of Object.entries(itemCounts)) {
+    const saleId = names.sales[sale];
+    if (answer.path !== `/v1/admin/sales/${saleId}/sold-items`) continue;
+    const items = counts.map(([sold, open, refunded], at) => ({ itemId: `${saleId}-${at + 1}`, sold, open, refunded }));
+    return { ...answer, body: { saleId, items } };
+  }
   // The partner's buyer has paid 200 of the price of 250, so only 200 go back.
   const orderId = names.orders['partner-refunding']?.orderId;
   const amount = { amount: 200, currency: 'GBP' };
