@@ -86,4 +86,15 @@ export const linesMutants: readonly Mutant[] = [
     replace: "unfinished === 'wait'",
     test: { path: purge, name: 'while an order owes goods, until staff abandon it' },
   },
+  {
+    name: 'refunded-goods-handed-over',
+    guard: 'a till does not hand over goods that were refunded',
+    file: 'apps/order/src/closing/hand-over/hand-over-order.ts',
+    find: 'Math.max(dropped, refunded) >= ordered',
+    replace: 'Math.max(dropped, refunded) > ordered',
+    test: {
+      path: 'apps/order/src/closing/hand-over/hand-over.int-spec.ts',
+      name: 'are refused if all of them were refunded by item',
+    },
+  },
 ];

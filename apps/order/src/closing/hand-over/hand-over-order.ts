@@ -75,6 +75,11 @@ export class HandOverOrder {
     const before = await readLinesOf(tx, order);
     if (state === 'PAID' && before.lines.some(({ kind }) => kind === 'voucher'))
       return refuse('INVALID_TRANSITION', 'This order gets its codes by itself.', { state });
+    const goods = before.lines.filter(({ kind }) => kind === 'goods');
+    if (goods.length > 0 && goods.every(({ ordered, dropped, refunded = 0 }) => Math.max(dropped, refunded) >= ordered))
+      return refuse('INVALID_TRANSITION', 'The goods of this order were refunded, so nothing is left to hand over.', {
+        state,
+      });
     // The goods may have come to the counter in a parcel. From now on, undoing that parcel takes nothing back.
     await addMoves(tx, saleId, undoParcels(rid, before.moves));
     const items = state === 'PENDING' ? order.items : owedGoods((await readLinesOf(tx, order)).lines);

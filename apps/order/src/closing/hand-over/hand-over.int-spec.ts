@@ -7,6 +7,7 @@ import { OutsideProvider } from '../../payment/provider/outside/outside.provider
 import { itemFaults } from '../../records/reconcile/compare.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
+import { addMoves } from '../../lines/lines.store.js';
 
 const merchant = { accountId: 'm-1', roles: ['merchant'] };
 const hourMs = 3_600_000;
@@ -49,6 +50,16 @@ async function faultsOf({ saleId }: SaleDocument): Promise<unknown[]> {
 }
 
 describe('goods that are handed over', () => {
+  it('are refused if all of them were refunded by item', async () => {
+    const placed = await at.orderIn('PAID');
+    const refunded = { rid: placed.rid, kind: 'dropped', cause: 'refund', items: placed.reservation.items } as const;
+    await at.database.transaction((tx) => addMoves(tx, placed.saleId, [refunded]));
+    expect(await handOver(placed)).toMatchObject({
+      code: 'INVALID_TRANSITION',
+      detail: expect.stringContaining('refunded'),
+    });
+  });
+
   it('fulfil their order once, and its units are not sold again', async () => {
     const placed = await at.orderIn('PAID');
     const answers = await Promise.all([handedOver(placed), handedOver(placed)]);
