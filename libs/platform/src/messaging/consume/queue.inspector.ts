@@ -164,9 +164,10 @@ export class QueueInspector {
       }
     };
     await declare((channel) => declareExchanges(channel, this.broker.names));
-    for (const name of Object.keys(queues) as QueueName[])
-      await declare((channel) => declareQueue(channel, this.broker.names, name));
-    return faults;
+    // Together, because hundreds of round trips in a row take a busy broker longer than the caller waits.
+    const names = Object.keys(queues) as QueueName[];
+    await Promise.all(names.map((name) => declare((channel) => declareQueue(channel, this.broker.names, name))));
+    return faults.toSorted();
   }
 
   async close(): Promise<void> {
