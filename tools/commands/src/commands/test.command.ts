@@ -16,6 +16,8 @@ import { serversAtHand, withServers } from './with-servers.js';
  * run alone.
  */
 const workersMax = 4;
+/** Each of these workers has a platform, and some files start another one. With more, requests miss their time limits on two cores. */
+const e2eAtOnce = 3;
 /** Fewer than `workersMax`, because a drill starts many processes, and needs both cores now and then. With three, drills time out. */
 const drillsAtOnce = 2;
 /** Only test runs, chaos and bench make folders with such names. */
@@ -58,9 +60,9 @@ async function everyTest(run: TestRun, ready: () => Promise<InfraUrls>): Promise
   await run.tool('lint and types', 'oxlint', ['--type-aware', '--type-check']);
   const urls = await ready();
   await run.jest({ kinds: ['unit', 'integration'], urls, workersMax });
-  const platforms = await startSharedPlatforms(urls, workersMax);
+  const platforms = await startSharedPlatforms(urls, e2eAtOnce);
   try {
-    await run.jest({ kinds: ['e2e'], urls, workersMax, env: platforms.env });
+    await run.jest({ kinds: ['e2e'], urls, workersMax: e2eAtOnce, env: platforms.env });
   } finally {
     await platforms.stop();
   }
