@@ -212,11 +212,13 @@ describe('the sandbox payment provider', () => {
     expect(await refund('r2', 200)).toMatchObject({ status: 200, body: { state: 'refunded', returned: 250 } });
     expect(await refund('r1', 100)).toMatchObject({ status: 200, body: { returned: 250 } });
     expect((await refund('r3', 1)).status).toBe(409);
+    // Notices are sent at the same time, so they can arrive in any order.
+    const notices = () => at.noticesOf(paymentId).map(({ type, amount }) => `${type} ${amount.amount}`);
     await eventually(() =>
-      expect(at.noticesOf(paymentId).map(({ type, amount }) => [type, amount.amount])).toEqual([
-        ['payment.captured', 250],
-        ['payment.partly-refunded', 100],
-        ['payment.refunded', 250],
+      expect(notices().toSorted()).toEqual([
+        'payment.captured 250',
+        'payment.partly-refunded 100',
+        'payment.refunded 250',
       ]),
     );
   });

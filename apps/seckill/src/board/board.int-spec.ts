@@ -122,7 +122,8 @@ describe('the board of a lane', () => {
         version: 1,
         state: 'ARMED',
         selling: true,
-        atMs,
+        // When Redis was read, which may be a moment before the answer.
+        atMs: expect.closeTo(atMs, -5),
         whole: true,
         items: [
           [lane.item(1), 3, 2],
