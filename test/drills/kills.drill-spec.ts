@@ -67,7 +67,9 @@ describe('promise: a process that dies in the middle of a sale causes no loss', 
       note(`killed ${name} at ${new Date().toISOString()}`);
       await eventually(() => expect([0, victim]).not.toContain(pidOf(name)), patiently);
     }
-    await untilSelling(signal);
+    // The provider is killed last. The rush may be over by now, but its buyers still pay.
+    const { paid } = await progress();
+    await eventually(async () => expect((await progress()).paid).toBeGreaterThan(paid), patiently);
   }
 
   it('first-week ends clean although every process was killed once in the middle, one after the other', async () => {
