@@ -52,7 +52,10 @@ export function noteDone(step: ParcelStep, rows: readonly ParcelRow[], atMs = Da
   if (parcels.length > 0) lastDone.value = { step, parcels, atMs };
 }
 
-/** Does a step with many orders, and holds back those without an address. Returns the result of each, also if a later request gets no answer. */
+/**
+ * Moves the parcels of many orders one step on, and holds back orders without an address. Returns the result of each
+ * order, also if a later request gets no answer.
+ */
 export async function moveParcels(
   run: Action['run'],
   step: ParcelStep,

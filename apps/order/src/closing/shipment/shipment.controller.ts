@@ -63,7 +63,7 @@ export class ShipmentController {
   }
 }
 
-/** Why no parcel of this order may leave. Undefined: it may. */
+/** Returns why no parcel of this order may leave, or undefined if one may. */
 function faultOf(order: OrderRow, { lines, moves }: OrderLines, isWithdrawn: boolean): string | undefined {
   if (!isLive(order)) return order.state === 'REFUNDING' ? order.state : publicState(order.state, order.payBy);
   const causes = standingOuts(moves).map(({ cause }) => cause);
