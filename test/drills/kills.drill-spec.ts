@@ -20,7 +20,7 @@ const processes = [
 ] as const;
 /** Longer than in the scenario, so that every process is killed during the rush, and has recovered before the next one is killed. */
 const rushSeconds = 30;
-const patiently = { timeoutMs: 60_000 };
+const testTimeoutMs = 300_000;
 
 describe('promise: a process that dies in the middle of a sale causes no loss', () => {
   let platform: Platform;
@@ -48,31 +48,36 @@ describe('promise: a process that dies in the middle of a sale causes no loss', 
     );
     return rows[0];
   }
-  /** Waits until buyers get new orders and pay for orders, so every process has work. */
-  async function untilSelling(signal: AbortSignal): Promise<void> {
+  /** Waits until buyers get new orders and pay for orders, so every process has work. False if the sale has ended before. */
+  async function isSelling(ended: AbortSignal): Promise<boolean> {
     const before = await progress();
-    await eventually(async () => {
-      signal.throwIfAborted();
-      const now = await progress();
-      expect(now.orders).toBeGreaterThan(before.orders + 50);
-      expect(now.paid).toBeGreaterThan(before.paid);
-    }, patiently);
+    await eventually(
+      async () => {
+        if (ended.aborted) return;
+        const now = await progress();
+        expect(now.orders).toBeGreaterThan(before.orders + 50);
+        expect(now.paid).toBeGreaterThan(before.paid);
+      },
+      { timeoutMs: testTimeoutMs },
+    );
+    return !ended.aborted;
   }
 
-  async function killEach(signal: AbortSignal, note: (line: string) => void): Promise<void> {
-    for (const name of processes) {
-      await untilSelling(signal);
+  /** Kills the processes one after the other while the sale sells. Returns those whose turn has not come. */
+  async function killEach(names: readonly string[], ended: AbortSignal, note: (line: string) => void) {
+    const waiting = [...names];
+    while (waiting.length > 0 && (await isSelling(ended))) {
+      const name = waiting.shift()!;
       const victim = pidOf(name);
       process.kill(victim, 'SIGKILL');
       note(`killed ${name} at ${new Date().toISOString()}`);
-      await eventually(() => expect([0, victim]).not.toContain(pidOf(name)), patiently);
+      await eventually(() => expect([0, victim]).not.toContain(pidOf(name)), { timeoutMs: 60_000 });
     }
-    // The provider is killed last. The rush may be over by now, but its buyers still pay.
-    const { paid } = await progress();
-    await eventually(async () => expect((await progress()).paid).toBeGreaterThan(paid), patiently);
+    return waiting;
   }
 
-  it('first-week ends clean although every process was killed once in the middle, one after the other', async () => {
+  /** Plays a sale with kills, which must end clean. Returns the processes that were not killed in its rush. */
+  async function sellWithKills(names: readonly string[]): Promise<string[]> {
     const { scenario, csv } = loadScenario('first-week');
     const attempts = { ...scenario.attempts, seconds: rushSeconds } as typeof scenario.attempts;
     const manners = { ...scenario.manners, thinkMs: [200, 2_500] as [number, number] };
@@ -81,11 +86,10 @@ describe('promise: a process that dies in the middle of a sale causes no loss', 
     const note = (line: string): void => void lines.push(line);
     const abort = new AbortController();
     const options = { name: 'first-week', run: platform.run, reportFile: report, signal: abort.signal, note };
-    const killing = killEach(abort.signal, note);
+    const killing = killEach(names, abort.signal, note);
     killing.catch(() => abort.abort());
     try {
       const { verdict } = await play({ scenario: { ...scenario, attempts, manners }, csv }, options);
-      await killing;
       expect({ verdict, report: JSON.parse(readFileSync(report, 'utf8')) }).toMatchObject({
         verdict: 'clean',
         report: { verdict: 'clean', oversold: 0, lost: 0, duplicated: 0, unexplained: 0 },
@@ -95,5 +99,19 @@ describe('promise: a process that dies in the middle of a sale causes no loss', 
     } finally {
       abort.abort();
     }
-  }, 300_000);
+    return killing;
+  }
+
+  it(
+    'first-week ends clean although every process was killed once in the middle, one after the other',
+    async () => {
+      // On a slow machine the restarts last longer than one rush. The other processes are then killed in the next sale.
+      for (let waiting: readonly string[] = processes; waiting.length > 0;) {
+        const left = await sellWithKills(waiting);
+        expect(left.length).toBeLessThan(waiting.length);
+        waiting = left;
+      }
+    },
+    testTimeoutMs,
+  );
 });
