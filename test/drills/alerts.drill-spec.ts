@@ -183,6 +183,7 @@ describe('promise: the team hears of each fault once, within a minute, and of no
         await untilHeard('BrokerAway', 60_000);
         await eventually(async () => expect(await suppressed()).toContain('ConsumerDown'), { timeoutMs: 90_000 });
         expect(heard().slice(before)).toEqual(['BrokerAway']);
+        for (const alert of ['FallbackFails', 'BoardStale']) expect(await suppressed()).not.toContain(alert);
         expect(chat.texts.join('\n')).toMatch(/cannot publish, for \d.*; the sale goes on by HTTP/);
       } finally {
         broker.accept();

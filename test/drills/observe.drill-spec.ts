@@ -1,5 +1,4 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { TcpProxy } from '@floodgate/platform/testing';
 import { createRedis } from '@floodgate/platform';
 import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -32,28 +31,13 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
   let platform: Platform;
   let observer: Observer;
   let api: Api;
-  let broker: TcpProxy;
   let sql: pg.Client;
   let redis: Redis;
   let sale: { id: string; items: { id: string }[] };
   const notes: string[] = [];
 
   beforeAll(async () => {
-    platform = await startPlatform({
-      retryDelaysMs: [50, 50, 50, 50],
-      serviceEnv: async ({ amqpUrl }) => {
-        broker = new TcpProxy(new URL(amqpUrl));
-        const AMQP_URL = await broker.start();
-        return {
-          gateway: { AMQP_URL },
-          promotion: { AMQP_URL },
-          seckill: { AMQP_URL },
-          order: { AMQP_URL },
-          fulfilment: { AMQP_URL },
-          notification: { AMQP_URL },
-        };
-      },
-    });
+    platform = await startPlatform({ retryDelaysMs: [50, 50, 50, 50] });
     api = new Api(platform.run);
     sql = new pg.Client({ connectionString: platform.run.postgres.url });
     await sql.connect();
@@ -71,12 +55,10 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
     sale = await shortSale();
   }, installWithinMs);
   afterAll(async () => {
-    broker?.release();
     redis?.disconnect();
     await sql?.end();
     await observer?.stop();
     await platform?.stop();
-    await broker?.stop();
   });
 
   /** Creates a sale of five units: two are paid, one is returned, two are unpaid. Another buyer comes too late. */
@@ -283,18 +265,6 @@ describe('promise: faults show in the dashboards and raise alerts', () => {
       await sql.query('DROP TRIGGER refuse_closing ON orders.orders');
       process.kill(platform.run.redis.pid, 'SIGCONT');
       process.kill(notification, 'SIGCONT');
-    }
-    await eventually(async () => expect(await stillFiring(alerts)).toEqual([]), patiently);
-  });
-
-  it('a broker that is away fires its own', async () => {
-    const alerts = ['BrokerAway', 'ConsumerDown'];
-    broker.refuse();
-    try {
-      await untilFiring(alerts);
-      expect(await stillFiring(['FallbackFails', 'BoardStale'])).toEqual([]);
-    } finally {
-      broker.accept();
     }
     await eventually(async () => expect(await stillFiring(alerts)).toEqual([]), patiently);
   });
