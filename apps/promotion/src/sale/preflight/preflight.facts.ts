@@ -1,6 +1,6 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, Logger } from '@nestjs/common';
 import type { LaneRecord, RedisCheck, StockCheck } from '@floodgate/contracts';
-import { Database, QueueInspector, RequestClient, unlessSilent } from '@floodgate/platform';
+import { Database, errorText, QueueInspector, RequestClient, unlessSilent } from '@floodgate/platform';
 import { AudienceMembers } from '../../audience/audience.members.js';
 import type { Sale } from '../sale.entity.js';
 
@@ -48,6 +48,7 @@ const soundBrokerMs = 5 * 60_000;
 export class PreflightFacts {
   /** Monotonic milliseconds. */
   now: () => number = () => performance.now();
+  private readonly logger = new Logger('Preflight');
   private brokerSoundAtMs = -Infinity;
   private brokerCheck: Promise<readonly string[] | null> | null = null;
 
@@ -100,7 +101,10 @@ export class PreflightFacts {
     // Callers share a check that is under way.
     this.brokerCheck ??= this.inspector
       .topologyFaults()
-      .catch(() => null)
+      .catch((error: unknown) => {
+        this.logger.warn(`the broker could not be checked: ${errorText(error)}`);
+        return null;
+      })
       .then((faults) => {
         this.brokerCheck = null;
         this.brokerSoundAtMs = faults?.length === 0 ? this.now() : -Infinity;
