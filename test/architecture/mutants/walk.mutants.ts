@@ -21,11 +21,27 @@ export const walkMutants: readonly Mutant[] = [
     test,
   },
   {
+    name: 'walk-refunded-ticket-stays-valid',
+    guard: 'a refund by item takes the code from the buyer',
+    file: 'apps/order/src/lines/drop-units.ts',
+    find: 'await this.burnSpareCodes(tx, order);',
+    replace: '',
+    test,
+  },
+  {
     name: 'walk-withdrawal-keeps-money',
     guard: 'a withdrawal refunds the goods that an order with vouchers still owes',
     file: 'apps/order/src/closing/refund/start-refund.ts',
     find: '!payment || part.amount === 0 || rest === 0',
     replace: 'items.length > 0',
+    test,
+  },
+  {
+    name: 'walk-collected-twice',
+    guard: 'a second till learns that the goods are gone',
+    file: 'apps/order/src/closing/hand-over/hand-over-order.ts',
+    find: 'move.causeId === receipt ||',
+    replace: 'move.causeId !== null ||',
     test,
   },
 ];

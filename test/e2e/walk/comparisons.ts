@@ -1,11 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { parse } from 'csv-parse/sync';
+import { isOwn } from './acts/buyer.acts.js';
 import { hasGoodsToShip } from './acts/delivery.acts.js';
 import { returnedOf } from './acts/money.acts.js';
 import { isVoucher, priceOf, sum, takesOwnMoney } from './books.js';
 import type { Item, Order, Session } from './books.js';
-import { hasEnded, haveGoodsLeft, isStanding, keptOf, paidFor, payerOf, redeemedOf, toShip } from './fate.js';
-import type { Scene } from './purchase.js';
+import { hasEnded, haveGoodsLeft, isStanding, keptOf, paidFor, payerOf, redeemedOf, toShip, usable } from './fate.js';
+import { asBuyer, type Scene } from './purchase.js';
 import { awaited } from './waiting.js';
 
 // Each function compares the books with one thing that the platform shows.
@@ -70,6 +71,18 @@ function compareLine(order: Order, item: Item, line: any): void {
   // A refunded unit has left only if the parcel came first.
   const [min, max] = haveGoodsLeft(order) ? [quantity - refunded, quantity] : [0, 0];
   awaited(line.out >= min && line.out <= max, rule, `${line.out} ${subject} are out, by the books ${min} to ${max}`);
+}
+
+export async function compareCodes({ caller, books }: Scene): Promise<void> {
+  for (const order of books.orders.filter((one) => isOwn(one) && isStanding(one) && one.items.some(isVoucher))) {
+    const { items } = await caller.read(asBuyer(order.buyer), 'getOrder', { at: [order.id] });
+    same(
+      'a buyer sees only codes that are used or still valid',
+      order.name,
+      items.map(({ codes = [] }: any) => codes.length),
+      order.items.map((item) => redeemedOf(item) + usable(order, item)),
+    );
+  }
 }
 
 export async function compareLists(scene: Scene): Promise<void> {

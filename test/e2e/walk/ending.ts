@@ -1,13 +1,21 @@
 import { openSessions } from './acts/act.js';
 import { cancel, deleteWish, giveRecipient, lookAtWish } from './acts/buyer.acts.js';
-import { codesOf, hasGoodsToShip, redeem, ship } from './acts/delivery.acts.js';
+import { codesOf, collectAgain, hasGoodsToShip, redeem, ship } from './acts/delivery.acts.js';
 import { returnMoney } from './acts/money.acts.js';
 import { cancelPreOrder, returnAll } from './acts/partner.acts.js';
 import { passesUnitsOn, uploadAgain, vouchers } from './acts/sale.acts.js';
 import { isOver, takesOwnMoney } from './books.js';
 import type { Product, Session } from './books.js';
 import { Caller, type Stage } from './caller.js';
-import { compareEvents, compareFile, compareLists, compareMoney, compareOrders, compareReport } from './comparisons.js';
+import {
+  compareCodes,
+  compareEvents,
+  compareFile,
+  compareLists,
+  compareMoney,
+  compareOrders,
+  compareReport,
+} from './comparisons.js';
 import { freeOf, hasEnded, payerOf, usable } from './fate.js';
 import { compareAudit, compareProof } from './proofs.js';
 import { handOver, payOnline, reserve, type Scene } from './purchase.js';
@@ -22,6 +30,7 @@ export const closingPhases: readonly Phase[] = [
   endOpenOrders,
   settleMoney,
   compareOrders,
+  compareCodes,
   compareLists,
   compareReport,
   compareFile,
@@ -129,9 +138,10 @@ async function buy(scene: Scene, session: Session, product: Product, units: numb
   }
 }
 
-/** The merchant can ship all that is owed, and the till accepts exactly the codes that are paid and unused. */
+/** The merchant can ship all that is owed, no goods are collected twice, and the till accepts exactly the codes that are paid and unused. */
 async function deliverTheRest(scene: Scene): Promise<void> {
   for (const order of scene.books.orders) {
+    if (order.isHandedOver) await collectAgain(scene, order);
     if (hasGoodsToShip(order)) {
       if (scene.features.recipient !== 'none' && order.recipient === null) await giveRecipient(scene, order);
       const outcome = await ship(scene, order, 'shipped');

@@ -79,14 +79,7 @@ export const deliveryActs = [
     weight: 2,
     sends: ['handOverOrder'],
     on: orders(({ isHandedOver }) => isHandedOver),
-    async play({ caller, cast }, order) {
-      const answer = await caller.send(cast.merchant, 'handOverOrder', {
-        at: [order.id],
-        body: { reference: 'till-2' },
-      });
-      demand(!answer.isAccepted, 'a second till learns that the goods are gone', order.name);
-      return outcomeOf(answer);
-    },
+    play: collectAgain,
   }),
   act({
     does: 'the buyer shows a code of % at the till',
@@ -132,6 +125,12 @@ export async function ship(scene: Scene, order: Order, step: 'shipped' | 'delive
   demand(!mustNot, 'nothing leaves after a whole refund or a hand-over', order.name);
   Object.assign(order, { parcel: 'shipped', wasShipped: true });
   return step;
+}
+
+export async function collectAgain({ caller, cast }: Scene, order: Order): Promise<string> {
+  const answer = await caller.send(cast.merchant, 'handOverOrder', { at: [order.id], body: { reference: 'till-2' } });
+  demand(!answer.isAccepted, 'a second till learns that the goods are gone', order.name);
+  return outcomeOf(answer);
 }
 
 export const hasGoodsToShip = (order: Order): boolean => order.items.some((item) => toShip(order, item) > 0);
