@@ -87,6 +87,14 @@ export const linesMutants: readonly Mutant[] = [
     test: { path: purge, name: 'while an order owes goods, until staff abandon it' },
   },
   {
+    name: 'refund-takes-back-hand-over-answer',
+    guard: 'a till is not refused after its goods were recorded as gone',
+    file: 'apps/order/src/closing/hand-over/hand-over.controller.ts',
+    find: 'isRefunded(found.order)',
+    replace: 'found.order.state === "FULFILLED"',
+    test: { path: pickup, name: 'keep their answer if a refund follows' },
+  },
+  {
     name: 'refunded-goods-handed-over',
     guard: 'a till does not hand over goods that were refunded',
     file: 'apps/order/src/closing/hand-over/hand-over-order.ts',

@@ -45,7 +45,10 @@ export class HandOverController {
     return this.database.transaction(async (tx) => {
       const found = await this.find(tx, actor, begun.order.rid);
       if ('ok' in found) return found;
-      const order = await this.handOver.fulfil(tx, actor.accountId, found.order);
+      // The goods count as gone by now, so a refund that came meanwhile does not change the answer.
+      const order = isRefunded(found.order)
+        ? found.order
+        : await this.handOver.fulfil(tx, actor.accountId, found.order);
       if ('ok' in order) return order;
       const { amount, currency } = order;
       const at = await this.handOver.handedOverAt(tx, order, wish.reference ?? null);
@@ -72,6 +75,8 @@ export class HandOverController {
     const at = await this.handOver.handedOverAt(tx, order, reference ?? null);
     if (at !== null && typeof at !== 'string') return at;
     const isNew = at === null;
+    // Only a receipt shows that this is the same request, and not a buyer who comes back after the refund.
+    if (!isNew && reference !== undefined && isRefunded(order)) return { order };
     if (isLive(order) && missing.length > 0 && !replacement)
       return refuseField('/missing', 'is only for orders that are not paid', 'Refund the missing units instead.');
     const isToPay = found.sale.collectByMs !== null && order.state === 'PENDING';
@@ -97,3 +102,5 @@ export class HandOverController {
     return refuse('NOT_FOUND', 'There is no such order.');
   }
 }
+
+const isRefunded = (order: OrderRow): boolean => order.paidAt !== null && !isLive(order);

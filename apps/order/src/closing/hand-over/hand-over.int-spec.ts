@@ -80,6 +80,18 @@ describe('goods that are handed over', () => {
     expect(await at.service.client.ask('refund-order', refund)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 
+  it('keep their answer if a refund follows, but only for a till with a receipt', async () => {
+    const [placed, withoutReceipt] = [await at.orderIn('PAID'), await at.orderIn('PAID')];
+    const answer = await handedOver(placed, { reference: 'till-1' });
+    await handedOver(withoutReceipt);
+    for (const { rid } of [placed, withoutReceipt]) {
+      const refund = { actor: merchant, rid, key: randomUUID(), reason: 'r', units: 'missing' } as const;
+      expect(await at.service.client.ask('refund-order', refund)).toMatchObject({ ok: true });
+    }
+    expect(await handedOver(placed, { reference: 'till-1' })).toEqual(answer);
+    expect(await handOver(withoutReceipt)).toMatchObject({ code: 'INVALID_TRANSITION' });
+  });
+
   it('are refused for orders that are not paid, that have ended, that get codes, and of other merchants', async () => {
     for (const state of ['PENDING', 'REFUNDING', 'CLOSED'] as const)
       expect(await handOver(await at.orderIn(state))).toMatchObject({ code: 'INVALID_TRANSITION' });
