@@ -14,7 +14,7 @@ import { Platform, type PlatformOptions } from '@floodgate/local-platform/superv
 import { localUrl, serviceNames, type ServiceName } from '@floodgate/local-platform/supervisor/services.js';
 import { otherFloodgate } from './comparisons/between-versions.js';
 import type { Arena } from './comparisons/comparison.js';
-import { OtherVersion } from './other-version.js';
+import { duetNodeFlags, OtherVersion } from './other-version.js';
 import { FloodgateSubject } from './subjects/floodgate.subject.js';
 import { FloorSubject } from './subjects/floor.subject.js';
 import { PeerSubject } from './subjects/peer.subject.js';
@@ -62,6 +62,7 @@ export class BenchArena implements Arena {
       logDir: path.join(stateDir, 'logs'),
       namespace: 'bench',
       mode: 'test',
+      nodeFlags: this.other ? duetNodeFlags : [],
       note,
       overrides: async (urls) => {
         await this.beforeServices();

@@ -12,6 +12,12 @@ import type { Subject } from './subjects/subject.js';
 /** The other version's folder and namespace. The name is as long as this version's, because every message contains it. */
 const place = 'other';
 
+/**
+ * Both versions run with these flags. V8 compacts the heap of an idle process about 100 s after its last load. That is work of an
+ * earlier comparison, and it falls into a round for one version and between two rounds for the other.
+ */
+export const duetNodeFlags = ['--no-memory-reducer'] as const;
+
 export interface OtherVersionOptions extends Required<Pick<PlatformOptions, 'overrides' | 'note'>> {
   /** The arena's folder. The other version gets a subfolder. */
   readonly stateDir: string;
@@ -36,6 +42,7 @@ export class OtherVersion implements Arena {
       namespace: place,
       mode: 'test',
       distDir,
+      nodeFlags: duetNodeFlags,
       // An earlier version may have fewer services.
       without: serviceNames.filter((name) => !existsSync(path.join(distDir, name, 'main.js'))),
       overrides: (urls) => {

@@ -49,6 +49,8 @@ export interface PlatformOptions {
   readonly brokerPages?: boolean;
   /** The folder of the built services; absent: that of this clone. */
   readonly distDir?: string;
+  /** More flags for the Node process of each app. */
+  readonly nodeFlags?: readonly string[];
   /** Services that are not started, because a test has none of them, or an earlier version. The platform sells without fulfilment. */
   readonly without?: readonly ServiceName[];
   /** Changed environment variables per app, for example to put a proxy before the broker. */
@@ -284,7 +286,7 @@ const isService = (name: AppName): name is ServiceName => (serviceNames as reado
 function appSpec(
   name: AppName,
   context: ServiceContext,
-  { logDir, distDir = path.join(repositoryRoot(), 'dist') }: PlatformOptions,
+  { logDir, distDir = path.join(repositoryRoot(), 'dist'), nodeFlags = [] }: PlatformOptions,
   overrides: Readonly<Record<string, string>>,
 ): ServerSpec {
   const isSandbox = (app: AppName): app is SandboxName => app === sandboxName || app === secondSandboxName;
@@ -296,7 +298,7 @@ function appSpec(
     name,
     launch: () => {
       if (isSandbox(name)) mkdirSync(path.dirname(bookFile(context.stateDir, name)), { recursive: true, mode: 0o700 });
-      const args = [...nodeFlagsOf(name), main];
+      const args = [...nodeFlagsOf(name), ...nodeFlags, main];
       // Node writes compiled code to this folder when a service ends, and reads it at the next start. All platforms share it.
       const compiled = { NODE_COMPILE_CACHE: path.join(floodgateDir(), 'compiled') };
       return Promise.resolve({
