@@ -8,8 +8,11 @@ const given = process.env['WALK'];
 const { firstSeed, seeds, kills, shrinkMinutes }: WalkArguments = given
   ? JSON.parse(given)
   : { firstSeed: 1, seeds: 12, kills: false, shrinkMinutes: 0 };
-/** Few walks withdraw a sale with vouchers and goods, or pass units on. These do. After a change of the acts, the mutants of the walk tell. */
-const rareSeeds = given ? [] : [40, 56, 69, 78, 81, 84, 91, 119, 149, 187];
+/**
+ * Few walks withdraw a sale with vouchers and goods, pass units on, or refund one ticket of an order that goes on. These seeds do.
+ * After a change of the acts, run the mutants of the walk: they show whether this is still true.
+ */
+const rareSeeds = given ? [] : [21, 40, 56, 69, 78, 81, 84, 91, 119, 146, 149, 187];
 const note = (line: string): void => void (given && process.stderr.write(`${line}\n`));
 /** Each wait of a walk has its own limit. */
 const timeoutMs = given ? 2 ** 31 - 1 : 600_000;
