@@ -88,7 +88,7 @@ describe('goods that are handed over', () => {
       const refund = { actor: merchant, rid, key: randomUUID(), reason: 'r', units: 'missing' } as const;
       expect(await at.service.client.ask('refund-order', refund)).toMatchObject({ ok: true });
     }
-    expect(await handedOver(placed, { reference: 'till-1' })).toEqual(answer);
+    expect(await handOver(placed, { reference: 'till-1' })).toEqual({ ok: true, value: answer });
     expect(await handOver(withoutReceipt)).toMatchObject({ code: 'INVALID_TRANSITION' });
   });
 
