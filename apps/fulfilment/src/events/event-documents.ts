@@ -1,11 +1,17 @@
-import type { EventItemView, EventSaleView, EventView, OrderDocumentView, SaleView } from '@floodgate/contracts';
+import {
+  serviceActor,
+  type EventItemView,
+  type EventSaleView,
+  type EventView,
+  type OrderDocumentView,
+  type SaleView,
+} from '@floodgate/contracts';
 import { isoTime, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
 import type { StoredEvent } from './event.store.js';
 
-/** Promotion shows all sales only to certain roles, such as auditors. */
-const reader = { accountId: 'fulfilment', roles: ['auditor'] };
+const reader = serviceActor('fulfilment');
 
 /** Adds to each event the present document of its order, sale or item. */
 @Injectable()

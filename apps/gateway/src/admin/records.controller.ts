@@ -1,4 +1,4 @@
-import { accept, refuse, saleOfReservation, seesRecipients } from '@floodgate/contracts';
+import { accept, may, refuse, saleOfReservation } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { PlatformClock } from '../board/platform-clock.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
@@ -25,7 +25,7 @@ export class RecordsController {
     if (!order) return unknown;
     const [[shown], stored] = await Promise.all([
       this.parcels.addTo([order]),
-      seesRecipients(actor) ? this.services.ask('get-recipient', { rid: path.id }) : null,
+      may(actor, 'see-recipients', order.sale) ? this.services.ask('get-recipient', { rid: path.id }) : null,
     ]);
     return accept(stored === null || isRefusal(stored) ? shown : { ...shown, recipient: stored.recipient });
   }

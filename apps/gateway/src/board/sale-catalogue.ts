@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import {
   isRehearsal,
   refuse,
+  serviceActor,
   type ChangedPrice,
   type MessageBody,
   type Refusal,
@@ -11,8 +12,7 @@ import { nextSaleSeconds } from '../metrics.js';
 import { Services, isRefusal } from '../services.js';
 import { PlatformClock } from './platform-clock.js';
 
-/** The gateway looks sales up with a role that can read all of them and change none. */
-const reader = { accountId: 'gateway', roles: ['auditor'] };
+const reader = serviceActor('gateway');
 const publishedStates = new Set(['APPROVED', 'ARMED', 'OPEN', 'PAUSED', 'ENDED', 'WITHDRAWN']);
 /** The most look-ups of unknown ids at the same time. Clients can invent ids; each look-up reads one row. */
 const lookupsMax = 64;

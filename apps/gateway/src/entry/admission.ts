@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { hash32, refuse, type Actor, type Refusal, type SwitchName } from '@floodgate/contracts';
+import { actorFor, hash32, refuse, type Actor, type Refusal, type SwitchName } from '@floodgate/contracts';
 import type { ServerResponse } from 'node:http';
 import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import QuickLRU from 'quick-lru';
@@ -212,13 +212,14 @@ function settle(refusal: Refusal | null, reply: FastifyReply, done: Done): void 
   else done();
 }
 
+/** Sets the request's actor, with only the roles that permit the operation. */
 function authorize({ roles }: Operation, request: Incoming, identity: Identity): Refusal | null {
   if (identity === 'unavailable') return refuse('UNAVAILABLE', 'The keys of the identity provider cannot be fetched.');
   if (!identity) return refuse('UNAUTHENTICATED', 'A valid bearer token is needed.');
-  request.actor = identity;
-  return roles.length === 0 || roles.some((role) => identity.roles.includes(role))
-    ? null
-    : refuse('FORBIDDEN', `This needs the role ${roles.join(' or ')}.`);
+  const actor = actorFor(identity, roles);
+  // Public operations and the log of refusals need only the account.
+  request.actor = actor ?? { ...identity, roles: [] };
+  return actor || roles.length === 0 ? null : refuse('FORBIDDEN', `This needs the role ${roles.join(' or ')}.`);
 }
 
 const switchedOff = (): Refusal => refuse('UNAVAILABLE', 'This is switched off for the moment.');

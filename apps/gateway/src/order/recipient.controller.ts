@@ -1,6 +1,7 @@
 import { Controller } from '@nestjs/common';
 import {
   accept,
+  hasRight,
   refuse,
   saleOfReservation,
   type Actor,
@@ -72,8 +73,8 @@ export class RecipientController {
   }
 
   private async stateOf(rid: string, saleId: string, actor: Actor): Promise<ReservationState | Refusal> {
-    const isMerchant = actor.roles.includes('merchant');
-    if (actor.roles.includes('buyer')) {
+    const isMerchant = hasRight(actor, 'sell');
+    if (hasRight(actor, 'buy')) {
       const own = await this.reader.read(rid, actor.accountId);
       if (own.ok) return own.value.state;
       if (own.code !== 'NOT_FOUND' || !isMerchant) return own;

@@ -1,14 +1,11 @@
 import { Controller } from '@nestjs/common';
-import { accept, saleOfReservation, refuse, type WaitingLineExplanationView } from '@floodgate/contracts';
+import { accept, hasRight, refuse, saleOfReservation, type WaitingLineExplanationView } from '@floodgate/contracts';
 import { pageQuery } from '../openapi/page-query.js';
 import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Parcels } from '../order/parcels.js';
 import { Services } from '../services.js';
 import { ReservationReader } from './reservation-reader.js';
 import { ReservationStreams } from './reservation-streams.js';
-
-/** Roles whose holders read about other people's reservations. */
-const staff: readonly string[] = ['merchant', 'operator', 'support'];
 
 /** The state of a buyer's reservations, once or as a stream. */
 @Controller()
@@ -38,7 +35,7 @@ export class StatusController {
     if (explained.ok)
       return { ok: true, value: { ...explained.value, ...(await this.waitingLineOf(rid, actor.accountId)) } };
     if (explained.code !== 'NOT_FOUND') return explained;
-    if (actor.roles.some((role) => staff.includes(role))) return this.explainToStaff(rid, actor);
+    if (hasRight(actor, 'see')) return this.explainToStaff(rid, actor);
     const held = await this.reader.findHeld(rid, actor.accountId);
     // The order does not exist yet, so the ledger has no entries.
     return held.ok

@@ -1,9 +1,9 @@
+import { serviceActor } from '@floodgate/contracts';
 import { RequestClient, unlessSilent } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Figures } from './digest.text.js';
 
-/** The order service gives a sale's report only to certain roles, such as auditors. */
-const reader = { accountId: 'notification', roles: ['auditor'] };
+const reader = serviceActor('notification');
 const reportMs = 15_000;
 const boardMs = 2_000;
 const boardSalesMax = 100;

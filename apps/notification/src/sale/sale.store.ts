@@ -1,4 +1,4 @@
-import { laterWaves, type MessageBody, type SaleDocument, type Wave } from '@floodgate/contracts';
+import { laterWaves, serviceActor, type MessageBody, type SaleDocument, type Wave } from '@floodgate/contracts';
 import { Database, RequestClient, unlessSilent, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
@@ -23,8 +23,7 @@ export interface SaleFacts {
   isPickup?: boolean;
 }
 
-/** Promotion shows all sales only to certain roles, such as auditors. */
-export const saleReader = { accountId: 'notification', roles: ['auditor'] };
+export const saleReader = serviceActor('notification');
 const askMs = 2_000;
 
 /** Copies of the sales, for messages about them. Changes may arrive twice and in any order. */

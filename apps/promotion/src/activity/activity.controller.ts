@@ -1,4 +1,4 @@
-import { accept, refuseField, type Actor, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
+import { accept, hasRight, refuseField, type Actor, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { notAMerchant } from '../sale/draft/draft.controller.js';
@@ -33,7 +33,7 @@ export class ActivityController {
   /** Refuses with `FORBIDDEN`, `INVALID_REQUEST` and `errors`, or `IDEMPOTENCY_KEY_REUSED`. Then nothing is stored. */
   @Answers('create-activity')
   async create({ actor, input, key, nowMs }: Ask<'create-activity'>): Promise<Answer<'create-activity'>> {
-    if (!actor.roles.includes('merchant')) return notAMerchant();
+    if (!hasRight(actor, 'sell')) return notAMerchant();
     const read = readActivity(input);
     if (!read.ok) return read;
     const { title, saleIds, oneSessionPerBuyer } = read.value;

@@ -13,7 +13,7 @@ import { isoTime } from '@floodgate/platform';
 import { invalid } from '../sale/draft/sale-input.js';
 import { faultsOfSale, judgeSale, textOf } from '../sale/judge/judge-sale.js';
 import type { Sale } from '../sale/sale.entity.js';
-import { isOwner, judgeAction, maySee, type Changes } from '../sale/sale.transitions.js';
+import { isInReach, isOwner, judgeAction, type Changes } from '../sale/sale.transitions.js';
 import type { ActivityInput } from './activity-input.js';
 import { noSuchActivity } from './activity.view.js';
 
@@ -82,8 +82,7 @@ export function judgeSessions(
   { actor, action, reason, nowMs }: Pick<Ask<'move-activity'>, 'actor' | 'action' | 'reason' | 'nowMs'>,
 ): Outcome<(Changes | null)[]> {
   const [first] = sales;
-  if (!first || !maySee(first, actor)) return noSuchActivity();
-  if (action === 'submit' && actor.roles.includes('merchant') && !isOwner(first, actor)) return noSuchActivity();
+  if (!first || !isInReach(first, action, actor)) return noSuchActivity();
   const missing = action === 'approve' && sales.find(({ state }) => concerned.submit.includes(state));
   if (missing)
     return refuse(

@@ -1,7 +1,8 @@
 import { Controller, Inject } from '@nestjs/common';
 import {
-  merchantOf,
   accept,
+  hasRight,
+  merchantOf,
   refuse,
   refuseCursor,
   seesAllSales,
@@ -19,7 +20,7 @@ import { pictureWarnings } from './pictures.js';
 import type { Sale } from './sale.entity.js';
 import { lanesMaxToken, lanesFor } from './sale.lanes.js';
 import { SaleStore } from './sale.store.js';
-import { actionRoles, isOwner, judgeAction, maySee } from './sale.transitions.js';
+import { isInReach, judgeAction, maySee } from './sale.transitions.js';
 import { briefView, saleDocument, saleView } from './sale.view.js';
 
 /** Lists sales, changes their state, and checks them before arming. Refusals are return values; exceptions mean that a server is down. */
@@ -43,9 +44,8 @@ export class SaleController {
   async list({ actor, limit, cursor, ...filter }: Ask<'list-sales'>): Promise<Answer<'list-sales'>> {
     const { merchantId = null, brief, nowMs } = filter;
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
-    const seesAll = seesAllSales(actor);
-    if (!seesAll && !actor.roles.includes('merchant')) return refuse('FORBIDDEN', 'Only staff may list sales.');
-    const own = seesAll ? merchantId : merchantOf(actor);
+    if (!hasRight(actor, 'see')) return refuse('FORBIDDEN', 'Only staff may list sales.');
+    const own = seesAllSales(actor) ? merchantId : merchantOf(actor);
     // Merchants who filter by another merchant get an empty list.
     if (merchantId !== null && own !== merchantId) return accept({ items: [], nextCursor: null });
     const { sales, next } = await this.sales.page({ ...filter, merchantId: own }, cursor, limit);
@@ -62,9 +62,7 @@ export class SaleController {
   @Answers('move-sale')
   async move({ actor, saleId, action, reason, seenVersion, nowMs }: Ask<'move-sale'>): Promise<Answer<'move-sale'>> {
     const outcome = await this.sales.change(saleId, { accountId: actor.accountId, action, reason }, (sale) => {
-      if (!maySee(sale, actor)) return notFound();
-      const onOwnSalesOnly = actionRoles[action] === 'merchant' && actor.roles.includes('merchant');
-      if (onOwnSalesOnly && !isOwner(sale, actor)) return notFound();
+      if (!isInReach(sale, action, actor)) return notFound();
       const judged = ifSeen(judgeAction(sale, action, actor, reason, nowMs), sale, seenVersion, nowMs);
       return judged.ok && action === 'approve'
         ? accept({ ...judged.value, lanes: lanesFor(sale, this.lanesMax) })

@@ -1,28 +1,31 @@
 import {
-  maySeeSale,
-  merchantOf,
   accept,
+  hasRight,
+  may,
+  maySeeSale,
   refuse,
   refuseField,
+  rolesWith,
   saleStateAt,
   saleTransitions,
   type Actor,
   type Outcome,
+  type Right,
   type SaleAction,
   type SaleState,
 } from '@floodgate/contracts';
 import type { Sale } from './sale.entity.js';
 
-/** The role that each action needs. The table `saleTransitions` defines in which states each action is possible. */
-export const actionRoles = {
-  submit: 'merchant',
-  approve: 'approver',
-  reject: 'approver',
-  pause: 'operator',
-  resume: 'operator',
-  close: 'operator',
-  withdraw: 'operator',
-} as const satisfies Record<SaleAction, string>;
+/** The right that each action needs. The table `saleTransitions` defines in which states each action is possible. */
+export const actionRights = {
+  submit: 'sell',
+  approve: 'approve',
+  reject: 'approve',
+  pause: 'operate',
+  resume: 'operate',
+  close: 'operate',
+  withdraw: 'operate',
+} as const satisfies Record<SaleAction, Right>;
 
 /** Actions that the person who submitted or last edited the sale may not do. */
 const judgements: readonly SaleAction[] = ['approve', 'reject'];
@@ -43,8 +46,8 @@ export function judgeAction(
   reason: string | null,
   nowMs: number,
 ): Outcome<Changes> {
-  const role = actionRoles[action];
-  if (!actor.roles.includes(role)) return refuse('FORBIDDEN', `To ${action} a sale takes the role ${role}.`);
+  const right = actionRights[action];
+  if (!hasRight(actor, right)) return refuse('FORBIDDEN', `To ${action} a sale takes the role ${rolesWith(right)}.`);
   if (judgements.includes(action) && (sale.submittedBy === actor.accountId || sale.editedBy === actor.accountId)) {
     return refuse('FORBIDDEN', `A person who edited or submitted a sale may not ${action} it.`);
   }
@@ -70,8 +73,13 @@ export function judgeAction(
 export const maySee = (sale: Pick<Sale, 'merchantId'>, actor: Actor): boolean => maySeeSale(actor, sale);
 
 /** Whether the actor may change the sale as its merchant. A merchant with another staff role sees more sales, but may not change them. */
-export const isOwner = (sale: Pick<Sale, 'merchantId'>, actor: Actor): boolean =>
-  actor.roles.includes('merchant') && sale.merchantId === merchantOf(actor);
+export const isOwner = (sale: Pick<Sale, 'merchantId'>, actor: Actor): boolean => may(actor, 'sell', sale);
+
+/** Whether the sale exists for an actor who tries this action. An actor without the action's right is refused by `judgeAction`. */
+export function isInReach(sale: Pick<Sale, 'merchantId'>, action: SaleAction, actor: Actor): boolean {
+  const right = actionRights[action];
+  return hasRight(actor, right) ? may(actor, right, sale) : maySee(sale, actor);
+}
 
 function changesBy(action: SaleAction, accountId: string): Changes {
   const state = saleTransitions[action].to;

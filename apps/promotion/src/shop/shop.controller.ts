@@ -1,4 +1,4 @@
-import { accept, merchantOf, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, hasRight, merchantOf, refuse, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { readShop } from './shop-input.js';
@@ -12,7 +12,7 @@ export class ShopController {
   /** Refuses with `FORBIDDEN`, or with `NOT_FOUND` before the first {@link save}. */
   @Answers('get-shop')
   async get({ actor }: Ask<'get-shop'>): Promise<Answer<'get-shop'>> {
-    if (!actor.roles.includes('merchant')) return notAMerchant();
+    if (!hasRight(actor, 'sell')) return notAMerchant();
     const shop = await this.shops.find(merchantOf(actor));
     return shop ? accept(shop) : refuse('NOT_FOUND', 'This shop has no profile yet.');
   }
@@ -20,7 +20,7 @@ export class ShopController {
   /** Replaces the whole profile. Refuses with `FORBIDDEN`, or with `INVALID_REQUEST` and `errors`. */
   @Answers('save-shop')
   async save({ actor, input }: Ask<'save-shop'>): Promise<Answer<'save-shop'>> {
-    if (!actor.roles.includes('merchant')) return notAMerchant();
+    if (!hasRight(actor, 'sell')) return notAMerchant();
     const shop = readShop(input);
     if (shop.ok) await this.shops.save(merchantOf(actor), shop.value, actor.accountId);
     return shop;

@@ -1,14 +1,15 @@
 import { Controller, Logger } from '@nestjs/common';
 import {
   accept,
+  hasRight,
   isSwitchName,
   refuse,
   refuseCursor,
   refuseField,
   switchDefault,
+  switches,
   switchFault,
   switchNames,
-  switches,
   type Answer,
   type Ask,
   type SwitchName,
@@ -57,7 +58,7 @@ export class SwitchController {
    */
   @Answers('set-switch')
   async set({ actor, name, value }: Ask<'set-switch'>): Promise<Answer<'set-switch'>> {
-    if (!actor.roles.includes('operator')) return refuse('FORBIDDEN', 'Switches are set by operators.');
+    if (!hasRight(actor, 'operate')) return refuse('FORBIDDEN', 'Switches are set by operators.');
     if (!isSwitchName(name)) return notFound();
     const fault = switchFault(name, value);
     if (fault !== null) return refuseField('/value', fault, `${name} ${fault}.`);

@@ -7,7 +7,10 @@ export const listOf = <T extends z.ZodType>(item: T, lengthMax: number) => z.arr
 /** The person on whose behalf a request is made. */
 export const actor = z.object({
   accountId: accountSchema,
+  /** Only rights.ts reads the roles. */
   roles: z.array(z.string()),
+  /** Set by `actorFor` if there are several roles: each of them permits the operation. */
+  eachRolePermits: z.boolean().optional(),
   /** The merchant for whom this person acts; absent: their own account. */
   merchantId: accountSchema.optional(),
 });
@@ -15,17 +18,6 @@ export type Actor = z.infer<typeof actor>;
 
 /** The merchant whose sales a person with the merchant's role may change. */
 export const merchantOf = ({ accountId, merchantId = accountId }: Actor): string => merchantId;
-
-/** Merchants see only their own sales, other staff see all. The gateway has checked the role. */
-export const maySeeSale = (person: Actor, sale: { merchantId: string }): boolean =>
-  seesAllSales(person) || (person.roles.includes('merchant') && sale.merchantId === merchantOf(person));
-
-const seesAll = ['approver', 'operator', 'auditor', 'support'];
-export const seesAllSales = ({ roles }: Actor): boolean => roles.some((role) => seesAll.includes(role));
-
-/** Names and addresses are only for people who deliver orders or help buyers. */
-export const seesRecipients = ({ roles }: Actor): boolean =>
-  roles.some((role) => ['merchant', 'operator', 'support'].includes(role));
 
 export const page = { limit: z.int().min(1).max(100), cursor: z.string().nullable() };
 /** The platform's clock as the gateway knows it, epoch milliseconds. */

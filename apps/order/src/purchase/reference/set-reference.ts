@@ -1,4 +1,4 @@
-import { merchantOf, accept, refuse, type Actor, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, hasRight, may, refuse, type Actor, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { VoucherItems } from '../../codes/voucher-items.js';
@@ -41,8 +41,8 @@ export class SetReference {
   }
 
   private async mayRefer(actor: Actor, order: OrderRow): Promise<boolean> {
-    if (actor.roles.includes('buyer') && order.accountId === actor.accountId) return true;
-    if (!actor.roles.includes('merchant')) return false;
-    return (await this.sales.find(order.saleId))?.merchantId === merchantOf(actor);
+    if (hasRight(actor, 'buy') && order.accountId === actor.accountId) return true;
+    const sale = await this.sales.find(order.saleId);
+    return sale !== null && may(actor, 'sell', sale);
   }
 }

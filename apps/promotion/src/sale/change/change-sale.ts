@@ -1,5 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
-import { accept, merchantOf, refuse, saleStateAt, type Actor, type Outcome, type Refusal } from '@floodgate/contracts';
+import {
+  accept,
+  may,
+  merchantOf,
+  refuse,
+  saleStateAt,
+  type Actor,
+  type Outcome,
+  type Refusal,
+} from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { armLeadMs } from '../arming/arm-time.js';
 import { inputOf, readSalePatch } from '../draft/sale-input.js';
@@ -53,7 +62,7 @@ export function changeSale(sale: Sale, patch: unknown, actor: Actor, nowMs: numb
  * @param seenAtMs the time of the proposal that the approver has seen: the merchant may have replaced it
  */
 export function approveProposal(sale: Sale, actor: Actor, seenAtMs: number, nowMs: number): Outcome<Partial<Sale>> {
-  if (!actor.roles.includes('approver')) return refuse('FORBIDDEN', 'To approve a change takes the role approver.');
+  if (!may(actor, 'approve', sale)) return refuse('FORBIDDEN', 'To approve a change takes the role approver.');
   if (!sale.proposal) return nothingProposed(sale, nowMs);
   if (sale.proposal.by === actor.accountId)
     return refuse('FORBIDDEN', 'You proposed this change, so another person must approve it.');

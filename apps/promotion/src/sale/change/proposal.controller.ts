@@ -1,4 +1,4 @@
-import { accept, refuse, type Actor, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
+import { accept, may, refuse, type Actor, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { notFound } from '../draft/edit-sale.js';
@@ -21,7 +21,7 @@ export class ProposalController {
   async judge({ actor, saleId, approves, nowMs }: Ask<'judge-proposal'>): Promise<Answer<'judge-proposal'>> {
     const change = { accountId: actor.accountId, action: approves ? 'approve-change' : 'reject-change' };
     const outcome = await this.sales.change(saleId, change, (sale) => {
-      if (!maySee(sale, actor)) return notFound();
+      if (!maySee(sale, actor) && !may(actor, 'approve', sale)) return notFound();
       return approves ? this.approve(sale, actor, approves.proposedAtMs, nowMs) : reject(sale, actor, nowMs);
     });
     return outcome.ok ? accept(saleView(outcome.value, nowMs)) : outcome;
@@ -37,7 +37,7 @@ export class ProposalController {
 }
 
 function reject(sale: Sale, actor: Actor, nowMs: number): Outcome<Partial<Sale>> {
-  if (!actor.roles.includes('approver') && !isOwner(sale, actor))
+  if (!may(actor, 'approve', sale) && !isOwner(sale, actor))
     return refuse('FORBIDDEN', 'A change is discarded by an approver or its merchant.');
   return sale.proposal ? accept({ proposal: null }) : nothingProposed(sale, nowMs);
 }

@@ -1,4 +1,4 @@
-import { accept, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, hasRight, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleStore } from '../sale.store.js';
@@ -22,7 +22,7 @@ export class CopyController {
    */
   @Answers('copy-sale')
   async copy({ actor, saleId, opensAt, closesAt, collectBy, key }: Ask<'copy-sale'>): Promise<Answer<'copy-sale'>> {
-    if (!actor.roles.includes('merchant')) return notAMerchant();
+    if (!hasRight(actor, 'sell')) return notAMerchant();
     const original = await this.sales.find(saleId);
     if (!original || !isOwner(original, actor)) return notFound();
     const times = { opensAt, closesAt, ...(collectBy === undefined ? {} : { collectBy }) };

@@ -1,5 +1,14 @@
 import { Controller } from '@nestjs/common';
-import { merchantOf, accept, refuse, refuseField, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
+import {
+  accept,
+  hasRight,
+  merchantOf,
+  refuse,
+  refuseField,
+  type Answer,
+  type Ask,
+  type Refusal,
+} from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { applied } from '../change/changed-fields.js';
 import { pictureWarnings } from '../pictures.js';
@@ -27,7 +36,7 @@ export class DraftController {
   /** Creates a draft for the merchant who sends the request. Refuses with `INVALID_REQUEST` and `errors`, `FORBIDDEN`, or `IDEMPOTENCY_KEY_REUSED`. */
   @Answers('create-sale')
   async create({ actor, input, key }: Ask<'create-sale'>): Promise<Answer<'create-sale'>> {
-    if (!actor.roles.includes('merchant')) return notAMerchant();
+    if (!hasRight(actor, 'sell')) return notAMerchant();
     const content = readSaleInput(input, merchantOf(actor));
     if (!content.ok) return content;
     const request = keyedRequest(key, [actor.accountId, 'create-sale'], input);
@@ -55,7 +64,7 @@ export class DraftController {
   @Answers('preview-sale-update')
   async previewUpdate(ask: Ask<'preview-sale-update'>): Promise<Answer<'preview-sale-update'>> {
     const { actor, saleId, patch, seenVersion, nowMs } = ask;
-    if (!actor.roles.includes('merchant')) return notAMerchant();
+    if (!hasRight(actor, 'sell')) return notAMerchant();
     const sale = await this.sales.find(saleId);
     if (!sale) return notFound();
     const changes = ifSeen(editSale(sale, patch, actor, nowMs), sale, seenVersion, nowMs);
@@ -83,7 +92,7 @@ export class DraftController {
    */
   @Answers('delete-sale')
   async delete({ actor, saleId, nowMs }: Ask<'delete-sale'>): Promise<Answer<'delete-sale'>> {
-    if (!actor.roles.includes('merchant')) return notAMerchant();
+    if (!hasRight(actor, 'sell')) return notAMerchant();
     const sale = await this.sales.find(saleId);
     if (!sale) return notFound();
     const editable = judgeEditor(sale, actor, nowMs);

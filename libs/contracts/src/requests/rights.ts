@@ -1,0 +1,66 @@
+import { merchantOf, type Actor } from './fields.js';
+
+/** `own`: what belongs to the actor's merchant, or for a buyer to the account. `all`: what belongs to any merchant. */
+export type Scope = 'own' | 'all';
+
+/**
+ * What each role may do inside an operation, and for whose sales. The OpenAPI document says which roles may call an
+ * operation. No other code decides by the name of a role.
+ */
+const rights = {
+  /** Act as the buyer of an order. */
+  buy: { buyer: 'own' },
+  /** Reach a sale and its orders. */
+  see: { merchant: 'own', approver: 'all', operator: 'all', auditor: 'all', support: 'all' },
+  /** Names and addresses are only for people who deliver orders or help buyers. */
+  'see-recipients': { merchant: 'own', operator: 'all', support: 'all' },
+  /** Act as the merchant of a sale. */
+  sell: { merchant: 'own' },
+  approve: { approver: 'all' },
+  /** Steer running sales, and set switches. */
+  operate: { operator: 'all' },
+  /** Read events, and manage webhooks and partners. */
+  connect: { merchant: 'own', operator: 'all' },
+  /** Refund and cancel without the daily limit of the support. */
+  'refund-freely': { merchant: 'own', operator: 'all' },
+} as const satisfies Record<string, Record<string, Scope>>;
+export type Right = keyof typeof rights;
+
+/**
+ * The caller as one operation sees them: with only the roles that permit it. So another role cannot widen the scope.
+ * @param permitting the operation's `x-roles`
+ * @returns null if no role permits the operation
+ */
+export function actorFor(caller: Actor, permitting: readonly string[]): Actor | null {
+  // Most callers are buyers with one role, and their requests need no new object.
+  if (caller.roles.length === 1) return permitting.includes(caller.roles[0]!) ? caller : null;
+  const roles = caller.roles.filter((role) => permitting.includes(role));
+  if (roles.length === 0) return null;
+  return roles.length === 1 ? { ...caller, roles } : { ...caller, roles, eachRolePermits: true };
+}
+
+/** For whose sales the actor has a right. Null: no role of the actor has it. */
+export function scopeOfRight({ roles, eachRolePermits }: Actor, right: Right): Scope | null {
+  const scopes = Object.entries<Scope>(rights[right]).flatMap(([role, scope]) => (roles.includes(role) ? [scope] : []));
+  // A gateway of an earlier release sends all roles of a person. Any of them may be the one that permits, so the narrowest counts.
+  const preferred = eachRolePermits ? 'all' : 'own';
+  return scopes.includes(preferred) ? preferred : (scopes[0] ?? null);
+}
+
+/** Whether the actor has a right for any sales at all. */
+export const hasRight = (actor: Actor, right: Right): boolean => scopeOfRight(actor, right) !== null;
+
+/** Whether the actor has a right for a sale, or for something else that belongs to a merchant. */
+export function may(actor: Actor, right: Right, { merchantId }: { merchantId: string }): boolean {
+  const scope = scopeOfRight(actor, right);
+  return scope === 'all' || (scope === 'own' && merchantId === merchantOf(actor));
+}
+
+/** The roles that have a right, in words for a refusal. */
+export const rolesWith = (right: Right): string => Object.keys(rights[right]).join(' or ');
+
+export const maySeeSale = (actor: Actor, sale: { merchantId: string }): boolean => may(actor, 'see', sale);
+export const seesAllSales = (actor: Actor): boolean => scopeOfRight(actor, 'see') === 'all';
+
+/** A service that reads the sales of all merchants for its own work. */
+export const serviceActor = (service: string): Actor => ({ accountId: service, roles: ['auditor'] });
