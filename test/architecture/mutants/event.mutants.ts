@@ -33,7 +33,7 @@ export const eventMutants: readonly Mutant[] = [
     name: 'events-of-other-merchants',
     guard: 'merchants get only their own events',
     file: 'libs/contracts/src/requests/merchant-scope.ts',
-    find: "merchantId === own || actor.roles.includes('operator')",
+    find: "may(actor, 'connect', { merchantId })",
     replace: "merchantId !== ''",
     test: { path: events, name: 'that cannot be continued from are refused, and so are the events of others' },
   },

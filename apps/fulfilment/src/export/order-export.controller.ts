@@ -1,8 +1,11 @@
 import {
   accept,
+  hasRight,
+  merchantOf,
   refuse,
   refuseCursor,
   refuseField,
+  seesAllSales,
   type Actor,
   type Answer,
   type Ask,
@@ -11,14 +14,20 @@ import {
 import { Answers, isoTime, packCursor, unpackCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderList } from '../sold-orders/order-list.js';
-import { OrderSearch, scopeOf } from '../sold-orders/order-search.js';
+import { OrderSearch } from '../sold-orders/order-search.js';
 import { formats } from './format/formats.js';
-import { OrderExportStore, viewOf, type StoredExport } from './order-export.store.js';
+import { OrderExportStore, viewOf, type ExportOwners, type StoredExport } from './order-export.store.js';
 
 /** The most incomplete exports of a person. */
 const unfinishedMax = 5;
 /** The most pieces in one answer: about 150 kB. */
 const piecesMax = 8;
+
+/** A merchant who is also an operator gets both kinds. */
+const ownersFor = (actor: Actor): ExportOwners => ({
+  merchantId: hasRight(actor, 'sell') ? merchantOf(actor) : null,
+  operators: seesAllSales(actor),
+});
 
 /** Answers requests for files with orders. {@link MakeExportsJob} makes the files. */
 @Controller()
@@ -62,7 +71,7 @@ export class OrderExportController {
   async list({ actor, limit, cursor }: Ask<'list-order-exports'>): Promise<Answer<'list-order-exports'>> {
     const before = cursor === null ? null : (unpackCursor(cursor, 2) as [number, string] | null);
     if (cursor !== null && typeof before?.[0] !== 'number') return refuseCursor();
-    const found = await this.exports.page(scopeOf(actor), before, limit + 1);
+    const found = await this.exports.page(ownersFor(actor), before, limit + 1);
     const last = found.length > limit ? found[limit - 1] : undefined;
     return accept({
       items: found.slice(0, limit).map((one) => viewOf(one, Date.now())),
@@ -87,7 +96,7 @@ export class OrderExportController {
   }
 
   private async find(actor: Actor, id: string): Promise<StoredExport | Refusal> {
-    return (await this.exports.find(id, scopeOf(actor))) ?? refuse('NOT_FOUND', 'There is no such export.');
+    return (await this.exports.find(id, ownersFor(actor))) ?? refuse('NOT_FOUND', 'There is no such export.');
   }
 }
 

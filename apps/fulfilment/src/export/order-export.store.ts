@@ -20,6 +20,12 @@ export interface NewExport {
   coversUntil: Date;
 }
 
+/** Whose exports a person gets. An export belongs to one merchant, or to the operators. */
+export interface ExportOwners {
+  merchantId: string | null;
+  operators: boolean;
+}
+
 /** How far a file is. `pieces` are stored, and amount to the rest. */
 export interface Progress extends Compressed {
   orders: number;
@@ -115,21 +121,25 @@ export class OrderExportStore {
     });
   }
 
-  async find(id: string, merchantId: string | null): Promise<StoredExport | null> {
+  async find(id: string, { merchantId, operators }: ExportOwners): Promise<StoredExport | null> {
     const [found] = await this.database.query<StoredExport>(
-      `SELECT ${columns} FROM order_export WHERE export_id = $1 AND merchant_id IS NOT DISTINCT FROM $2`,
-      [id, merchantId],
+      `SELECT ${columns} FROM order_export WHERE export_id = $1 AND (merchant_id = $2 OR (merchant_id IS NULL AND $3))`,
+      [id, merchantId, operators],
     );
     return found ?? null;
   }
 
   /** Newest first. */
-  page(merchantId: string | null, before: [atMs: number, id: string] | null, limit: number): Promise<StoredExport[]> {
+  page(
+    { merchantId, operators }: ExportOwners,
+    before: [atMs: number, id: string] | null,
+    limit: number,
+  ): Promise<StoredExport[]> {
     return this.database.query<StoredExport>(
-      `SELECT ${columns} FROM order_export WHERE merchant_id IS NOT DISTINCT FROM $1
+      `SELECT ${columns} FROM order_export WHERE (merchant_id = $1 OR (merchant_id IS NULL AND $5))
          AND ($2::float8 IS NULL OR (date_trunc('milliseconds', created_at), export_id) < (to_timestamp($2::float8 / 1000), $3))
        ORDER BY date_trunc('milliseconds', created_at) DESC, export_id DESC LIMIT $4`,
-      [merchantId, before?.[0] ?? null, before?.[1] ?? null, limit],
+      [merchantId, before?.[0] ?? null, before?.[1] ?? null, limit, operators],
     );
   }
 

@@ -1,5 +1,15 @@
 import { randomUUID } from 'node:crypto';
-import { accept, refuse, refuseField, merchantFor, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
+import {
+  accept,
+  hasRight,
+  merchantFor,
+  refuse,
+  refuseField,
+  scopeOfRight,
+  type Answer,
+  type Ask,
+  type Refusal,
+} from '@floodgate/contracts';
 import { Answers, Database, isoTime, OutboundClient, Outbox, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { adminAct, type Change } from '../audit-log/admin-act.js';
@@ -24,7 +34,7 @@ export class WebhookController {
 
   @Answers('list-webhooks')
   async list({ actor, merchantId }: Ask<'list-webhooks'>): Promise<Answer<'list-webhooks'>> {
-    const isOfAll = merchantId === null && !actor.roles.includes('merchant');
+    const isOfAll = merchantId === null && !hasRight(actor, 'sell') && scopeOfRight(actor, 'connect') === 'all';
     const owner = isOfAll ? null : merchantFor(actor, merchantId);
     if (owner !== null && typeof owner !== 'string') return owner;
     return accept({ items: (await this.webhooks.list(owner)).map((one) => viewOf(one)) });

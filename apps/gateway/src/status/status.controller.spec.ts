@@ -172,6 +172,10 @@ describe('a reservation', () => {
     expect((await explain()).json.state).toBe('ORDERED');
     client.on('explain-reservation', () => notFound).on('find-reservation', () => ({ found: held, sure: true }));
     expect((await explain()).json).toEqual({ id: rid, state: 'QUEUED', reason: null, number: 7, entries: [] });
+    // Another role takes nothing away from a buyer.
+    client.on('tell-order', () => notFound);
+    const asMerchantToo = { path: { id: rid }, headers: bearer('buyer-1', 'buyer', 'merchant') };
+    expect((await callOperation(gateway.app, 'explainReservation', asMerchantToo)).json.state).toBe('QUEUED');
     client.on('find-reservation', () => ({ found: null, sure: true }));
     expect((await explain()).json.code).toBe('NOT_FOUND');
   });

@@ -35,7 +35,11 @@ export class StatusController {
     if (explained.ok)
       return { ok: true, value: { ...explained.value, ...(await this.waitingLineOf(rid, actor.accountId)) } };
     if (explained.code !== 'NOT_FOUND') return explained;
-    if (hasRight(actor, 'see')) return this.explainToStaff(rid, actor);
+    if (hasRight(actor, 'see')) {
+      const told = await this.explainToStaff(rid, actor);
+      // Staff who also buy may ask about their own reservation, which has no order yet.
+      if (told.ok || told.code !== 'NOT_FOUND' || !hasRight(actor, 'buy')) return told;
+    }
     const held = await this.reader.findHeld(rid, actor.accountId);
     // The order does not exist yet, so the ledger has no entries.
     return held.ok

@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import {
+  rolesWith,
   saleActions,
   saleStateAt,
   saleTransitions,
@@ -10,7 +11,7 @@ import {
   type StoredSaleState,
 } from '@floodgate/contracts';
 import { draftSale } from '../support/sale.samples.js';
-import { actionRoles, isOwner, judgeAction, maySee } from './sale.transitions.js';
+import { actionRights, isOwner, judgeAction, maySee } from './sale.transitions.js';
 
 const opensAtMs = 1_000;
 const closesAtMs = 2_000;
@@ -22,7 +23,8 @@ const everyCase = storedSaleStates.flatMap((state) =>
 );
 
 const sale = (state: StoredSaleState) => ({ ...draftSale(), state, opensAtMs, closesAtMs, submittedBy: 'merchant-1' });
-const holder = (action: SaleAction): Actor => ({ accountId: 'colleague', roles: [actionRoles[action]] });
+const roleOf = (action: SaleAction): string => rolesWith(actionRights[action]);
+const holder = (action: SaleAction): Actor => ({ accountId: 'colleague', roles: [roleOf(action)] });
 
 describe('transitions of a sale', () => {
   it.each(everyCase)(
@@ -42,7 +44,7 @@ describe('transitions of a sale', () => {
   );
 
   it.each(saleActions)('%s needs its role', (action) => {
-    const others = Object.values(actionRoles).filter((role) => role !== actionRoles[action]);
+    const others = saleActions.map(roleOf).filter((role) => role !== roleOf(action));
     for (const stored of storedSaleStates) {
       const outcome = judgeAction(
         sale(stored),
@@ -116,8 +118,8 @@ describe('who sees a sale', () => {
   ])(
     'an account with the roles %p and the id %s: may see the sale: %p, may change the sale: %p',
     (roles, accountId, sees, changes) => {
-      expect(maySee(own, { accountId, roles })).toBe(sees);
-      expect(isOwner(own, { accountId, roles })).toBe(changes);
+      expect(maySee(own, { accountId, roles, eachRolePermits: true })).toBe(sees);
+      expect(isOwner(own, { accountId, roles, eachRolePermits: true })).toBe(changes);
     },
   );
 });

@@ -38,7 +38,7 @@ export class CancelController {
     const { accountId, state } = found.order;
     // A repeated request gets its answer also when the limit is reached.
     const isNew = state === 'PENDING' || state === 'STUCK';
-    const tooMany = isNew ? await this.staffOrders.limit.take(actor, dayMax) : null;
+    const tooMany = isNew ? await this.staffOrders.limit.take(actor, found.sale, dayMax) : null;
     if (tooMany) return tooMany;
     let isStarted = false;
     const refusal =
@@ -58,7 +58,7 @@ export class CancelController {
         },
         'cancelled-by-staff',
       ));
-    if (isNew && !isStarted) await this.staffOrders.limit.giveBack(actor);
+    if (isNew && !isStarted) await this.staffOrders.limit.giveBack(actor, found.sale);
     return refusal ?? accept({ id: rid, state: 'RELEASED' });
   }
 

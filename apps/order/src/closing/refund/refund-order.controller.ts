@@ -35,11 +35,11 @@ export class RefundOrderController {
           ? accept({ replayed: true, refund: bound.body as View.RefundedOrderView })
           : refuse('IDEMPOTENCY_KEY_REUSED', 'This key was used with another body.');
       const { limit } = this.staffOrders;
-      const tooMany = await limit.take(actor, dayMax, tx);
+      const tooMany = await limit.take(actor, found.sale, dayMax, tx);
       if (tooMany) return tooMany;
       const started = await this.refunds.start(tx, found, wish);
       if ('ok' in started) {
-        await limit.giveBack(actor, tx);
+        await limit.giveBack(actor, found.sale, tx);
         return started;
       }
       const { refund, after } = started;

@@ -34,6 +34,18 @@ const refundsOf = ({ rid }: Placed) =>
 const actsOn = ({ rid }: Placed) =>
   vouchers.at.service.heard.flatMap(({ name, body }) => (name === 'admin.acted' && body.subject === rid ? [body] : []));
 
+describe('the daily limit of the support', () => {
+  it('limits a merchant who is also of the support only in the sales of other merchants', async () => {
+    const sale = await vouchers.at.sale();
+    const order = await vouchers.paid(sale);
+    const both = { accountId: 's-1', roles: ['merchant', 'support'], eachRolePermits: true };
+    expect(await refund(order, { actor: both, dayMax: 0 })).toMatchObject({ code: 'RATE_LIMITED' });
+    const owner = { ...both, merchantId: sale.merchantId };
+    expect(await refund(order, { actor: owner, dayMax: 0 })).toMatchObject({ ok: true });
+    await closed(order);
+  }, 60_000);
+});
+
 describe('refunding one order', () => {
   it('gives the money back once and the units to the sale, tells the buyer, and records who did it and why', async () => {
     const { at } = vouchers;
