@@ -2196,6 +2196,10 @@ export interface components {
             roles: string[];
             /** @description The merchant for whom the account acts, if it has the role `merchant`. Usually the account itself. */
             merchantId: string;
+            /** @description The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant. */
+            operations: {
+                [key: string]: "own" | "all";
+            };
         };
         LoginOffer: {
             /**

@@ -1,6 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Route } from 'playwright-core';
+import { scopesOf } from '@floodgate/contracts';
+import { operations } from '../../../apps/gateway/src/openapi/openapi.document.js';
 import { pagePolicy } from '../../../apps/gateway/src/pages/page-files.js';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { FakeGateway } from '../scene-tabs.js';
@@ -16,7 +18,8 @@ const types: Record<string, string> = {
 
 /** Answers a browser with the built console, under the gateway's content security policy, and with the data of a scene. */
 export function pretendGateway({ roles, answers = {} }: Scene): FakeGateway {
-  const me = { accountId: 'ann', roles, merchantId: 'ann' };
+  const caller = { accountId: 'ann', roles: [...(roles ?? [])], merchantId: 'ann' };
+  const me = { ...caller, operations: scopesOf(caller, operations.values()) };
   const login = roles && { token: tokenOf('ann'), name: 'Ann', expiresAtMs: Date.now() + 3.6e6 };
   const given = {
     'GET /v1/time': () => ({ now: new Date().toISOString() }),

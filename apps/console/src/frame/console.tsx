@@ -1,4 +1,4 @@
-import type { Language, Refusal, Schemas } from '@floodgate/client';
+import { noAnswer, type Language, type Refusal, type Schemas } from '@floodgate/client';
 import { LanguageContext, useLanguageChoice } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useCallback, useEffect, useState } from 'preact/hooks';
@@ -63,6 +63,8 @@ function useMe(): { me: Me | 'nobody' | null; fault: Refusal | null; load: () =>
     setFault(null);
     setMe((known) => (known === 'nobody' ? null : known));
     const answer = await client.request<Schemas['Me']>('/v1/me');
+    // During an update, a gateway of an earlier release may answer. It does not say what the person may do.
+    if (answer.ok && !answer.value.operations) return setFault(noAnswer('The gateway is being updated.'));
     const found = answer.ok && { ...answer.value, roles: roles.filter((role) => answer.value.roles.includes(role)) };
     if (found) setMe((known) => (JSON.stringify(known) === JSON.stringify(found) ? known : found));
     else if (!answer.ok && answer.status === 401) logins.set(null);

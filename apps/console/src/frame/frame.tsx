@@ -8,13 +8,14 @@ import { useLanguage } from '../parts/values.js';
 import { useFrameTexts } from './frame.texts.js';
 import { KeyList } from './key-list.js';
 import { LoadedArea } from './loaded-area.js';
+import { may } from './may.js';
 import { Navigation } from './navigation.js';
 import { OpenSale } from './open-sale.js';
 import type { Area, Me } from './page.js';
 import { addressOf, placeAt, useAddress } from './place.js';
 import { Search } from './search.js';
 
-const mayOpen = ({ roles }: Area, me: Me): boolean => roles.some((role) => me.roles.includes(role));
+const mayOpen = ({ needs }: Area, me: Me): boolean => may(me, needs);
 
 /** Navigation, and the page that the address names. */
 export function Frame({ me, onLanguage }: { me: Me; onLanguage: () => void }): JSX.Element {
@@ -28,7 +29,7 @@ export function Frame({ me, onLanguage }: { me: Me; onLanguage: () => void }): J
   const [dialog, setDialog] = useState<'search' | 'keys' | null>(null);
   useFrameKeys(own, setDialog);
   useEffect(() => {
-    const first = own.find(({ startOf }) => startOf?.some((role) => me.roles.includes(role))) ?? own[0];
+    const first = own.find(({ startWith }) => startWith && may(me, startWith)) ?? own[0];
     if (isStart && first) location.replace(addressOf(first.path));
   }, [isStart]);
   const before = useRef(address.area);
@@ -51,7 +52,7 @@ export function Frame({ me, onLanguage }: { me: Me; onLanguage: () => void }): J
           </p>
         )}
         {/* The live page itself shows more. */}
-        {address.area !== 'live' && <OpenSale to={own.some(({ path }) => path === 'live') ? 'live' : 'sales'} />}
+        {address.area !== 'live' && <OpenSale me={me} />}
         {area && mayOpen(area, me) && <LoadedArea key={area.path} area={area} me={me} place={placeAt(address)} />}
         {area && !mayOpen(area, me) && (
           <Empty isPage next={t.notYoursHint}>

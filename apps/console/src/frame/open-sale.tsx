@@ -1,13 +1,15 @@
-import { formatCount, type Page, type SaleSummary, type Schemas } from '@floodgate/client';
+import { formatCount, type Page, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useAnswer } from '../parts/answer.js';
 import { useFrameTexts } from './frame.texts.js';
+import { may } from './may.js';
+import type { Me } from './page.js';
 import { addressOf } from './place.js';
 
 /** While a sale is open: its name and what is left, as a link to the page that shows more. */
-export function OpenSale({ to }: { to: 'live' | 'sales' }): JSX.Element | null {
+export function OpenSale({ me }: { me: Me }): JSX.Element | null {
   const t = useFrameTexts();
-  const { value: open } = useAnswer<Page<SaleSummary>>('/v1/admin/sales?brief=true&state=OPEN&limit=20', {
+  const { value: open } = useAnswer<Page<Schemas['SaleSummary']>>('/v1/admin/sales?brief=true&state=OPEN&limit=20', {
     everyMs: 30_000,
   });
   const sale = open?.items[0];
@@ -17,7 +19,7 @@ export function OpenSale({ to }: { to: 'live' | 'sales' }): JSX.Element | null {
   if (!sale) return null;
   const left = stock?.items.reduce((sum, { remaining }) => sum + remaining, 0);
   return (
-    <a class="open-now" href={addressOf(to, [sale.id])}>
+    <a class="open-now" href={addressOf(may(me, 'streamLiveSale', sale) ? 'live' : 'sales', [sale.id])}>
       <b dir="auto">{sale.title}</b>
       <span>{left === undefined ? t.isOpen : t.left(formatCount(left))}</span>
       {open.items.length > 1 && <span>{t.others(open.items.length - 1)}</span>}

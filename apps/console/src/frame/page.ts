@@ -2,7 +2,7 @@ import type { Language, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { Place } from './place.js';
 
-/** The roles that work in the console. */
+/** The roles that work in the console. They are only shown: `may` decides what a person can do. */
 export const roles = ['merchant', 'approver', 'operator', 'support', 'auditor'] as const;
 export type Role = (typeof roles)[number];
 
@@ -18,9 +18,10 @@ export interface PageProps {
 export interface Area {
   /** The first part of the address: `orders` for `#/orders/ID`. Its icon has the same name. */
   path: string;
-  roles: readonly Role[];
+  /** The page is for people who may call this operation. */
+  needs: string;
   title: Record<Language, string>;
-  /** Roles that begin their work here instead of at the start page. */
-  startOf?: readonly Role[];
+  /** People who may call this operation begin their work here instead of at the start page. The first such area counts. */
+  startWith?: string;
   load: () => Promise<{ default: (props: PageProps) => JSX.Element }>;
 }

@@ -1,6 +1,7 @@
 import type { Page, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import type { PageProps } from '../frame/page.js';
+import { may } from '../frame/may.js';
+import type { Me, PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
@@ -25,10 +26,9 @@ type Summary = Schemas['SaleSummary'];
 /** The running sale, or the next one. */
 export default function LivePage({ me, place }: PageProps): JSX.Element {
   const t = useLiveTexts();
-  const { sales, fault, isKnown, retry } = useSales();
+  const { sales, fault, isKnown, retry } = useSales(me);
   const saleId = place.parts[0] ?? sales[0]?.id;
-  if (saleId)
-    return <FollowedSale key={saleId} {...{ saleId, sales, place }} isOperator={me.roles.includes('operator')} />;
+  if (saleId) return <FollowedSale key={saleId} {...{ saleId, sales, place }} isOperator={may(me, 'pauseSale')} />;
   return (
     <>
       <Fault fault={fault} onRetry={retry} />
@@ -41,12 +41,14 @@ export default function LivePage({ me, place }: PageProps): JSX.Element {
   );
 }
 
-/** The sales that are open or paused, then the next ones to open. */
-function useSales() {
+/** The sales that are open or paused, then the next ones to open. The list may have sales that this person cannot follow. */
+function useSales(me: Me) {
   const listOf = (state: string) =>
     useAnswer<Page<Summary>>(`/v1/admin/sales?brief=true&state=${state}&limit=100`, { everyMs: 10_000 });
   const answers = [listOf('OPEN'), listOf('PAUSED'), listOf('ARMED'), listOf('APPROVED')];
-  const [open = [], paused = [], ...planned] = answers.map(({ value }) => value?.items ?? []);
+  const [open = [], paused = [], ...planned] = answers.map(({ value }) =>
+    (value?.items ?? []).filter((sale) => may(me, 'streamLiveSale', sale)),
+  );
   const next = planned.flat().toSorted((a, b) => Date.parse(a.opensAt) - Date.parse(b.opensAt));
   return {
     sales: [...open, ...paused, ...next.slice(0, 3)],

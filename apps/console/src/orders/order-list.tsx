@@ -1,6 +1,7 @@
 import { formatCount, type Page } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
+import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import type { Place } from '../frame/place.js';
 import { useAnswer, usePages } from '../parts/answer.js';
@@ -37,18 +38,18 @@ export function OrderList({ me, place }: { me: Me; place: Place }): JSX.Element 
     setChosen({ path, ids: next });
     setAll(false);
   };
-  const mayShip = me.roles.includes('merchant') || me.roles.includes('operator');
+  const selected = (items ?? []).filter(({ id }) => ids.has(id));
   const isFull = items !== null && ids.size === items.length && more !== null;
   return (
     <section class="order-list" aria-label={t.title}>
       <div class="head">
         <h1>{t.title}</h1>
-        {mayShip && (
+        {may(me, 'moveParcels') && (
           <a class="button" href={place.link(['file'], emptied)}>
             {t.courierFile}
           </a>
         )}
-        {mayShip && (
+        {may(me, 'startOrderExport') && (
           <a class="button" href={place.link(['exports'])}>
             {t.export}
           </a>
@@ -59,10 +60,10 @@ export function OrderList({ me, place }: { me: Me; place: Place }): JSX.Element 
       <UndoBar />
       {ids.size > 0 && (
         <BulkBar
-          orders={(items ?? []).filter(({ id }) => ids.has(id))}
+          orders={selected}
           filters={isAll ? filters : null}
           place={place}
-          mayShip={mayShip}
+          mayShip={selected.some(({ sale }) => may(me, 'moveParcels', sale))}
           onClear={() => choose(new Set())}
         >
           {isFull && <Matching filters={filters} isAll={isAll} onAll={() => setAll(true)} />}

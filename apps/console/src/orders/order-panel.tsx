@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { addressOf, type Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
@@ -74,7 +75,7 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
   const [open, setOpen] = useState<'ship' | 'parcel' | 'refund' | null>(null);
   const [refused, setRefused] = useState<readonly ParcelRow[]>([]);
   const standing = standingOf(order);
-  const mayShip = me.roles.includes('merchant') || me.roles.includes('operator');
+  const mayShip = may(me, 'moveParcels', order.sale);
   const isPaid = order.paidAt !== null && !['refunding', 'refunded'].includes(standing);
   const isLeft = standing === 'shipped' || standing === 'delivered';
   const move = async (step: ParcelStep, parcel: Omit<ParcelInput, 'orderId'> = {}): Promise<void> => {
@@ -151,7 +152,7 @@ export function CancelOrder({ order }: { order: Order }): JSX.Element {
 function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
   const t = useOrdersTexts();
   const { recipient, parcels = [], reference, accountId } = order;
-  const mayHelp = me.roles.includes('support') || me.roles.includes('operator');
+  const mayHelp = may(me, 'tellPerson');
   return (
     <>
       <table class="goods" aria-label={t.items}>

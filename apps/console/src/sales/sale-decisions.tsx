@@ -1,6 +1,7 @@
 import { formatMoney, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
@@ -53,7 +54,7 @@ export function Proposal({ sale, me }: Props): JSX.Element | null {
   const { proposal } = sale;
   if (!proposal) return null;
   const path = `/v1/admin/sales/${sale.id}/proposal`;
-  const mayApprove = me.roles.includes('approver') && proposal.proposedBy !== me.accountId;
+  const mayApprove = may(me, 'approveProposal', sale) && proposal.proposedBy !== me.accountId;
   return (
     <section class="changes" aria-label={t.proposal}>
       <h2>{t.proposal}</h2>
@@ -70,7 +71,7 @@ export function Proposal({ sale, me }: Props): JSX.Element | null {
             <p>{t.approveChangeHint}</p>
           </Confirm>
         )}
-        {(me.roles.includes('approver') || sale.merchantId === me.merchantId) && (
+        {may(me, 'rejectProposal', sale) && (
           <Confirm title={t.discardChange} action={t.discardChange} onConfirm={() => run('POST', `${path}/reject`)}>
             <p>{t.discardChangeHint}</p>
           </Confirm>

@@ -1,5 +1,6 @@
 import { formatCount, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
+import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
@@ -31,7 +32,7 @@ export function SaleListPage(props: PageProps): JSX.Element {
             {t.calendar}
           </a>
         </nav>
-        {me.roles.includes('merchant') && (
+        {may(me, 'createSale') && (
           <a class="button primary" href={place.link(['new'], { view: null, state: null, month: null })}>
             {t.newSale}
           </a>
@@ -47,7 +48,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
   const state = place.query['state'];
   const path = `/v1/admin/sales?brief=true&limit=50${state ? `&state=${state}` : ''}`;
   const { items, more, fault, reload } = usePages<ListedSale>(path);
-  const isStaff = me.roles.some((role) => role !== 'merchant');
+  const seesAll = me.operations['listAdminSales'] === 'all';
   return (
     <>
       <label class="filter">
@@ -70,7 +71,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
           linkOf={({ id }) => place.link([id])}
           columns={[
             { title: t.sale, show: ({ title }) => title },
-            isStaff && { title: t.merchant, show: ({ merchantId }) => merchantId },
+            seesAll && { title: t.merchant, show: ({ merchantId }) => merchantId },
             { title: t.state, show: (sale) => <StateChip state={sale.state} /> },
             { title: t.opens, show: ({ opensAt }) => <Time iso={opensAt} /> },
             { title: t.products, isNumber: true, show: ({ itemCount = 0 }) => formatCount(itemCount) },

@@ -1,6 +1,6 @@
 import { formatMoney, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { areas } from '../areas.js';
+import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
@@ -28,10 +28,9 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
   const { value: sale, fault, reload } = useAnswer<Sale>(`/v1/admin/sales/${encodeURIComponent(id)}`);
   if (!sale) return <Fault fault={fault} onRetry={reload} />;
   const { state } = sale;
-  const isOwn = me.roles.includes('merchant') && sale.merchantId === me.merchantId;
-  // Support cannot ask for the checks and differences.
-  const mayCheck = me.roles.some((role) => role !== 'support');
-  const isApprover = me.roles.includes('approver') && state === 'SUBMITTED';
+  const isOwn = may(me, 'updateSale', sale);
+  const mayCheck = may(me, 'getPreflight', sale);
+  const isApprover = may(me, 'approveSale', sale) && state === 'SUBMITTED';
   return (
     <>
       <div class="head">
@@ -97,7 +96,6 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
   const { state, title, version } = sale;
   const path = `/v1/admin/sales/${sale.id}`;
   const act = (method: 'POST' | 'DELETE', end: string) => run(method, path + end);
-  const live = areas.find((area) => area.path === 'live' && area.roles.some((role) => me.roles.includes(role)));
   return (
     <div class="row actions">
       {isOwn && state === 'DRAFT' && (
@@ -117,7 +115,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
         </a>
       )}
       {isOwn && <CopySale {...{ sale, place }} />}
-      {live && isOneOf('ARMED OPEN PAUSED', state) && (
+      {may(me, 'streamLiveSale', sale) && isOneOf('ARMED OPEN PAUSED', state) && (
         <a class="button" href={addressOf('live', [sale.id])}>
           {t.live}
         </a>
@@ -137,7 +135,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           <p>{t.deleteHint}</p>
         </Confirm>
       )}
-      {me.roles.includes('operator') && isOneOf('APPROVED ARMED OPEN PAUSED ENDED', state) && (
+      {may(me, 'withdrawSale', sale) && isOneOf('APPROVED ARMED OPEN PAUSED ENDED', state) && (
         <Confirm
           title={t.withdrawTitle(title)}
           action={t.withdraw}

@@ -40,7 +40,8 @@ export const useSalesTexts = textsOf({
 
     /** What the merchant can do next, by state. */
     next: {
-      DRAFT: 'Only you see this draft. Submit it when it is complete.',
+      DRAFT:
+        'Buyers and other merchants do not see this draft. The platform’s staff can. Submit it when it is complete.',
       SUBMITTED: 'Another person checks it now. You can change it again if it is rejected.',
       APPROVED: 'It is approved, and gets ready by itself before it opens.',
       ARMED: 'Everything is ready. It opens by itself.',
@@ -156,7 +157,7 @@ export const useSalesTexts = textsOf({
     noSalesInMonth: '本月没有活动开始。',
 
     next: {
-      DRAFT: '草稿只有您能看到。完成后请提交审批。',
+      DRAFT: '买家和其他商家看不到草稿，平台工作人员可以查看。完成后请提交审批。',
       SUBMITTED: '另一人正在审核。如果未通过，您可以再次修改。',
       APPROVED: '已通过审批，开始前会自动准备就绪。',
       ARMED: '一切就绪，到时自动开始。',

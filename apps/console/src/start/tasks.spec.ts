@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Schemas } from '@floodgate/client';
-import type { Role } from '../frame/page.js';
+import type { Me } from '../frame/page.js';
 import { readWork, type Work } from './tasks.js';
 
 const nowMs = Date.UTC(2030, 0, 10, 12);
@@ -23,8 +23,16 @@ const answers: Record<string, object> = {
   ),
   'sales/next/preflight': { ok: false, rows: [{ check: 'codes', ok: false, detail: '3 codes are missing' }] },
   'sales/later/preflight': { ok: true, rows: [{ check: 'codes', ok: true, detail: '' }] },
-  'orders state=PAID': { items: [{ paidAt: at(-3) }, { paidAt: at(-30) }], nextCursor: 'more' },
+  'orders state=PAID': {
+    items: [
+      { paidAt: at(-3), sale: { merchantId: 'ann' } },
+      { paidAt: at(-30), sale: { merchantId: 'ann' } },
+      { paidAt: at(-50), sale: { merchantId: 'another' } },
+    ],
+    nextCursor: 'more',
+  },
   'orders state=REFUNDING': page({
+    sale: { merchantId: 'ann' },
     refunds: [
       { createdAt: at(-2), madeAt: null },
       { createdAt: at(-0.1), madeAt: null },
@@ -35,7 +43,13 @@ const answers: Record<string, object> = {
   sagas: page({ since: at(-1) }, { since: at(-2) }),
 };
 
-async function workOf(roles: Role[], given = answers): Promise<Work & { asked: string[] }> {
+const allowed = {
+  merchant: { updateSale: 'own' },
+  approver: { approveSale: 'all' },
+  operator: { listDeadLetters: 'all', listSagas: 'all', pauseSale: 'all' },
+} satisfies Record<string, Me['operations']>;
+
+async function workOf(roles: (keyof typeof allowed)[], given = answers): Promise<Work & { asked: string[] }> {
   const asked: string[] = [];
   const request = async (path: string): Promise<any> => {
     const [name = '', query = ''] = path.replace('/v1/admin/', '').split('?');
@@ -43,7 +57,8 @@ async function workOf(roles: Role[], given = answers): Promise<Work & { asked: s
     const value = given[name] ?? given[`${name} ${query.split('&')[0]}`];
     return value ? { ok: true, value } : { ok: false, code: 'UNAVAILABLE', status: 503, detail: name };
   };
-  return { ...(await readWork({ request }, { accountId: 'ann', merchantId: 'ann', roles }, nowMs)), asked };
+  const operations: Me['operations'] = Object.assign({}, ...roles.map((role) => allowed[role]));
+  return { ...(await readWork({ request }, { accountId: 'ann', merchantId: 'ann', roles, operations }, nowMs)), asked };
 }
 const kinds = ({ tasks }: Work): string[] =>
   tasks.map((task) => ('sale' in task ? `${task.kind} ${task.sale.id}` : `${task.kind} ${task.count}`));

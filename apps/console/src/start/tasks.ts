@@ -1,4 +1,5 @@
 import type { Client, Page, Refusal, Result, Schemas } from '@floodgate/client';
+import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 
 type Sale = Schemas['SaleSummary'];
@@ -31,7 +32,7 @@ const checkedMax = 5;
 const refundLateMs = 3_600_000;
 const endedMax = 5;
 
-/** Reads what waits for a person, by role. What cannot be read is left out, and `fault` says why. */
+/** Reads what waits for a person. What cannot be read is left out, and `fault` says why. */
 export async function readWork(client: Pick<Client, 'request'>, me: Me, nowMs = Date.now()): Promise<Work> {
   let fault: Refusal | null = null;
   const list = async <T>(path: string): Promise<Page<T>> => {
@@ -40,18 +41,22 @@ export async function readWork(client: Pick<Client, 'request'>, me: Me, nowMs = 
     fault ??= answer;
     return { items: [], nextCursor: null };
   };
-  const is = (role: Me['roles'][number]): boolean => me.roles.includes(role);
+  const isOwn = (sale: { merchantId: string }): boolean => may(me, 'updateSale', sale);
+  /** Only a merchant has these tasks, and only for their own orders. With another role, the list has those of all merchants. */
+  const ownOrders = async (query: string): Promise<Page<Order>> => {
+    const page = await list<Order>(`orders?${query}&limit=100`);
+    return { ...page, items: page.items.filter(({ sale }) => isOwn(sale)) };
+  };
   const none = Promise.resolve({ items: [], nextCursor: null });
   const [sales, toShip, refunding, letters, sagas] = await Promise.all([
     list<Sale>('sales?brief=true&limit=100'),
-    is('merchant') ? list<Order>('orders?state=PAID&delivery=open&limit=100') : none,
-    is('merchant') ? list<Order>('orders?state=REFUNDING&limit=100') : none,
-    is('operator') ? list<Schemas['DeadLetter']>('dead-letters?state=waiting&limit=100') : none,
-    is('operator') ? list<Schemas['StuckSaga']>('sagas?limit=100') : none,
+    may(me, 'updateSale') ? ownOrders('state=PAID&delivery=open') : none,
+    may(me, 'updateSale') ? ownOrders('state=REFUNDING') : none,
+    may(me, 'listDeadLetters') ? list<Schemas['DeadLetter']>('dead-letters?state=waiting&limit=100') : none,
+    may(me, 'listSagas') ? list<Schemas['StuckSaga']>('sagas?limit=100') : none,
   ]);
   const byOpening = sales.items.toSorted((one, other) => Date.parse(one.opensAt) - Date.parse(other.opensAt));
   const inState = (...states: Sale['state'][]): Sale[] => byOpening.filter(({ state }) => states.includes(state));
-  const isOwn = ({ merchantId }: Sale): boolean => is('merchant') && merchantId === me.merchantId;
   const upcoming = inState('APPROVED', 'ARMED').filter(({ opensAt }) => Date.parse(opensAt) > nowMs);
   const late = refunding.items.flatMap(({ refunds }) =>
     refunds.filter(({ madeAt, createdAt }) => madeAt === null && nowMs - Date.parse(createdAt) > refundLateMs),
@@ -68,17 +73,17 @@ export async function readWork(client: Pick<Client, 'request'>, me: Me, nowMs = 
       { items: late, nextCursor: refunding.nextCursor },
       late.map(({ createdAt }) => createdAt),
     ),
-    ...(is('approver') ? inState('SUBMITTED').map((sale): Task => ({ kind: 'to-approve', sale })) : []),
+    ...(may(me, 'approveSale') ? inState('SUBMITTED').map((sale): Task => ({ kind: 'to-approve', sale })) : []),
     ...inState('REJECTED')
       .filter(isOwn)
       .map((sale): Task => ({ kind: 'rejected', sale })),
-    ...(await notReady(client, upcoming.filter((sale) => is('operator') || isOwn(sale)).slice(0, checkedMax))),
+    ...(await notReady(client, upcoming.filter((sale) => may(me, 'pauseSale') || isOwn(sale)).slice(0, checkedMax))),
     ...counted(
       'to-ship',
       toShip,
       toShip.items.map(({ paidAt }) => paidAt ?? ''),
     ),
-    ...(is('auditor')
+    ...(may(me, 'auditSale')
       ? inState('ENDED')
           .slice(-endedMax)
           .toReversed()

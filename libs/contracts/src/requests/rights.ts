@@ -56,6 +56,19 @@ export function may(actor: Actor, right: Right, { merchantId }: { merchantId: st
   return scope === 'all' || (scope === 'own' && merchantId === merchantOf(actor));
 }
 
+/** The operations that the caller may call, by id, each with its scope. Pages offer only these. */
+export function scopesOf(
+  caller: Actor,
+  operations: Iterable<{ id: string; roles: readonly string[] }>,
+): Record<string, Scope> {
+  const scopes: Record<string, Scope> = {};
+  for (const { id, roles } of operations) {
+    const actor = actorFor(caller, roles);
+    if (actor) scopes[id] = scopeOfRight(actor, 'see') ?? 'own';
+  }
+  return scopes;
+}
+
 /** The roles that have a right, in words for a refusal. */
 export const rolesWith = (right: Right): string => Object.keys(rights[right]).join(' or ');
 

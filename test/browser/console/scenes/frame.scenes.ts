@@ -34,7 +34,7 @@ const answers = {
   },
   'GET /v1/admin/orders': ({ query }: { query: URLSearchParams }) =>
     query.get('delivery') === 'open'
-      ? { items: Array.from({ length: 12 }, () => ({ paidAt: inMinutes(-1_500) })), nextCursor: null }
+      ? { items: Array.from({ length: 12 }, () => ({ paidAt: inMinutes(-1_500), sale: open })), nextCursor: null }
       : query.has('search')
         ? { items: [{ id: 'S1.Kq7w2M', sale: { title: 'Autumn sale' }, paidAt: inMinutes(-30) }], nextCursor: null }
         : nothing,
@@ -80,6 +80,12 @@ export const scenes: Scenes = {
     answers: { 'GET /v1/me': noAnswer },
     shows: '.notice.fault button',
     expectedErrors: /ERR_INTERNET_DISCONNECTED/,
+  },
+  'gateway-of-an-earlier-release': {
+    roles: ['merchant'],
+    at: '',
+    answers: { 'GET /v1/me': { accountId: 'ann', roles: ['merchant'], merchantId: 'ann' } },
+    shows: '.notice.fault button',
   },
   printed: {
     roles: everybody,

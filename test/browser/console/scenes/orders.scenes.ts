@@ -85,6 +85,7 @@ export const pageOf = (items: readonly object[]) => ({ items, nextCursor: null }
 /** No sale is open now. */
 export const sales = ({ query }: { query: URLSearchParams }): object =>
   pageOf(query.has('state') ? [] : [{ id: 'S1', title: 'Autumn sale', state: 'ENDED', opensAt: inMinutes(-60) }]);
+const foreign = orderOf(40, { sale: { id: 'S2', title: 'Kitchen week', merchantId: 'ben' } });
 const merchant: Pick<Scene, 'roles'> = { roles: ['merchant'] };
 const answers = {
   'GET /v1/admin/orders': pageOf(some),
@@ -137,6 +138,13 @@ async function answersKeys(page: Page): Promise<void> {
 
 export const scenes: Scenes = {
   list: { ...merchant, at: '#/orders', answers, shows: '.list .opener' },
+  'of-another-merchant': {
+    roles: ['merchant', 'support'],
+    at: `#/orders/${foreign.id}`,
+    answers: { ...answers, [`GET /v1/admin/orders/${foreign.id}`]: foreign },
+    // The support may refund it. Only its own merchant may ship it, which would be the main button.
+    shows: '.order:has(.row button):not(:has(.row button.primary))',
+  },
   'one-order': { ...merchant, at: `#/orders/${shipped.id}`, answers, shows: '.order .story li' },
   selected: {
     ...merchant,
