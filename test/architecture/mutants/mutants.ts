@@ -25,6 +25,7 @@ const others = await Promise.all(
     'reconcile',
     'redis',
     'rehearsal',
+    'rights',
     'sale',
     'start',
     'walk',

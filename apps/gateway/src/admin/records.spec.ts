@@ -248,7 +248,7 @@ describe('a staff operation on records', () => {
     updatedAt: '2026-01-01T00:00:00.000Z',
     reference: 'SHOP 1',
     accountId: 'ann',
-    sale: { id: 'Sale000001', title: 'Mugs', merchantId: 'm-1' },
+    sale: { id: 'Sale000001', title: 'Mugs', merchantId: 'me' },
     number: 7,
     version: 2,
     reservedAt: '2026-01-01T00:00:00.000Z',

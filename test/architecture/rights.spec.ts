@@ -1,0 +1,43 @@
+import { describe, expect, it } from '@jest/globals';
+import { files, findAll, isTest } from './source.js';
+
+const sources = [...files('apps/*/src/**/*.{ts,tsx}'), ...files('libs/*/src/**/*.{ts,tsx}')].filter(
+  (file) => !isTest(file) && !file.path.startsWith('apps/cli/'),
+);
+
+/** The only files that may touch a list of roles, each with its reason. */
+const mayTouchRoles: Record<string, string> = {
+  'libs/contracts/src/requests/rights.ts': 'turns roles into rights',
+  'apps/gateway/src/entry/admission.ts': 'names the missing roles in a refusal',
+  'apps/gateway/src/openapi/openapi.document.ts': 'reads the roles of each operation',
+  'apps/gateway/src/identity/jwt.ts': 'writes roles into a token',
+  'apps/gateway/src/identity/me.controller.ts': 'returns the roles of the token',
+  'apps/console/src/frame/console.tsx': 'leaves out the roles for which it has no name',
+  'apps/console/src/frame/login-beside.tsx': 'offers the same role again, in development',
+  'apps/console/src/frame/login-page.tsx': 'offers all roles, in development',
+  'apps/console/src/frame/navigation.tsx': 'shows the names of the roles',
+};
+const role = `'(?:buyer|merchant|approver|operator|auditor|support)'`;
+
+describe('rights', () => {
+  it('come from rights.ts: other code does not read the roles of a caller', () => {
+    const reads = /(\.roles\b|\broles\.|\['roles'\]|[{,]\s*roles\s*(?:,[^{}]*)?\}\s*[:=])/g;
+    const readers = new Set(findAll(sources, reads).map(({ path }) => path));
+    expect([...readers].toSorted()).toEqual(Object.keys(mayTouchRoles).toSorted());
+  });
+
+  it('do not come from the name of a role, also not in the files that touch roles', () => {
+    const touching = sources.filter(({ path }) => path in mayTouchRoles);
+    expect(findAll(touching, new RegExp(String.raw`((?:[!=]==|includes\(|has\()\s*${role})`, 'g'))).toEqual([]);
+  });
+
+  it('are asked for in the console by operations that exist', () => {
+    const known = findAll(files('apps/gateway/src/openapi/openapi.yaml'), /operationId: (\w+)/g).map(
+      ({ found }) => found,
+    );
+    const pages = sources.filter(({ path }) => path.startsWith('apps/console/'));
+    const asked = findAll(pages, /(?:may\((?:props\.)?me, |\bneeds: |startWith: |operations\[)'(\w+)'/g);
+    expect(asked.length).toBeGreaterThan(20);
+    expect(asked.filter(({ found }) => !known.includes(found))).toEqual([]);
+  });
+});

@@ -1,0 +1,149 @@
+import { randomUUID } from 'node:crypto';
+import { expect } from '@jest/globals';
+import { expectStatus, type Api, type Buyer } from '../../support/api.js';
+import { eventually } from '../../support/eventually.js';
+
+interface Sale {
+  id: string;
+  items: { id: string; skuId: string }[];
+}
+
+const unique = (name: string): string => `${name}-${randomUUID().slice(0, 8)}`;
+export const inHours = (hours: number): string => new Date(Date.now() + hours * 3_600_000).toISOString();
+
+/** One merchant's sales, orders and connections. Their private texts contain a mark, so a test finds them in any answer. */
+export class Belongings {
+  readonly merchantId = unique('owner');
+  readonly mark = unique('private');
+  readonly recipientMark = unique('recipient');
+  readonly recipient = { name: this.recipientMark, lines: ['1 Mill Lane'], city: 'Leeds', country: 'GB' };
+  /** Of the webhook and of the partner. */
+  readonly name = unique('link');
+  readonly code = `${this.mark}-sold`;
+  readonly buyer: Buyer;
+  /** Open, with goods and a voucher. A change of it waits for approval. */
+  sale!: Sale;
+  /** Has two vouchers. */
+  draft!: Sale;
+  activityId!: string;
+  exportId!: string;
+  orders!: Record<'paid' | 'voucher' | 'toCancel' | 'toPay', string>;
+
+  /** @param serverUrl of the merchant's server, which gets the webhook's events */
+  constructor(
+    readonly api: Api,
+    readonly serverUrl: string,
+  ) {
+    this.buyer = api.buyer(`${this.mark}-buyer`);
+  }
+
+  /** What no stranger may find in an answer, unless the request itself names it. */
+  get secrets(): string[] {
+    const { mark, recipientMark, draft, activityId, exportId, name, orders } = this;
+    return [mark, recipientMark, draft.id, activityId, exportId, name, ...Object.values(orders)];
+  }
+
+  async create(): Promise<void> {
+    await this.openSale();
+    await this.order();
+    const price = { amount: 200, currency: 'GBP' };
+    const [goods, voucher] = this.sale.items;
+    await this.ask(200, 'PATCH', `/sales/${this.sale.id}`, { items: [{ ...goods, price }, voucher] });
+    this.draft = await this.newDraft();
+    const saleIds = [(await this.newDraft()).id];
+    this.activityId = (await this.ask(201, 'POST', '/activities', { title: this.mark, saleIds })).id;
+    await Promise.all([this.saveWebhook(), this.savePartner()]);
+    this.exportId = (await this.ask(202, 'POST', '/order-exports', { format: 'csv' })).id;
+    await eventually(async () =>
+      expect(await this.ask(200, 'GET', `/order-exports/${this.exportId}`)).toMatchObject({ state: 'DONE', orders: 2 }),
+    );
+  }
+
+  /** Everything that a request can change, as the merchant reads it. */
+  async read(): Promise<unknown[]> {
+    const paths = [
+      `/sales/${this.sale.id}`,
+      `/sales/${this.draft.id}`,
+      `/activities/${this.activityId}`,
+      ...[this.sale, this.draft].map(({ id, items }) => `/sales/${id}/items/${items[1]!.id}/code-pool`),
+      ...Object.values(this.orders).map((id) => `/orders/${id}`),
+      '/order-exports',
+      '/partners',
+    ];
+    const sales = await this.ask(200, 'GET', '/sales?brief=true');
+    const webhooks = await this.ask(200, 'GET', '/webhooks');
+    return [
+      sales.items.map(({ id }: Sale) => id),
+      // The other fields of a webhook follow its deliveries.
+      webhooks.items.map(({ name, url }: { name: string; url: string }) => [name, url]),
+      ...(await Promise.all(paths.map((path) => this.ask(200, 'GET', path)))),
+    ];
+  }
+
+  saleInput(): Record<string, unknown> {
+    const changes = { merchantId: this.merchantId, title: this.mark, opensAt: inHours(2), closesAt: inHours(3) };
+    return this.api.saleInput([{ kind: 'voucher' }, { kind: 'voucher' }], changes);
+  }
+
+  async newDraft(): Promise<Sale> {
+    const draft: Sale = await this.ask(201, 'POST', '/sales', this.saleInput());
+    await this.addCode(draft, unique(this.mark));
+    return draft;
+  }
+
+  async saveWebhook(): Promise<void> {
+    await this.ask(200, 'PUT', `/webhooks/${this.name}`, { url: this.serverUrl, types: ['item.back'] });
+  }
+
+  async savePartner(): Promise<void> {
+    await this.ask(200, 'PUT', `/partners/${this.name}`, { skuIds: [this.mark] });
+  }
+
+  private async openSale(): Promise<void> {
+    const changes = { merchantId: this.merchantId, recipient: 'address' };
+    const input = this.api.saleInput([{}, { kind: 'voucher', quota: 1 }], changes);
+    this.sale = await this.ask(201, 'POST', '/sales', input);
+    const path = `/sales/${this.sale.id}`;
+    await this.addCode(this.sale, this.code);
+    await this.ask(200, 'POST', `${path}/submit`);
+    expectStatus(200, await this.api.admin('approver', 'POST', `${path}/approve`));
+    await eventually(async () => expect((await this.ask(200, 'GET', path)).state).toBe('OPEN'));
+  }
+
+  private async order(): Promise<void> {
+    const { buyer, sale } = this;
+    const reserve = async (item: number): Promise<string> => {
+      const items = [{ itemId: sale.items[item]!.id, quantity: 1 }];
+      const { reservationId: id } = expectStatus(202, await buyer.reserve(sale.id, items));
+      await buyer.until(id, ['ORDERED']);
+      const { token } = buyer;
+      expectStatus(200, await this.api.call('PUT', `/v1/orders/${id}/recipient`, { token, body: this.recipient }));
+      return id;
+    };
+    this.orders = {
+      paid: await reserve(0),
+      voucher: await reserve(1),
+      toCancel: await reserve(0),
+      toPay: await reserve(0),
+    };
+    for (const id of [this.orders.paid, this.orders.voucher]) {
+      const { redirectUrl } = expectStatus(201, await buyer.startPayment(id));
+      await buyer.settle(redirectUrl, { outcome: 'capture' });
+    }
+    await eventually(async () => {
+      const { items } = await this.ask(200, 'GET', '/orders');
+      expect(items.map(({ state }: { state: string }) => state).toSorted()).toEqual(['FULFILLED', 'PAID']);
+    });
+  }
+
+  private async addCode({ id, items }: Sale, code: string): Promise<void> {
+    await this.ask(200, 'POST', `/sales/${id}/items/${items[1]!.id}/codes`, `code\n${code}\n`);
+  }
+
+  /** A request of the merchant. A text is sent as CSV. */
+  private async ask(status: number, method: string, path: string, body?: unknown): Promise<any> {
+    const token = this.api.as(this.merchantId, 'merchant');
+    const headers: Record<string, string> = typeof body === 'string' ? { 'content-type': 'text/csv' } : {};
+    return expectStatus(status, await this.api.call(method, `/v1/admin${path}`, { token, body, headers }));
+  }
+}

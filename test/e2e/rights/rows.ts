@@ -1,0 +1,164 @@
+import { inHours, type Belongings } from './belongings.js';
+
+/** A request, without what the OpenAPI document says. A body that is a text is sent as CSV. */
+export interface Request {
+  path?: Record<string, string>;
+  query?: Record<string, string>;
+  body?: unknown;
+}
+
+/** How an operation is tried on what belongs to one merchant, or to this merchant's buyer. */
+export interface AimedRow {
+  aim: (theirs: Belongings) => Request;
+  /** The status for another merchant or buyer. Default: 404. With 200, the answer only lacks their things. */
+  strangers?: number;
+  /** Staff are strangers too. */
+  isPrivate?: true;
+  /** With `strangers: 200`: a text in the answer that shows the right. Default: any of the merchant's secrets. */
+  success?: string;
+  /** The answer has names and addresses, for callers who may read them. */
+  hasRecipients?: true;
+  /** Makes the object again, after the operation has deleted it. */
+  restore?: (theirs: Belongings) => Promise<unknown>;
+}
+
+/**
+ * The other operations name nothing that belongs to a merchant. They are tried without a body, with ids of nothing.
+ * `self`: concerns only the caller. `platform`: no merchant or buyer may call it. `public`: needs no role.
+ */
+export type Row = AimedRow | 'self' | 'platform' | 'public';
+
+const reason = 'A test of rights';
+const times = () => ({ opensAt: inHours(5), closesAt: inHours(6) });
+
+type Body = (theirs: Belongings) => unknown;
+const on =
+  (id: (theirs: Belongings) => string) =>
+  (body?: Body, more?: Omit<AimedRow, 'aim'>): AimedRow => ({
+    aim: (theirs) => ({ path: { id: id(theirs) }, body: body?.(theirs) }),
+    ...more,
+  });
+const sale = on(({ sale }) => sale.id);
+const draft = on(({ draft }) => draft.id);
+const activity = on(({ activityId }) => activityId);
+const paid = on(({ orders }) => orders.paid);
+const unpaid = on(({ orders }) => orders.toCancel);
+const orderExport = on(({ exportId }) => exportId);
+const voucher = (body?: Body): AimedRow => ({
+  aim: (theirs) => ({ path: { id: theirs.draft.id, itemId: theirs.draft.items[1]!.id }, body: body?.(theirs) }),
+});
+/** A webhook or a partner. */
+const link = (body?: Body, more?: Omit<AimedRow, 'aim'>): AimedRow => ({
+  aim: (theirs) => ({ path: { name: theirs.name }, query: { merchantId: theirs.merchantId }, body: body?.(theirs) }),
+  strangers: 403,
+  ...more,
+});
+const ofMerchant = (strangers: number): AimedRow => ({
+  aim: ({ merchantId }) => ({ query: { merchantId } }),
+  strangers,
+});
+const each = (row: Row, ids: string): Record<string, Row> =>
+  Object.fromEntries(ids.split(/\s+/).map((id) => [id, row]));
+
+/** A row for every operation of the OpenAPI document. They are tried in this sequence, so what ends an object comes last. */
+export const rows: Record<string, Row> = {
+  ...each(
+    'public',
+    `getTime getLogin listSales getSale getSaleDescription getSaleStock getPrices getSaleLine receivePaymentCallback
+    preOrderForPartner issueForPartner refundForPartner queryForPartner receivePartnerCall usePaymentPage loginDeveloper
+    getLiveness getReadiness`,
+  ),
+  ...each(
+    'self',
+    `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
+    getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop`,
+  ),
+  ...each(
+    'platform',
+    `startRehearsal endRehearsal changeStock reissueCodes getReconciliation reconcileSale exportSale purgeSale listSagas
+    getInventory setInventory getBlockedAccount blockAccount unblockAccount listChannels saveChannel removeChannel
+    testChannel listSwitches getSwitch setSwitch listLines listQueues listDeadLetters getDeadLetter replayDeadLetter
+    discardDeadLetter listDeadLetterGroups replayDeadLetterGroup discardDeadLetterGroup prolongDeadLetterGroup
+    getDeadLetterRun listAuditLog tellPerson exportPerson erasePerson compareSettlement getSettlement settleRefund`,
+  ),
+
+  // Sales.
+  listAdminSales: ofMerchant(200),
+  getAdminSale: draft(),
+  getPreflight: draft(),
+  getSaleChanges: draft(),
+  getActivity: activity(),
+  getSaleReport: sale(),
+  getWithdrawal: sale(),
+  auditSale: sale(),
+  streamLiveSale: { aim: ({ sale }) => ({ query: { saleId: sale.id } }) },
+  createSale: { aim: (theirs) => ({ body: theirs.saleInput() }), strangers: 400 },
+  updateSale: draft(() => ({ description: reason })),
+  copySale: draft(times),
+  createActivity: {
+    aim: ({ draft }) => ({ body: { title: reason, copyOf: draft.id, sessions: [times()] } }),
+    strangers: 400,
+  },
+  importAudience: draft(() => ({ accounts: ['ann'] })),
+  addAudienceCodes: draft(() => ({ codes: [{ code: 'a-presale-code' }] })),
+  getCodePool: voucher(),
+  importCodes: voucher(() => 'code\nanother-code\n'),
+  setCodePolicy: voucher(() => ({ onRefund: 'return' })),
+  moveCodes: voucher(({ draft }) => ({ to: { saleId: draft.id, itemId: draft.items[0]!.id } })),
+  removeCodes: voucher(),
+  ...each(draft(), 'approveSale pauseSale resumeSale closeSale withdrawSale'),
+  rejectSale: draft(() => ({ reason })),
+  approveActivity: activity(),
+  rejectActivity: activity(() => ({ reason })),
+  approveProposal: sale(() => ({ proposedAt: inHours(-1) })),
+  rejectProposal: sale(),
+  deleteSale: draft(undefined, { restore: async (theirs) => (theirs.draft = await theirs.newDraft()) }),
+  submitSale: draft(),
+  submitActivity: activity(),
+
+  // Orders.
+  ...each(paid(), 'getReservation streamReservation explainReservation getOrder checkPayment'),
+  getRecipient: paid(undefined, { hasRecipients: true }),
+  getStaffOrder: paid(undefined, { hasRecipients: true }),
+  listSoldOrders: {
+    aim: ({ buyer }) => ({ query: { search: buyer.accountId } }),
+    strangers: 200,
+    hasRecipients: true,
+  },
+  listSaleOrders: sale(),
+  countSoldItems: sale(),
+  listOrderExports: { aim: () => ({ query: { limit: '100' } }), strangers: 200, isPrivate: true },
+  getOrderExport: orderExport(undefined, { isPrivate: true }),
+  downloadOrderExport: orderExport(undefined, { isPrivate: true, hasRecipients: true }),
+  startOrderExport: { aim: ({ sale }) => ({ body: { format: 'csv', saleId: sale.id } }) },
+  setReservationReference: paid(() => ({ reference: reason })),
+  setRecipient: paid(({ recipient }) => ({ ...recipient, city: 'York' })),
+  startPayment: paid(() => ({ provider: 'sandbox' })),
+  moveParcels: {
+    aim: ({ orders }) => ({ query: { step: 'shipped' }, body: { parcels: [{ orderId: orders.paid }] } }),
+    strangers: 200,
+    success: '"invalid":0',
+  },
+  handOverOrder: paid(() => ({})),
+  refundOrder: paid(() => ({ reason, amount: { amount: 1, currency: 'GBP' } })),
+  reportMoney: on(({ orders }) => orders.toPay)(({ name }) => ({
+    state: 'captured',
+    reference: name,
+    paid: { amount: 250, currency: 'GBP' },
+  })),
+  cancelBuyersOrder: unpaid(() => ({ reason })),
+  cancelOrder: unpaid(),
+  redeemCodes: on(({ orders }) => orders.voucher)(({ code }) => ({ codes: [code] })),
+  redeemAtTill: { aim: ({ code }) => ({ body: { codes: [code] } }) },
+
+  // Connections to the merchant's systems.
+  listEvents: { aim: ({ merchantId }) => ({ query: { merchantId, after: '0' } }), strangers: 403, hasRecipients: true },
+  listWebhooks: ofMerchant(403),
+  saveWebhook: link(({ serverUrl }) => ({ url: `${serverUrl}other`, types: ['item.back'] })),
+  ...each(link(), 'testWebhook changeWebhookSecret listWebhookFailures changePartnerSecret'),
+  sendEventsAgain: link(() => ({ after: 0 })),
+  removeWebhook: link(undefined, { restore: (theirs) => theirs.saveWebhook() }),
+  listPartners: ofMerchant(403),
+  savePartner: link(() => ({ skuIds: ['another'] })),
+  removePartner: link(undefined, { restore: (theirs) => theirs.savePartner() }),
+};
