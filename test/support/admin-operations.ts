@@ -3,6 +3,7 @@ import { expect } from '@jest/globals';
 import type pg from 'pg';
 import { expectStatus, nextPoll, type Api } from './api.js';
 import { certificateOf, untilArchived } from './archived-sale.js';
+import { apiKeyOperations } from './api-key-operations.js';
 import { deadLetterOperations } from './dead-letter-operations.js';
 import { draftOperations, move, some, type AdminOperation, type Stage } from './draft-operations.js';
 import { orderOperations } from './order-operations.js';
@@ -19,6 +20,7 @@ export const adminOperations: Record<string, AdminOperation> = {
   ...deadLetterOperations,
   ...webhookOperations,
   ...partnerOperations,
+  ...apiKeyOperations,
   approveSale: {
     role: 'approver',
     act: async ({ api, saleId }) => {

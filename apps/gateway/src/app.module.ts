@@ -32,6 +32,8 @@ import { EntryTokenController } from './entry/entry-token.controller.js';
 import { IssueEntryToken } from './entry/issue-entry-token.js';
 import { EntryTokens } from './entry/entry-token.js';
 import { Gates } from './entry/gates.js';
+import { ApiKeyController } from './identity/api-keys/api-key.controller.js';
+import { ApiKeyVerifier } from './identity/api-keys/api-key.verifier.js';
 import { Callers } from './identity/callers.js';
 import { IdentityKeys } from './identity/identity-keys.js';
 import { MailAddresses } from './identity/mail-addresses.js';
@@ -129,6 +131,7 @@ const controllers = [
   OrderFileController,
   ParcelController,
   BlockListController,
+  ApiKeyController,
   WaitingLinesController,
   LiveController,
   PersonController,
@@ -176,6 +179,7 @@ const providers = [
   ChallengeDifficulty,
   SolutionCheck,
   ServedRoutes,
+  ApiKeyVerifier,
   Callers,
   Admission,
   RequestLimits,

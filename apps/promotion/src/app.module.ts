@@ -3,6 +3,8 @@ import { JobsModule, OutboxModule, PostgresModule, type PostgresOptions } from '
 import { ActivityController } from './activity/activity.controller.js';
 import { ActivityStore } from './activity/activity.store.js';
 import { ApprovalController } from './activity/approval.controller.js';
+import { ApiKeyController } from './api-keys/api-key.controller.js';
+import { ApiKeyStore } from './api-keys/api-key.store.js';
 import { AudienceController } from './audience/audience.controller.js';
 import { AudienceMembers } from './audience/audience.members.js';
 import { AccountDataController } from './audit-log/account-data.controller.js';
@@ -38,6 +40,7 @@ import { OneSession1769000045011 } from './migrations/1769000045011-one-session.
 import { Recipient1769000046001 } from './migrations/1769000046001-recipient.migration.js';
 import { AddCollectBy1770000047001 } from './migrations/1770000047001-collect-by.migration.js';
 import { CopiedFrom1769000047001 } from './migrations/1769000047001-copied-from.migration.js';
+import { ApiKey1772000059201 } from './migrations/1772000059201-api-key.migration.js';
 import { RehearsalController } from './rehearsal/rehearsal.controller.js';
 import { RehearsalJob } from './rehearsal/rehearsal.job.js';
 import { RehearsalStore } from './rehearsal/rehearsal.store.js';
@@ -89,6 +92,7 @@ const migrations = [
   Recipient1769000046001,
   AddCollectBy1770000047001,
   CopiedFrom1769000047001,
+  ApiKey1772000059201,
 ];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = { schema: 'promotion', migrations, applicationName: 'promotion' };
@@ -117,6 +121,7 @@ export class AppModule {
         AudienceController,
         SwitchController,
         ShopController,
+        ApiKeyController,
         SearchController,
         CopyController,
         ActivityController,
@@ -141,6 +146,7 @@ export class AppModule {
         AudienceMembers,
         SwitchStore,
         ShopStore,
+        ApiKeyStore,
         SaleWords,
         ...settings(config),
       ],

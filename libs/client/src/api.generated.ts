@@ -732,6 +732,43 @@ export interface components {
         PartnerOrderList: {
             items: components["schemas"]["PartnerOrder"][];
         };
+        /**
+         * @description Each operation lists the rights that permit it in `x-rights`.
+         * @enum {string}
+         */
+        KeyRight: "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales";
+        ApiKeyInput: {
+            /** @description The machine that gets the key. */
+            name: string;
+            rights: components["schemas"]["KeyRight"][];
+            /** @description Absent or null: the key is valid until it is revoked. */
+            expiresAt?: components["schemas"]["TimestampInput"] | null;
+        };
+        ApiKey: {
+            /** @description Also the account under which the key acts, for example in the audit log. */
+            id: string;
+            merchantId: string;
+            name: string;
+            rights: components["schemas"]["KeyRight"][];
+            /** @description The last four characters of the secret. */
+            ending: string;
+            /** @enum {string} */
+            state: "active" | "expired" | "revoked";
+            createdBy: string;
+            createdAt: components["schemas"]["Timestamp"];
+            expiresAt: components["schemas"]["Timestamp"] | null;
+            /** @description Up to a minute too early. Null: never. */
+            lastUsedAt: components["schemas"]["Timestamp"] | null;
+            revokedAt: components["schemas"]["Timestamp"] | null;
+        };
+        NewApiKey: components["schemas"]["ApiKey"] & {
+            /** @description The machine sends it as its bearer token. */
+            secret: string;
+        };
+        ApiKeyPage: {
+            items: components["schemas"]["ApiKey"][];
+            nextCursor: components["schemas"]["NextCursor"];
+        };
         WebhookInput: {
             /** @description An https URL without a user name. */
             url: string;
@@ -2182,6 +2219,8 @@ export interface components {
             /** @description The id of the changed sale, item, SKU, account or dead letter. */
             subject?: string;
             reason?: string | null;
+            /** @description The name of the key that has acted, or that is the subject. */
+            keyName?: string;
             /** @description Hash of this entry and all earlier ones. */
             hash?: string;
             /** @description Whether the hash matches the entry and the hash before it. */

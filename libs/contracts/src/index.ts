@@ -1,3 +1,4 @@
+export * from './api-key.js';
 export * from './board.js';
 export * from './changed-price.js';
 export * from './clean-settings.js';
@@ -25,12 +26,13 @@ export * as View from './views.js';
 export type * from './views.js';
 export * from './views/reconciliation.views.js';
 
+export type { ActiveKey } from './requests/api-key.requests.js';
 export * from './requests/buyer-message.requests.js';
 export * from './requests/channel.requests.js';
 export { channelKinds, channelTopics } from './views/channel.views.js';
 export { eventTypes } from './views/event.views.js';
 export * from './requests/code.requests.js';
-export { merchantOf, noticesMax, readsMax } from './requests/fields.js';
+export { authorOf, merchantOf, noticesMax, readsMax } from './requests/fields.js';
 export * from './requests/rights.js';
 export { merchantFor } from './requests/merchant-scope.js';
 export type { Actor } from './requests/fields.js';

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { activityRequests } from './requests/activity.requests.js';
+import { apiKeyRequests } from './requests/api-key.requests.js';
 import { buyerMessageRequests } from './requests/buyer-message.requests.js';
 import { channelRequests } from './requests/channel.requests.js';
 import { codeRequests } from './requests/code.requests.js';
@@ -57,6 +58,8 @@ export const requests = {
   /** fulfilment: the merchants' own systems learn what has happened. */
   ...eventRequests,
   ...webhookRequests,
+  /** promotion: the keys with which these systems call the API. */
+  ...apiKeyRequests,
   /** promotion: block list, audit log and switches. */
   ...platformRequests,
   /** all: the data of one person. */

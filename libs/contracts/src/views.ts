@@ -1,4 +1,5 @@
 export type * from './views/activity.views.js';
+export type * from './views/api-key.views.js';
 export type * from './views/channel.views.js';
 export type * from './views/event.views.js';
 export type * from './views/live.views.js';

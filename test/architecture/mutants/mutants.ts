@@ -12,6 +12,7 @@ const others = await Promise.all(
     'fulfilment',
     'gateway',
     'instance',
+    'key',
     'letter',
     'line',
     'lines',

@@ -27,6 +27,7 @@ export class Belongings {
   draft!: Sale;
   activityId!: string;
   exportId!: string;
+  keyId!: string;
   orders!: Record<'paid' | 'voucher' | 'toCancel' | 'toPay', string>;
 
   /** @param serverUrl of the merchant's server, which gets the webhook's events */
@@ -39,8 +40,8 @@ export class Belongings {
 
   /** What no stranger may find in an answer, unless the request itself names it. */
   get secrets(): string[] {
-    const { mark, recipientMark, draft, activityId, exportId, name, orders } = this;
-    return [mark, recipientMark, draft.id, activityId, exportId, name, ...Object.values(orders)];
+    const { mark, recipientMark, draft, activityId, exportId, keyId, name, orders } = this;
+    return [mark, recipientMark, draft.id, activityId, exportId, keyId, name, ...Object.values(orders)];
   }
 
   async create(): Promise<void> {
@@ -53,6 +54,7 @@ export class Belongings {
     const saleIds = [(await this.newDraft()).id];
     this.activityId = (await this.ask(201, 'POST', '/activities', { title: this.mark, saleIds })).id;
     await Promise.all([this.saveWebhook(), this.savePartner()]);
+    this.keyId = (await this.ask(201, 'POST', '/keys', { name: this.mark, rights: ['ship'] })).id;
     this.exportId = (await this.ask(202, 'POST', '/order-exports', { format: 'csv' })).id;
     await eventually(async () =>
       expect(await this.ask(200, 'GET', `/order-exports/${this.exportId}`)).toMatchObject({ state: 'DONE', orders: 2 }),
@@ -69,6 +71,7 @@ export class Belongings {
       ...Object.values(this.orders).map((id) => `/orders/${id}`),
       '/order-exports',
       '/partners',
+      '/keys',
     ];
     const sales = await this.ask(200, 'GET', '/sales?brief=true');
     const webhooks = await this.ask(200, 'GET', '/webhooks');

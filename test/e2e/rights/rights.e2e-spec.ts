@@ -144,7 +144,7 @@ describe('promise: roles together can do what each can alone, and nothing else',
       for (const caller of callers)
         for (const [role, accountId] of Object.entries(owners))
           if (caller.rolesIn(one.operation).includes(role))
-            faults.push(...(await tryWithRight(caller, accountId, one, true)));
+            faults.push(...(await tryWithRight(caller, accountId, one, !caller.lacksRecipients)));
     expect(faults).toEqual([]);
   });
 });

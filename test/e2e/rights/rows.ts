@@ -71,7 +71,7 @@ export const rows: Record<string, Row> = {
   ...each(
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
-    getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop`,
+    getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey`,
   ),
   ...each(
     'platform',
@@ -158,6 +158,8 @@ export const rows: Record<string, Row> = {
   ...each(link(), 'testWebhook changeWebhookSecret listWebhookFailures changePartnerSecret'),
   sendEventsAgain: link(() => ({ after: 0 })),
   removeWebhook: link(undefined, { restore: (theirs) => theirs.saveWebhook() }),
+  listApiKeys: ofMerchant(403),
+  revokeApiKey: { aim: ({ keyId, merchantId }) => ({ path: { id: keyId }, query: { merchantId } }), strangers: 403 },
   listPartners: ofMerchant(403),
   savePartner: link(() => ({ skuIds: ['another'] })),
   removePartner: link(undefined, { restore: (theirs) => theirs.savePartner() }),

@@ -90,6 +90,11 @@ export const forwardedOperations = {
     after: body.after ?? null,
     sinceMs: timeIn(body.since),
   })),
+  listApiKeys: ask('list-api-keys', ({ actor, query }) => ({
+    actor,
+    merchantId: query['merchantId'] ?? null,
+    ...pageQuery(query),
+  })),
   listPartners: ask('list-partners', ({ actor, query }) => ({ actor, merchantId: query['merchantId'] ?? null })),
   savePartner: ask('save-partner', ({ body, ...call }) => ({
     ...{ dialect: 'floodgate', callbackUrl: null, clientKey: null, secret: null },

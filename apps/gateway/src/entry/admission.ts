@@ -163,7 +163,7 @@ export class Admission {
    * Creates a function with the checks that come before the body of a request is read. Call the function once per
    * request, because it counts the request.
    * @returns the function, which sets the request's actor and returns the refusal, if any; a promise only if the
-   * identity provider's keys must be fetched
+   * identity provider's keys must be fetched, or a machine's key must be checked
    */
   gate(
     operation: Operation,
@@ -213,13 +213,17 @@ function settle(refusal: Refusal | null, reply: FastifyReply, done: Done): void 
 }
 
 /** Sets the request's actor, with only the roles that permit the operation. */
-function authorize({ roles }: Operation, request: Incoming, identity: Identity): Refusal | null {
-  if (identity === 'unavailable') return refuse('UNAVAILABLE', 'The keys of the identity provider cannot be fetched.');
-  if (!identity) return refuse('UNAUTHENTICATED', 'A valid bearer token is needed.');
-  const actor = actorFor(identity, roles);
+function authorize({ roles, rights }: Operation, request: Incoming, identity: Identity): Refusal | null {
+  if (identity === 'unavailable') return refuse('UNAVAILABLE', 'The token or key cannot be checked at the moment.');
+  if (!identity) return refuse('UNAUTHENTICATED', 'A valid bearer token or key is needed.');
+  const actor = actorFor(identity, roles, rights);
   // Public operations and the log of refusals need only the account.
   request.actor = actor ?? { ...identity, roles: [] };
-  return actor || roles.length === 0 ? null : refuse('FORBIDDEN', `This needs the role ${roles.join(' or ')}.`);
+  if (actor || roles.length === 0) return null;
+  if (!identity.key) return refuse('FORBIDDEN', `This needs the role ${roles.join(' or ')}.`);
+  const detail =
+    rights.length > 0 ? `This key needs the right ${rights.join(' or ')}.` : 'No key may do this, only a person.';
+  return refuse('FORBIDDEN', detail, { rights });
 }
 
 const switchedOff = (): Refusal => refuse('UNAVAILABLE', 'This is switched off for the moment.');

@@ -3,6 +3,7 @@ import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { Ask } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
+import { withoutSecrets } from '../identity/api-keys/api-key-secret.js';
 import { Services, isRefusal } from '../services.js';
 
 type Report = Ask<'report-refusals'>;
@@ -64,7 +65,7 @@ export class RefusalReport implements OnApplicationBootstrap {
       operation,
       // Long enough for an account in which each character is encoded: if the path ended inside the account, that part
       // could not be concealed.
-      path: path.slice(0, 1_000),
+      path: withoutSecrets(path).slice(0, 1_000),
       count: 0,
       firstMs: nowMs,
       lastMs: nowMs,

@@ -1,6 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
   accountOfVirtualBuyer,
+  apiKeyPrefix,
   isRehearsal,
   rehearsalOfToken,
   virtualBuyerKey,
@@ -10,6 +11,7 @@ import { PlatformClock } from '../board/platform-clock.js';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import type { Incoming } from '../http/incoming.js';
 import type { Operation } from '../openapi/openapi.document.js';
+import { ApiKeyVerifier } from './api-keys/api-key.verifier.js';
 import { bearerToken, JwtVerifier, type Identity } from './jwt.js';
 
 /** The only operations that a virtual buyer may call. */
@@ -25,12 +27,14 @@ export class Callers {
     @Inject(JwtVerifier) private readonly tokens: JwtVerifier,
     private readonly sales: SaleCatalogue,
     private readonly clock: PlatformClock,
+    private readonly keys: ApiKeyVerifier,
   ) {}
 
-  /** The owner of the request's token. A promise only if the identity provider's keys must be fetched. */
+  /** The owner of the request's token or key. A promise only if the identity provider or promotion must be asked. */
   of({ headers }: Incoming): Identity | Promise<Identity> {
     const token = bearerToken(headers.authorization);
-    return token === null ? null : this.tokens.verify(token, Date.now());
+    if (token === null) return null;
+    return token.startsWith(apiKeyPrefix) ? this.keys.verify(token) : this.tokens.verify(token, Date.now());
   }
 
   /** The virtual buyer of a rehearsal, if the request is for that sale while it lasts. Null for all other requests. */

@@ -15,7 +15,7 @@ const tokenCharactersMax = 4_096;
 /** The most causes of refused tokens that are logged. */
 const causesMax = 20;
 
-/** The caller. Null if the token is invalid; `unavailable` if the provider's keys cannot be fetched. */
+/** The caller. Null if the token is invalid; `unavailable` if it cannot be checked at the moment. */
 export type Identity = Actor | null | 'unavailable';
 
 export interface JwtKeys {

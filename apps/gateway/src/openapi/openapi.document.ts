@@ -23,6 +23,8 @@ export interface Operation {
   status: number;
   /** The caller needs one of these roles. Empty unless `authentication` is `required`. */
   roles: readonly string[];
+  /** A key needs one of these rights. Empty: the operation is closed to keys, unless it is public. */
+  rights: readonly string[];
   authentication: 'required' | 'optional' | 'none';
   parameters: readonly Parameter[];
   /** The schema of the JSON body, or null if the operation takes none. */
@@ -39,6 +41,7 @@ interface OperationNode {
   operationId: string;
   security?: Record<string, string[]>[];
   'x-roles': string[];
+  'x-rights'?: string[];
   parameters?: { $ref: string }[];
   requestBody?: { required: boolean; 'x-max-bytes'?: number; content: Record<string, { schema: JsonSchema }> };
   responses: Record<string, unknown>;
@@ -92,6 +95,7 @@ function readOperation(path: string, method: string, node: OperationNode): Opera
         .filter((status) => status >= 200 && status < 300),
     ),
     roles,
+    rights: node['x-rights'] ?? [],
     authentication: authenticationOf(node, roles),
     parameters: (node.parameters ?? []).map(({ $ref }) => readParameter($ref)),
     body: json && node.requestBody ? { required: node.requestBody.required, schema: json.schema } : null,

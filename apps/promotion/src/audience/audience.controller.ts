@@ -3,6 +3,7 @@ import { Controller } from '@nestjs/common';
 import {
   accept,
   audienceHash,
+  authorOf,
   codeText,
   entryCodeText,
   refuse,
@@ -146,7 +147,7 @@ export class AudienceController {
         await tx.query(
           `UPDATE sale SET audience = $2, edited_by = $3, state = 'DRAFT', submitted_by = NULL, version = version + 1,
              updated_at = clock_timestamp() WHERE id = $1`,
-          [saleId, JSON.stringify(audience), actor.accountId],
+          [saleId, JSON.stringify(audience), authorOf(actor)],
         );
       await this.auditLog.add(tx, { accountId: actor.accountId, action, subject: saleId, after: { ...result } });
       return accept(result);

@@ -1,6 +1,7 @@
 import { Controller } from '@nestjs/common';
 import { accept, refuseCursor, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Consume, type DeliveryOf } from '@floodgate/platform';
+import { ApiKeyStore } from '../api-keys/api-key.store.js';
 import { AuditLogStore } from './audit-log.store.js';
 
 /**
@@ -9,7 +10,10 @@ import { AuditLogStore } from './audit-log.store.js';
  */
 @Controller()
 export class AuditLogController {
-  constructor(private readonly log: AuditLogStore) {}
+  constructor(
+    private readonly log: AuditLogStore,
+    private readonly keys: ApiKeyStore,
+  ) {}
 
   /** The entries, newest first. Refuses an invalid cursor with `INVALID_REQUEST`. */
   @Answers('list-audit-log')
@@ -17,7 +21,12 @@ export class AuditLogController {
     const { limit, cursor, accountId = null, subject = null } = ask;
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
     const { items, next } = await this.log.page({ accountId, subject }, cursor, limit);
-    return accept({ items, nextCursor: next });
+    const names = await this.keys.namesOf(items.flatMap((entry) => [entry.accountId, entry.subject]));
+    const named = items.map((entry) => {
+      const keyName = names.get(entry.accountId) ?? names.get(entry.subject);
+      return keyName === undefined ? entry : { ...entry, keyName };
+    });
+    return accept({ items: named, nextCursor: next });
   }
 
   @Consume('promotion.note-act')

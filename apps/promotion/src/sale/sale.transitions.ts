@@ -1,5 +1,6 @@
 import {
   accept,
+  authorOf,
   hasRight,
   may,
   maySeeSale,
@@ -61,7 +62,7 @@ export function judgeAction(
   if (action === 'approve' && nowMs >= sale.closesAtMs) {
     return refuse('INVALID_TRANSITION', 'The window of this sale has passed.', { state });
   }
-  const changes = changesBy(action, actor.accountId);
+  const changes = changesBy(action, authorOf(actor));
   if (action === 'reject') return accept({ ...changes, rejectionReason: reason });
   // A sale that was not armed could not sell, even if its opening time has passed.
   return action === 'withdraw' && (sale.state === 'APPROVED' || nowMs < sale.opensAtMs)

@@ -4,7 +4,7 @@ import { accountSchema, idSchema } from '../messages.js';
 /** A list of at least one item. */
 export const listOf = <T extends z.ZodType>(item: T, lengthMax: number) => z.array(item).min(1).max(lengthMax);
 
-/** The person on whose behalf a request is made. */
+/** The person, or the key of a machine, on whose behalf a request is made. */
 export const actor = z.object({
   accountId: accountSchema,
   /** Only rights.ts reads the roles. */
@@ -13,11 +13,16 @@ export const actor = z.object({
   eachRolePermits: z.boolean().optional(),
   /** The merchant for whom this person acts; absent: their own account. */
   merchantId: accountSchema.optional(),
+  /** Only for a key, whose id is the account. Only rights.ts reads its rights. */
+  key: z.object({ rights: z.array(z.string()), createdBy: accountSchema }).optional(),
 });
 export type Actor = z.infer<typeof actor>;
 
 /** The merchant whose sales a person with the merchant's role may change. */
 export const merchantOf = ({ accountId, merchantId = accountId }: Actor): string => merchantId;
+
+/** The person who answers for a change of a sale, and so may not approve it. For a key, this is the person who made it. */
+export const authorOf = ({ accountId, key }: Actor): string => key?.createdBy ?? accountId;
 
 export const page = { limit: z.int().min(1).max(100), cursor: z.string().nullable() };
 /** The platform's clock as the gateway knows it, epoch milliseconds. */
@@ -37,5 +42,5 @@ export const unfinished = z.enum(['wait', 'abandon']).optional();
 export const rid = idSchema;
 /** Of a channel, a webhook or a partner. */
 export const name = z.string().regex(/^[a-z0-9][a-z0-9-]{0,39}$/);
-/** Operators name the merchant. Merchants need not, because they get only their own events, webhooks and partners. */
+/** Operators name the merchant. Merchants need not, because they get only their own events, webhooks, partners and keys. */
 export const ofMerchant = { actor, merchantId: accountSchema.nullable() };

@@ -1,3 +1,4 @@
+import type { KeyRight } from '../api-key.js';
 import { merchantOf, type Actor } from './fields.js';
 
 /** `own`: what belongs to the actor's merchant, or for a buyer to the account. `all`: what belongs to any merchant. */
@@ -19,19 +20,28 @@ const rights = {
   approve: { approver: 'all' },
   /** Steer running sales, and set switches. */
   operate: { operator: 'all' },
-  /** Read events, and manage webhooks and partners. */
+  /** Read events, and manage webhooks, partners and keys. */
   connect: { merchant: 'own', operator: 'all' },
   /** Refund and cancel without the daily limit of the support. */
   'refund-freely': { merchant: 'own', operator: 'all' },
 } as const satisfies Record<string, Record<string, Scope>>;
 export type Right = keyof typeof rights;
 
+/** The rights of a key that include names and addresses. A till needs none of them. */
+const seeingRecipients: readonly KeyRight[] = ['read-orders', 'ship'];
+
 /**
  * The caller as one operation sees them: with only the roles that permit it. So another role cannot widen the scope.
  * @param permitting the operation's `x-roles`
- * @returns null if no role permits the operation
+ * @param permittingKeys the operation's `x-rights`
+ * @returns null if no role, or no right of a key, permits the operation
  */
-export function actorFor(caller: Actor, permitting: readonly string[]): Actor | null {
+export function actorFor(
+  caller: Actor,
+  permitting: readonly string[],
+  permittingKeys: readonly string[] = [],
+): Actor | null {
+  if (caller.key) return keyActorFor(caller, caller.key, permittingKeys);
   // Most callers are buyers with one role, and their requests need no new object.
   if (caller.roles.length === 1) return permitting.includes(caller.roles[0]!) ? caller : null;
   const roles = caller.roles.filter((role) => permitting.includes(role));
@@ -39,8 +49,15 @@ export function actorFor(caller: Actor, permitting: readonly string[]): Actor | 
   return roles.length === 1 ? { ...caller, roles } : { ...caller, roles, eachRolePermits: true };
 }
 
+/** Inside an operation that one of its rights permits, a key acts as its merchant. */
+function keyActorFor(caller: Actor, key: NonNullable<Actor['key']>, permitting: readonly string[]): Actor | null {
+  const held = key.rights.filter((right) => permitting.includes(right));
+  return held.length === 0 ? null : { ...caller, roles: ['merchant'], key: { ...key, rights: held } };
+}
+
 /** For whose sales the actor has a right. Null: no role of the actor has it. */
-export function scopeOfRight({ roles, eachRolePermits }: Actor, right: Right): Scope | null {
+export function scopeOfRight({ roles, eachRolePermits, key }: Actor, right: Right): Scope | null {
+  if (key && right === 'see-recipients' && !seeingRecipients.some((one) => key.rights.includes(one))) return null;
   const scopes = Object.entries<Scope>(rights[right]).flatMap(([role, scope]) => (roles.includes(role) ? [scope] : []));
   // A gateway of an earlier release sends all roles of a person. Any of them may be the one that permits, so the narrowest counts.
   const preferred = eachRolePermits ? 'all' : 'own';
@@ -59,11 +76,11 @@ export function may(actor: Actor, right: Right, { merchantId }: { merchantId: st
 /** The operations that the caller may call, by id, each with its scope. Pages offer only these. */
 export function scopesOf(
   caller: Actor,
-  operations: Iterable<{ id: string; roles: readonly string[] }>,
+  operations: Iterable<{ id: string; roles: readonly string[]; rights?: readonly string[] }>,
 ): Record<string, Scope> {
   const scopes: Record<string, Scope> = {};
-  for (const { id, roles } of operations) {
-    const actor = actorFor(caller, roles);
+  for (const { id, roles, rights: ofKeys } of operations) {
+    const actor = actorFor(caller, roles, ofKeys);
     if (actor) scopes[id] = scopeOfRight(actor, 'see') ?? 'own';
   }
   return scopes;

@@ -69,6 +69,8 @@ export interface AuditLogEntryView {
   reason: string | null;
   before: Record<string, unknown> | null;
   after: Record<string, unknown> | null;
+  /** The name of the key for machines that has acted, or that is the subject. */
+  keyName?: string;
   /** Hash of this entry and all before it, hex. */
   hash: string;
   /** Whether the hash still matches this entry and the one before it. */

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   accept,
+  authorOf,
   may,
   merchantOf,
   refuse,
@@ -53,7 +54,7 @@ export function changeSale(sale: Sale, patch: unknown, actor: Actor, nowMs: numb
   );
   // Gateways have loaded the audience, but they ask for accounts that join later with a code.
   const grown = atOnce.audience && { audience: { ...atOnce.audience, byCode: true } };
-  const proposal = { by: actor.accountId, atMs: nowMs, changes: proposed };
+  const proposal = { by: authorOf(actor), atMs: nowMs, changes: proposed };
   return accept({ ...atOnce, ...grown, ...(proposed.length > 0 ? { proposal } : {}) });
 }
 

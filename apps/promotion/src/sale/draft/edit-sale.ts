@@ -1,4 +1,5 @@
 import {
+  authorOf,
   merchantOf,
   accept,
   isRehearsal,
@@ -43,7 +44,7 @@ export function editSale(sale: Sale, patch: unknown, actor: Actor, nowMs: number
     audience: audience && { ...audience, byCode: sale.audience?.byCode ?? false },
     state: 'DRAFT',
     submittedBy: null,
-    editedBy: actor.accountId,
+    editedBy: authorOf(actor),
   });
 }
 

@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
-import type { Actor, CreatedSale, Outcome } from '@floodgate/contracts';
+import { authorOf, type Actor, type CreatedSale, type Outcome } from '@floodgate/contracts';
 import { pictureWarnings } from '../pictures.js';
 import type { Sale, SaleContent } from '../sale.entity.js';
 import { newSaleId } from '../sale-id.js';
@@ -17,7 +17,7 @@ export function newDraft(content: SaleContent, actor: Actor, original?: Sale): S
     id: newSaleId(),
     state: 'DRAFT',
     version: 1,
-    editedBy: actor.accountId,
+    editedBy: authorOf(actor),
     submittedBy: null,
     approvedBy: null,
     armError: null,

@@ -1,0 +1,45 @@
+import { Controller } from '@nestjs/common';
+import type { ApiKeyView, KeyRight, NewApiKeyView } from '@floodgate/contracts';
+import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { Services } from '../../services.js';
+import { hashOf, newSecret } from './api-key-secret.js';
+import { ApiKeyVerifier } from './api-key.verifier.js';
+
+interface KeyBody {
+  name: string;
+  rights: KeyRight[];
+  expiresAt?: string | null;
+}
+
+/** Makes and revokes keys for machines. */
+@Controller()
+export class ApiKeyController {
+  constructor(
+    private readonly services: Services,
+    private readonly verifier: ApiKeyVerifier,
+  ) {}
+
+  /** The secret leaves the gateway only in this answer, so no message, table or log of another service can have it. */
+  @Operation('createApiKey')
+  async createApiKey({ actor, body: { name, rights, expiresAt } }: Call<KeyBody>): Promise<Answer<NewApiKeyView>> {
+    const secret = newSecret();
+    const created = await this.services.ask('create-api-key', {
+      actor,
+      name,
+      rights,
+      expiresAtMs: expiresAt ? Date.parse(expiresAt) : null,
+      hash: hashOf(secret),
+      ending: secret.slice(-4),
+    });
+    if (!created.ok) return created;
+    return { ok: true, value: { ...created.value, secret }, headers: { 'cache-control': 'no-store' } };
+  }
+
+  @Operation('revokeApiKey')
+  async revokeApiKey({ actor, path, query }: Call): Promise<Answer<ApiKeyView>> {
+    const merchantId = (query['merchantId'] as string | undefined) ?? null;
+    const revoked = await this.services.ask('revoke-api-key', { actor, merchantId, id: path.id });
+    if (revoked.ok) this.verifier.forget(path.id);
+    return revoked;
+  }
+}

@@ -1,0 +1,69 @@
+import { Controller } from '@nestjs/common';
+import {
+  accept,
+  apiKeysMax,
+  keyRights,
+  merchantFor,
+  merchantOf,
+  refuse,
+  refuseCursor,
+  refuseField,
+  type Answer,
+  type Ask,
+  type Refusal,
+} from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
+import { ApiKeyStore, type KeyFault } from './api-key.store.js';
+
+const refusals: Record<KeyFault, Refusal> = {
+  expired: refuseField('/expiresAt', 'must be in the future', 'A key cannot expire in the past.'),
+  'name-taken': refuseField(
+    '/name',
+    'is the name of an active key',
+    'An active key has this name. Choose another name, or revoke that key.',
+  ),
+  'too-many': refuseField(
+    '/name',
+    `is one too many: a merchant can have ${apiKeysMax} active keys`,
+    `A merchant can have at most ${apiKeysMax} active keys. Revoke one first.`,
+  ),
+};
+
+/** Merchants make, list and revoke the keys of their machines. Gateways ask whether a key is valid. */
+@Controller()
+export class ApiKeyController {
+  constructor(private readonly keys: ApiKeyStore) {}
+
+  @Answers('create-api-key')
+  async create({ actor, name, rights, ...key }: Ask<'create-api-key'>): Promise<Answer<'create-api-key'>> {
+    const created = await this.keys.create({
+      ...key,
+      name: name.trim(),
+      rights: keyRights.filter((right) => rights.includes(right)),
+      merchantId: merchantOf(actor),
+      createdBy: actor.accountId,
+    });
+    return typeof created === 'string' ? refusals[created] : accept(created);
+  }
+
+  @Answers('list-api-keys')
+  async list({ actor, merchantId, cursor, limit }: Ask<'list-api-keys'>): Promise<Answer<'list-api-keys'>> {
+    const owner = merchantFor(actor, merchantId);
+    if (typeof owner !== 'string') return owner;
+    if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
+    return accept(await this.keys.page(owner, cursor, limit));
+  }
+
+  @Answers('revoke-api-key')
+  async revoke({ actor, merchantId, id }: Ask<'revoke-api-key'>): Promise<Answer<'revoke-api-key'>> {
+    const owner = merchantFor(actor, merchantId);
+    if (typeof owner !== 'string') return owner;
+    const revoked = await this.keys.revoke(owner, id, actor.accountId);
+    return revoked ? accept(revoked) : refuse('NOT_FOUND', 'There is no such key.');
+  }
+
+  @Answers('check-api-keys')
+  async check({ hashes }: Ask<'check-api-keys'>): Promise<Answer<'check-api-keys'>> {
+    return { keys: await this.keys.use(hashes) };
+  }
+}
