@@ -6,6 +6,7 @@ import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { commands } from '../../apps/cli/src/commands.js';
 import { failedRefund } from '../support/admin-operations.js';
+import { apiKeyCases } from '../support/api-key.cases.js';
 import { Api, expectStatus } from '../support/api.js';
 import { floodgate, type CliOptions, type CliRun } from '../support/cli.js';
 import { codeFileCases } from '../support/code-file.cases.js';
@@ -67,6 +68,7 @@ const cases: Record<string, () => Promise<void>> = {
   ...lineCases(() => ({ api, ended })),
   ...orderCases(() => ({ api, dir, ended })),
   ...eventCases(() => ({ api, ended })),
+  ...apiKeyCases(() => ({ ended })),
   ...deadLetterCases(() => ({ stories, sql, ended })),
   // Complete rehearsals take long. rehearsal.drill-spec.ts has them.
   rehearse: async () => {

@@ -1,3 +1,4 @@
+import { apiKeyCommands } from './api-keys/api-key.commands.js';
 import { auditCommands } from './audit/audit.commands.js';
 import { exportCommands } from './audit/export.commands.js';
 import { purgeCommands } from './audit/purge.commands.js';
@@ -53,6 +54,7 @@ export const commands: readonly Command[] = [
   ...shipCommands,
   ...eventCommands,
   ...webhookCommands,
+  ...apiKeyCommands,
   ...refundCommands,
   ...personCommands,
   ...switchCommands,
@@ -75,6 +77,7 @@ export const groups: Readonly<Record<string, string>> = {
   refunds: 'refunds that did not reach the buyer',
   person: 'the data of one person',
   webhooks: "the merchants' servers that get events",
+  keys: "the keys of merchants' tills and servers",
   channels: 'where the team is told of alerts and sales',
   switches: 'what an operator can turn while the platform runs',
 };

@@ -7,6 +7,8 @@ export interface Problem {
   readonly detail: string;
   readonly requestId?: string;
   readonly errors?: readonly { path: string; message: string }[];
+  /** If a key was refused: it needs one of these rights. */
+  readonly rights?: readonly string[];
 }
 
 /** A failed command, with the reason in one sentence. */

@@ -2,7 +2,7 @@ import { Failure, type Problem } from '../failure.js';
 
 /** Reads an unsuccessful answer. One without a problem document gets the text of its status. */
 export function problemOf(status: number, body: unknown): Problem {
-  const { code, detail, requestId, errors } = (typeof body === 'object' && body !== null ? body : {}) as Record<
+  const { code, detail, requestId, errors, rights } = (typeof body === 'object' && body !== null ? body : {}) as Record<
     string,
     unknown
   >;
@@ -12,6 +12,7 @@ export function problemOf(status: number, body: unknown): Problem {
     detail: typeof detail === 'string' ? detail : '',
     ...(typeof requestId === 'string' ? { requestId } : {}),
     ...(Array.isArray(errors) ? { errors: errors as Problem['errors'] & object } : {}),
+    ...(Array.isArray(rights) ? { rights: rights.map(String) } : {}),
   };
 }
 
@@ -22,12 +23,12 @@ export function refusal(method: string, problem: Problem, retryAfter: string | n
   const words = `${problem.code}${why ? `: ${why}` : ''}`;
   const later = retryAfter !== null && /^\d+$/.test(retryAfter) ? `; try again in ${retryAfter} s` : '';
   if (problem.status >= 400 && problem.status < 500)
-    return new Failure('refused', `${words}${hintFor(problem.status)}${later}`, problem);
+    return new Failure('refused', `${words}${hintFor(problem)}${later}`, problem);
   const maybe = method === 'GET' ? '' : '; it may have been done: look before you ask again';
   return new Failure('unknown', `${words}${maybe}${later}`, problem);
 }
 
-function hintFor(status: number): string {
+function hintFor({ status, rights }: Problem): string {
   if (status === 401) return ' (the token is wrong or has expired)';
-  return status === 403 ? " (the token's account has not got the role)" : '';
+  return status === 403 && !rights ? " (the token's account has not got the role)" : '';
 }
