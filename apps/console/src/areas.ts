@@ -28,6 +28,12 @@ export const areas: readonly Area[] = [
     load: () => import('./orders/orders.page.js'),
   },
   {
+    path: 'keys',
+    needs: 'createApiKey',
+    title: { en: 'API keys', 'zh-CN': 'API 密钥' },
+    load: () => import('./api-keys/api-keys.page.js'),
+  },
+  {
     path: 'support',
     needs: 'tellPerson',
     title: { en: 'Support', 'zh-CN': '客服' },

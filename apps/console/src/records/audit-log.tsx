@@ -16,6 +16,7 @@ interface Entry {
   reason: string | null;
   before: Values;
   after: Values;
+  keyName?: string;
   intact: boolean;
 }
 
@@ -49,8 +50,14 @@ export function AuditLog({ place }: PageProps): JSX.Element {
             </>
           ),
         },
-        { title: t.subject, show: ({ subject }) => <a href={place.link({ subject })}>{subject}</a> },
-        { title: t.person, show: ({ accountId }) => <a href={place.link({ accountId })}>{accountId}</a> },
+        {
+          title: t.subject,
+          show: ({ subject, keyName }) => <a href={place.link({ subject })}>{named(subject, keyName)}</a>,
+        },
+        {
+          title: t.person,
+          show: ({ accountId, keyName }) => <a href={place.link({ accountId })}>{named(accountId, keyName)}</a>,
+        },
         { title: t.at, show: ({ at }) => <Time iso={at} withSeconds /> },
         { title: t.reason, show: ({ reason }) => reason },
         { title: t.change, show: ({ before, after }) => <Changes before={before} after={after} /> },
@@ -58,6 +65,10 @@ export function AuditLog({ place }: PageProps): JSX.Element {
     />
   );
 }
+
+/** A key for machines is shown with its name. */
+const named = (id: string, keyName: string | undefined): string =>
+  keyName !== undefined && id.startsWith('key-') ? `${keyName} (${id})` : id;
 
 /** More values are in the answer of the API. */
 const changesMax = 4;

@@ -1,0 +1,112 @@
+import type { Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { useAction } from '../parts/action.js';
+import { Dialog } from '../parts/confirm.js';
+import { Fault } from '../parts/fault.js';
+import { Field, Options } from '../parts/field.js';
+import { copy } from '../parts/notice.js';
+import { usePartsTexts } from '../parts/parts.texts.js';
+import { useApiKeyTexts } from './api-keys.texts.js';
+
+type Created = Schemas['NewApiKey'];
+
+const lifetimesInDays = [30, 90, 365];
+const dayMs = 86_400_000;
+
+/** Asks for the name, the rights and the lifetime of a key, and makes it. */
+export function NewKey({
+  onCreated,
+  onClose,
+}: {
+  onCreated: (key: Created) => void;
+  onClose: () => void;
+}): JSX.Element {
+  const t = useApiKeyTexts();
+  const { cancel } = usePartsTexts();
+  const { run, isBusy, fault } = useAction();
+  const [lacksRight, setLacksRight] = useState(false);
+  const create = async (values: FormData): Promise<void> => {
+    const rights = values.getAll('rights');
+    setLacksRight(rights.length === 0);
+    if (rights.length === 0 || isBusy) return;
+    const days = Number(values.get('days'));
+    const expiresAt = days > 0 ? new Date(Date.now() + days * dayMs).toISOString() : null;
+    const answer = await run<Created>('POST', '/v1/admin/keys', { name: values.get('name'), rights, expiresAt });
+    if (!answer.ok) return;
+    onClose();
+    onCreated(answer.value);
+  };
+  return (
+    <Dialog title={t.newKey} onClose={onClose}>
+      <form
+        class="key-form"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void create(new FormData(event.currentTarget));
+        }}
+      >
+        <Field label={t.name} hint={t.nameHint}>
+          <input name="name" required maxLength={100} autoComplete="off" />
+        </Field>
+        <Rights isFaulty={lacksRight} />
+        <Field label={t.expires}>
+          <select name="days">
+            <Options of={[[0, t.never], ...lifetimesInDays.map((days) => [days, t.inDays(days)] as const)]} />
+          </select>
+        </Field>
+        <Fault fault={fault} />
+        <div class="row end">
+          <button type="button" onClick={onClose}>
+            {cancel}
+          </button>
+          <button class="primary" aria-busy={isBusy}>
+            {t.create}
+          </button>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+function Rights({ isFaulty }: { isFaulty: boolean }): JSX.Element {
+  const t = useApiKeyTexts();
+  return (
+    <fieldset>
+      <legend>{t.rights}</legend>
+      {(Object.keys(t.rightNames) as Schemas['KeyRight'][]).map((right) => (
+        <label key={right}>
+          <input type="checkbox" name="rights" value={right} />
+          <span>
+            {t.rightNames[right]} <small>{t.rightHints[right]}</small>
+          </span>
+        </label>
+      ))}
+      {isFaulty && (
+        <small class="fault" role="alert">
+          {t.noRight}
+        </small>
+      )}
+    </fieldset>
+  );
+}
+
+/** Shows a new key. It is no dialog, because a click beside a dialog would close it, and the key would be lost. */
+export function Secret({ of: { name, secret }, onDone }: { of: Created; onDone: () => void }): JSX.Element {
+  const t = useApiKeyTexts();
+  const button = useRef<HTMLButtonElement>(null);
+  useEffect(() => button.current?.focus(), []);
+  return (
+    <div class="card key-secret" role="status">
+      <h2>{t.created(name)}</h2>
+      <p>{t.once}</p>
+      <code>{secret}</code>
+      <div class="row end">
+        <button onClick={onDone}>{t.done}</button>
+        <button ref={button} class="primary" onClick={() => copy(secret, t.copied)}>
+          {t.copy}
+        </button>
+      </div>
+    </div>
+  );
+}
