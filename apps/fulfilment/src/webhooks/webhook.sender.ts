@@ -14,7 +14,7 @@ export interface Sent {
 
 const answerMax = 200;
 
-/** Sends one signed message to a merchant's server. Any status from 200 to 299 accepts it. */
+/** Sends one signed message to a merchant's server. Any status from 200 to 299 accepts it, whatever body follows. */
 @Injectable()
 export class WebhookSender {
   constructor(
@@ -31,6 +31,7 @@ export class WebhookSender {
         method: 'POST',
         headers: { ...headers, ...this.secrets.headers(webhook, id, body, Date.now()) },
         body,
+        isStatusEnough: true,
       });
       return {
         isAccepted: status >= 200 && status < 300,

@@ -236,6 +236,15 @@ describe('a webhook', () => {
     expect(server.received).toHaveLength(calls);
   });
 
+  it.each([200, 500])('that answers %i with a whole web page is judged by the status', async (status) => {
+    const { server } = await receive('page', async () => status);
+    server.text = 'x'.repeat(100_000);
+    expect(valueOf(await at.client.ask('test-webhook', one('page')))).toMatchObject({
+      accepted: status === 200,
+      status,
+    });
+  });
+
   it('is one of at most ten', async () => {
     for (let index = 0; index < 10; index++) await receive(`n-${index}`);
     await expect(receive('n-10')).rejects.toThrow('at most 10');

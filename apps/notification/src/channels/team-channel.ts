@@ -40,6 +40,8 @@ export interface Robot {
   bytesMax: number;
   /** Whether a channel of this kind must have a secret. */
   needsSecret: boolean;
+  /** Whether the HTTP status is the result. `read` then gets only the beginning of the body. */
+  isStatusEnough?: boolean;
   /** @param nowMs for signatures, which are valid only for a short time */
   write(message: TeamMessage, target: Target, nowMs: number): RobotRequest;
   /** Many robots answer 200 even after an error. Then the result is in the body. */

@@ -13,6 +13,7 @@ export const slack: Robot = {
   needsSecret: false,
   write: (message, { url }) =>
     jsonRequest(url, { text: escaped(plainText(message)), mrkdwn: false, link_names: false, unfurl_links: false }),
+  isStatusEnough: true,
   read: readStatus,
 };
 

@@ -22,5 +22,6 @@ export const webhook: Robot = {
       body,
     };
   },
+  isStatusEnough: true,
   read: readStatus,
 };

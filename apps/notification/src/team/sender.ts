@@ -89,7 +89,8 @@ export class Sender {
       if (!isRobotKind(channel.kind)) return await this.mailer.tell(channel.url, message);
       const robot: Robot = robots[channel.kind];
       const { url, headers, body } = robot.write(message, channel, Date.now());
-      return robot.read(await this.outbound.request(url, { method: 'POST', headers, body }));
+      const { isStatusEnough = false } = robot;
+      return robot.read(await this.outbound.request(url, { method: 'POST', headers, body, isStatusEnough }));
     } catch (error) {
       if (error instanceof OutboundRefusedError || error instanceof OutboundFailedError)
         return { ok: false, error: errorText(error) };

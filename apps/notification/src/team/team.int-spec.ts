@@ -88,6 +88,16 @@ async function withRobot(kind: RobotKind, work: (robot: PretendRobot) => Promise
   }
 }
 
+it.each(['slack', 'webhook'] as const)(
+  'a %s channel accepts a message by its status, however long the body is',
+  (kind) =>
+    withRobot(kind, async (robot) => {
+      robot.broken = { status: 200, body: 'x'.repeat(100_000) };
+      await tell(news(randomUUID()));
+      await eventually(async () => expect(await the()).toMatchObject({ waiting: 0, lastError: null }));
+    }),
+);
+
 describe.each(kinds)('a %s channel', (kind) => {
   it('gets each message once, in the format of its kind, and signed if its kind supports that', () =>
     withRobot(kind, async (robot) => {

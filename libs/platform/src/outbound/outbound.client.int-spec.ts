@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
+import { once } from 'node:events';
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { OutboundClient, OutboundFailedError, OutboundRefusedError, type OutboundOptions } from './outbound.client.js';
@@ -89,6 +90,24 @@ describe('a call', () => {
   ])('that is %s fails', async (_, answer) => {
     const { port } = await serve(answer);
     await expect(to({ timeoutMs: 300 }).request(`http://shop.example:${port}/`)).rejects.toThrow(OutboundFailedError);
+  });
+
+  it.each<[string, (response: ServerResponse) => void]>([
+    ['long', (response) => void response.write('x'.repeat(1_000_000))],
+    ['never sent', (response) => response.flushHeaders()],
+    ['without end', (response) => void response.write('x')],
+    ['broken off', (response) => void response.write('x', () => response.destroy())],
+  ])('that needs only the status gets it with a body that is %s, and closes its connection', async (_, answer) => {
+    let closed: Promise<unknown> | undefined;
+    const { port } = await serve((response) => {
+      closed = once(response, 'close');
+      answer(response.writeHead(202));
+    });
+    // Longer than the test may take, so the call must not wait for its time-out.
+    const client = to({ timeoutMs: 600_000 });
+    const { status, body } = await client.request(`http://shop.example:${port}/`, { isStatusEnough: true });
+    expect([status, body.toString()]).toEqual([202, expect.stringMatching(/^x{0,1024}$/)]);
+    await closed;
   });
 
   it('fails if the lookup of its name never ends', async () => {

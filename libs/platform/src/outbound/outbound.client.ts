@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { isIP, type LookupFunction } from 'node:net';
 import { refuse, refuseField, type Refusal } from '@floodgate/contracts';
-import { Client } from 'undici';
+import { Client, type Dispatcher } from 'undici';
 import { isPublicAddress } from './public-address.js';
 
 export interface OutboundOptions {
@@ -24,6 +24,11 @@ export interface OutboundRequest {
   method?: 'GET' | 'POST' | 'PUT';
   headers?: Record<string, string>;
   body?: string | Buffer;
+  /**
+   * The status decides, so no body can fail the request, however long, slow or broken it is. The answer then has only the beginning of
+   * the body, to show it to people.
+   */
+  isStatusEnough?: boolean;
 }
 
 export interface OutboundAnswer {
@@ -31,6 +36,10 @@ export interface OutboundAnswer {
   headers: Record<string, string | string[] | undefined>;
   body: Buffer;
 }
+
+/** The beginning of a body is enough for 200 characters. It usually comes with the status, so a short wait is enough too. */
+const beginningBytes = 1_024;
+const beginningMs = 250;
 
 /** This URL must never be called, so there is no point in trying again. */
 export class OutboundRefusedError extends Error {
@@ -77,7 +86,8 @@ export class OutboundClient {
   }
 
   /** @throws OutboundRefusedError, OutboundFailedError */
-  async request(url: string, { method = 'GET', headers = {}, body }: OutboundRequest = {}): Promise<OutboundAnswer> {
+  async request(url: string, request: OutboundRequest = {}): Promise<OutboundAnswer> {
+    const { method = 'GET', headers = {}, body, isStatusEnough = false } = request;
     const target = this.read(url);
     const signal = AbortSignal.timeout(this.options.timeoutMs);
     const addresses = await before(signal, this.addressesOf(target));
@@ -96,7 +106,8 @@ export class OutboundClient {
         body: body ?? null,
         signal,
       });
-      return { status: answer.statusCode, headers: answer.headers, body: await this.readBody(answer.body) };
+      const read = await (isStatusEnough ? beginningOf(answer.body) : this.readBody(answer.body));
+      return { status: answer.statusCode, headers: answer.headers, body: read };
     } catch (error) {
       throw error instanceof OutboundFailedError
         ? error
@@ -149,6 +160,22 @@ export class OutboundClient {
     }
     return Buffer.concat(chunks);
   }
+}
+
+async function beginningOf(body: Dispatcher.ResponseData['body']): Promise<Buffer> {
+  let read = Buffer.alloc(0);
+  const timer = setTimeout(() => body.destroy(), beginningMs);
+  try {
+    for await (const chunk of body as AsyncIterable<Buffer>) {
+      read = Buffer.concat([read, chunk.subarray(0, beginningBytes - read.length)]);
+      if (read.length === beginningBytes) break;
+    }
+  } catch {
+    // The body came too slowly, or broke off.
+  } finally {
+    clearTimeout(timer);
+  }
+  return read;
 }
 
 async function resolveAll(host: string): Promise<string[]> {

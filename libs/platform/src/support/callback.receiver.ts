@@ -9,6 +9,8 @@ export interface Callback {
 /** A local HTTP server that receives callbacks. `answer` returns the HTTP status for a callback, or `'nothing'` to drop the connection. */
 export class CallbackReceiver {
   readonly received: Callback[] = [];
+  /** The body of each answer. */
+  text = '{}';
   private readonly server = createServer((request, response) => {
     const chunks: Buffer[] = [];
     request.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -16,7 +18,7 @@ export class CallbackReceiver {
       const callback = { headers: request.headers, body: Buffer.concat(chunks) };
       this.received.push(callback);
       void this.answer(callback).then((status) =>
-        status === 'nothing' ? request.socket.destroy() : response.writeHead(status).end('{}'),
+        status === 'nothing' ? request.socket.destroy() : response.writeHead(status).end(this.text),
       );
     });
   });

@@ -69,6 +69,7 @@ export class FloodgateDialect implements Dialect {
         'x-signature': [`t=${time}`, `n=${nonce}`, ...signatures.map((one) => `v1=${one}`)].join(','),
       },
       body,
+      isStatusEnough: true,
     });
     // The body of the answer is not quoted, because it could repeat the codes.
     if (status < 200 || status >= 300) throw new Error(`the partner has answered the callback with status ${status}`);
