@@ -16,6 +16,7 @@ import { ProblemFilter } from './problem.filter.js';
 import { headersMax, isPlainUtf8, requestId, unreadableStatus, urlCharactersMax } from './readable-request.js';
 import { RushListener } from '../direct/rush.listener.js';
 import { PageFiles } from '../pages/page-files.js';
+import { routedUrl } from './callback-url.js';
 import { isAtOtherHost } from './console-host.js';
 import { BrowserHeaders, fixedHeaderLines, fixedHeaders } from './server-headers.js';
 
@@ -41,6 +42,7 @@ export const serverOptions = {
   return503OnClosing: false,
   forceCloseConnections: 'idle',
   genReqId: requestId,
+  rewriteUrl: routedUrl,
   routerOptions: { maxParamLength: 256 },
   frameworkErrors: (_error: unknown, request: FastifyRequest, reply: FastifyReply) => {
     // Fastify runs no hooks for these errors.

@@ -37,7 +37,8 @@ export class PartnerController {
   }
 
   private pass({ path, request }: Call, call: string, orderId: string | null): Promise<Answer> {
-    const { method, url } = request;
+    // The partner has signed the URL as it was sent, perhaps with a slash at the end.
+    const { method, originalUrl: url } = request;
     const sent = { name: path.name, call, orderId, method, url, ...signedParts(request) };
     return this.services.ask('partner-call', sent, timeoutMs);
   }
