@@ -35,6 +35,7 @@ export const packages = [
   'ioredis',
   'jose',
   'jsonc-parser',
+  'libphonenumber-js/max',
   'nodemailer',
   'pg',
   'pino',

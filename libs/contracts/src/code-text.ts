@@ -31,3 +31,26 @@ export function entryCodeText(text: string): string {
   const plainText = text.normalize('NFKC').replace(separators, '').toUpperCase().toLowerCase().normalize('NFC');
   return plainText || codeText(text);
 }
+
+/**
+ * A number or code as people quote it, reduced to what they see: without invisible marks, with ASCII digits and dashes, and with single
+ * blanks. Phones and chat programs add marks of the writing direction, and keyboards write full-width or Arabic-Indic digits.
+ */
+export const quotedText = (text: string): string =>
+  text
+    .normalize('NFKC')
+    .replaceAll(/\p{Default_Ignorable_Code_Point}/gu, '')
+    .replaceAll(/(?![0-9])\p{Nd}/gu, valueOf)
+    .replaceAll(/[\p{Pd}\u2212]/gu, '-')
+    .replaceAll(/\s+/g, ' ')
+    .trim();
+
+/** Unicode keeps the digits of each script together, from zero to nine. */
+function valueOf(digit: string): string {
+  const point = digit.codePointAt(0)!;
+  let zero = point;
+  while (isDigit(zero - 1)) zero--;
+  return String((point - zero) % 10);
+}
+
+const isDigit = (point: number): boolean => /\p{Nd}/u.test(String.fromCodePoint(point));

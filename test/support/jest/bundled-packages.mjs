@@ -19,6 +19,7 @@ const packages = [
   'fastify',
   'ioredis',
   'jose',
+  'libphonenumber-js/max',
   'light-my-request',
   'pg',
   'prom-client',

@@ -32,7 +32,7 @@ export const filterOptions: readonly Option[] = [
   {
     flags: '--search <text>',
     about:
-      "the number of an order, payment or parcel, a receipt, the shop's reference, an account, or the recipient's name, mail address or phone number",
+      "the id or short number of an order, the number of a payment or parcel, a voucher's code, a receipt, the shop's reference, an account, or the recipient's name, mail address or phone number",
   },
 ];
 

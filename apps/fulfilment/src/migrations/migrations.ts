@@ -8,6 +8,9 @@ import { Opening1770000046410 } from './1770000046410-opening.migration.js';
 import { Event1770000046500 } from './1770000046500-event.migration.js';
 import { Webhook1770000046600 } from './1770000046600-webhook.migration.js';
 import { Lines1771000058500 } from './1771000058500-lines.migration.js';
+import { ShortNumber1772000059400 } from './1772000059400-short-number.migration.js';
+import { TrackingKey1772000059410 } from './1772000059410-tracking-key.migration.js';
+import { Rehash1772000059420 } from './1772000059420-rehash.migration.js';
 
 /**
  * In the order in which they run. Each part has its own numbers: `sold-orders` 17700000461xx, `recipient` 462xx, `parcel` 463xx,
@@ -24,4 +27,7 @@ export const migrations = [
   Event1770000046500,
   Webhook1770000046600,
   Lines1771000058500,
+  ShortNumber1772000059400,
+  TrackingKey1772000059410,
+  Rehash1772000059420,
 ];

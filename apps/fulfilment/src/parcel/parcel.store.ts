@@ -1,7 +1,8 @@
-import type { ParcelView } from '@floodgate/contracts';
+import { quotedText, type ParcelView } from '@floodgate/contracts';
 import { Database, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { awaitsAddressSql } from '../recipient/recipient.store.js';
+import { foundMax, inScopeSql, scopeValues, type SearchScope } from '../sold-orders/search-scope.js';
 import { eventsOf, type Parcel, type Parcels } from './parcel.steps.js';
 
 /** A paid order that a merchant delivers. */
@@ -42,10 +43,12 @@ export class ParcelStore {
     return new Map([...ofOrders].map(([rid, own]) => [rid, own.map(viewOf)]));
   }
 
-  async withTrackingNumber(trackingNumber: string): Promise<string[]> {
+  /** Letter case, blanks, dashes and dots do not matter. */
+  async withTrackingNumber(text: string, scope: SearchScope): Promise<string[]> {
     const rows = await this.database.query<{ rid: string }>(
-      'SELECT DISTINCT rid FROM parcel WHERE tracking_number = $1 LIMIT 1000',
-      [trackingNumber],
+      `SELECT p.rid FROM parcel p WHERE p.tracking_number IS NOT NULL
+         AND tracking_key(p.tracking_number) IN (tracking_key($3), tracking_key($4)) AND ${inScopeSql('p.rid')} LIMIT ${foundMax}`,
+      [...scopeValues(scope), text, quotedText(text)],
     );
     return rows.map(({ rid }) => rid);
   }

@@ -8,7 +8,9 @@ const cipher = new RecipientCipher([first]);
 /** Whether staff who look for `text` find the recipient. */
 function finds(text: string, recipient: object, searching = cipher, sealing = cipher): boolean {
   const stored = new Set(numbersIn(sealing.seal('S.1', { name: 'x', ...recipient }).hashes));
-  return searching.hashesOf(text).some((wanted) => numbersIn(wanted).every((hash) => stored.has(hash)));
+  return [...searching.hashesOf(text), ...searching.phoneHashesOf(text)].some((wanted) =>
+    numbersIn(wanted).every((hash) => stored.has(hash)),
+  );
 }
 const numbersIn = (array: string): string[] => array.slice(1, -1).split(',');
 
@@ -21,6 +23,7 @@ describe('a stored recipient', () => {
     ['小明', { name: '王小明' }],
     ['王', { name: '王小明' }],
     ['Ann@Example.com ', { mail: 'ann@example.com' }],
+    ['\u200eann@example.com', { mail: 'ann@example.com' }],
     ['+49 30 1', { phone: '+49 30 1' }],
     ['030 / 123 45 67', { phone: '+49 30 1234567' }],
     ['0049301234567', { phone: '030-1234567' }],

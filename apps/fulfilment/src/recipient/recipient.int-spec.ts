@@ -5,7 +5,7 @@ import { Database } from '@floodgate/platform';
 import { eventually, type RunningService } from '@floodgate/platform/testing';
 import { Openings } from '../export/openings.js';
 import { startFulfilment } from '../support/start-fulfilment.js';
-import { awaitsRecipientSql, foundMax, RecipientStore } from './recipient.store.js';
+import { awaitsRecipientSql, RecipientStore } from './recipient.store.js';
 
 /** 200 Chinese characters, and texts that other programs would take for a formula, a number or a tag. */
 const odd: Recipient = {
@@ -141,19 +141,6 @@ it('is noted together with the opening of the sale, during which exports rest', 
   await opens(3, -60_000);
   await opens(4, 0, 'WITHDRAWN');
   await isNear(false);
-});
-
-it('leads to its orders, unless too many have the same', async () => {
-  await set('G.1', { name: 'Zoë Lund', mail: 'zoe@example.com' });
-  await set('G.2', { name: 'Zoe Berg', phone: '+45 12 34 56 78' });
-  expect((await recipients.find('zoe'))?.toSorted()).toEqual(['G.1', 'G.2']);
-  expect(await recipients.find('ZOE@example.com')).toEqual(['G.1']);
-  expect(await recipients.find('12345678')).toEqual(['G.2']);
-  expect(await recipients.find('nobody')).toEqual([]);
-  const copies = `INSERT INTO recipient (rid, key_id, sealed, hashes)
-    SELECT 'G.x' || i, key_id, sealed, hashes FROM recipient, generate_series(1, ${foundMax}) AS i WHERE rid = 'G.1'`;
-  await database.query(copies);
-  expect(await recipients.find('zoe')).toBeNull();
 });
 
 it('is part of what a person can get, and is erased with the person', async () => {

@@ -7,8 +7,6 @@ interface SealedRow extends SealedText {
   rid: string;
 }
 
-/** More orders would take too long, and staff could not look at them all. */
-export const foundMax = 1_000;
 const sealedColumns = 'rid, key_id AS "keyId", sealed';
 
 /** A condition for rows `o` of `sold_order`: their sale asks for a recipient, and it is not given yet. */
@@ -35,15 +33,6 @@ export class RecipientStore {
       values: [texts(rids)],
     });
     return new Map(rows.map((row) => [row.rid, this.cipher.open(row.rid, row)]));
-  }
-
-  /** Orders whose recipient has this mail address, phone number or name, by whole words. Null: there are more than `foundMax`. */
-  async find(text: string): Promise<string[] | null> {
-    const rows = await this.database.query<{ rid: string }>(
-      `SELECT r.rid FROM unnest($1::text[]) AS w (hashes) JOIN recipient r ON r.hashes @> w.hashes::bigint[] LIMIT ${foundMax + 1}`,
-      [this.cipher.hashesOf(text)],
-    );
-    return rows.length > foundMax ? null : rows.map(({ rid }) => rid);
   }
 
   /** Stores the recipient of an order. Returns false, and changes nothing, if the order was released. */

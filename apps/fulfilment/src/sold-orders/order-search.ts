@@ -1,5 +1,6 @@
 import {
   merchantOf,
+  quotedText,
   refuseField,
   saleOfReservation,
   seesAllSales,
@@ -10,8 +11,9 @@ import {
 import { RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { ParcelStore } from '../parcel/parcel.store.js';
-import { foundMax, RecipientStore } from '../recipient/recipient.store.js';
+import { RecipientFinder } from '../recipient/recipient.finder.js';
 import { SaleFinder } from './sale-finder.js';
+import { foundMax, type SearchScope } from './search-scope.js';
 import { SoldOrderStore, type SoldOrderQuery } from './sold-order.store.js';
 
 type Filters = Omit<Ask<'list-sold-orders'>, 'actor' | 'limit' | 'cursor'>;
@@ -22,7 +24,7 @@ export class OrderSearch {
   constructor(
     private readonly orders: SoldOrderStore,
     private readonly client: RequestClient,
-    private readonly recipients: RecipientStore,
+    private readonly recipients: RecipientFinder,
     private readonly parcels: ParcelStore,
     private readonly sales: SaleFinder,
   ) {}
@@ -46,25 +48,27 @@ export class OrderSearch {
         'is only for paid orders',
         'The filter recipient is only for paid orders.',
       );
-    const rids = search ? await this.find(search) : undefined;
+    const merchantId = scopeOf(actor);
+    const rids = search ? await this.find(search, { merchantId, saleId: filters.saleId ?? null }) : undefined;
     if (rids === null)
       return refuseField(
         `${place}/search`,
         `fits more than ${foundMax} recipients: add a name, or use the mail address or phone number`,
         'The search finds too many orders.',
       );
-    return { ...filters, merchantId: scopeOf(actor), rids };
+    return { ...filters, merchantId, rids };
   }
 
   /** Null: the text fits too many recipients. */
-  private async find(text: string): Promise<string[] | null> {
-    const order = orderOfReceipt(text) ?? text;
+  private async find(text: string, scope: SearchScope): Promise<string[] | null> {
+    const quoted = quotedText(text);
+    const order = orderOfReceipt(quoted) ?? quoted;
     if (saleOfReservation(order) !== null) return [order];
     const found = await Promise.all([
-      this.orders.withReference(text),
-      this.client.ask('find-paid-orders', { text }).then(({ rids }) => rids),
-      this.recipients.find(text),
-      this.parcels.withTrackingNumber(text),
+      this.orders.withNumber(text, scope),
+      this.client.ask('find-paid-orders', { text, ...scope }).then(({ rids }) => rids),
+      this.recipients.find(text, scope),
+      this.parcels.withTrackingNumber(text, scope),
     ]);
     return found.includes(null) ? null : [...new Set(found.flatMap((rids) => rids ?? []))];
   }

@@ -1,9 +1,12 @@
 import {
   deliveryStates,
   owedGoods,
+  shortOrderNumberIn,
+  shortOrderNumberSql,
   soldPartSql,
   soldStates,
   soldSumSql,
+  withoutBlanks,
   type Ask,
   type SoldOrder,
   type SoldSum,
@@ -12,6 +15,7 @@ import { Database, numbers, texts, type Transaction } from '@floodgate/platform'
 import { Injectable } from '@nestjs/common';
 import { deliverySql } from '../parcel/parcel.store.js';
 import { awaitsRecipientSql } from '../recipient/recipient.store.js';
+import { foundMax, inScopeSql, scopeValues, type SearchScope } from './search-scope.js';
 
 /** Selects a page of orders. Without a filter, all orders match. */
 export interface SoldOrderQuery extends Pick<
@@ -146,10 +150,12 @@ export class SoldOrderStore {
     return row!.count;
   }
 
-  async withReference(reference: string): Promise<string[]> {
+  /** Orders with this short number, or with this reference of the shop. */
+  async withNumber(text: string, scope: SearchScope): Promise<string[]> {
     const rows = await this.database.query<{ rid: string }>(
-      'SELECT rid FROM sold_order WHERE reference = $1 LIMIT 1000',
-      [reference],
+      `SELECT o.rid FROM sold_order o WHERE (o.reference IN ($3, $4) OR ${shortOrderNumberSql('o.rid')} = $5)
+         AND ${inScopeSql('o.rid')} LIMIT ${foundMax}`,
+      [...scopeValues(scope), text, withoutBlanks(text), shortOrderNumberIn(text)],
     );
     return rows.map(({ rid }) => rid);
   }

@@ -13,6 +13,7 @@ import { ManageCodes, OrderCodes } from './manage-codes.js';
 import { AddCodes } from './merchant/add-codes.js';
 import { MerchantCodeStore } from './merchant/merchant-code.store.js';
 import { OldCodeStore } from './merchant/old-code.store.js';
+import { CodeSearch } from './search/code-search.js';
 import { CodeRedeemer } from './till/code-redeemer.js';
 import { CodeFinder } from './till/code-finder.js';
 import { RedeemAtTillController } from './till/redeem-at-till.controller.js';
@@ -40,6 +41,7 @@ export const codeParts = {
     CodeDispenser,
     CodeFinder,
     CodeRedeemer,
+    CodeSearch,
     CodeIssuer,
     CodeStores,
     CodeTarget,

@@ -59,8 +59,15 @@ export const soldOrderRequests = {
     orders: View.OrderDocumentView[];
     purged: string[];
   }>(),
-  /** Paid orders by the id of a payment, or the newest thousand of an account; orders that wait for their pickup by account or reference. */
-  'find-paid-orders': toOrder({ text: z.string() }).checkedAnswer({ rids: z.array(rid) }),
+  /**
+   * Paid orders by the id of a payment or a voucher's code, or the newest thousand of an account; orders that wait for their pickup by
+   * account, reference or short number. Merchant and sale apply before the limits. The caller must still filter the answer by them.
+   */
+  'find-paid-orders': toOrder({
+    text: z.string(),
+    merchantId: z.string().nullish(),
+    saleId: saleId.nullish(),
+  }).checkedAnswer({ rids: z.array(rid) }),
   /**
    * Unpaid orders of sales that are paid at pickup, the newest first. `atMs`: when the order was created. `total`: all that fit the
    * filters, on all pages.

@@ -1,7 +1,10 @@
 import {
   personOf,
+  shortOrderNumberIn,
+  shortOrderNumberSql,
   soldPartSql,
   soldSumSql,
+  withoutBlanks,
   type Answer,
   type Ask,
   type SoldOrder,
@@ -10,6 +13,7 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { CodeSearch } from '../../codes/search/code-search.js';
 import { readLines } from '../../lines/lines.store.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { OrderDocumentStore } from './order-document.store.js';
@@ -31,18 +35,23 @@ export class SoldOrdersController {
   constructor(
     private readonly database: Database,
     private readonly documents: OrderDocumentStore,
+    private readonly codes: CodeSearch,
   ) {}
 
-  /** The newest orders of an account, the order of a payment, or waiting orders, which fulfilment has no copy of. */
+  /** The newest orders of an account, the order of a payment or a code, or waiting orders, which fulfilment has no copy of. */
   @Answers('find-paid-orders')
-  async find({ text }: Ask<'find-paid-orders'>): Promise<Answer<'find-paid-orders'>> {
+  async find({ text, merchantId = null, saleId = null }: Ask<'find-paid-orders'>): Promise<Answer<'find-paid-orders'>> {
+    const spellings = [text, withoutBlanks(text)];
+    const inScope = `($4::text IS NULL OR s.merchant_id = $4) AND ($5::text IS NULL OR s.sale_id = $5)`;
     const rows = await this.database.query<{ rid: string }>(
-      `SELECT rid FROM payment WHERE payment_id = $1
-       UNION (SELECT rid FROM orders WHERE account_id = ANY ($2::text[]) AND paid_at IS NOT NULL ORDER BY created_at DESC LIMIT ${ordersMax})
-       UNION (SELECT o.rid FROM ${waitingSql} AND (o.account_id = ANY ($2::text[]) OR o.reference = $1) LIMIT ${ordersMax})`,
-      [text, [text, personOf(text)]],
+      `SELECT rid FROM payment WHERE payment_id = ANY ($1::text[])
+       UNION (SELECT o.rid FROM orders o JOIN sale s USING (sale_id) WHERE o.account_id = ANY ($2::text[]) AND o.paid_at IS NOT NULL
+         AND ${inScope} ORDER BY o.created_at DESC LIMIT ${ordersMax})
+       UNION (SELECT o.rid FROM ${waitingSql} AND ${inScope}
+         AND (o.account_id = ANY ($2::text[]) OR o.reference = ANY ($1::text[]) OR ${shortOrderNumberSql('o.rid')} = $3) LIMIT ${ordersMax})`,
+      [spellings, [...spellings, ...spellings.map(personOf)], shortOrderNumberIn(text), merchantId, saleId],
     );
-    return { rids: rows.map(({ rid }) => rid) };
+    return { rids: [...rows.map(({ rid }) => rid), ...(await this.codes.owners(text, merchantId))] };
   }
 
   @Answers('list-waiting-orders')

@@ -1,0 +1,69 @@
+import { setTimeout as pause } from 'node:timers/promises';
+import { createLogger, Database, Job, texts, type SealedText, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { Openings } from '../export/openings.js';
+import { hashForm, RecipientCipher } from './recipient.cipher.js';
+
+type Row = SealedText & { rid: string };
+
+/** During an update, instances of the earlier release still store recipients. */
+const everyMs = 300_000;
+/** So many rows are locked at once, for some milliseconds. */
+const rowsMax = 200;
+
+/**
+ * Makes the hashes of recipients again if an earlier release has made them. Those find ordinary phone numbers, but none with an extension
+ * or with other digits. A migration cannot do this: it has no keys, and would take minutes.
+ */
+@Injectable()
+export class RehashRecipientsJob {
+  private readonly log = createLogger('rehash-recipients');
+
+  constructor(
+    private readonly database: Database,
+    private readonly cipher: RecipientCipher,
+    private readonly openings: Openings,
+  ) {}
+
+  @Job({ name: 'rehash-recipients', everyMs, atStart: true })
+  async run(stopping: AbortSignal): Promise<void> {
+    for (let after = ''; !stopping.aborted;) {
+      const startedMs = performance.now();
+      const rehash = (): Promise<Row[]> => this.database.transaction((tx) => this.rehash(tx, after));
+      const rows = await this.openings.workGently(rehash, stopping);
+      if (rows.length < rowsMax) return;
+      after = rows.at(-1)!.rid;
+      // Leaves half of the time to buyers and staff.
+      await pause(performance.now() - startedMs, undefined, { signal: stopping }).catch(() => undefined);
+    }
+  }
+
+  /** The lock keeps a buyer's new recipient from getting the hashes of the previous one. */
+  private async rehash(tx: Transaction, after: string): Promise<Row[]> {
+    const rows = await tx.query<Row>(
+      `SELECT rid, key_id AS "keyId", sealed FROM recipient
+       WHERE sealed IS NOT NULL AND released_at IS NULL AND ${hashForm} <> ALL (hashes) AND rid > $1
+       ORDER BY rid LIMIT ${rowsMax} FOR UPDATE SKIP LOCKED`,
+      [after],
+    );
+    if (rows.length === 0) return rows;
+    const hashes = rows.map((row) => this.hashesOf(row));
+    const unreadable = hashes.filter((one) => one === null).length;
+    if (unreadable > 0) this.log.warn({ unreadable }, 'recipients cannot be decrypted with RECIPIENT_KEYS');
+    await tx.query(
+      `UPDATE recipient r SET hashes = n.hashes::bigint[] FROM unnest($1::text[], $2::text[]) AS n (rid, hashes)
+       WHERE r.rid = ANY ($1::text[]) AND r.rid = n.rid AND n.hashes IS NOT NULL`,
+      [texts(rows.map(({ rid }) => rid)), texts(hashes)],
+    );
+    return rows;
+  }
+
+  /** Null: the row's key is no longer configured. That must not stop the work on the other rows. */
+  private hashesOf(row: Row): string | null {
+    try {
+      return this.cipher.storedHashes(row.keyId, this.cipher.open(row.rid, row));
+    } catch {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,150 @@
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import type { Ask, Recipient, SaleDocument } from '@floodgate/contracts';
+import { Database, Jobs, KeyedHash } from '@floodgate/platform';
+import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
+import { foundMax } from '../../../apps/fulfilment/src/sold-orders/search-scope.js';
+import { recipientKeys } from '../../../apps/fulfilment/src/support/start-fulfilment.js';
+import type { Placed } from '../../../apps/order/src/support/order.harness.js';
+import { merchantOf, VoucherHarness } from '../../../apps/order/src/support/voucher.harness.js';
+
+jest.setTimeout(60_000);
+
+let vouchers: VoucherHarness;
+let fulfilment: RunningService;
+let database: Database;
+/** Sales of goods, of two merchants. */
+let own: SaleDocument;
+let foreign: SaleDocument;
+beforeAll(async () => {
+  vouchers = await VoucherHarness.start();
+  fulfilment = await startService(
+    ({ DATABASE_URL }) => AppModule.with({ DATABASE_URL, RECIPIENT_KEYS: recipientKeys }),
+    undefined,
+    vouchers.at.service.place,
+  );
+  database = fulfilment.get(Database);
+  own = await vouchers.at.sale({ merchantId: 'own' }, 50);
+  foreign = await vouchers.at.sale({ merchantId: 'foreign' });
+}, 120_000);
+afterAll(async () => {
+  await fulfilment?.stop();
+  await vouchers?.stop();
+});
+
+const operator = { accountId: 'o', roles: ['operator'] };
+const stranger = merchantOf({ merchantId: 'stranger' });
+
+/** The ids of the orders, or the refusal's text. The merchant `own` searches, unless another actor is given. */
+async function found(search: string, more: Partial<Ask<'list-sold-orders'>> = {}): Promise<string[] | string> {
+  const ask = { actor: merchantOf(own), limit: 100, cursor: null, search, ...more };
+  const answer = await fulfilment.client.ask('list-sold-orders', ask);
+  return answer.ok ? answer.value.items.map(({ id }) => id) : answer.detail;
+}
+async function expectFound(searches: readonly string[], { rid }: Placed, more = {}): Promise<void> {
+  for (const search of searches) expect([search, await found(search, more)]).toEqual([search, [rid]]);
+}
+
+/** A paid order that the list has. */
+async function bought(sale: SaleDocument, recipient?: Recipient): Promise<Placed> {
+  const placed = await vouchers.paid(sale);
+  await eventually(() => expectFound([placed.rid], placed, { actor: operator }), 20_000);
+  if (recipient) await fulfilment.client.ask('set-recipient', { rid: placed.rid, recipient, isReplaceable: false });
+  return placed;
+}
+async function ship(sale: SaleDocument, { rid }: Placed, trackingNumber: string): Promise<void> {
+  const ask = { actor: merchantOf(sale), step: 'shipped' as const, parcels: [{ rid, trackingNumber }] };
+  expect(await fulfilment.client.ask('move-parcels', ask)).toMatchObject({ value: { results: [{ result: 'moved' }] } });
+}
+
+describe('a search finds', () => {
+  it('an order by its short number, also one that waits for its pickup', async () => {
+    const pickup = await vouchers.at.sale({ merchantId: 'own', collectByMs: Date.now() + 3_600_000 });
+    for (const order of [await bought(own), await vouchers.at.order(pickup)]) {
+      const short = order.rid.slice(-6);
+      const quotes = [short, short.toUpperCase(), `Order …${short}`, `订单 ${short}`, `#${short}`];
+      await expectFound([...quotes, `\u200e${order.rid} `], order);
+      expect(await found(short, { actor: stranger })).toEqual([]);
+    }
+  });
+
+  it('a parcel by its tracking number, however it was typed and is quoted', async () => {
+    const [plain, grouped] = [await bought(own), await bought(own)];
+    await ship(own, plain, '1Z999AA10123456784');
+    await ship(own, grouped, 'rr\u00a0１２３-456\u200b789 de');
+    await expectFound(['1z999aa10123456784', '1Z 999 AA1 01 2345 6784', '\u202a1Z999AA1٠١٢3456784\u202c'], plain);
+    await expectFound(['RR123456789DE'], grouped);
+    expect(await found('1Z999AA1012345678')).toEqual([]);
+  });
+
+  it.each(['new', 'old'])('an order by its %s code, for its merchant and for operators', async (kind) => {
+    const code = `KINO-${kind.toUpperCase()}-1`;
+    const sale = await vouchers.sale(kind === 'new' ? [{ code, pin: '4711' }] : [], vouchers.draft('own'));
+    if (kind === 'old') await vouchers.importOld(sale, [code]);
+    const order = await bought(sale);
+    const quotes = [...(await vouchers.fulfilled(order)), code, `kino ${kind} 1`];
+    await expectFound(quotes, order);
+    await expectFound(quotes, order, { actor: operator });
+    expect(await found(code, { actor: stranger })).toEqual([]);
+  });
+
+  it('a recipient by the phone number, and no stranger with another area code', async () => {
+    const berlin = await bought(own, { name: 'Ann', phone: '+49 30 7654321' });
+    const hamburg = await bought(own, { name: 'Bob', phone: '٠٤٠ ٧٦٥٤٣٢١ ext. 12', country: 'DE' });
+    await expectFound(['030 7654321', '\u202a+49 30 7654321\u202c', '０３０ ７６５４３２１ x9'], berlin);
+    await expectFound(['+49 40 7654321'], hamburg);
+  });
+
+  it('recipients with the hashes of a released version: at once, or after the job has made them again', async () => {
+    const hash = new KeyedHash(recipientKeys[0]!.secret, 'floodgate recipient search');
+    const storedWith = async (phone: string, end: string): Promise<Placed> => {
+      const order = await bought(own, { name: 'Ann', phone });
+      const number = BigInt.asIntN(64, BigInt(`0x${hash.of(`phone ${end}`).slice(0, 16)}`));
+      await database.query('UPDATE recipient SET hashes = $2 WHERE rid = $1', [order.rid, `{${number}}`]);
+      return order;
+    };
+    await expectFound(['089 2223334'], await storedWith('+49 89 2223334', '2223334'));
+    const extended = await storedWith('+49 89 5556667 ext. 12', '5666712');
+    await database.query(`INSERT INTO recipient (rid, key_id, sealed) VALUES ('0.lost', 'removed', 'x')`);
+    await fulfilment.get(Jobs).run('rehash-recipients');
+    await expectFound(['089 5556667'], extended);
+    const left = await database.query('SELECT rid FROM recipient WHERE sealed IS NOT NULL AND 2 <> ALL (hashes)');
+    expect(left).toEqual([{ rid: '0.lost' }]);
+  });
+});
+
+it('more orders of another merchant or sale than a search returns do not hide an order', async () => {
+  const recipient = { name: 'Wang Wei', mail: 'wang@example.com', phone: '13812345678' };
+  const [other, order] = [await bought(foreign, recipient), await bought(own)];
+  await ship(foreign, other, 'PALLET-1');
+  // The comparison would remove the copies, or replace them.
+  await database.query(`UPDATE sold_sale SET compare_at = 'infinity', rest_until = 'infinity'`);
+  const copy = (from: Database, table: string, columns: string, values = columns): Promise<unknown> =>
+    from.query(
+      `INSERT INTO ${table} (rid, ${columns}) SELECT left(rid, -4) || lpad(i::text, 4, '0'), ${values}
+       FROM ${table}, generate_series(1, ${foundMax + 1}) AS i WHERE rid = $1`,
+      [other.rid],
+    );
+  await copy(database, 'recipient', 'key_id, sealed, hashes');
+  await copy(database, 'parcel', 'parcel');
+  const listed = 'sale_id, merchant_no, version, paid_at, state, items';
+  await copy(database, 'sold_order', `${listed}, reference`, `${listed}, 'SHOP-1'`);
+  // Newer orders of the same buyer.
+  const stored = 'sale_id, lane, ip_hash, number, items, state, version, amount, currency, reserved_at, paid_at';
+  await copy(
+    vouchers.at.database,
+    'orders',
+    `${stored}, account_id, created_at, updated_at`,
+    `${stored}, '${order.accountId}', now(), now()`,
+  );
+
+  await fulfilment.client.ask('set-recipient', { rid: order.rid, recipient, isReplaceable: false });
+  await ship(own, order, 'PALLET-1');
+  await fulfilment.client.ask('set-reference', { actor: merchantOf(own), rid: order.rid, reference: 'SHOP-1' });
+  await eventually(() => expectFound(['SHOP-1'], order));
+  const searches = [...Object.values(recipient), 'PALLET-1', 'SHOP-1', order.accountId];
+  await expectFound(searches, order);
+  await expectFound(searches, order, { actor: operator, saleId: own.saleId });
+  for (const search of Object.values(recipient))
+    expect(await found(search, { actor: operator })).toBe('The search finds too many orders.');
+});
