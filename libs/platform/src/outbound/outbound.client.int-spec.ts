@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from '@jest/globals';
-import { once } from 'node:events';
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { eventually } from '../support/eventually.js';
 import { OutboundClient, OutboundFailedError, OutboundRefusedError, type OutboundOptions } from './outbound.client.js';
 
 describe('a call', () => {
@@ -98,16 +98,17 @@ describe('a call', () => {
     ['without end', (response) => void response.write('x')],
     ['broken off', (response) => void response.write('x', () => response.destroy())],
   ])('that needs only the status gets it with a body that is %s, and closes its connection', async (_, answer) => {
-    let closed: Promise<unknown> | undefined;
+    let isClosed = false;
     const { port } = await serve((response) => {
-      closed = once(response, 'close');
+      response.on('close', () => (isClosed = true));
       answer(response.writeHead(202));
     });
     // Longer than the test may take, so the call must not wait for its time-out.
     const client = to({ timeoutMs: 600_000 });
-    const { status, body } = await client.request(`http://shop.example:${port}/`, { isStatusEnough: true });
+    const call = client.request(`http://shop.example:${port}/`, { isStatusEnough: true });
+    await Promise.all([call, eventually(() => expect(isClosed).toBe(true))]);
+    const { status, body } = await call;
     expect([status, body.toString()]).toEqual([202, expect.stringMatching(/^x{0,1024}$/)]);
-    await closed;
   });
 
   it('fails if the lookup of its name never ends', async () => {
