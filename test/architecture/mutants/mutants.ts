@@ -28,6 +28,7 @@ const others = await Promise.all(
     'rehearsal',
     'rights',
     'sale',
+    'search',
     'start',
     'walk',
     'wish',
