@@ -14,6 +14,7 @@ import { exportCipher } from './export/order-export.store.js';
 import { migrations } from './migrations/migrations.js';
 import { parcelParts } from './parcel/parcel.parts.js';
 import { RecipientCipher } from './recipient/recipient.cipher.js';
+import { personParts } from './person/person.parts.js';
 import { recipientParts } from './recipient/recipient.parts.js';
 import { soldOrderParts } from './sold-orders/sold-orders.parts.js';
 import { WebhookSecrets } from './webhooks/webhook.secrets.js';
@@ -35,6 +36,7 @@ const parts: readonly Required<Pick<ModuleMetadata, 'controllers' | 'providers'>
   exportParts,
   eventParts,
   webhookParts,
+  personParts,
 ];
 
 /** Finds, delivers and exports paid orders. Owns the Postgres schema `fulfilment`. Money and units belong to the order service. */

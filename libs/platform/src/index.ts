@@ -73,6 +73,16 @@ export {
   type Statement,
   type TransactionOptions,
 } from './postgres/database.js';
+export {
+  columnsOfRule,
+  isPerson,
+  mentionsPerson,
+  namesIn,
+  namesPerson,
+  outboxDeclaration,
+  type Declaration,
+} from './personal-data/declaration.js';
+export { bindPerson, PersonalData, type Person } from './personal-data/personal-data.js';
 export { deleteRows } from './postgres/delete-rows.js';
 export { isMigration, migrateOnly, migrationConfigSchema, postgresConfig } from './postgres/migrate-only.js';
 export { migrate, type MigrationOptions } from './postgres/migrations.js';

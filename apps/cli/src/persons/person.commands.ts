@@ -1,12 +1,10 @@
-import type { StoryView } from '@floodgate/contracts';
+import type { Remainders, StoryView } from '@floodgate/contracts';
 import type { Command, Parameter } from '../command/command.js';
 import { segment } from '../gateway/gateway.client.js';
 import { storyLines } from './story.lines.js';
 
-interface Erased {
-  accountId: string;
-  kept: { place: string; reason: string }[];
-}
+/** A platform of an earlier release does not send `underPseudonym`. */
+type Erased = { accountId: string } & Pick<Remainders, 'kept'> & Partial<Remainders>;
 
 const account: Parameter = { name: 'account', about: "the person's account id" };
 const pathOf = (accountId = ''): string => `/v1/admin/persons/${segment(accountId)}`;
@@ -53,7 +51,10 @@ export const personCommands: readonly Command[] = [
         options['abandon'] ? { unfinished: 'abandon' } : {},
       );
       const kept = erased.kept.map(({ place, reason }) => `kept in ${place}: ${reason}`);
-      return { value: erased, lines: [`${erased.accountId} is erased`, ...kept] };
+      const renamed = (erased.underPseudonym ?? []).map(
+        ({ place, reason }) => `under a pseudonym in ${place}: ${reason}`,
+      );
+      return { value: erased, lines: [`${erased.accountId} is erased`, ...kept, ...renamed] };
     },
   },
 ];

@@ -8,6 +8,7 @@ import { Opening1770000046410 } from './1770000046410-opening.migration.js';
 import { Event1770000046500 } from './1770000046500-event.migration.js';
 import { Webhook1770000046600 } from './1770000046600-webhook.migration.js';
 import { Lines1771000058500 } from './1771000058500-lines.migration.js';
+import { ErasedOrder1772000059302 } from './1772000059302-erased-order.migration.js';
 import { ShortNumber1772000059400 } from './1772000059400-short-number.migration.js';
 import { TrackingKey1772000059410 } from './1772000059410-tracking-key.migration.js';
 import { Rehash1772000059420 } from './1772000059420-rehash.migration.js';
@@ -27,6 +28,7 @@ export const migrations = [
   Event1770000046500,
   Webhook1770000046600,
   Lines1771000058500,
+  ErasedOrder1772000059302,
   ShortNumber1772000059400,
   TrackingKey1772000059410,
   Rehash1772000059420,

@@ -145,7 +145,7 @@ it('is noted together with the opening of the sale, during which exports rest', 
 
 it('is part of what a person can get, and is erased with the person', async () => {
   await set('H.1');
-  expect(await at.client.ask('find-recipients', { rids: ['H.1'] })).toEqual({
+  expect(await at.client.ask('find-recipients', { rids: ['H.1'] })).toMatchObject({
     'fulfilment.recipient': [{ rid: 'H.1', ...odd }],
   });
   await at.client.ask('erase-recipients', { rids: ['H.1'] });

@@ -1,4 +1,4 @@
-import { accept, type StoryView } from '@floodgate/contracts';
+import { accept, joinRecords, joinRemainders, type StoryView } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
@@ -27,7 +27,7 @@ export class PersonController {
     if (!buyer.ok) return buyer;
     const account = await this.services.ask('find-account', { actor, accountId });
     if (!account.ok) return account;
-    return { ok: true, value: { accountId, records: { ...buyer.value, ...account.value } } };
+    return { ok: true, value: { accountId, records: joinRecords([buyer.value, account.value]) } };
   }
 
   /** The audit log comes last, because its new entry says that everything else is erased. */
@@ -38,6 +38,8 @@ export class PersonController {
     const buyer = await this.services.ask('erase-buyer', { accountId, ...abandon });
     if (!buyer.ok) return buyer;
     const account = await this.services.ask('erase-account', { actor, accountId });
-    return account.ok ? { ok: true, value: { accountId, kept: account.value.kept } } : account;
+    return account.ok
+      ? { ok: true, value: { accountId, ...joinRemainders([buyer.value ?? {}, account.value]) } }
+      : account;
   }
 }

@@ -1,45 +1,37 @@
 import type { Answer, Ask } from '@floodgate/contracts';
-import { Answers, Database, texts } from '@floodgate/platform';
+import { Answers, Database, PersonalData } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { BuyerMessageStore } from './buyer-message.store.js';
+import { personalColumns } from './personal-columns.js';
 
-/** Messages about a sale, which belong to no order. */
-const ofSale = "account_id = $1 AND kind IN ('moved', 'called-off')";
+const personalData = new PersonalData('notification', personalColumns);
 
 /** Returns or deletes the messages about a person's orders, and the person's contact data, for an export or an erasure. */
 @Controller()
 export class BuyerDataController {
-  constructor(private readonly database: Database) {}
+  constructor(
+    private readonly database: Database,
+    private readonly messages: BuyerMessageStore,
+  ) {}
 
   @Answers('find-buyer-messages')
-  async find({ rids }: Ask<'find-buyer-messages'>): Promise<Answer<'find-buyer-messages'>> {
-    return { 'notification.buyer_message': await this.rowsOf('buyer_message', 'rid = ANY($1::text[])', texts(rids)) };
+  find({ rids }: Ask<'find-buyer-messages'>): Promise<Answer<'find-buyer-messages'>> {
+    return personalData.read(this.database, { rids });
   }
 
   @Answers('erase-buyer-messages')
   async erase({ rids }: Ask<'erase-buyer-messages'>): Promise<Answer<'erase-buyer-messages'>> {
-    await this.database.query('DELETE FROM buyer_message WHERE rid = ANY($1::text[])', [texts(rids)]);
-    return {};
+    await this.messages.noteErased(rids);
+    return this.database.transaction((tx) => personalData.erase(tx, { rids }));
   }
 
   @Answers('find-buyer-contact')
-  async findContact({ accountId }: Ask<'find-buyer-contact'>): Promise<Answer<'find-buyer-contact'>> {
-    const contact = await this.rowsOf('buyer_contact', 'account_id = $1', accountId);
-    const news = await this.rowsOf('buyer_message', ofSale, accountId);
-    return {
-      'notification.buyer_contact': contact,
-      ...(news.length > 0 ? { 'notification.buyer_message': news } : {}),
-    };
+  findContact({ accountId }: Ask<'find-buyer-contact'>): Promise<Answer<'find-buyer-contact'>> {
+    return personalData.read(this.database, { accountId });
   }
 
   @Answers('erase-buyer-contact')
-  async eraseContact({ accountId }: Ask<'erase-buyer-contact'>): Promise<Answer<'erase-buyer-contact'>> {
-    await this.database.query(`DELETE FROM buyer_message WHERE ${ofSale}`, [accountId]);
-    await this.database.query('DELETE FROM buyer_contact WHERE account_id = $1', [accountId]);
-    return {};
-  }
-
-  private async rowsOf(table: string, where: string, value: string): Promise<Record<string, unknown>[]> {
-    const sql = `SELECT to_jsonb(t) AS row FROM ${table} t WHERE ${where}`;
-    return (await this.database.query<{ row: Record<string, unknown> }>(sql, [value])).map(({ row }) => row);
+  eraseContact({ accountId }: Ask<'erase-buyer-contact'>): Promise<Answer<'erase-buyer-contact'>> {
+    return this.database.transaction((tx) => personalData.erase(tx, { accountId }));
   }
 }

@@ -5,6 +5,9 @@ import type { BuyerMessage } from '../channels/channel.js';
 /** How long a message belongs to the instance that claimed it, unless the instance renews the claim. */
 export const claimMs = 30_000;
 
+/** The kind of a row that is no message. It says that the order's buyer was erased. */
+export const erasedKind = 'erased';
+
 /** A message that belongs to one instance, which sends it, and the number of attempts so far. */
 export interface ClaimedMessage extends BuyerMessage {
   attempts: number;
@@ -38,7 +41,7 @@ export class BuyerMessageStore {
     for (const { rid, version } of known) newest.set(rid, Math.max(version, newest.get(rid) ?? 0));
     return news.flatMap((one) => {
       const key = `${one.rid} ${one.kind}`;
-      if (kinds.has(key)) return [];
+      if (kinds.has(key) || kinds.has(`${one.rid} ${erasedKind}`)) return [];
       kinds.add(key);
       return [{ news: one, isOld: (newest.get(one.rid) ?? 0) > one.version }];
     });
@@ -61,6 +64,15 @@ export class BuyerMessageStore {
         texts(news.map(({ letter, fate }) => (fate === 'pending' ? JSON.stringify(letter) : null))),
       ],
     });
+  }
+
+  /** Events about these orders may still be on their way, with the account in them. From now on they make no message. */
+  async noteErased(rids: readonly string[]): Promise<void> {
+    await this.database.query(
+      `INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until)
+       SELECT unnest($1::text[]), '${erasedKind}', '', 0, 'superseded', clock_timestamp() ON CONFLICT DO NOTHING`,
+      [texts(rids)],
+    );
   }
 
   /**

@@ -309,3 +309,14 @@ describe('a message', () => {
     });
   });
 });
+
+it('an erased buyer gets no message, neither for an event that was on its way nor under the pseudonym', async () => {
+  const [late, renamed, other] = [newOrder(), newOrder({ accountId: `person-${'0'.repeat(32)}` }), newOrder()];
+  await service.client.ask('erase-buyer-messages', { rids: [late.rid] });
+  await publish('order.created', late, renamed, other);
+  await eventually(() => expect(toldTo(other.rid)).toHaveLength(1));
+  const stored = await service
+    .get(Database)
+    .query('SELECT FROM buyer_message WHERE account_id IN ($1, $2)', [late.accountId, renamed.accountId]);
+  expect(stored).toEqual([]);
+});

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { isRehearsal } from '@floodgate/contracts';
+import { isErasedAccount, isRehearsal } from '@floodgate/contracts';
 import { Consume, Shutdown, type DeliveryOf } from '@floodgate/platform';
 import { Channel } from '../channels/channel.js';
 import { BuyerMessageStore } from './buyer-message.store.js';
@@ -25,6 +25,7 @@ export class TellBuyerConsumer {
     const changes = all
       .filter(({ body }) => !isRehearsal(body.saleId))
       .flatMap(({ name, body }) => body.orders.map((order) => ({ kind: kinds[name], saleId: body.saleId, order })))
+      .filter(({ order }) => !isErasedAccount(order.accountId))
       // An order that costs nothing is paid as soon as it exists, so one message says both.
       .filter(({ kind, order }) => kind !== 'created' || order.amount > 0)
       .sort((a, b) => a.order.version - b.order.version);

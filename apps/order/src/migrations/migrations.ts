@@ -15,6 +15,7 @@ import { AllowPurge1768000026001 } from './allow-purge.migration.js';
 import { AddPartialRefunds1769000046001 } from './add-partial-refunds.migration.js';
 import { AddOutsideMoney1770000047001 } from './add-outside-money.migration.js';
 import { AddPassedUnits1771000058301 } from './add-passed-units.migration.js';
+import { EraseTexts1772000059301 } from './erase-texts.migration.js';
 import { AddStockRules1771000058302 } from './add-stock-rules.migration.js';
 import { AddPartners1770000049001 } from './add-partners.migration.js';
 import { AddPickup1770000047301 } from './add-pickup.migration.js';
@@ -111,4 +112,5 @@ export const migrations = [
   CorrectOutsideRefunds1771000058201,
   AddPassedUnits1771000058301,
   AddStockRules1771000058302,
+  EraseTexts1772000059301,
 ];

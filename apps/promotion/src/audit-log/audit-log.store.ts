@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { AuditLogEntryView } from '@floodgate/contracts';
 import { Database, isoTime, storableJson, type Transaction } from '@floodgate/platform';
+import { storeTexts, withTexts } from './audit-texts.js';
 import { accountsIn, renamed } from './named-accounts.js';
 import { PseudonymStore } from './pseudonym.store.js';
 
@@ -29,7 +30,8 @@ export interface ToldEntry extends AuditEntry {
 
 /**
  * Records who changed what, with the values before and after, in the transaction of the change. Entries never change, so they contain
- * pseudonyms instead of accounts. To erase a person, only the pseudonym's row is deleted, and the chain of hashes stays valid.
+ * pseudonyms instead of accounts, and hashes instead of free texts. To erase a person, only the rows behind these are deleted, and the
+ * chain of hashes stays valid.
  */
 @Injectable()
 export class AuditLogStore {
@@ -44,8 +46,7 @@ export class AuditLogStore {
    */
   async add(tx: Transaction, given: NewEntry): Promise<void> {
     const entry = await this.concealed(tx, { reason: null, before: null, after: null, ...given });
-    const { accountId, action, subject, reason } = entry;
-    const { before, after } = differences(entry.before, entry.after);
+    const { accountId, action, subject, reason, before, after } = entry;
     await tx.query(
       'INSERT INTO audit_log (account_id, action, subject, reason, before, after) VALUES ($1, $2, $3, $4, $5, $6)',
       [accountId, action, subject, reason, before && JSON.stringify(before), after && JSON.stringify(after)],
@@ -56,8 +57,7 @@ export class AuditLogStore {
   async noteTold(named: ToldEntry, tx?: Transaction): Promise<void> {
     if (!tx) return this.database.transaction((own) => this.noteTold(named, own));
     const entry = await this.concealed(tx, named);
-    const { sourceId, atMs, accountId, action, subject, reason } = entry;
-    const { before, after } = differences(entry.before, entry.after);
+    const { sourceId, atMs, accountId, action, subject, reason, before, after } = entry;
     await tx.query(
       `INSERT INTO audit_log (source_id, at, account_id, action, subject, reason, before, after) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
        ON CONFLICT (source_id) DO NOTHING`,
@@ -84,7 +84,7 @@ export class AuditLogStore {
     limit: number,
   ): Promise<{ items: AuditLogEntryView[]; next: string | null }> {
     const rows = await this.database.query<EntryRow>(pageSql, [before, limit + 1, accountId, subject]);
-    const shown = rows.slice(0, limit);
+    const shown = await withTexts(this.database, rows.slice(0, limit));
     const accounts = await this.pseudonyms.accountsBehind(this.database, JSON.stringify(shown));
     const items = shown.map((row) => viewOf(renamed(row, accounts)));
     return { items, next: rows.length > limit ? String(shown.at(-1)?.id) : null };
@@ -95,18 +95,24 @@ export class AuditLogStore {
    * such entry.
    */
   async since(subject: string, action: string): Promise<EarlierValues | null> {
-    const [row] = await this.database.query<EarlierValues>(sinceSql, [subject, action]);
+    const [row] = await withTexts(this.database, await this.database.query<EarlierValues>(sinceSql, [subject, action]));
     return row ?? null;
   }
 
+  /** Takes the lock that the table's trigger also takes. No entry is added until the transaction ends. */
+  async lock(tx: Transaction): Promise<void> {
+    await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('audit log of ' || current_schema(), 0))");
+  }
+
   /**
-   * Replaces the accounts in an entry by pseudonyms. It first takes the lock that the table's trigger also takes. Otherwise two entries
-   * about the same new accounts could deadlock.
+   * An entry as it is stored: with pseudonyms, tokens, and only the fields that differ. The lock comes first, because two entries about the
+   * same new accounts could deadlock.
    */
   private async concealed<T extends AuditEntry>(tx: Transaction, entry: T): Promise<T> {
-    await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('audit log of ' || current_schema(), 0))");
+    await this.lock(tx);
     const accounts = accountsIn(entry).filter((account) => account !== platformAccount);
-    return renamed(entry, await this.pseudonyms.of(tx, accounts));
+    const named = renamed(entry, await this.pseudonyms.of(tx, accounts));
+    return storeTexts(tx, { ...named, ...differences(named.before, named.after) });
   }
 }
 

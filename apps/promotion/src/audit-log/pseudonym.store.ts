@@ -30,10 +30,6 @@ export class PseudonymStore {
     ]);
     return new Map(rows.map(({ accountId, pseudonym }) => [pseudonym, accountId]));
   }
-
-  async forget(tx: Transaction, accountId: string): Promise<void> {
-    await tx.query('DELETE FROM pseudonym WHERE account_id = $1', [accountId]);
-  }
 }
 
 interface Row {

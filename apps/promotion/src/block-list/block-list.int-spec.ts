@@ -4,7 +4,6 @@ import { switchValues, type Actor, type Answer, type AuditLogEntryView, type Blo
 import { Database, Jobs, type RequestClient } from '@floodgate/platform';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
-import { PseudonymStore } from '../audit-log/pseudonym.store.js';
 
 const { 'block-list.forged-attempts-max': attemptsMax, 'block-list.block-minutes': blockMinutes } = switchValues(false);
 
@@ -288,13 +287,23 @@ describe('the audit log', () => {
     ]);
     const database = service.get(Database);
     const stored = await database.query<{ row: string }>('SELECT a::text AS row FROM audit_log a');
-    expect(stored.filter(({ row }) => /erased-one(?!-more)/.test(row))).toEqual([]);
-    await database.transaction((tx) => service.get(PseudonymStore).forget(tx, 'erased-one'));
+    expect(stored.filter(({ row }) => /erased-one/.test(row))).toEqual([]);
+    await client.ask('erase-account', { actor: operator, accountId: 'erased-one' });
     const pseudonym = expect.stringMatching(/^person-[0-9a-f]{32}$/);
     expect(await about()).toMatchObject([
+      { action: 'erase-person', subject: pseudonym, intact: true },
       { accountId: pseudonym, intact: true },
-      { subject: pseudonym, reason: expect.stringMatching(/^person-\w+ bought for erased-one-more$/), intact: true },
+      { subject: pseudonym, reason: '[erased]', after: { reason: '[erased]' }, intact: true },
     ]);
+  });
+
+  it('reveals a text that was changed', async () => {
+    await block('misquoted', { reason: 'asked twice' });
+    await service.get(Database).query("UPDATE audit_text SET text = 'stole' WHERE text = 'asked twice'");
+    expect((await log()).find(({ subject }) => subject === 'misquoted')).toMatchObject({
+      reason: 'stole',
+      intact: false,
+    });
   });
 
   it('reveals an entry that was changed without the trigger', async () => {

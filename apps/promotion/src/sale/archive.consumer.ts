@@ -24,6 +24,8 @@ export class ArchiveConsumer {
     for (const { body } of deliveries) {
       for (const table of ['audience_member', 'audience_guest', 'audience_code', 'abuse'])
         await deleteRows(this.database, table, 'sale_id = $1', [body.saleId]);
+      // Without the orders, no erasure could find the texts about them. Their ids begin with the id of the sale and a dot.
+      await deleteRows(this.database, 'audit_text', "subject > $1 || '.' AND subject < $1 || '/'", [body.saleId]);
       await this.database.query(
         `UPDATE sale SET purged_at = to_timestamp($2 / 1000.0), rid_secret = repeat('0', 64),
            audience = CASE WHEN audience IS NOT NULL THEN audience || '{"accounts": []}' END WHERE id = $1 AND purged_at IS NULL`,

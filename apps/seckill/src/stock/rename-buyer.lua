@@ -2,7 +2,7 @@
 -- Replaces the account in reservations by another name, and also where units are counted for its limits. A repeated call does no harm.
 --
 -- KEYS[1] resv   KEYS[2] buyer   KEYS[3] admitted
--- ARGV[1] the new name   ARGV[2..] rids of one buyer
+-- ARGV[1] the new name   ARGV[2..] rids of one person
 -- Returns word: renamed | no-lane
 local resvKey, buyerKey, admittedKey = KEYS[1], KEYS[2], KEYS[3]
 local name = ARGV[1]
@@ -25,10 +25,13 @@ for at = 2, #ARGV do
 end
 for account, fields in pairs(items) do
   for _, field in ipairs(fields) do
-    local units = redis.call('HGET', buyerKey, personOf(account) .. field)
-    if units then
-      redis.call('HINCRBY', buyerKey, name .. field, units)
-      redis.call('HDEL', buyerKey, personOf(account) .. field)
+    -- An earlier release has counted each spelling by itself.
+    for _, counted in ipairs({ personOf(account) .. field, account .. field }) do
+      local units = redis.call('HGET', buyerKey, counted)
+      if units then
+        redis.call('HINCRBY', buyerKey, name .. field, units)
+        redis.call('HDEL', buyerKey, counted)
+      end
     end
   end
   local place = redis.call('LPOS', admittedKey, account)

@@ -1,26 +1,33 @@
 import { z } from 'zod';
-import type { PersonalPlace, PersonalRecords } from '../personal-data.js';
+import type { PersonalRecords, Remainders } from '../personal-data.js';
 import { accountId, actor, rid, saleId, unfinished } from './fields.js';
 import { toFulfilment, toNotification, toOrder, toPromotion, toSeckill } from './row.js';
 
 const rids = z.array(rid).max(1_000);
+/** The ids of a person's orders, payments, refunds and dead letters. */
+const subjects = z.array(z.string().min(1)).max(1_000);
 
-/** The data of one person: exported and erased on request. Each step can be repeated. */
+/** An instance of an earlier release answers without these lists, and has erased less. */
+type Erased = Partial<Remainders>;
+
+/** The data of one person, in all spellings of the account: exported and erased on request. Each step can be repeated. */
 export const personRequests = {
-  /** Orders, and what belongs to them. */
+  /** Orders, and what belongs to them in all services. */
   'find-buyer': toOrder({ accountId }).outcome<PersonalRecords>(),
   /** INVALID_TRANSITION with the reason in `state` while the law or the sale still needs the data. */
-  'erase-buyer': toOrder({ accountId, unfinished, actor: actor.optional() }).outcome<null>(),
+  'erase-buyer': toOrder({ accountId, unfinished, actor: actor.optional() }).outcome<Erased | null>(),
   'rename-buyer': toSeckill({ saleId, lane: z.int().min(0), rids, name: accountId }).outcome<null>(),
   'find-buyer-messages': toNotification({ rids }).answer<PersonalRecords>(),
-  'erase-buyer-messages': toNotification({ rids }).checkedAnswer({}),
-  /** Who gets these orders. */
-  'find-recipients': toFulfilment({ rids }).answer<PersonalRecords>(),
-  'erase-recipients': toFulfilment({ rids }).checkedAnswer({}),
+  'erase-buyer-messages': toNotification({ rids }).answer<Erased>(),
+  /** Who gets these orders, and all else that fulfilment has about them. */
+  'find-recipients': toFulfilment({ rids, accountId: accountId.optional() }).answer<PersonalRecords>(),
+  'erase-recipients': toFulfilment({ rids, accountId: accountId.optional() }).answer<Erased>(),
   'find-buyer-contact': toNotification({ accountId }).answer<PersonalRecords>(),
-  'erase-buyer-contact': toNotification({ accountId }).checkedAnswer({}),
+  'erase-buyer-contact': toNotification({ accountId }).answer<Erased>(),
+  /** The reasons and references in the audit log's entries about these subjects. */
+  'find-audit-texts': toPromotion({ subjects }).answer<PersonalRecords>(),
+  'erase-audit-texts': toPromotion({ subjects }).answer<Erased>(),
   /** Blocks, audiences and the audit log. Both write who asked into the audit log. */
   'find-account': toPromotion({ actor, accountId }).outcome<PersonalRecords>(),
-  /** `kept`: what stays, and why. */
-  'erase-account': toPromotion({ actor, accountId }).outcome<{ kept: { place: PersonalPlace; reason: string }[] }>(),
+  'erase-account': toPromotion({ actor, accountId }).outcome<Erased>(),
 };

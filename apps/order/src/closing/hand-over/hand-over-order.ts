@@ -5,7 +5,7 @@ import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../audit-log/admin-acts.js';
 import { standingOuts } from '../../lines/lines.js';
 import { addMoves, readLinesOf, undoParcels } from '../../lines/lines.store.js';
-import { shopPaymentId } from '../../payment/provider/outside/shop-money.js';
+import { shopPaymentId } from '../../payment/provider/outside/outside-money.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';

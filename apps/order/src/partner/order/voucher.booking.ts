@@ -1,8 +1,11 @@
 import type { Money } from '@floodgate/contracts';
 import { texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { OutsideMoneyStore, type ReportedMoney } from '../../payment/provider/outside/outside-money.store.js';
-import { shopPaymentId } from '../../payment/provider/outside/shop-money.js';
+import {
+  OutsideMoneyStore,
+  shopPaymentId,
+  type ReportedMoney,
+} from '../../payment/provider/outside/outside-money.store.js';
 import { ReplacedPaymentStore } from '../../payment/replace/replaced-payment.store.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';

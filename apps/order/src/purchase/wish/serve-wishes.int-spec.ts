@@ -268,8 +268,9 @@ describe('a wish', () => {
     const { sale } = await soldOut(1);
     const persons = new PersonStore(at.database, new OrderAnnouncer(new Outbox(), new VoucherItems(at.database)));
     await wish(sale, 'eve');
-    expect((await persons.read('eve'))['orders.wish']).toMatchObject([{ sale_id: sale, account_id: 'eve' }]);
-    expect(await persons.erase('eve', 'person-1')).toBeNull();
+    const eve = await persons.find('eve');
+    expect((await persons.read(eve))['orders.wish']).toMatchObject([{ sale_id: sale, account_id: 'eve' }]);
+    expect(await persons.erase(eve, 'person-1')).toEqual({ kept: [], underPseudonym: [] });
     expect(await wishes.find(at.database, sale, 'eve')).toBeNull();
   });
 

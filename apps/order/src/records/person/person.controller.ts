@@ -1,12 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import {
   accept,
+  joinRecords,
+  joinRemainders,
   refuse,
   type Actor,
   type Answer,
   type Ask,
-  type PersonalRecords,
   type Refusal,
+  type Remainders,
 } from '@floodgate/contracts';
 import { Answers, Database, RequestClient, RequestError } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -14,9 +16,11 @@ import { AdminActs } from '../../audit-log/admin-acts.js';
 import { chunks } from '../../chunks.js';
 import { DropUnits } from '../../lines/drop-units.js';
 import { refuseUnfinished, unfinishedOrders } from '../unfinished-orders.js';
-import { PersonStore, type Hindrance, type PersonOrder } from './person.store.js';
+import { PersonStore, type Buyer, type Hindrance, type PersonOrder } from './person.store.js';
 
-const ordersAtOnce = 1_000;
+const idsAtOnce = 1_000;
+/** Some rules read a whole table, and a service waits for its outbox. */
+const patient = { timeoutMs: 10_000 };
 
 const reasons: Record<Hindrance, string> = {
   'sale-running': 'A sale in which the account has bought is still running.',
@@ -27,8 +31,8 @@ const reasons: Record<Hindrance, string> = {
 };
 
 /**
- * Exports and erases the data of a buyer. Data in Redis and messages are handled before the orders are erased, because
- * only the ids of the orders lead to them.
+ * Exports and erases the data of a buyer. The other services erase theirs before the orders are erased, because only the ids of the
+ * orders lead to it. So an erasure that was interrupted can be requested again.
  */
 @Controller()
 export class PersonController {
@@ -43,48 +47,62 @@ export class PersonController {
   @Answers('find-buyer')
   find({ accountId }: Ask<'find-buyer'>): Promise<Answer<'find-buyer'>> {
     return orUnavailable(async () => {
-      const found: PersonalRecords = await this.persons.read(accountId);
-      const messages: Record<string, unknown>[] = [];
-      const recipients: Record<string, unknown>[] = [];
-      for (const { rids } of groupsOf(await this.persons.orders(accountId))) {
-        const answer = await this.client.ask('find-buyer-messages', { rids });
-        messages.push(...(answer['notification.buyer_message'] ?? []));
-        const { 'fulfilment.recipient': given = [] } = await this.client.ask('find-recipients', { rids });
-        recipients.push(...given);
+      const buyer = await this.persons.find(accountId);
+      const found = [
+        await this.persons.read(buyer),
+        await this.client.ask('find-buyer-contact', { accountId }, patient),
+      ];
+      for (const rids of ridsOf(buyer)) {
+        found.push(await this.client.ask('find-buyer-messages', { rids }, patient));
+        found.push(await this.client.ask('find-recipients', { rids, accountId }, patient));
       }
-      const contact = await this.client.ask('find-buyer-contact', { accountId });
-      messages.push(...(contact['notification.buyer_message'] ?? []));
-      return accept({
-        ...found,
-        ...contact,
-        'notification.buyer_message': messages,
-        'fulfilment.recipient': recipients,
-      });
+      for (const subjects of chunks(buyer.subjects, idsAtOnce))
+        found.push(await this.client.ask('find-audit-texts', { subjects }, patient));
+      return accept(joinRecords(found));
     });
   }
 
   @Answers('erase-buyer')
   erase({ accountId, unfinished, actor }: Ask<'erase-buyer'>): Promise<Answer<'erase-buyer'>> {
     return orUnavailable(async () => {
-      const orders = await this.persons.orders(accountId);
-      const before = orders.length === 0 ? null : await this.persons.hindranceOf(accountId);
+      const buyer = await this.persons.find(accountId);
+      const before = await this.persons.hindranceOf(buyer);
       if (before) return refused(before);
-      const waiting = await unfinishedOrders(this.database, 'account_id', accountId);
+      const waiting: string[] = [];
+      for (const spelling of new Set(buyer.orders.map((order) => order.accountId)))
+        waiting.push(...(await unfinishedOrders(this.database, 'account_id', spelling)));
       if (waiting.length > 0) {
         if (unfinished !== 'abandon' || !actor) return refuseUnfinished(waiting);
-        await this.abandon(actor, orders);
+        await this.abandon(actor, buyer.orders);
       }
-      const name = `person-${randomBytes(16).toString('hex')}`;
-      for (const { saleId, lane, rids } of groupsOf(orders)) {
-        const renamed = await this.client.ask('rename-buyer', { saleId, lane, rids, name });
-        if (!renamed.ok) return renamed;
-        await this.client.ask('erase-buyer-messages', { rids });
-        await this.client.ask('erase-recipients', { rids });
-      }
-      await this.client.ask('erase-buyer-contact', { accountId });
-      const hindrance = await this.persons.erase(accountId, name);
-      return hindrance ? refused(hindrance) : accept(null);
+      await this.persons.awaitOutbox(buyer);
+      const pseudonym = `person-${randomBytes(16).toString('hex')}`;
+      const first = await this.eraseElsewhere(buyer, pseudonym);
+      if ('ok' in first) return first;
+      const here = await this.persons.erase(buyer, pseudonym);
+      if (typeof here === 'string') return refused(here);
+      // Until the commit, a new file with orders or a rebuilt lane could copy the account again.
+      const elsewhere = buyer.orders.length > 0 ? await this.eraseElsewhere(buyer, pseudonym) : first;
+      return 'ok' in elsewhere ? elsewhere : accept(joinRemainders([here, elsewhere]));
     });
+  }
+
+  private async eraseElsewhere(buyer: Buyer, name: string): Promise<Remainders | Refusal> {
+    const { accountId, orders } = buyer;
+    for (const lane of groupsOf(orders)) {
+      const renamed = await this.client.ask('rename-buyer', { ...lane, name });
+      if (!renamed.ok) return renamed;
+    }
+    const left = [await this.client.ask('erase-buyer-contact', { accountId }, patient)];
+    for (const rids of ridsOf(buyer)) {
+      left.push(await this.client.ask('erase-buyer-messages', { rids }, patient));
+      left.push(await this.client.ask('erase-recipients', { rids, accountId }, patient));
+    }
+    for (const subjects of chunks(buyer.subjects, idsAtOnce))
+      left.push(await this.client.ask('erase-audit-texts', { subjects }, patient));
+    return left.every(({ kept }) => kept !== undefined)
+      ? joinRemainders(left)
+      : refuse('UNAVAILABLE', 'A service of an earlier release cannot erase everything. Try again after the update.');
   }
 
   /** Without a recipient, the goods cannot be shipped any more. Vouchers stay valid, because the buyer may have their codes. */
@@ -114,9 +132,15 @@ async function orUnavailable<T>(run: () => Promise<T>): Promise<T | Refusal> {
   }
 }
 
+/** The ids of the orders, in pieces that fit into one request. A person without orders has one empty piece, because the account counts too. */
+function ridsOf({ orders }: Buyer): string[][] {
+  const rids = orders.map(({ rid }) => rid);
+  return rids.length === 0 ? [[]] : chunks(rids, idsAtOnce);
+}
+
 /** The orders of each lane, in pieces that fit into one request. */
 function groupsOf(orders: readonly PersonOrder[]): { saleId: string; lane: number; rids: string[] }[] {
   return [...Map.groupBy(orders, ({ saleId, lane }) => `${saleId}:${lane}`).values()]
-    .flatMap((ofLane) => chunks(ofLane, ordersAtOnce))
+    .flatMap((ofLane) => chunks(ofLane, idsAtOnce))
     .map((some) => ({ saleId: some[0]!.saleId, lane: some[0]!.lane, rids: some.map(({ rid }) => rid) }));
 }

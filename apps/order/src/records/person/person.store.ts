@@ -1,50 +1,34 @@
-import { personSql, type PersonalRecords, type PlaceOf } from '@floodgate/contracts';
-import { Database, type Transaction } from '@floodgate/platform';
+import { pseudonymOf, personOf, type PersonalRecords, type Remainders } from '@floodgate/contracts';
+import { bindPerson, Database, PersonalData, texts, type Person, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { moneyWaitsSql } from '../../lines/lines.sql.js';
+import { refundIdSql } from '../../payment/refund/refund-id.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
+import { isBurnedSql } from '../../purchase/order/order.transitions.js';
+import { isLetterOfPerson, personalColumns } from './personal-columns.js';
 
 export interface PersonOrder {
   saleId: string;
   lane: number;
   rid: string;
+  accountId: string;
+}
+
+/** The orders of a person, and the ids that lead to the person's other rows. */
+export interface Buyer {
+  accountId: string;
+  orders: PersonOrder[];
+  /** What the entries of the audit log can be about: orders, payments, refunds and dead letters. */
+  subjects: string[];
+  /** The values for the rules in `personal-columns.ts`. */
+  values: Person;
 }
 
 /** Why a person cannot be erased yet. */
 export type Hindrance = 'sale-running' | 'order-open' | 'refund-under-way' | 'dead-letter-waiting' | 'settling';
 
-const ofOrders = '(t.sale_id, t.rid) IN (SELECT sale_id, rid FROM orders WHERE account_id = $1)';
-const inBody = `strpos(encode(t.body, 'escape'), '"' || $1 || '"') > 0`;
-
-/**
- * For each place with personal data: the rows of an account, and how an erasure changes them. `$1`: the account, `$2`:
- * its pseudonym. The orders come last, because the other rows are found by them.
- */
-const places: Record<PlaceOf<'order'>, { where: string; erase: string }> = {
-  'orders.account_usage': {
-    where: `t.account_id = ${personSql('$1')} AND t.sale_id IN (SELECT sale_id FROM orders WHERE account_id = $1)`,
-    erase: 'UPDATE account_usage t SET account_id = $2',
-  },
-  'orders.payment': {
-    where: ofOrders,
-    erase: 'UPDATE payment t SET redirect_url = NULL, return_url = NULL, start_key = NULL',
-  },
-  'orders.wish': { where: 't.account_id = $1', erase: 'DELETE FROM wish t' },
-  'orders.partner_order': {
-    where: 't.account_id = $1 AND t.sale_id IN (SELECT sale_id FROM orders WHERE account_id = $1)',
-    erase: 'UPDATE partner_order t SET account_id = $2',
-  },
-  'orders.idempotency_key': { where: 't.account_id = $1', erase: 'DELETE FROM idempotency_key t' },
-  'orders.dead_letter': {
-    where: inBody,
-    erase: `UPDATE dead_letter t SET body = '', headers = '{}'`,
-  },
-  'orders.orders': {
-    where: 't.account_id = $1',
-    erase: `UPDATE orders t SET account_id = $2, ip_hash = '', reference = NULL`,
-  },
-};
+const personalData = new PersonalData('orders', personalColumns);
 
 /** Everything about one buyer in this service's tables. */
 @Injectable()
@@ -54,54 +38,116 @@ export class PersonStore {
     private readonly announcer: OrderAnnouncer,
   ) {}
 
-  orders(accountId: string): Promise<PersonOrder[]> {
-    return this.database.query<PersonOrder>(
-      'SELECT sale_id AS "saleId", lane, rid FROM orders WHERE account_id = $1 ORDER BY sale_id, lane, rid',
-      [accountId],
-    );
+  /** Finds the person in all spellings of the account. */
+  async find(accountId: string, from: Transaction | Database = this.database): Promise<Buyer> {
+    const orders = await from.query<PersonOrder>(...bindPerson(ordersSql, { accountId }));
+    const rids = orders.map(({ rid }) => rid);
+    const known = { accountId, rids, saleIds: [...new Set(orders.map(({ saleId }) => saleId))] };
+    const idsOf = async (sql: string, values: Person): Promise<string[]> =>
+      (await from.query<{ id: string }>(...bindPerson(sql, values))).map(({ id }) => id);
+    const paymentIds = await idsOf(paymentsSql, known);
+    const refundIds = await idsOf(refundsSql, { paymentIds });
+    const letterIds = await idsOf(`SELECT id FROM dead_letter t WHERE ${isLetterOfPerson}`, { ...known, paymentIds });
+    const spellings = new Set([accountId, personOf(accountId), ...orders.map((order) => order.accountId)]);
+    return {
+      accountId,
+      orders,
+      subjects: [...new Set([...rids, ...paymentIds, ...refundIds, ...letterIds])],
+      values: { ...known, paymentIds, letterIds, ...(await linePlacesOf(from, [...spellings])) },
+    };
   }
 
-  async read(accountId: string): Promise<PersonalRecords> {
-    const found: PersonalRecords = {};
-    for (const [place, { where }] of entries()) {
-      const rows = await this.database.query<{ row: Record<string, unknown> }>(
-        `SELECT to_jsonb(t) AS row FROM ${place.split('.')[1]} t WHERE ${where}`,
-        [accountId],
-      );
-      found[place] = rows.map(({ row }) => row);
-    }
-    return found;
+  read({ values }: Buyer): Promise<PersonalRecords> {
+    return personalData.read(this.database, values);
   }
 
   /** What prevents an erasure, or null. If an order has just changed, messages about it may still be on their way. */
-  async hindranceOf(accountId: string, from: Transaction | Database = this.database): Promise<Hindrance | null> {
-    const [row] = await from.query<{ hindrance: Hindrance | null }>(
-      `SELECT CASE
-         WHEN bool_or(o.state IN ('PENDING', 'CLOSING', 'STUCK')) THEN 'order-open'
-         WHEN bool_or(${moneyWaitsSql}) THEN 'refund-under-way'
-         WHEN bool_or(s.state NOT IN ('ENDED', 'WITHDRAWN') AND s.closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000) THEN 'sale-running'
-         WHEN EXISTS (SELECT FROM dead_letter t WHERE t.state = 'waiting' AND ${inBody}) THEN 'dead-letter-waiting'
-         WHEN bool_or(o.updated_at > clock_timestamp() - interval '1 minute') THEN 'settling'
-       END AS hindrance FROM orders o JOIN sale s USING (sale_id) WHERE o.account_id = $1`,
-      [accountId],
-    );
+  async hindranceOf({ values }: Buyer, from: Transaction | Database = this.database): Promise<Hindrance | null> {
+    const [row] = await from.query<{ hindrance: Hindrance | null }>(...bindPerson(hindranceSql, values));
     return row?.hindrance ?? null;
   }
 
-  /** @returns what prevents the erasure (then nothing was changed), or null */
-  erase(accountId: string, name: string): Promise<Hindrance | null> {
+  /** Gives the messages that name the person a moment to leave this service. */
+  awaitOutbox({ values }: Buyer): Promise<void> {
+    return personalData.awaitOutbox(this.database, values);
+  }
+
+  /** @returns what stays, or what prevents the erasure; then nothing was changed */
+  erase(before: Buyer, pseudonym: string): Promise<Remainders | Hindrance> {
     return this.database.transaction(async (tx) => {
-      const hindrance = await this.hindranceOf(accountId, tx);
+      // A refund that holds an order is complete before its reason is erased. A later one finds the order erased.
+      await tx.query(...bindPerson(`SELECT FROM orders o WHERE ${isOfBuyer} ORDER BY rid FOR UPDATE`, before.values));
+      const buyer = await this.find(before.accountId, tx);
+      // The other services have not erased what is new.
+      const isSame = buyer.subjects.every((subject) => before.subjects.includes(subject));
+      const hindrance = (await this.hindranceOf(buyer, tx)) ?? (isSame ? null : 'settling');
       if (hindrance) return hindrance;
-      for (const [, { where, erase }] of entries())
-        // Every statement gets both values, and Postgres needs to know the type of each.
-        await tx.query(`${erase} WHERE ${where} AND $2::text <> ''`, [accountId, name]);
-      // The list of paid orders has a copy of the references.
-      const erased = await tx.query<OrderRow>(`SELECT ${orderColumns} FROM orders o WHERE account_id = $1`, [name]);
+      const left = await personalData.erase(tx, { ...buyer.values, pseudonym });
+      await tx.query(recountSql, [texts(buyer.orders.map(({ saleId }) => saleId))]);
+      // The merchant's systems learn that the orders have changed.
+      const erased = await tx.query<OrderRow>(`SELECT ${orderColumns} FROM orders o WHERE account_id = $1`, [
+        pseudonym,
+      ]);
       await this.announcer.changed(tx, erased);
-      return null;
+      return left;
     });
   }
 }
 
-const entries = () => Object.entries(places) as [PlaceOf<'order'>, { where: string; erase: string }][];
+/** The pseudonyms that these accounts have in the waiting lines. */
+async function linePlacesOf(from: Transaction | Database, accountIds: readonly string[]): Promise<Person> {
+  const sales = await from.query<{ saleId: string; secret: string }>(
+    `SELECT s.sale_id AS "saleId", s.rid_secret AS secret FROM sale s,
+       LATERAL (SELECT FROM line_place WHERE sale_id = s.sale_id LIMIT 1) AS line`,
+  );
+  return {
+    lineSaleIds: sales.flatMap(({ saleId }) => accountIds.map(() => saleId)),
+    linePseudonyms: sales.flatMap(({ secret }) => accountIds.map((accountId) => pseudonymOf(secret, accountId))),
+  };
+}
+
+/**
+ * An index of all spellings would slow down every purchase. So this statement walks the index of accounts: it extends the beginnings of a
+ * mail address letter by letter, in both cases, and drops those with which no account begins.
+ */
+const ordersSql = `
+  WITH RECURSIVE spelling (beginning) AS (
+    SELECT CASE WHEN :isMail THEN '' ELSE :person END COLLATE "C"
+    UNION
+    SELECT longer FROM spelling, substr(:person COLLATE "C", length(beginning) + 1, 1) AS letter,
+      unnest(ARRAY[beginning || letter, beginning || upper(letter)]) AS longer
+    WHERE starts_with((SELECT min(account_id) FROM orders WHERE account_id >= longer), longer))
+  SELECT o.* FROM spelling, LATERAL (
+    SELECT sale_id AS "saleId", lane, rid, account_id AS "accountId" FROM orders WHERE account_id = beginning OFFSET 0) AS o
+  WHERE length(beginning) = length(:person) ORDER BY 1, 2, 3`;
+
+const isOfBuyer = 'o.sale_id = ANY (:saleIds) AND o.rid = ANY (:rids)';
+const paymentsSql = `SELECT payment_id AS id FROM payment o WHERE ${isOfBuyer}`;
+const refundsSql = `SELECT ${refundIdSql} AS id FROM refund r WHERE r.payment_id = ANY (:paymentIds)`;
+
+const hindranceSql = `SELECT CASE
+    WHEN bool_or(o.state IN ('PENDING', 'CLOSING', 'STUCK')) THEN 'order-open'
+    WHEN bool_or(${moneyWaitsSql}) THEN 'refund-under-way'
+    WHEN bool_or(s.state NOT IN ('ENDED', 'WITHDRAWN') AND s.closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000) THEN 'sale-running'
+    WHEN EXISTS (SELECT FROM dead_letter WHERE state = 'waiting' AND id = ANY (:letterIds)) THEN 'dead-letter-waiting'
+    WHEN bool_or(o.updated_at > clock_timestamp() - interval '1 minute') THEN 'settling'
+  END AS hindrance FROM orders o JOIN sale s USING (sale_id) WHERE ${isOfBuyer}`;
+
+/**
+ * Counts the units of the erased people in the sales `$1` again. An earlier release erased one spelling of an account, and gave its
+ * pseudonym the units of all spellings. Right rows are not written.
+ */
+const recountSql = `
+  WITH ordered AS (
+    SELECT o.sale_id, o.account_id, i."itemId" AS item_id, CASE WHEN o.state <> 'CLOSED' OR ${isBurnedSql} THEN i.quantity ELSE 0 END AS units
+    FROM orders o, jsonb_to_recordset(o.items) AS i ("itemId" text, quantity int)
+    WHERE o.account_id ~ '^person-[0-9a-f]{32}$' AND o.sale_id = ANY ($1::text[])),
+  counted AS (
+    SELECT o.sale_id, account_id, o.item_id, sum(units) AS units FROM ordered o
+      JOIN sale_item i ON (i.sale_id, i.item_id) = (o.sale_id, o.item_id) WHERE i.per_account IS NOT NULL GROUP BY 1, 2, 3
+    UNION ALL
+    SELECT sale_id, account_id, '', sum(units) FROM ordered JOIN sale s USING (sale_id) WHERE s.per_account IS NOT NULL GROUP BY 1, 2)
+  INSERT INTO account_usage (sale_id, account_id, item_id, units)
+  SELECT sale_id, account_id, item_id, c.units FROM counted c LEFT JOIN account_usage u USING (sale_id, account_id, item_id)
+  WHERE c.units <> coalesce(u.units, 0)
+  ON CONFLICT (sale_id, account_id, item_id) DO UPDATE SET units = excluded.units`;

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import type { Money } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
@@ -30,6 +31,10 @@ export interface ReportedMoney extends Omit<OutsideMoney, 'returned' | 'refunds'
 const columns = `payment_id AS "paymentId", order_id AS "orderId", amount::float8 AS amount, currency, returned::float8 AS returned, refunds, paid`;
 const pageSize = 500;
 
+/** Follows from the shop's reference, so that a repeated report finds the same payment. */
+export const shopPaymentId = (rid: string, reference: string): string =>
+  `shop-${createHash('sha256').update(`${rid}\n${reference}`).digest('base64url').slice(0, 22)}`;
+
 /** The book of the money that shops took and returned themselves. */
 @Injectable()
 export class OutsideMoneyStore {
@@ -44,15 +49,22 @@ export class OutsideMoneyStore {
     return row ?? null;
   }
 
-  /** The payment of this order that has the shop's reference. Late money keeps its id when it moves to a new order. */
+  /**
+   * The payment of this order that has the shop's reference. Late money keeps its id when it moves to a new order. After an erasure, only
+   * the id still follows from the reference.
+   */
   async idOf(tx: Transaction, { saleId, rid }: OrderRef, reference: string): Promise<string | null> {
-    const [row] = await tx.query<{ paymentId: string }>({
+    const rows = await tx.query<{ paymentId: string; orderId: string; reference: string }>({
       name: 'outside-money-id',
-      text: `SELECT p.payment_id AS "paymentId" FROM payment p WHERE p.sale_id = $1 AND p.rid = $2
-        AND (SELECT reference FROM outside_money WHERE payment_id = p.payment_id) = $3 ORDER BY p.pays DESC LIMIT 1`,
-      values: [saleId, rid, reference],
+      text: `SELECT p.payment_id AS "paymentId", m.order_id AS "orderId", m.reference FROM payment p,
+          LATERAL (SELECT order_id, reference FROM outside_money WHERE payment_id = p.payment_id OFFSET 0) AS m
+        WHERE p.sale_id = $1 AND p.rid = $2 ORDER BY p.pays DESC`,
+      values: [saleId, rid],
     });
-    return row?.paymentId ?? null;
+    const found = rows.find(
+      (row) => row.reference === reference || row.paymentId === shopPaymentId(row.orderId, reference),
+    );
+    return found?.paymentId ?? null;
   }
 
   /**

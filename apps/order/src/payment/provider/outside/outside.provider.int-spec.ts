@@ -21,9 +21,9 @@ import {
 import { RefundStore } from '../../refund/refund.store.js';
 import { RefundWorker } from '../../refund/refund.worker.js';
 import type { ProviderNotice } from '../payment-provider.js';
-import { OutsideMoneyStore } from './outside-money.store.js';
+import { OutsideMoneyStore, shopPaymentId } from './outside-money.store.js';
 import { OutsideProvider } from './outside.provider.js';
-import { shopPaymentId, ShopMoney } from './shop-money.js';
+import { ShopMoney } from './shop-money.js';
 import { PaymentStore } from '../../payment.store.js';
 import { Arbiter } from '../../../purchase/place-order/arbiter.js';
 
@@ -333,6 +333,8 @@ describe('a refund that only the shop can make', () => {
       await at.service.get(Arbiter).markPaid(tx, renewed.saleId, [renewed.rid]);
     });
     expect(await reported(old)).toMatchObject({ orderId: renewed.rid, replaces: old.rid, state: 'PAID' });
+    // An erasure leaves only the id.
+    await at.database.query('UPDATE outside_money SET reference = payment_id WHERE payment_id = $1', [paymentId]);
     expect(await report(renewed, { state: 'refunded' })).toMatchObject({ value: { paymentId, state: 'RELEASED' } });
   });
 

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import {
   moneyText,
   refuse,
@@ -18,7 +17,7 @@ import { providerRefundId, refundIdOf, refundIdSql, refundKeyOf } from '../../re
 import { RefundStore, type RefundRow } from '../../refund/refund.store.js';
 import { ReplacedPaymentStore } from '../../replace/replaced-payment.store.js';
 import type { ProviderPayment } from '../payment-provider.js';
-import { OutsideMoneyStore } from './outside-money.store.js';
+import { OutsideMoneyStore, shopPaymentId } from './outside-money.store.js';
 import { outsideName, paymentOf } from './outside.provider.js';
 
 type Report = Pick<Ask<'report-money'>, 'state' | 'reference' | 'paid' | 'refundId'>;
@@ -128,8 +127,5 @@ export class ShopMoney {
   }
 }
 
-/** Follows from the shop's reference, so that a repeated report finds the same payment. */
-export const shopPaymentId = (rid: string, reference: string): string =>
-  `shop-${createHash('sha256').update(`${rid}\n${reference}`).digest('base64url').slice(0, 22)}`;
 const atProvider = (refundId: string): string => providerRefundId({ ...refundKeyOf(refundId), failures: 0 });
 const actOf = (accountId: string, subject: string) => ({ accountId, subject, reason: null });

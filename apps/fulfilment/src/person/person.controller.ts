@@ -1,0 +1,31 @@
+import type { Answer, Ask } from '@floodgate/contracts';
+import { Answers, Database, PersonalData } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { RecipientStore } from '../recipient/recipient.store.js';
+import { personalColumns } from './personal-columns.js';
+
+const personalData = new PersonalData('fulfilment', personalColumns);
+
+/** Exports and erases what this service has about a person's orders. */
+@Controller()
+export class PersonController {
+  constructor(
+    private readonly database: Database,
+    private readonly recipients: RecipientStore,
+  ) {}
+
+  @Answers('find-recipients')
+  async find(person: Ask<'find-recipients'>): Promise<Answer<'find-recipients'>> {
+    const recipients = await this.recipients.recipientOf(person.rids);
+    return {
+      ...(await personalData.read(this.database, person)),
+      'fulfilment.recipient': [...recipients].map(([rid, recipient]) => ({ rid, ...recipient })),
+    };
+  }
+
+  @Answers('erase-recipients')
+  async erase(person: Ask<'erase-recipients'>): Promise<Answer<'erase-recipients'>> {
+    await personalData.awaitOutbox(this.database, person);
+    return this.database.transaction((tx) => personalData.erase(tx, person));
+  }
+}

@@ -1,0 +1,23 @@
+import { isPerson, outboxDeclaration, type Declaration } from '@floodgate/platform';
+import { erasedKind } from './buyer-message.store.js';
+
+/** Which columns of the schema `notification` have personal data. */
+export const personalColumns: Declaration = {
+  buyer_message: {
+    plain: 'rid kind state',
+    rules: [
+      { rows: `t.rid = ANY (:rids) AND t.kind <> '${erasedKind}'`, deletes: 'account_id body letter language' },
+      // Messages about a sale belong to no order.
+      {
+        rows: `${isPerson('t.account_id')} AND t.kind IN ('moved', 'called-off')`,
+        deletes: 'account_id body letter language',
+      },
+    ],
+  },
+  buyer_contact: { rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id language mail time_zone' }] },
+  outbox: outboxDeclaration,
+  channel: { plain: 'name kind url secret hears sent_at last_error', staff: 'saved_by' },
+  digest: { plain: 'sale_id occasion' },
+  digest_sale: { plain: 'sale_id state title goods' },
+  team_message: { plain: 'channel occasion title lines link state' },
+};

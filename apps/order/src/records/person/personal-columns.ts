@@ -1,0 +1,231 @@
+import { erasedText } from '@floodgate/contracts';
+import { isPerson, mentionsPerson, namesPerson, outboxDeclaration, type Declaration } from '@floodgate/platform';
+
+/*
+ * Which columns of the schema `orders` have personal data. PersonStore passes `:pseudonym`, `:saleIds`, `:paymentIds`, and the person's
+ * pseudonyms in waiting lines. The errors of providers are not personal.
+ */
+
+const erased = `'${erasedText}'`;
+const ofOrders = 't.sale_id = ANY (:saleIds) AND t.rid = ANY (:rids)';
+const ofPayments = 't.payment_id = ANY (:paymentIds)';
+const isOfPartner = `EXISTS (SELECT FROM partner_order p
+  WHERE p.sale_id = split_part(t.order_id, '.', 1) AND p.order_id = t.reference AND t.order_id = ANY (p.rids))`;
+const partnerNumber = 'a sales partner asks about its orders, and refunds them, by its own numbers';
+
+/** Whether the dead letter `t` is about the person. */
+export const isLetterOfPerson = `(t.reservation_ids && :rids OR ${namesPerson(`encode(t.body, 'escape')`)}
+  OR EXISTS (SELECT FROM unnest(:rids || :paymentIds) AS id WHERE position(convert_to(id, 'UTF8') IN t.body) > 0))`;
+
+const purchases: Declaration = {
+  orders: {
+    plain: 'sale_id rid items state reason cause currency close_error missing',
+    rules: [
+      {
+        rows: ofOrders,
+        set: { account_id: ':pseudonym', ip_hash: `''`, reference: 'NULL' },
+        stays: 'bookkeeping and the proof of a sale need its orders, with their payments, refunds and ledger entries',
+      },
+    ],
+  },
+  account_usage: {
+    plain: 'sale_id item_id',
+    rules: [
+      {
+        rows: 't.sale_id = ANY (:saleIds) AND t.account_id = :person',
+        set: { account_id: ':pseudonym' },
+        stays: 'the audit checks the limits per account',
+      },
+    ],
+  },
+  wish: {
+    plain: 'sale_id items item_id rid',
+    rules: [
+      { rows: `${isPerson('t.account_id')} AND t.rid IS NULL`, deletes: 'account_id ip_hash' },
+      {
+        rows: ofOrders,
+        set: { account_id: ':pseudonym', ip_hash: `''` },
+        stays: 'the proof of a sale shows which orders came from wishes',
+      },
+    ],
+  },
+  idempotency_key: {
+    plain: 'route subject',
+    rules: [
+      { rows: isPerson('t.account_id'), deletes: 'account_id key fingerprint body' },
+      {
+        rows: `t.subject = ANY (:rids) AND t.route IN ('refund-order', 'reissue-codes')`,
+        keeps: 'key fingerprint',
+        because: 'the idempotency keys of staff stay for 30 days, so that a repeated request refunds nothing twice',
+      },
+    ],
+  },
+  move: {
+    plain: 'sale_id rid item_id kind cause',
+    // With the other causes, the id is that of a refund, an order or a parcel.
+    rules: [{ rows: `${ofOrders} AND t.cause = 'receipt'`, set: { cause_id: 'NULL' } }],
+  },
+  old_move: { plain: 'sale_id rid' },
+  line_place: {
+    plain: 'sale_id',
+    rules: [
+      {
+        rows: '(t.sale_id, t.pseudonym) IN (SELECT * FROM unnest(:lineSaleIds, :linePseudonyms))',
+        pseudonyms: 'pseudonym',
+        stays: "the proof of a waiting line needs every place; only the sale's secret connects it to the account",
+      },
+    ],
+  },
+  support_day: { staff: 'account_id' },
+};
+
+const money: Declaration = {
+  payment: {
+    plain: 'payment_id sale_id rid provider currency state opened_for wallet',
+    rules: [{ rows: ofPayments, set: { redirect_url: 'NULL', return_url: 'NULL', start_key: 'NULL' } }],
+  },
+  outside_money: {
+    plain: 'payment_id order_id currency paid refunds',
+    staff: 'reported_by',
+    rules: [
+      // The shop can still report a refund, with the old reference or with the one that it now reads.
+      { rows: `${ofPayments} AND NOT ${isOfPartner}`, set: { reference: 't.payment_id' } },
+      { rows: `${ofPayments} AND ${isOfPartner}`, keeps: 'reference', because: partnerNumber },
+    ],
+  },
+  refund: {
+    plain: 'payment_id sale_id rid currency state last_error items',
+    staff: 'settled_by',
+    rules: [
+      // A withdrawal finds its refunds by their reason.
+      { rows: `${ofPayments} AND t.reason <> 'sale-withdrawn'`, set: { reason: erased } },
+      { rows: mentionsPerson('t.reason'), set: { reason: erased }, isExported: false },
+    ],
+  },
+  // A body has the ids and the amount that were read from a notice, not the provider's text.
+  payment_event: { plain: 'provider event_id payment_id type body outcome altered_body' },
+  provider_caller: { plain: 'instance_id' },
+  purged_payment: { plain: 'payment_id provider' },
+  reacquisition: { plain: 'payment_id sale_id rid new_rid state reason last_error' },
+  replaced_payment: { plain: 'payment_id last_error' },
+  settlement: { plain: 'id provider trigger state problem' },
+  settlement_difference: { plain: 'settlement_id order_id payment_id kind here there' },
+  settlement_entry: { plain: 'settlement_id payment_id order_id currency' },
+  stripe_session: { plain: 'payment_id order_id session_id' },
+};
+
+const codes: Declaration = {
+  code: { plain: 'fingerprint key_id sealed state owner' },
+  code_claim: { plain: 'sale_id rid items state' },
+  code_event: {
+    plain: 'event owner code_ids',
+    staff: 'actor',
+    rules: [
+      { rows: `t.owner = ANY (:rids) AND t.reason <> ''`, set: { reason: erased } },
+      { rows: `t.reason <> '' AND ${mentionsPerson('t.reason')}`, set: { reason: erased }, isExported: false },
+    ],
+  },
+  code_import_chunk: { plain: 'places', staff: 'actor' },
+  merchant_code: { plain: 'fingerprint key_id sealed state owner' },
+  code_merchant: { staff: 'merchant_id' },
+  code_pool: { plain: 'sale_id item_id on_refund' },
+};
+
+const partners: Declaration = {
+  partner: { plain: 'name dialect sku_ids callback_url client_key key_id sealed', staff: 'merchant_id saved_by' },
+  partner_nonce: { plain: 'partner nonce' },
+  partner_order: {
+    plain: 'partner state reason sku_id sale_id item_id rids code_ids paid',
+    rules: [
+      { rows: 't.account_id = :person', keeps: 'order_id', because: partnerNumber },
+      { rows: 't.account_id = :person', set: { account_id: ':pseudonym' } },
+    ],
+  },
+  partner_task: {
+    plain: 'partner last_error',
+    rules: [
+      {
+        rows: 'EXISTS (SELECT FROM partner_order p WHERE (p.partner, p.order_id) = (t.partner, t.order_id) AND p.rids && :rids)',
+        keeps: 'order_id',
+        because: partnerNumber,
+      },
+    ],
+  },
+};
+
+const messages: Declaration = {
+  dead_letter: {
+    plain: 'id queue name message_id reason state sale_id reservation_ids',
+    staff: 'actor',
+    rules: [
+      {
+        rows: isLetterOfPerson,
+        set: { body: `''`, headers: `'{}'`, first_error: erased, last_error: erased, cause: erased },
+      },
+      {
+        rows: `t.discard_reason IS NOT NULL AND (t.id = ANY (:letterIds) OR ${mentionsPerson('t.discard_reason')})`,
+        set: { discard_reason: erased },
+      },
+    ],
+    exports: 'id queue name state discard_reason occurred_at',
+  },
+  letter_run: {
+    plain: 'run_id action queue cause state problem last_error',
+    staff: 'account_id',
+    rules: [{ rows: mentionsPerson('t.reason'), set: { reason: erased } }],
+  },
+  inbox: { plain: 'consumer message_id' },
+  outbox: outboxDeclaration,
+};
+
+const stock: Declaration = {
+  inventory: { plain: 'sku_id' },
+  inventory_change: { plain: 'sku_id', staff: 'actor merchant_id' },
+  lane: { plain: 'sale_id' },
+  lane_item: { plain: 'sale_id item_id' },
+  ledger_batch: { plain: 'sale_id lines' },
+  ledger_chain: { plain: 'sale_id seqs hashes' },
+  ledger_row: { plain: 'sale_id operation_id item_id entry' },
+  ledger_sealed: { plain: 'sale_id' },
+  stock_change: {
+    plain: 'sale_id rid item_id state answer other_sale_id',
+    staff: 'account_id',
+    rules: [
+      {
+        rows: mentionsPerson('t.reason'),
+        keeps: 'reason',
+        because: 'the reason of a change of stock names the account, and cannot change',
+      },
+    ],
+  },
+  stock_count: { plain: 'sku_id', staff: 'merchant_id' },
+  warehouse_block: { plain: 'operation_id kind sku_id state last_error', staff: 'merchant_id' },
+};
+
+const sales: Declaration = {
+  sale: {
+    plain: 'sale_id state title late_payment currency rid_secret after_decline returns versions activity_id',
+    staff: 'merchant_id',
+  },
+  sale_archive: { plain: 'sale_id redis' },
+  sale_draw: { plain: 'sale_id digest beacon' },
+  sale_export: { plain: 'export_id sale_id certificate' },
+  sale_export_page: {
+    plain: 'export_id file',
+    rules: [
+      {
+        rows: 't.export_id IN (SELECT export_id FROM sale_export WHERE sale_id = ANY (:saleIds))',
+        pseudonyms: 'content',
+        stays: "the stored proof of a sale cannot change; only the sale's secret connects it to the account",
+      },
+    ],
+    exports: '',
+  },
+  sale_item: { plain: 'sale_id item_id sku_id title image_url kind later_waves waves_added_at_ms' },
+  sale_purge: { plain: 'sale_id head' },
+};
+
+export const personalColumns: Declaration = {
+  ...{ ...purchases, ...money, ...codes, ...partners },
+  ...{ ...messages, ...stock, ...sales },
+};

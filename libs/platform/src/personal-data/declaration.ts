@@ -1,0 +1,73 @@
+/*
+ * The form in which a service declares which of its columns have personal data. A test compares the declarations with the catalogue of
+ * Postgres, and {@link PersonalData} makes the statements of an export and of an erasure from them.
+ */
+
+/** Names of columns, separated by blanks. */
+type Columns = string;
+
+/**
+ * What an erasure does with some rows of a table.
+ *
+ * `rows` is an SQL condition for the alias `t`. It can use `:rids`, the ids of the person's orders, and each value that the service passes.
+ * `isExported` is false for rows that belong to other people, and only mention this one.
+ */
+export type Rule = { rows: string; isExported?: false } & (
+  | /** Gives these columns new values, which are SQL. `stays` says why the rows stay under a pseudonym. */
+    { set: Record<string, string>; stays?: string }
+  /** Deletes the rows, because of these columns. */
+  | { deletes: Columns }
+  /** These columns may still name the person. The answer says so, with the reason. */
+  | { keeps: Columns; because: string }
+  /** These columns have only pseudonyms, and do not change. */
+  | { pseudonyms: Columns; stays: string }
+);
+
+export interface TableDeclaration {
+  /** Columns without personal data. Numbers, times and booleans need no declaration. */
+  plain?: Columns;
+  /** Columns with the account of a merchant or of staff. They stay, because records must show who did what. */
+  staff?: Columns;
+  /** The personal columns. An erasure follows the rules in this sequence. */
+  rules?: readonly Rule[];
+  /** The only columns that an export has, because the others are encrypted or also name other people. Empty: no export. */
+  exports?: Columns;
+}
+
+/** The tables of one schema. An erasure changes them in this sequence. */
+export type Declaration = Readonly<Record<string, TableDeclaration>>;
+
+export const namesIn = (columns: Columns = ''): string[] => columns.split(/\s+/).filter((name) => name !== '');
+
+/** The columns that a rule declares as personal. */
+export function columnsOfRule(rule: Rule): string[] {
+  if ('set' in rule) return Object.keys(rule.set);
+  return namesIn('deletes' in rule ? rule.deletes : 'keeps' in rule ? rule.keeps : rule.pseudonyms);
+}
+
+/** SQL: the column has the person's account, in any spelling. Postgres can use an index unless the account is a mail address. */
+export const isPerson = (column: string): string =>
+  `(${column} = :person OR :isMail AND lower(${column} COLLATE "C") = :person)`;
+
+/** SQL: a JSON text has the person's account as a value, in any spelling. */
+export const namesPerson = (json: string): string =>
+  `strpos(CASE WHEN :isMail THEN lower(${json} COLLATE "C") ELSE ${json} END, to_json(:person)::text) > 0`;
+
+/**
+ * SQL: a free text has the person's mail address. Other accounts are not searched in texts, because an account such as `refund` would
+ * erase the texts about other people.
+ */
+export const mentionsPerson = (text: string): string => `(:isMail AND ${text} ~* :mention)`;
+
+/** A row of an outbox is deleted as soon as the broker has its message. */
+export const outboxDeclaration: TableDeclaration = {
+  plain: 'name request_id traceparent',
+  rules: [
+    {
+      rows: `${namesPerson('t.body')} OR t.name = 'admin.acted' AND EXISTS (SELECT FROM unnest(:rids) AS rid WHERE strpos(t.body, rid) > 0)`,
+      keeps: 'body',
+      because: 'a message waits for the broker, and is deleted when it is sent',
+    },
+  ],
+  exports: '',
+};
