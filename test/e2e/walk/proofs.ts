@@ -34,29 +34,33 @@ export async function compareAudit({ caller, cast, books, features }: Scene): Pr
   }
 }
 
-/** The verifier accepts the export of each session. It is called through a link, as on an auditor's machine. */
+/** The verifier accepts the export of each session. */
 export async function compareProof({ caller, cast, books }: Scene): Promise<void> {
   for (const { id, name } of books.sessions) {
-    const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-walk-'));
-    try {
-      for (let cursor: string | null = ''; cursor !== null;) {
-        const page: any = await caller.read(cast.auditor, 'exportSale', { at: [id], query: cursor ? { cursor } : {} });
-        appendFileSync(path.join(folder, page.file), page.text);
-        writeFileSync(path.join(folder, 'certificate.json'), JSON.stringify(page.certificate));
-        cursor = page.nextCursor;
-      }
-      const link = path.join(folder, 'verify.mjs');
-      symlinkSync(verifier, link);
-      const { stdout } = await promisify(execFile)(process.execPath, [link, folder], { env: {} }).catch(
-        (error: { stdout: string; stderr: string }) => ({ stdout: error.stdout + error.stderr }),
-      );
-      demand(
-        /^verified$/m.test(stdout),
-        'the verifier accepts the export',
-        `${name}: ${stdout || 'it prints nothing'}`,
-      );
-    } finally {
-      rmSync(folder, { recursive: true, force: true });
+    const output = await verifierOutput((cursor) =>
+      caller.read(cast.auditor, 'exportSale', { at: [id], query: cursor ? { cursor } : {} }),
+    );
+    demand(/^verified$/m.test(output), 'the verifier accepts the export', `${name}: ${output || 'it prints nothing'}`);
+  }
+}
+
+/** What the verifier prints for an export. It is called through a link, as on an auditor's machine. */
+export async function verifierOutput(pageAt: (cursor: string) => Promise<any>): Promise<string> {
+  const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-walk-'));
+  try {
+    for (let cursor: string | null = ''; cursor !== null;) {
+      const page: any = await pageAt(cursor);
+      appendFileSync(path.join(folder, page.file), page.text);
+      writeFileSync(path.join(folder, 'certificate.json'), JSON.stringify(page.certificate));
+      cursor = page.nextCursor;
     }
+    const link = path.join(folder, 'verify.mjs');
+    symlinkSync(verifier, link);
+    const { stdout } = await promisify(execFile)(process.execPath, [link, folder], { env: {} }).catch(
+      (error: { stdout: string; stderr: string }) => ({ stdout: error.stdout + error.stderr }),
+    );
+    return stdout;
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
   }
 }

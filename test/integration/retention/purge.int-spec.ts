@@ -83,3 +83,18 @@ describe.each(Object.entries(services))('a purged sale in %s', (_, { options, fo
       expect(await database.query(`SELECT DISTINCT sale_id FROM ${table}`)).toEqual([{ sale_id: 'Kept' }]);
   });
 });
+
+it('a purge deletes what staff wrote about the orders into the audit log', async () => {
+  const database = new Database({ url: server.url, ...promotion });
+  try {
+    await (await migrate({ url: server.url, ...promotion })).destroy();
+    await database.query(
+      `INSERT INTO audit_text SELECT s, s, '', '' FROM unnest('{Gone,Gone.1,Gone2.1}'::text[]) AS s`,
+    );
+    await services.promotion.forget(database);
+    const left = await database.query('SELECT subject FROM audit_text ORDER BY 1');
+    expect(left).toEqual([{ subject: 'Gone' }, { subject: 'Gone2.1' }]);
+  } finally {
+    await database.close();
+  }
+});
