@@ -86,7 +86,10 @@ describe('promise: a person who has used every feature can be exported and erase
         ...['promotion.pseudonym', 'promotion.sale', 'redis'],
       ]),
     );
-    expect(await markedAnswers(person.exportId)).toEqual(['orders', 'events', 'file', 'auditLog']);
+    // A job numbers the events a moment after they happen.
+    await eventually(async () =>
+      expect(await markedAnswers(person.exportId)).toEqual(['orders', 'events', 'file', 'auditLog']),
+    );
 
     const { records } = expectStatus(200, await api.admin('operator', 'GET', `/persons/${person.accountId}`));
     // These have only the account, or a copy of the orders.
