@@ -4,7 +4,7 @@
  */
 
 /** Rows about a person, by place. */
-export type PersonalRecords = Record<string, Record<string, unknown>[]>;
+export type PersonalRecords = Record<`${string}.${string}`, Record<string, unknown>[]>;
 
 export interface Remainder {
   place: string;
@@ -27,7 +27,7 @@ export const isErasedAccount = (accountId: string): boolean => /^person-[0-9a-f]
 
 /** Joins the answers of several services or requests. A row that two of them have found is there once. */
 export function joinRecords(parts: readonly PersonalRecords[]): PersonalRecords {
-  const byPlace = Map.groupBy(parts.flatMap(Object.entries<PersonalRecords[string]>), ([place]) => place);
+  const byPlace = Map.groupBy(parts.flatMap(Object.entries<Record<string, unknown>[]>), ([place]) => place);
   const distinct = [...byPlace].map(([place, found]) => {
     const rows = found.flatMap(([, some]) => some);
     return [place, [...new Map(rows.map((row) => [JSON.stringify(row), row])).values()]];
