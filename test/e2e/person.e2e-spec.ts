@@ -65,7 +65,7 @@ describe('promise: a person who has used every feature can be exported and erase
   async function markedAnswers(exportId: string): Promise<string[]> {
     const answers = {
       orders: expectStatus(200, await person.asMerchant('GET', '/orders')),
-      events: expectStatus(200, await person.asMerchant('GET', '/events?limit=100')),
+      events: expectStatus(200, await person.asMerchant('GET', '/events?after=0&limit=100')),
       file: (await person.asMerchant('GET', `/order-exports/${exportId}/file`)).body,
       auditLog: await auditLog(),
     };
