@@ -28,6 +28,7 @@ import { SaleCodes1767000019001 } from './migrations/1767000019001-sale-codes.mi
 import { AudienceCodeText1767000019002 } from './migrations/1767000019002-audience-code-text.migration.js';
 import { SaleLanes1766000013001 } from './migrations/1766000013001-sale-lanes.migration.js';
 import { AfterDecline1767000020002 } from './migrations/1767000020002-after-decline.migration.js';
+import { AuditText1772000059303 } from './migrations/1772000059303-audit-text.migration.js';
 import { Pseudonym1768000023011 } from './migrations/1768000023011-pseudonym.migration.js';
 import { ArchivedSale1768000023012 } from './migrations/1768000023012-archived-sale.migration.js';
 import { PurgedSale1768000026011 } from './migrations/1768000026011-purged-sale.migration.js';
@@ -93,6 +94,7 @@ const migrations = [
   AddCollectBy1770000047001,
   CopiedFrom1769000047001,
   ApiKey1772000059201,
+  AuditText1772000059303,
 ];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = { schema: 'promotion', migrations, applicationName: 'promotion' };

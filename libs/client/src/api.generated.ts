@@ -1892,7 +1892,13 @@ export interface components {
         };
         ErasedPerson: {
             accountId: components["schemas"]["Account"];
+            /** @description The tables that may still name the person, and why. */
             kept: {
+                place: string;
+                reason: string;
+            }[];
+            /** @description The tables whose records stay with a pseudonym instead of the account, and why. */
+            underPseudonym: {
                 place: string;
                 reason: string;
             }[];

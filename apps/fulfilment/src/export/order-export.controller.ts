@@ -103,5 +103,5 @@ export class OrderExportController {
 const stateTexts = {
   WAITING: 'The file is not complete yet.',
   FAILED: 'The file could not be made.',
-  EXPIRED: 'The file was deleted, a day after it was complete. Make a new one.',
+  EXPIRED: 'The file was deleted because it was a day old or a buyer was erased. Make a new one.',
 } as const;

@@ -194,13 +194,14 @@ export class OrderExportStore {
 }
 
 export function viewOf(stored: StoredExport, nowMs: number): OrderExportView {
-  const { pieces: _pieces, coversUntil: _until, createdAt, updatedAt, filters, state, ...view } = stored;
+  const { pieces, coversUntil: _until, createdAt, updatedAt, filters, state, ...view } = stored;
   const { paidFromMs, paidUntilMs, state: listed, ...others } = filters;
   const expiresAtMs = updatedAt.getTime() + keptMs;
   const known = Object.entries(others).filter(([, value]) => value !== null && value !== undefined);
   return {
     ...view,
-    state: state === 'DONE' && expiresAtMs <= nowMs ? 'EXPIRED' : state,
+    // The erasure of a buyer deletes the pieces earlier.
+    state: state === 'DONE' && (expiresAtMs <= nowMs || pieces === 0) ? 'EXPIRED' : state,
     filters: {
       ...Object.fromEntries(known),
       ...(listed === 'ORDERED' ? { waiting: true } : listed && { state: listed }),

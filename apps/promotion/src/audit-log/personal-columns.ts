@@ -56,6 +56,7 @@ export const accountColumns: Declaration = {
   audience_guest: { plain: 'sale_id', rules: [{ rows: inAudience, deletes: 'hash' }] },
   outbox: outboxDeclaration,
   activity: { plain: 'id title request_key request_body' },
+  api_key: { plain: 'id name rights hash ending', staff: 'merchant_id created_by' },
   audience_code: { plain: 'sale_id code plain' },
   refusal_report: { plain: 'report_id' },
   sale_words: { plain: 'sale_id words' },
