@@ -89,8 +89,7 @@ export class Caller {
       attempts++;
       const { status, body } = await this.attempt(actor, operation, request, key);
       const [rule, detail] = [`${operation} gets an answer`, `${status} ${JSON.stringify(body)}`];
-      // 500 also comes if a service has asked another one, which was too slow.
-      awaited(![429, 500, 503].includes(status), rule, detail);
+      awaited(![429, 503].includes(status), rule, detail);
       // An act that pauses a sale resumes it at once, but gateways learn of that a moment later.
       awaited(body.code !== 'SALE_PAUSED', rule, detail);
       const isAccepted = status < 300;
