@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page, Request } from 'playwright-core';
+import { operationOf } from '../../apps/gateway/src/openapi/openapi.document.js';
 import { Api } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
@@ -42,7 +43,7 @@ describe('promise: people run a sale in the browser, and see only what is theirs
   it.each(roles)('%s: each page of the navigation opens, and nothing on it is forbidden', async (role) => {
     const page = await stage.as(role);
     const faults = watch(page);
-    const own = areas.filter((area) => area.roles.includes(role));
+    const own = areas.filter(({ needs }) => operationOf(needs).roles.includes(role));
     for (const { path, title } of own) {
       await page.getByRole('link', { name: title.en, exact: true }).click();
       await page.waitForURL(`**/#/${path}**`);
@@ -52,7 +53,7 @@ describe('promise: people run a sale in the browser, and see only what is theirs
     expect(faults).toEqual([]);
     const links = await page.locator('.side nav a').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
     expect(links).toEqual(own.map(({ path }) => `#/${path}`));
-    const other = areas.find((area) => !area.roles.includes(role));
+    const other = areas.find((area) => !own.includes(area));
     if (!other) return;
     await stage.as(role, `#/${other.path}`);
     await page.getByText('This page belongs to other roles').waitFor();

@@ -94,7 +94,10 @@ describe('promise: payments, orders and stock agree', () => {
     const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
     const bought = async (): Promise<{ buyer: Buyer; id: string }> => {
       const buyer = api.buyer();
-      const { reservationId: id } = expectStatus(202, await buyer.reserve(sale.id, items));
+      // A gateway refuses by itself until the next board tells it that a unit has come back.
+      const { reservationId: id } = await eventually(async () =>
+        expectStatus(202, await buyer.reserve(sale.id, items)),
+      );
       await buyer.until(id, ['ORDERED']);
       await buyer.pay(id);
       return { buyer, id };

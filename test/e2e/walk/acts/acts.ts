@@ -22,6 +22,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     ...['joinAudience', 'createChallenge', 'importAudience', 'addAudienceCodes'],
     ...['blockAccount', 'unblockAccount', 'removePartner'],
   ],
+  'it decides who may call the API, and moves no unit and no money': ['createApiKey', 'revokeApiKey'],
   'it changes only texts, or where messages go': [
     ...['saveShop', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
     ...['saveWebhook', 'removeWebhook', 'testWebhook', 'changeWebhookSecret', 'sendEventsAgain'],
