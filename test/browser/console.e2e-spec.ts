@@ -10,7 +10,7 @@ import { walkTests } from './console/walk/walk-tests.js';
 
 // Imported by a variable name, so that the compiler does not include the console, which is for browsers, in this project.
 const load = (name: string): Promise<any> => import(name);
-const { areas }: { areas: { path: string; roles: Role[]; title: { en: string } }[] } = await load(
+const { areas }: { areas: { path: string; needs: string; title: { en: string } }[] } = await load(
   '../../apps/console/src/areas.ts',
 );
 const { roles }: { roles: Role[] } = await load('../../apps/console/src/frame/page.ts');

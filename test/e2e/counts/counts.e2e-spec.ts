@@ -19,7 +19,8 @@ describe('promise: no change adds a call to a server unnoticed', () => {
   let items: { itemId: string; quantity: number }[];
 
   beforeAll(async () => {
-    platform = await startPlatform({ serviceEnv: () => stepper.listen() });
+    // The stepper waits for every message, and a lost link loses some. The shared broker drops links while other platforms declare queues.
+    platform = await startPlatform({ privateServers: ['rabbitmq'], serviceEnv: () => stepper.listen() });
     api = new Api(platform.run);
     const closesAt = new Date(Date.now() + 86_400_000).toISOString();
     const sale = await api.armedSale([{ quota: 3 }], { closesAt, limits: { perAccount: 1 } });
