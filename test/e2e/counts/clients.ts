@@ -46,19 +46,24 @@ function wrap(
   };
 }
 
-/** Notes the calls of a method as under way, until it calls its last argument or settles its promise. */
+/** Notes the calls of a method as under way, until it calls its last argument, settles its promise, or throws. */
 function awaitCalls(prototype: any, method: string, { begin }: Watcher): void {
   wrap(prototype, method, (call, args) => {
     const end = begin();
     const callback = args.at(-1);
-    if (typeof callback === 'function')
-      return call(...args.slice(0, -1), (...results: unknown[]) => {
-        end();
-        callback(...results);
-      });
-    const result = call(...args);
-    Promise.resolve(result).then(end, end);
-    return result;
+    try {
+      if (typeof callback === 'function')
+        return call(...args.slice(0, -1), (...results: unknown[]) => {
+          end();
+          callback(...results);
+        });
+      const result = call(...args);
+      Promise.resolve(result).then(end, end);
+      return result;
+    } catch (error) {
+      end(); // A closed channel throws at once, and never calls back.
+      throw error;
+    }
   });
 }
 
