@@ -75,7 +75,7 @@ export class HandOverController {
     const at = await this.handOver.handedOverAt(tx, order, reference ?? null);
     if (at !== null && typeof at !== 'string') return at;
     const isNew = at === null;
-    // Only a receipt shows that this is the same request, and not a buyer who comes back after the refund.
+    // A request without a receipt is refused after a refund, because it may be a second pickup and no repetition.
     if (!isNew && reference !== undefined && isRefunded(order)) return { order };
     if (isLive(order) && missing.length > 0 && !replacement)
       return refuseField('/missing', 'is only for orders that are not paid', 'Refund the missing units instead.');
