@@ -1,3 +1,4 @@
+export { backOffDelay } from './back-off.js';
 export { Batcher, type BatcherOptions } from './batching/batcher.js';
 export { Batchers, type LaneKey } from './batching/batchers.js';
 export { isolateFailures } from './batching/isolate-failures.js';
@@ -20,7 +21,6 @@ export {
   type InstanceSecrets,
 } from './instance/instance.js';
 export { readInstance, writeInstance } from './instance/instance.table.js';
-export { backOffSeconds } from './jobs/back-off.js';
 export { BacklogGauges } from './jobs/backlog.gauges.js';
 export { Job, type JobOptions } from './jobs/job.decorator.js';
 export { Jobs } from './jobs/jobs.js';

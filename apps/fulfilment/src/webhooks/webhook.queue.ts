@@ -1,4 +1,4 @@
-import { backOffSeconds, BacklogGauges, Database, numbers, texts } from '@floodgate/platform';
+import { backOffDelay, BacklogGauges, Database, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { StoredEvent } from '../events/event.store.js';
 import type { Sealed } from './webhook.secrets.js';
@@ -102,7 +102,7 @@ export class WebhookQueue {
     const isFailing = accepted.length === 0 && refused.some(({ attempts }) => attempts === 0 || webhook.failures > 0);
     const isBack = webhook.failures > 0 && !isFailing;
     const failures = isFailing ? webhook.failures + 1 : 0;
-    const waitSeconds = isFailing ? backOffSeconds(failures, ...backOff) : 0;
+    const waitSeconds = isFailing ? backOffDelay(failures, ...backOff) : 0;
     const continues = isFailing || isBack || (isMore && (accepted.length > 0 || results.length === 0));
     await this.database.transaction(async (tx) => {
       const [known] = await tx.query('SELECT FROM webhook WHERE merchant_no = $1 AND name = $2 FOR UPDATE', key);
@@ -158,7 +158,7 @@ const columnsOf = (refused: readonly (DueEvent & Sent)[]): unknown[] => [
   numbers(refused.map(({ number }) => number)),
   refused.map(({ at }) => at),
   refused.map(({ attempts, waitSeconds }) =>
-    Math.max(backOffSeconds(attempts + 1, ...backOff), Math.min(waitSeconds, backOff[1])),
+    Math.max(backOffDelay(attempts + 1, ...backOff), Math.min(waitSeconds, backOff[1])),
   ),
   refused.map(({ status }) => status),
   texts(refused.map(({ answer }) => answer)),

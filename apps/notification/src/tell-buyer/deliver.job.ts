@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { backOffSeconds, createLogger, errorText, InfrastructureError, Job } from '@floodgate/platform';
+import { backOffDelay, createLogger, errorText, InfrastructureError, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Channel, ChannelAwayError, MessageRefusedError } from '../channels/channel.js';
 import { ContactStore } from './contact.store.js';
@@ -79,7 +79,7 @@ export class DeliverJob {
         this.log.error({ rid, kind }, `a message to a buyer was refused and is given up: ${error.message}`);
         return this.messages.giveUp(message);
       }
-      await this.messages.noteFailed(message, backOffSeconds(attempts, firstWaitSeconds, longestWaitSeconds));
+      await this.messages.noteFailed(message, backOffDelay(attempts, firstWaitSeconds, longestWaitSeconds));
       if (error instanceof ChannelAwayError) throw new InfrastructureError(`messages to buyers wait: ${error.message}`);
       this.log.warn({ rid, kind, attempts }, `a message to a buyer is tried again later: ${errorText(error)}`);
       return;

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
-import { createLogger } from '@floodgate/platform';
+import { backOffDelay, createLogger } from '@floodgate/platform';
 import { Agent, request } from 'undici';
 import { Book } from '../book/book.js';
 import { NoticeStore, type Notice } from '../book/notice.store.js';
@@ -113,7 +113,7 @@ export class CallbackRelay implements OnApplicationBootstrap, BeforeApplicationS
     const nowMs = Date.now();
     if (taken > 0) await this.book.write(() => this.notices.delivered(notice.id, taken, nowMs));
     if (problem === null) return;
-    const delayMs = Math.min(backoffMaxMs, backoffFirstMs * 2 ** Math.min(notice.failures, 10));
+    const delayMs = backOffDelay(notice.failures + 1, backoffFirstMs, backoffMaxMs);
     this.log.warn({ notice: notice.id, problem, failures: notice.failures + 1, delayMs }, 'a notice was not accepted');
     await this.book.write(() => this.notices.failed(notice.id, nowMs + delayMs));
   }

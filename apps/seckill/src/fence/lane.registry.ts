@@ -1,13 +1,14 @@
 import { accountOfHolder, hash32, type LaneLoad } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
+import { backOffDelay } from '@floodgate/platform';
 import { lanesClosed } from '../metrics.js';
 import type { LaneView } from '../stock/board.store.js';
 import { keysOf, type LaneKeys } from '../stock/lane.keys.js';
 
 /** If a load shows no progress for this time, it counts as lost, for example because its message is a dead letter. */
 const loadWaitMs = 30_000;
-/** The wait is doubled at most this many times. */
-const doublingsMax = 3;
+/** The wait doubles with each lost load, up to this time. */
+const loadWaitMaxMs = 240_000;
 
 /** What this process knows about one lane. */
 export class Lane {
@@ -113,7 +114,7 @@ export class Lane {
   hasWaitedTooLong(nowMs: number): boolean {
     if (this.orderedEpoch === 0) return false;
     this.waitingSinceMs ??= nowMs;
-    return nowMs - this.waitingSinceMs > loadWaitMs * 2 ** Math.min(this.loadsInVain, doublingsMax);
+    return nowMs - this.waitingSinceMs > backOffDelay(this.loadsInVain + 1, loadWaitMs, loadWaitMaxMs);
   }
 
   applyOpened(): void {

@@ -6,7 +6,6 @@ import { noteChanges } from '../postgres/table-changes.js';
 import { Shutdown } from '../shutdown/shutdown.js';
 import { gate } from '../support/eventually.js';
 import { setLogLevel } from '../telemetry/logger.js';
-import { backOffSeconds } from './back-off.js';
 import { Job } from './job.decorator.js';
 import { JobsModule } from './jobs.module.js';
 import { Jobs } from './jobs.js';
@@ -143,14 +142,4 @@ describe('the shutdown', () => {
     await jest.advanceTimersByTimeAsync(1_000);
     expect(log).toEqual(['begin', 'stopping: true', 'end', 'relay', 'drained']);
   });
-});
-
-it.each([
-  [1, 1],
-  [2, 2],
-  [4, 8],
-  [9, 30],
-  [5_000, 30],
-])('after %d failed attempts, an item waits for %d seconds', (attempts, seconds) => {
-  expect(backOffSeconds(attempts, 1, 30)).toBe(seconds);
 });

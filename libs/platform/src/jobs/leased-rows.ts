@@ -1,8 +1,8 @@
+import { backOffDelay } from '../back-off.js';
 import { errorText } from '../errors.js';
 import type { Database } from '../postgres/database.js';
 import { stateIs } from '../postgres/state-is.js';
 import { createLogger } from '../telemetry/logger.js';
-import { backOffSeconds } from './back-off.js';
 import { BacklogGauges, type BacklogNames } from './backlog.gauges.js';
 
 /** How long one instance works on a row before another may take it. The work takes less time, so this happens only after a crash. */
@@ -82,7 +82,7 @@ export class LeasedRows<Row extends { attempts: number }> {
     } catch (error) {
       const { backOff, failure } = this.options;
       const { attempts } = row;
-      const delaySeconds = backOffSeconds(attempts, backOff.firstSeconds, backOff.maxSeconds);
+      const delaySeconds = backOffDelay(attempts, backOff.firstSeconds, backOff.maxSeconds);
       const problem = errorText(error);
       this.log.warn({ ...this.keyOf(row), attempts, delaySeconds, problem }, `${failure}, it will be tried again`);
       await this.putOff(row, delaySeconds, problem);

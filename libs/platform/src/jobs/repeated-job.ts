@@ -1,3 +1,4 @@
+import { backOffDelay } from '../back-off.js';
 import { classifyFailure, errorText } from '../errors.js';
 import { lastChangeMs } from '../postgres/table-changes.js';
 import { createLogger, type Logger } from '../telemetry/logger.js';
@@ -85,7 +86,8 @@ export class RepeatedJob {
     } catch (error) {
       this.busyAtMs = performance.now();
       // No extra wait after the first failure; then it doubles.
-      const restMs = Math.min(restMaxMs, this.options.everyMs * (2 ** Math.min(this.failures++, 20) - 1));
+      const { everyMs } = this.options;
+      const restMs = backOffDelay(++this.failures, everyMs, everyMs + restMaxMs) - everyMs;
       this.restsUntilMs = performance.now() + restMs;
       if (classifyFailure(error) === 'infrastructure') this.log.warn(errorText(error));
       else this.log.error({ err: error }, errorText(error));

@@ -1,7 +1,10 @@
 import { Cluster, Redis } from 'ioredis';
+import { backOffDelay } from '../back-off.js';
 import { errorText } from '../errors.js';
 import { createLogger, type Logger } from '../telemetry/logger.js';
 import { RedisConnector } from './redis.connector.js';
+
+const reconnectDelayMs = (attempt: number): number => backOffDelay(attempt, 100, 2_000);
 
 /**
  * A Redis connection that never runs a command late or twice: no offline queue, no resending after a lost reply (one reservation would count
@@ -25,7 +28,7 @@ export function createRedis(
     enableAutoPipelining: false,
     enableReadyCheck: true,
     noDelay: true,
-    retryStrategy: (attempt: number) => Math.min(50 * 2 ** Math.min(attempt, 6), 2_000),
+    retryStrategy: reconnectDelayMs,
   });
   reportLinks(redis, logger);
   return redis;
@@ -47,7 +50,7 @@ export function createRedisCluster(url: string, { name }: { name: string }): Clu
     retryDelayOnClusterDown: 0,
     slotsRefreshInterval: 1_000,
     slotsRefreshTimeout: 1_000,
-    clusterRetryStrategy: (attempt: number) => Math.min(50 * 2 ** Math.min(attempt, 6), 2_000),
+    clusterRetryStrategy: reconnectDelayMs,
     redisOptions: {
       Connector: RedisConnector,
       connectionName: name,

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 
+import { backOffDelay } from '@floodgate/platform';
 import { diskProblem } from './disk.js';
 import { isFree, PortTakenError } from './free-port.js';
 import { spawnOwned, type ProcessSpec } from './owned-process.js';
@@ -185,7 +186,7 @@ export class SupervisedProcess {
     const waitMs =
       this.earlyDeaths <= 1
         ? 0
-        : Math.min(this.spec.backoffMaxMs ?? backoffMaxMs, backoffFirstMs * 2 ** (this.earlyDeaths - 2));
+        : backOffDelay(this.earlyDeaths - 1, backoffFirstMs, this.spec.backoffMaxMs ?? backoffMaxMs);
     this.restart = setTimeout(() => {
       this.launch('restarted').catch((error: unknown) => this.died(String(error), 0));
     }, waitMs);

@@ -1,4 +1,4 @@
-import { backOffSeconds, BacklogGauges, crashPoint, createLogger, Database, Fallback, Job } from '@floodgate/platform';
+import { backOffDelay, BacklogGauges, crashPoint, createLogger, Database, Fallback, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { ClosingStore, type TakenOrder } from './closing.store.js';
@@ -87,7 +87,7 @@ export class Sweeper {
       const result = results.get(order.rid);
       if (result?.word !== 'unknown') continue;
       // An order that waits for its turn is not a failure, and must not fall behind the others.
-      const delaySeconds = result.isWaiting ? 0 : backOffSeconds(order.attempts, 1, backoffMaxSeconds);
+      const delaySeconds = result.isWaiting ? 0 : backOffDelay(order.attempts, 1, backoffMaxSeconds);
       if (order.attempts >= warnFromAttempt && !result.isWaiting)
         this.log.warn(
           { rid: order.rid, attempts: order.attempts, delaySeconds },

@@ -1,4 +1,4 @@
-import { backOffSeconds, BacklogGauges, createLogger, errorText, Job } from '@floodgate/platform';
+import { backOffDelay, BacklogGauges, createLogger, errorText, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { CodeClaimStore, type CodeClaim } from './code-claim.store.js';
 import { CodeDispenser } from './code-dispenser.js';
@@ -45,7 +45,7 @@ export class CodeIssuer {
       const dispensed = await this.dispenser.take(saleId, claims);
       await this.report(saleId, claims, await this.issueCodes.commit(saleId, claims, dispensed));
     } catch (error) {
-      const delaySeconds = backOffSeconds(Math.max(...claims.map(({ attempts }) => attempts)), 0.5, backoffMaxSeconds);
+      const delaySeconds = backOffDelay(Math.max(...claims.map(({ attempts }) => attempts)), 0.5, backoffMaxSeconds);
       this.log.warn(
         { saleId, orders: claims.length, delaySeconds, problem: errorText(error) },
         'codes could not be issued, they will be tried again',

@@ -1,3 +1,5 @@
+import { backOffDelay } from '@floodgate/platform';
+
 /**
  * A sale is loaded into Redis this long before it opens. This leaves time to repair faults, and Redis does not have to hold sales that open
  * much later.
@@ -9,7 +11,7 @@ export const armLeadMs = 10 * 60_000;
  * loading must not be requested all the time.
  * @param asks the number of requests so far, at least 1
  */
-export const armAgainAfterMs = (asks: number): number => Math.min(5_000 * 2 ** (asks - 1), 30_000);
+export const armAgainAfterMs = (asks: number): number => backOffDelay(asks, 5_000, 30_000);
 
 /**
  * The time until the next check of a sale that failed its checklist. It is short, so that a sale is armed soon after its faults are

@@ -1,5 +1,6 @@
 import { Logger } from '@nestjs/common';
 import type { Channel, ChannelModel } from 'amqplib';
+import { backOffDelay } from '../../back-off.js';
 import { errorText } from '../../errors.js';
 import { aside } from '../../telemetry/work.js';
 import type { AmqpConnection } from './amqp.connection.js';
@@ -117,7 +118,7 @@ export class KeptChannel<C extends Channel = Channel> {
   private openLater(): void {
     this.drop();
     if (this.closed) return;
-    this.timer = setTimeout(this.open, Math.min(reopenMs.min * 2 ** Math.min(this.failures, 6), reopenMs.max));
+    this.timer = setTimeout(this.open, backOffDelay(this.failures + 1, reopenMs.min, reopenMs.max));
   }
 
   private report(error: unknown): void {

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import type { Channel, ConsumeMessage } from 'amqplib';
+import { backOffDelay } from '../../back-off.js';
 import { pauseBetweenBatchesMs } from '../../batching/pause-between-batches.js';
 import { errorText } from '../../errors.js';
 import type { AmqpConnection } from '../connection/amqp.connection.js';
@@ -254,7 +255,7 @@ export class QueueConsumer {
   }
 
   private resumeLater(): void {
-    const delayMs = Math.min(pauseMs.min * 2 ** Math.min(this.pauses++, 6), pauseMs.max);
+    const delayMs = backOffDelay(++this.pauses, pauseMs.min, pauseMs.max);
     this.resumeTimer = setTimeout(() => void this.resume(), delayMs);
   }
 
