@@ -18,9 +18,9 @@ import { StateChip, type SaleState } from './state-chip.js';
 
 type Sale = Schemas['Sale'];
 
-const isOneOf = (states: string, state: SaleState): boolean => states.split(' ').includes(state);
-const editable = 'DRAFT REJECTED APPROVED ARMED OPEN PAUSED';
-const beforeOpening = 'DRAFT SUBMITTED REJECTED APPROVED ARMED';
+const isOneOf = (states: readonly SaleState[], state: SaleState): boolean => states.includes(state);
+const editable = ['DRAFT', 'REJECTED', 'APPROVED', 'ARMED', 'OPEN', 'PAUSED'] as const;
+const beforeOpening = ['DRAFT', 'SUBMITTED', 'REJECTED', 'APPROVED', 'ARMED'] as const;
 
 /** One sale: its state, what to do next, its checks and its products. */
 export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Element {
@@ -53,8 +53,8 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       <Proposal {...{ sale, me }} />
       <Terms sale={sale} />
       {mayCheck && isOneOf(beforeOpening, state) && <SaleChecks saleId={sale.id} />}
-      {mayCheck && isOneOf('DRAFT SUBMITTED', state) && <SaleChanges saleId={sale.id} />}
-      <SaleItems sale={sale} mayAddCodes={isOwn && isOneOf(`${editable} SUBMITTED`, state)} />
+      {mayCheck && isOneOf(['DRAFT', 'SUBMITTED'], state) && <SaleChanges saleId={sale.id} />}
+      <SaleItems sale={sale} mayAddCodes={isOwn && isOneOf([...editable, 'SUBMITTED'], state)} />
     </>
   );
 }
@@ -115,12 +115,12 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
         </a>
       )}
       {isOwn && <CopySale {...{ sale, place }} />}
-      {may(me, 'streamLiveSale', sale) && isOneOf('ARMED OPEN PAUSED', state) && (
+      {may(me, 'streamLiveSale', sale) && isOneOf(['ARMED', 'OPEN', 'PAUSED'], state) && (
         <a class="button" href={addressOf('live', [sale.id])}>
           {t.live}
         </a>
       )}
-      {isOwn && isOneOf('DRAFT REJECTED', state) && (
+      {isOwn && isOneOf(['DRAFT', 'REJECTED'], state) && (
         <Confirm
           title={t.deleteTitle(title)}
           action={t.delete}
@@ -135,7 +135,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           <p>{t.deleteHint}</p>
         </Confirm>
       )}
-      {may(me, 'withdrawSale', sale) && isOneOf('APPROVED ARMED OPEN PAUSED ENDED', state) && (
+      {may(me, 'withdrawSale', sale) && isOneOf(['APPROVED', 'ARMED', 'OPEN', 'PAUSED', 'ENDED'], state) && (
         <Confirm
           title={t.withdrawTitle(title)}
           action={t.withdraw}
