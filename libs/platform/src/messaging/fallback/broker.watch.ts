@@ -26,11 +26,17 @@ export class BrokerWatch {
     this.links.push(isUp);
   }
 
-  /** @param asks whether to look for silence. Without a second way, it is better to wait for a slow broker */
-  start(asks: boolean): void {
+  /**
+   * @param asks whether to look for silence. Without a second way, it is better to wait for a slow broker
+   * @param afterBeat runs once a second
+   */
+  start(asks: boolean, afterBeat: () => void): void {
     this.startedAtMs = performance.now();
     if (asks) this.kept = new KeptChannel(this.broker.request, 'plain', { name: 'watch' });
-    this.timer = setInterval(() => this.beat(), askEveryMs).unref();
+    this.timer = setInterval(() => {
+      this.beat();
+      afterBeat();
+    }, askEveryMs).unref();
   }
 
   /** Whether a link is down or blocked, or the broker does not answer. */

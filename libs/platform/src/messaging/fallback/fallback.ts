@@ -70,7 +70,7 @@ export class Fallback {
   }
 
   start(): void {
-    this.watch.start(this.client !== null);
+    this.watch.start(this.client !== null, () => this.logChangedWay());
   }
 
   close(): void {
@@ -84,9 +84,7 @@ export class Fallback {
   }
 
   get way(): Way {
-    const way = !this.watch.isAway ? 'broker' : this.isOn ? 'http' : 'none';
-    if (way !== this.logged) this.logger.warn(`the way of requests and messages is now: ${way}`);
-    return (this.logged = way);
+    return !this.watch.isAway ? 'broker' : this.isOn ? 'http' : 'none';
   }
 
   /** Whether this request may go by HTTP. */
@@ -141,5 +139,11 @@ export class Fallback {
       client.services.map((service) => client.send(service, { kind: 'outage' }, outageTimeoutMs).catch(() => null)),
     );
     this.isOutageConfirmed = replies.some((reply) => reply !== null && 'value' in reply && reply.value === true);
+  }
+
+  private logChangedWay(): void {
+    const { way } = this;
+    if (way !== this.logged) this.logger.warn(`the way of requests and messages is now: ${way}`);
+    this.logged = way;
   }
 }
