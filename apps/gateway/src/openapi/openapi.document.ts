@@ -32,6 +32,8 @@ export interface Operation {
   bodyTypes: readonly string[];
   /** Longest body in bytes. Does not apply to streams. */
   bodyBytesMax: number;
+  /** The schema of a success, or of each event of a stream. Null for files, and if there is no content. */
+  answer: JsonSchema | null;
 }
 
 interface PathItem {
@@ -44,7 +46,7 @@ interface OperationNode {
   'x-rights'?: string[];
   parameters?: { $ref: string }[];
   requestBody?: { required: boolean; 'x-max-bytes'?: number; content: Record<string, { schema: JsonSchema }> };
-  responses: Record<string, unknown>;
+  responses: Record<string, { content?: Record<string, { schema: JsonSchema }> }>;
 }
 export interface OpenApiDocument {
   info: { title: string; version: string; summary: string; description: string };
@@ -61,11 +63,15 @@ export const document = readDocument();
 export const bodyBytesDefault = 65_536;
 
 /** All operations by id, also those that are not served. */
-export const operations: ReadonlyMap<string, Operation> = new Map(
-  Object.entries(document.paths).flatMap(([path, item]) =>
-    Object.entries(item).map(([method, node]) => [node.operationId, readOperation(path, method, node)] as const),
-  ),
-);
+export const operations = operationsIn(document);
+
+export function operationsIn({ paths }: OpenApiDocument): ReadonlyMap<string, Operation> {
+  return new Map(
+    Object.entries(paths).flatMap(([path, item]) =>
+      Object.entries(item).map(([method, node]) => [node.operationId, readOperation(path, method, node)] as const),
+    ),
+  );
+}
 
 /** @throws Error if the document has no such operation, which is a fault in the controller */
 export function operationOf(id: string): Operation {
@@ -84,16 +90,14 @@ function readDocument(): OpenApiDocument {
 function readOperation(path: string, method: string, node: OperationNode): Operation {
   const json = node.requestBody?.content['application/json'];
   const roles = node['x-roles'];
+  const status = Math.min(...Object.keys(node.responses).map(Number));
+  const answers = node.responses[status]?.content;
   return {
     id: node.operationId,
     method: method.toUpperCase() as Operation['method'],
     path,
     url: path.replaceAll(/\{(\w+)\}/g, ':$1'),
-    status: Math.min(
-      ...Object.keys(node.responses)
-        .map(Number)
-        .filter((status) => status >= 200 && status < 300),
-    ),
+    status,
     roles,
     rights: node['x-rights'] ?? [],
     authentication: authenticationOf(node, roles),
@@ -101,6 +105,7 @@ function readOperation(path: string, method: string, node: OperationNode): Opera
     body: json && node.requestBody ? { required: node.requestBody.required, schema: json.schema } : null,
     bodyTypes: Object.keys(node.requestBody?.content ?? {}),
     bodyBytesMax: node.requestBody?.['x-max-bytes'] ?? bodyBytesDefault,
+    answer: (answers?.['application/json'] ?? answers?.['text/event-stream'])?.schema ?? null,
   };
 }
 

@@ -11,7 +11,7 @@ export async function docsCommand({ note, stop }: CommandContext): Promise<numbe
     projects: ['unit', 'drill'],
     patterns: [
       'test/architecture/pages.spec',
-      'test/architecture/client-types.spec',
+      'test/architecture/generated.spec',
       'test/architecture/model/model.drill-spec',
     ],
     urls: null,

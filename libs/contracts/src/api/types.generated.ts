@@ -1,0 +1,3828 @@
+// Generated from the OpenAPI document by `npm run docs`.
+export interface Schemas {
+    /** @description Opaque; URL-safe characters. */
+    Id: string;
+    /** @description The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. */
+    Account: string;
+    /** @description The shop's own name for a product: 1 to 100 characters, without control characters. Blanks at the ends are removed, and it is stored in Unicode NFC. */
+    Sku: string;
+    /** @description Set by the platform. Requests may contain it; it is ignored. */
+    SetByPlatform: unknown;
+    /**
+     * Format: date-time
+     * @description RFC 3339, UTC, with milliseconds.
+     */
+    Timestamp: string;
+    /**
+     * Format: date-time
+     * @description RFC 3339, with any offset. Answers give the same time in UTC.
+     */
+    TimestampInput: string;
+    /** @description Cursor of the next page; null on the last one. */
+    NextCursor: string | null;
+    /** @enum {string} */
+    Role: "buyer" | "merchant" | "approver" | "operator" | "auditor" | "support";
+    /** @enum {string} */
+    SaleState: "DRAFT" | "SUBMITTED" | "APPROVED" | "ARMED" | "OPEN" | "PAUSED" | "ENDED" | "REJECTED" | "WITHDRAWN";
+    /**
+     * @description Modes that do not exist yet are refused with `INVALID_REQUEST`.
+     * @enum {string}
+     */
+    SaleMode: "race" | "lottery";
+    /**
+     * @description `at-pickup`: buyers pay when they collect the goods, until `collectBy`. Those who reserve after that have `paymentWindowSeconds`. Absent: `online`.
+     * @enum {string}
+     */
+    SalePayment: "online" | "at-pickup";
+    /**
+     * @description What happens to money that comes after its order has ended: `refund` (the default) returns it; `reacquire` buys the units again in a new order, if they are still there.
+     * @enum {string}
+     */
+    LatePayment: "refund" | "reacquire";
+    /**
+     * @description What a declined payment does to its order: `release` (the default) ends it; with `retry` the buyer can pay again until `payBy`.
+     * @enum {string}
+     */
+    AfterDecline: "release" | "retry";
+    /**
+     * @description Who gets units that come back from orders that were not paid or were cancelled: `line` (the default) the buyers who are there, with `list` those who wished for them after the sale was sold out.
+     * @enum {string}
+     */
+    Returns: "line" | "list";
+    /**
+     * @description What the page asks a buyer for, between the reservation and the payment: `none` (the default), a `contact` (name, and mail address or phone number), or an `address` to deliver to.
+     * @enum {string}
+     */
+    RecipientKind: "none" | "contact" | "address";
+    WishRequest: {
+        /** @description Without repeated items. All of them must come back together. */
+        items: Schemas["ReservationItemInput"][];
+    };
+    Wish: {
+        saleId: Schemas["Id"];
+        items: Schemas["ReservationItem"][];
+        /**
+         * @description `SERVED`: the buyer got the units, as an order.
+         * @enum {string}
+         */
+        state: "WAITING" | "SERVED";
+        /** @description The place on the list, from 1 to 1,000. Null behind that, and when served. */
+        place: number | null;
+        /** @description The reservation and order that the wish got. */
+        reservationId: string | null;
+        madeAt: Schemas["Timestamp"];
+        /** @description A compact signed string, as for every reservation. Only when served. */
+        receipt?: string;
+    };
+    /** @enum {string} */
+    ChallengeKind: "none" | "proof-of-work";
+    /**
+     * @description `all`: the sale is armed only if there is a code for every unit of its vouchers. Otherwise one code per voucher item is enough, and buyers who get none are refunded.
+     * @enum {string|null}
+     */
+    CodesNeeded: "all" | null;
+    /** @enum {string} */
+    ItemKind: "goods" | "voucher";
+    PaymentWindowSeconds: number;
+    /**
+     * @description `FULFILLED` and `RELEASED` are terminal, and so is `PAID` if there is nothing to fulfil. Only if its money is given back does a sold order become `RELEASED`.
+     * @enum {string}
+     */
+    ReservationState: "QUEUED" | "ORDERED" | "PAID" | "FULFILLED" | "RELEASED";
+    /**
+     * @description Why an order has ended. A paid order ends only with a refund and a message to the buyer: if the sale is withdrawn, if the
+     *     delivery fails (`out-of-inventory`), or if staff or the payment provider gave the money back (`cancelled-by-buyer`). A free
+     *     order that is not collected ends with `payment-timeout`.
+     * @enum {string}
+     */
+    ReleaseReason: "payment-timeout" | "payment-declined" | "cancelled-by-buyer" | "out-of-inventory" | "order-rejected" | "sale-withdrawn";
+    /** @description An amount in minor units. A sale has one currency. */
+    Money: {
+        amount: number;
+        currency: Schemas["Currency"];
+    };
+    /** @description An amount in minor units. A sale has one currency. */
+    MoneyInput: {
+        amount: number;
+        currency: Schemas["Currency"];
+    };
+    /** @description A code of ISO 4217, which also sets the number of decimals. Prices of sales need a code that exists and has a smaller unit. */
+    Currency: string;
+    Time: {
+        now: Schemas["Timestamp"];
+    };
+    /** @description Absent or null means no limit. Held and paid units count. */
+    Limits: {
+        perAccount?: number | null;
+        perIp?: number | null;
+        attemptsPerMinute?: number | null;
+    };
+    /** @description Absent or null means no limit. */
+    LimitsInput: {
+        perAccount?: number | null;
+        perIp?: number | null;
+        attemptsPerMinute?: number | null;
+    };
+    PublicSaleSummary: {
+        id: Schemas["Id"];
+        title: string;
+        /** @description Only for a session of an activity. */
+        activityId?: Schemas["Id"];
+        activityTitle?: string;
+        oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
+        state: Schemas["SaleState"];
+        /** @description When the sale ended, which may be before `closesAt`. Null before. */
+        endedAt?: Schemas["Timestamp"] | null;
+        merchantId?: Schemas["Account"];
+        shop?: Schemas["Shop"];
+        /** @description The first picture of the sale or its items. */
+        imageUrl?: string | null;
+        itemCount?: number;
+        /** @description The lowest price. */
+        priceFrom?: Schemas["Money"];
+        /** @description Nothing can be reserved now. */
+        soldOut?: boolean;
+        /** @description Unpaid orders hold units, which may become free again. */
+        mayReturn?: boolean;
+        nextUnitsAt?: Schemas["NextUnitsAt"];
+        mode: Schemas["SaleMode"];
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+        paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
+        limits: Schemas["Limits"];
+        challenge: Schemas["ChallengeKind"];
+        returns?: Schemas["Returns"];
+        recipient?: Schemas["RecipientKind"];
+        payment?: Schemas["SalePayment"];
+        /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
+        collectBy?: Schemas["Timestamp"];
+    };
+    PublicSalePage: {
+        items: Schemas["PublicSaleSummary"][];
+        nextCursor: Schemas["NextCursor"];
+        /** @description The sale that opens next, on whichever page it is. */
+        nextOpening?: Schemas["PublicSaleSummary"] | null;
+    };
+    PublicSale: {
+        id: Schemas["Id"];
+        title: string;
+        /** @description Only for a session of an activity. */
+        activityId?: Schemas["Id"];
+        activityTitle?: string;
+        oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
+        description?: string;
+        imageUrls?: string[];
+        shop?: Schemas["Shop"];
+        state: Schemas["SaleState"];
+        /** @description When the sale ended, which may be before `closesAt`. Null before. */
+        endedAt?: Schemas["Timestamp"] | null;
+        mode: Schemas["SaleMode"];
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+        paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
+        limits: Schemas["Limits"];
+        challenge: Schemas["ChallengeKind"];
+        returns?: Schemas["Returns"];
+        recipient?: Schemas["RecipientKind"];
+        payment?: Schemas["SalePayment"];
+        /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
+        collectBy?: Schemas["Timestamp"];
+        items: Schemas["PublicSaleItem"][];
+        /** @description The time at which `remaining` was counted, at most 1 s ago. */
+        asOf: Schemas["Timestamp"];
+    };
+    SaleDescription: {
+        id: Schemas["Id"];
+        title: string;
+        /** @description Only for a session of an activity. */
+        activityId?: Schemas["Id"];
+        activityTitle?: string;
+        oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
+        description?: string;
+        imageUrls?: string[];
+        shop?: Schemas["Shop"];
+        merchantId: Schemas["Account"];
+        mode: Schemas["SaleMode"];
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+        paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
+        limits: Schemas["Limits"];
+        challenge: Schemas["ChallengeKind"];
+        /** @description Changes with the description. The stock has the newest one. */
+        revision?: string;
+        returns?: Schemas["Returns"];
+        recipient?: Schemas["RecipientKind"];
+        payment?: Schemas["SalePayment"];
+        /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
+        collectBy?: Schemas["Timestamp"];
+        items: Schemas["DescribedItem"][];
+    };
+    DescribedItem: {
+        id: Schemas["Id"];
+        skuId: Schemas["Sku"];
+        title: string;
+        description?: string;
+        imageUrl: string | null;
+        /** @description Pictures beside `imageUrl`. */
+        moreImageUrls?: string[];
+        /** @description How and when the item is delivered. */
+        deliveryNote?: string;
+        kind: Schemas["ItemKind"];
+        price: Schemas["Money"];
+        listPrice: Schemas["Money"] | null;
+        quota: number;
+        perAccount: number | null;
+    };
+    SaleStock: {
+        id: Schemas["Id"];
+        state: Schemas["SaleState"];
+        /** @description When the sale ended, which may be before `closesAt`. Null before. */
+        endedAt?: Schemas["Timestamp"] | null;
+        opensAt?: Schemas["Timestamp"];
+        closesAt?: Schemas["Timestamp"];
+        /** @description How long a buyer without an entry token should wait on average before asking for one, because many others have a number already. 0 means at once. Choose the time at random, for example by asking every three seconds with a probability of 3,000 ÷ this value. */
+        newcomersWaitMs: number;
+        /** @description How long a page should wait before it reads the stock again while its buyer cannot buy yet. Add up to half of it at random. */
+        lookAgainMs?: number;
+        /** @description If it differs from the `revision` of your description, read the description again, with this value. */
+        revision?: string;
+        items: {
+            id: Schemas["Id"];
+            /** @description Units that can be reserved now. */
+            remaining: number;
+            /** @description Units of unpaid orders, which may return. */
+            unpaid: number;
+            nextUnitsAt?: Schemas["NextUnitsAt"];
+        }[];
+    };
+    PublicSaleItem: {
+        id: Schemas["Id"];
+        skuId: Schemas["Sku"];
+        title: string;
+        description?: string;
+        imageUrl: string | null;
+        /** @description Pictures beside `imageUrl`. */
+        moreImageUrls?: string[];
+        /** @description How and when the item is delivered. */
+        deliveryNote?: string;
+        kind: Schemas["ItemKind"];
+        price: Schemas["Money"];
+        listPrice: Schemas["Money"] | null;
+        quota: number;
+        perAccount: number | null;
+        /** @description Units that can be reserved now. */
+        remaining: number;
+        /** @description `remaining` is 0. */
+        soldOut: boolean;
+        /** @description Units of unpaid orders, which may return. */
+        unpaid?: number;
+        nextUnitsAt?: Schemas["NextUnitsAt"];
+    };
+    /**
+     * Format: date-time
+     * @description When the next units are released. Absent if all have come.
+     */
+    NextUnitsAt: string;
+    Challenge: {
+        /** @description The input of the solver. */
+        puzzle?: unknown;
+        expiresAt?: Schemas["Timestamp"];
+    };
+    EntryTokenRequest: {
+        /** @description If the sale requires one: the value of ALTCHA's widget, which is base64 of the JSON `{ challenge: <puzzle>, solution }`, or that object. */
+        solution?: unknown;
+        /** @description True: join the waiting line, also before the opening. */
+        join?: boolean;
+    };
+    EntryToken: {
+        token: string;
+        expiresAt: Schemas["Timestamp"];
+        line?: Schemas["LinePlace"] | null;
+    };
+    /** @description The account's place in the waiting line. Null if there is no line, so that the account may reserve at once. */
+    LinePlace: {
+        /** @description The account's number. Null before the draw. Then it follows from `draw` of the line: 1 + ⌊joined × HMAC-SHA256(key, pseudonym) ÷ 2²⁵⁶⌋. */
+        number: number | null;
+        /** @description Stands for the account in the draw, and in exports of the sale. */
+        pseudonym: string;
+        drawAt: Schemas["Timestamp"];
+    };
+    SaleLine: {
+        saleId: Schemas["Id"];
+        at: Schemas["Timestamp"];
+        /**
+         * @description `none`: no line. `joining`: before the draw. `drawn`: before the opening. `sold-out`: units may return, or more are released later. `over`: nothing can be bought any more.
+         * @enum {string}
+         */
+        state: "none" | "joining" | "drawn" | "calling" | "paused" | "sold-out" | "over";
+        drawAt: Schemas["Timestamp"];
+        opensAt: Schemas["Timestamp"];
+        /** @description Accounts that joined before the draw. */
+        joined: number;
+        /** @description SHA-256 of the seed, hex: the platform is bound to the seed before anybody joins. */
+        seedHash: string;
+        /** @description The round of the public beacon that will decide the draw, named when the first account joins. It is published at this time, after `digest`. Null: no beacon takes part. */
+        beacon: {
+            /** @description The hash that names a chain of drand, hex. */
+            chain: string;
+            round: number;
+            at: Schemas["Timestamp"];
+        } | null;
+        /** @description SHA-256 of the sorted pseudonyms in the draw, hex. Null until the list is closed. */
+        digest: string | null;
+        draw: Schemas["LineDraw"] | null;
+        /** @description Numbers from `validFrom` to this one may reserve now. */
+        counter: number;
+        /** @description Lower numbers came too late. Their accounts can join again. */
+        validFrom: number;
+        /** @description The last number that was given. */
+        last: number;
+        /** @description How fast the counter moves. Null until it has moved for 15 s. */
+        perSecond: number | null;
+        /** @description Units sold for each number called, lately. */
+        unitsPerNumber: number;
+        unitsLeft: number;
+        /** @description Units of unpaid orders, which may return. */
+        unitsUnpaid: number;
+        nextUnitsAt?: Schemas["NextUnitsAt"];
+    };
+    LineDraw: {
+        /** @description Accounts in the draw. */
+        joined: number;
+        /** @description SHA-256 of seed, digest and randomness of the beacon, hex. */
+        key: string;
+        /** @description hex */
+        seed: string;
+        /** @description SHA-256 of the sorted pseudonyms in the draw, hex. */
+        digest: string;
+        /** @description The round of the public beacon that decided the draw. Null: none did, so the draw cannot be proven. */
+        beacon: {
+            /** @description The hash that names a chain of drand, hex. */
+            chain: string;
+            round: number;
+            /** @description SHA-256 of the signature, hex. */
+            randomness: string;
+            /** @description hex */
+            signature: string;
+        } | null;
+    };
+    ReservationRequest: {
+        /** @description For a replay it may have expired. */
+        entryToken: string;
+        /** @description Without repeated items. An idempotency key is bound to the items in any order, not to the token. */
+        items: Schemas["ReservationItemInput"][];
+    };
+    ReservationItemInput: {
+        itemId: Schemas["Id"];
+        quantity: number;
+    };
+    ReservationAccepted: {
+        reservationId: Schemas["Id"];
+        /** @constant */
+        state: "QUEUED";
+        /** @description Increases with each admission in the sale. */
+        number: number;
+        /** Format: uri-reference */
+        statusUrl: string;
+        pollAfterMs: number;
+        /** @description A compact signed string. */
+        receipt: string;
+        /** @description The time of the decision by Redis's clock. */
+        judgedAt: Schemas["Timestamp"];
+    };
+    Reservation: {
+        id: Schemas["Id"];
+        saleId: Schemas["Id"];
+        items: Schemas["ReservationItem"][];
+        state: Schemas["ReservationState"];
+        terminal: boolean;
+        reason: Schemas["ReleaseReason"] | null;
+        orderId: Schemas["Id"] | null;
+        amount: Schemas["Money"] | null;
+        payBy: Schemas["Timestamp"] | null;
+        number: number;
+        /** @description Estimated number of reservations that become orders before this one. 0 once it is an order, null if unknown. */
+        ahead: number | null;
+        version: number;
+        updatedAt: Schemas["Timestamp"];
+        pollAfterMs: number;
+        /** @description The shop's own reference. */
+        reference?: string | null;
+        /** @description The new order that a late payment has bought. */
+        replacedBy?: Schemas["Id"];
+        /** @description The released order whose late payment has bought this one. */
+        replaces?: Schemas["Id"];
+        refund?: Schemas["OrderRefund"];
+    };
+    /** @description A sale with `recipient: contact` also needs `mail` or `phone`, and one with `recipient: address` needs `lines`, `city` and `country`. */
+    RecipientInput: {
+        name: Schemas["RecipientText"];
+        mail?: string;
+        phone?: Schemas["RecipientText"];
+        /** @description The street, and whatever else stands between name and city. */
+        lines?: Schemas["RecipientText"][];
+        city?: Schemas["RecipientText"];
+        /** @description A state or province. */
+        region?: Schemas["RecipientText"];
+        postalCode?: Schemas["RecipientText"];
+        /** @description ISO 3166-1, two letters. */
+        country?: string;
+    };
+    RecipientText: string;
+    Recipient: {
+        name: string;
+        mail?: string;
+        phone?: string;
+        lines?: string[];
+        city?: string;
+        region?: string;
+        postalCode?: string;
+        country?: string;
+    };
+    OrderRecipient: {
+        orderId: Schemas["Id"];
+        asked: Schemas["RecipientKind"];
+        /** @description False once the order is packed or released. */
+        mayChange: boolean;
+        /** @description Null: not given yet. */
+        recipient: Schemas["Recipient"] | null;
+    };
+    MessageSettings: {
+        /** @enum {string} */
+        language: "en" | "zh-CN";
+        /** @description An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set. */
+        timeZone?: string;
+    };
+    ReferenceInput: {
+        /** @description Any text, such as the number of the order in the shop. Null removes it. */
+        reference: string | null;
+    };
+    ReservationItem: {
+        itemId: Schemas["Id"];
+        quantity: number;
+    };
+    ReservationPage: {
+        items: Schemas["Reservation"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    Explanation: {
+        id?: Schemas["Id"];
+        state?: Schemas["ReservationState"];
+        reason?: Schemas["ReleaseReason"] | null;
+        number?: number;
+        entries?: {
+            at?: Schemas["Timestamp"];
+            itemId?: Schemas["Id"];
+            entry?: string;
+            quantity?: number;
+            remainingBefore?: number;
+            remainingAfter?: number;
+        }[];
+        /** @description The buyer's number in the waiting line, and the draw from which it follows (null: it came after the draw). Absent without a line. */
+        line?: {
+            number: number;
+            pseudonym: string;
+            draw: Schemas["LineDraw"] | null;
+        };
+        /** @description The buyer. Only in answers to staff. */
+        accountId?: string;
+        /** @description What happened, in words, oldest first. Only in answers to staff. */
+        events?: Schemas["StoryEvent"][];
+    };
+    StoryEvent: {
+        at: Schemas["Timestamp"] | null;
+        saleId: Schemas["Id"];
+        orderId: Schemas["Id"] | null;
+        text: string;
+        /** @description What happened without an order, for pages in other languages. */
+        about?: {
+            /** @enum {string} */
+            kind: "line" | "no-order" | "sold-out" | "never-sold-out";
+            /** @description The place in the waiting line. */
+            number?: number;
+            /** @description The item. */
+            title?: string;
+        };
+    };
+    Story: {
+        accountId: string;
+        events: Schemas["StoryEvent"][];
+        /**
+         * @description In which the buyer reads messages.
+         * @enum {string}
+         */
+        language?: "en" | "zh-CN";
+        /** @description The buyer's, such as `Europe/Berlin`. */
+        timeZone?: string;
+    };
+    Order: {
+        id: Schemas["Id"];
+        /** @description Equals `id`. */
+        reservationId: Schemas["Id"];
+        saleId: Schemas["Id"];
+        items: Schemas["OrderItem"][];
+        amount: Schemas["Money"];
+        state: Schemas["ReservationState"];
+        reason: Schemas["ReleaseReason"] | null;
+        payBy: Schemas["Timestamp"] | null;
+        createdAt: Schemas["Timestamp"];
+        updatedAt: Schemas["Timestamp"];
+        /** @description Voucher codes, once issued. */
+        codes?: string[];
+        /** @description The shop's own reference. */
+        reference?: string | null;
+        /** @description What became of each item, in the sequence of `items`. */
+        lines?: Schemas["OrderLine"][];
+        /**
+         * @description Why the order has ended, or is being refunded. It equals `reason`, or is more exact. For `cancelled-by-buyer`:
+         *     `cancelled-by-staff`, `cancelled-by-partner`, `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`,
+         *     `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For
+         *     `payment-timeout`: `not-collected`. More can come.
+         */
+        cause?: string;
+        /** @description True: the buyer pays when collecting the goods. */
+        atPickup?: boolean;
+        /** @description When staff have handed the goods over. */
+        handedOverAt?: Schemas["Timestamp"];
+        /** @description True: the sale was withdrawn. The buyer keeps goods that have left and codes that were issued, without a refund. */
+        saleWithdrawn?: boolean;
+        /** @description The new order that a late payment has bought. */
+        replacedBy?: Schemas["Id"];
+        /** @description The released order whose late payment has bought this one. */
+        replaces?: Schemas["Id"];
+        refund?: Schemas["OrderRefund"];
+        /** @description The buyer. Only in answers to staff. */
+        accountId?: string;
+        /** @description Absent before the order is packed. */
+        parcels?: Schemas["Parcel"][];
+        /** @description The parcel that is least far. */
+        parcel?: Schemas["Parcel"];
+    };
+    /** @description Once the order was paid, `ordered = out + dropped + owed`. An order that is not paid, is being refunded or has ended owes nothing. */
+    OrderLine: {
+        itemId: Schemas["Id"];
+        /** @enum {string} */
+        kind: "goods" | "voucher";
+        ordered: number;
+        /** @description Units that were shipped or handed over, or whose codes were redeemed. */
+        out: number;
+        /** @description Units that the buyer no longer gets: refunded, or missing. */
+        dropped: number;
+        /** @description Goods that must still leave, or vouchers that can still be used. */
+        owed: number;
+        /** @description Units whose price was refunded by item. They may have left before. Absent: none. */
+        refunded?: number;
+        /** @description Only for vouchers: the codes that the buyer has, including the redeemed ones. */
+        issued?: number;
+        /** @description Only for vouchers. */
+        redeemed?: number;
+    };
+    /** @description Everything about an order, for staff and other systems. An order system can store it as it is. */
+    OrderDocument: Schemas["Order"] & {
+        /** @description The buyer. */
+        accountId: string;
+        sale: {
+            id: Schemas["Id"];
+            title: string;
+            merchantId: string;
+        };
+        /** @description The number of the reservation in its sale. */
+        number: number;
+        /** @description Rises with each change of the state. */
+        version: number;
+        reservedAt: Schemas["Timestamp"];
+        /** @description Null if the order was never paid. */
+        paidAt: Schemas["Timestamp"] | null;
+        /** @description The whole payment is on its way back, so the order must not be delivered. The buyer still sees `PAID`. */
+        refunding: boolean;
+        /** @description Who gets the order, and where. Null: not given yet. Absent while it cannot be read. */
+        recipient?: Schemas["Recipient"] | null;
+        /** @description Oldest first. */
+        payments: Schemas["OrderPayment"][];
+        money: Schemas["OrderMoney"];
+        /** @description Oldest first. */
+        refunds: Schemas["OrderRefundEntry"][];
+    };
+    OrderDocumentPage: {
+        items: Schemas["OrderDocument"][];
+        nextCursor: Schemas["NextCursor"];
+        /** @description All orders that match. 10,001 means that there are more than 10,000. */
+        total?: number;
+    };
+    Event: {
+        /** @description Counts the events of the merchant without gaps. */
+        number: number;
+        /** @description What has happened: `docs/build/shops.md` lists the types. Ignore those that you do not know, because more can come. */
+        type: string;
+        timestamp: Schemas["Timestamp"];
+        /** @description The order, sale or item as it is now, not as it was then. Null: the records of the sale were deleted. */
+        data: Schemas["OrderDocument"] | Schemas["EventSale"] | Schemas["EventItem"] | null;
+    };
+    /** @description A sale without its items, of which there can be thousands. */
+    EventSale: {
+        id: Schemas["Id"];
+        state: Schemas["SaleState"];
+        version: number;
+        title: string;
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+    };
+    EventItem: {
+        id: Schemas["Id"];
+        saleId: Schemas["Id"];
+        skuId: Schemas["Sku"];
+        title: string;
+        price: Schemas["Money"];
+        listPrice: Schemas["Money"] | null;
+        /** @description The closing time of the sale. */
+        until: Schemas["Timestamp"];
+    };
+    EventPage: {
+        items: Schemas["Event"][];
+        /** @description Ask for the next events with this number. */
+        after: number;
+    };
+    PartnerInput: {
+        /** @description The vouchers that the partner may sell, in all sales of the merchant. */
+        skuIds: Schemas["Sku"][];
+        /** @description `floodgate` (the default) or `douyin`. */
+        dialect?: string;
+        /** @description An https URL with a public address. Null: no callbacks. For Douyin the address of its API. */
+        callbackUrl?: string | null;
+        /** @description Only for Douyin. */
+        clientKey?: string;
+        /**
+         * @description Only for Douyin: the `poi_id` with which redeemed vouchers are reported. Left out: it stays as it is. Null removes it.
+         *     Saving it with a `callbackUrl` also reports all earlier redemptions, which reads all orders of the partner.
+         */
+        storeId?: string | null;
+        secret?: Schemas["GivenPartnerSecret"];
+    };
+    /** @description Only for Douyin, which makes the secret itself. */
+    GivenPartnerSecret: string;
+    Partner: {
+        merchantId: string;
+        name: string;
+        dialect: string;
+        skuIds: string[];
+        callbackUrl: string | null;
+        clientKey: string | null;
+        storeId?: string | null;
+        savedBy: string;
+        savedAt: Schemas["Timestamp"];
+        /** @description Orders that could not be finished, or whose callback or settlement was refused. They are tried again. */
+        waiting: number;
+        /** @description What went wrong with the newest of these. */
+        lastError: string | null;
+        /** @description What the merchant must change, so that the partner pays. */
+        warning?: string | null;
+        /** @description Only in the answer that has made it. */
+        secret?: string;
+    };
+    PartnerList: {
+        items: Schemas["Partner"][];
+    };
+    PartnerSecretInput: {
+        secret?: Schemas["GivenPartnerSecret"];
+    };
+    PartnerSecret: {
+        /** @description Absent if the request has given it. */
+        secret?: string;
+        /** @description Until then the old secret is valid too. */
+        untilAt: Schemas["Timestamp"];
+    };
+    /** @description The partner's own id of the order. */
+    PartnerOrderId: string;
+    /**
+     * @description The partner's name for the buyer, for the sale's limits per account. Only the first call about an order sets it. Without it,
+     *     each order counts as another buyer. Only a keyed hash is stored.
+     */
+    PartnerBuyer: string;
+    PartnerPreOrderInput: {
+        skuId: Schemas["Sku"];
+        quantity: number;
+        buyer?: Schemas["PartnerBuyer"];
+    };
+    PartnerIssueInput: {
+        skuId: Schemas["Sku"];
+        quantity: number;
+        buyer?: Schemas["PartnerBuyer"];
+        /** @description What the buyer really paid for all vouchers, in minor units. The orders still count with their price. */
+        paid?: {
+            amount: number;
+            currency: Schemas["Currency"];
+        };
+    };
+    PartnerRefundInput: {
+        /** @description Absent: the whole order. */
+        codes?: string[];
+        /** @description The buyer has the money. Then redeemed vouchers are refunded too. */
+        made?: boolean;
+    };
+    PartnerQueryInput: {
+        ids: Schemas["PartnerOrderId"][];
+    };
+    PartnerOrder: {
+        id: Schemas["PartnerOrderId"];
+        /** @enum {string} */
+        state: "RESERVING" | "PRE_ORDERED" | "REFUSED" | "ISSUING" | "ISSUED" | "FAILED" | "CANCELLED";
+        /**
+         * @description For `REFUSED` and `FAILED`. `ITEM_NOT_FOUND`: the partner may not sell this SKU, or no sale has it. `SOLD_OUT`: too few
+         *     units or codes. `LIMIT_REACHED`: the buyer has as many as the sale allows. `SALE_NOT_OPEN`, `SALE_PAUSED` and
+         *     `SALE_ENDED` refuse only a pre-order; an issue fails with `SALE_ENDED` only if the sale was withdrawn. `EXPIRED`: the
+         *     pre-order ended unpaid; an issue reserves again. `UNAVAILABLE`: the codes could not be issued in time.
+         * @enum {string|null}
+         */
+        reason: "ITEM_NOT_FOUND" | "SALE_NOT_OPEN" | "SALE_PAUSED" | "SALE_ENDED" | "SOLD_OUT" | "LIMIT_REACHED" | "EXPIRED" | "UNAVAILABLE" | null;
+        /** @description Null: the order was cancelled before any other call. */
+        skuId: string | null;
+        quantity: number;
+        payBy: Schemas["Timestamp"] | null;
+        /** @description Empty unless the order is `ISSUED`. */
+        vouchers: {
+            /** @description The platform's order. Each voucher has its own. */
+            orderId: string;
+            /** @description Null if it was refunded, and the merchant has deleted it since. */
+            code: string | null;
+            /** @enum {string} */
+            state: "ISSUED" | "REDEEMED" | "REFUNDING" | "REFUNDED";
+            /** @description What you return if you refund this voucher: what the buyer paid, less the parts that the merchant returns. */
+            refundable: Schemas["Money"];
+        }[];
+    };
+    PartnerOrderList: {
+        items: Schemas["PartnerOrder"][];
+    };
+    /**
+     * @description Each operation lists the rights that permit it in `x-rights`.
+     * @enum {string}
+     */
+    KeyRight: "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales";
+    ApiKeyInput: {
+        /** @description The machine that gets the key. */
+        name: string;
+        rights: Schemas["KeyRight"][];
+        /** @description Absent or null: the key is valid until it is revoked. */
+        expiresAt?: Schemas["TimestampInput"] | null;
+    };
+    ApiKey: {
+        /** @description Also the account under which the key acts, for example in the audit log. */
+        id: string;
+        merchantId: string;
+        name: string;
+        rights: Schemas["KeyRight"][];
+        /** @description The last four characters of the secret. */
+        ending: string;
+        /** @enum {string} */
+        state: "active" | "expired" | "revoked";
+        createdBy: string;
+        createdAt: Schemas["Timestamp"];
+        expiresAt: Schemas["Timestamp"] | null;
+        /** @description Up to a minute too early. Null: never. */
+        lastUsedAt: Schemas["Timestamp"] | null;
+        revokedAt: Schemas["Timestamp"] | null;
+    };
+    NewApiKey: Schemas["ApiKey"] & {
+        /** @description The machine sends it as its bearer token. */
+        secret: string;
+    };
+    ApiKeyPage: {
+        items: Schemas["ApiKey"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    WebhookInput: {
+        /** @description An https URL without a user name. */
+        url: string;
+        /** @description Only these types of events. Null: all. */
+        types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "refund.wanted" | "sale.opened" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
+    };
+    Webhook: {
+        merchantId: string;
+        name: string;
+        url: string;
+        types: string[] | null;
+        savedBy: string;
+        savedAt: Schemas["Timestamp"];
+        /** @description The events up to this number were accepted, or are tried again by themselves. */
+        after: number;
+        /** @description How many events the server has accepted. */
+        accepted: number;
+        lastAcceptedAt: Schemas["Timestamp"] | null;
+        /** @description Events that the server has refused, and that are tried again. */
+        refused: number;
+        /** @description Why the last of these was refused. */
+        lastError: string | null;
+        /** @description Signs the messages. Only in the answer that has created the webhook. */
+        secret?: string;
+        /** @description What may keep messages from arriving, such as a blocked port. Only in the answer to saving it. */
+        warnings?: string[];
+    };
+    WebhookList: {
+        items: Schemas["Webhook"][];
+    };
+    WebhookTest: {
+        accepted: boolean;
+        /** @description Null: the server did not answer. */
+        status: number | null;
+        /** @description The first 200 characters, or what went wrong. */
+        answer: string;
+    };
+    WebhookSecret: {
+        secret: string;
+        /** @description Until then the old secret signs too. */
+        untilAt: Schemas["Timestamp"];
+    };
+    WebhookFailureList: {
+        items: {
+            /** @description The number of the event. */
+            number: number;
+            /**
+             * @description `WAITING`: it is tried again. `SKIPPED`: it was refused for three days, and is not tried any more.
+             * @enum {string}
+             */
+            state: "WAITING" | "ACCEPTED" | "SKIPPED";
+            attempts: number;
+            /** @description Of the last refusal. Null: the server did not answer. */
+            status: number | null;
+            answer: string;
+            failedAt: Schemas["Timestamp"];
+            nextAttemptAt: Schemas["Timestamp"] | null;
+        }[];
+    };
+    SendAgainRequest: {
+        /** @description The number before the first event. */
+        after?: number;
+        since?: Schemas["TimestampInput"];
+    };
+    Price: {
+        /** @description As in the request. */
+        skuId: string;
+        /** @description Null: no sale sells the product now, so your normal price counts. */
+        offer: {
+            saleId: Schemas["Id"];
+            itemId: Schemas["Id"];
+            price: Schemas["Money"];
+            listPrice: Schemas["Money"] | null;
+            /** @description The closing time of the sale. */
+            until: Schemas["Timestamp"];
+        } | null;
+    };
+    PriceList: {
+        items: Schemas["Price"][];
+    };
+    ParcelInputs: {
+        parcels: {
+            orderId: Schemas["Id"];
+            /** @description The number of the parcel in its order. The next number is a new parcel. Without it, the tracking number decides, or all parcels are meant. */
+            parcel?: number;
+            carrier?: string;
+            trackingNumber?: string;
+        }[];
+    };
+    ParcelsMoved: {
+        received: number;
+        /** @description Orders that made the step. */
+        added: number;
+        duplicates: number;
+        invalid: number;
+        errors: Schemas["LineErrors"];
+        ignored?: Schemas["IgnoredColumns"];
+        warnings?: Schemas["UploadWarnings"];
+        rows?: {
+            line: number;
+            orderId: Schemas["Id"];
+            trackingNumber: string | null;
+            /** @enum {string} */
+            result: "moved" | "unchanged" | "refused";
+            /** @description Why it was refused, as the end of a sentence about the order. */
+            message?: string;
+            /** @description What to check although it has moved, in the same form. */
+            warning?: string;
+        }[];
+    };
+    Parcel: {
+        /** @description Counts the parcels of the order, from 1. */
+        number: number;
+        /** @enum {string} */
+        state: "packed" | "shipped" | "delivered";
+        carrier: string | null;
+        trackingNumber: string | null;
+        packedAt: Schemas["Timestamp"] | null;
+        shippedAt: Schemas["Timestamp"] | null;
+        deliveredAt: Schemas["Timestamp"] | null;
+    };
+    OrderExportRequest: {
+        /**
+         * @description `xlsx` has at most 1,048,575 rows, and numbers, texts and times have their types.
+         * @enum {string}
+         */
+        format: "csv" | "xlsx";
+        /** @description An earlier export. The file has only orders that are new or have changed since then. */
+        since?: Schemas["Id"];
+        saleId?: Schemas["Id"];
+        state?: Schemas["ListedState"];
+        delivery?: Schemas["DeliveryState"];
+        itemId?: Schemas["Id"];
+        paidFrom?: Schemas["TimestampInput"];
+        paidUntil?: Schemas["TimestampInput"];
+        /** @enum {string} */
+        recipient?: "missing";
+        search?: string;
+    };
+    OrderExport: {
+        id: Schemas["Id"];
+        /** @enum {string} */
+        format: "csv" | "xlsx";
+        /**
+         * @description `WAITING`: the file is being written. `DONE`: it can be downloaded. `EXPIRED`: it was deleted, but can still be the `since` of a later export.
+         * @enum {string}
+         */
+        state: "WAITING" | "DONE" | "FAILED" | "EXPIRED";
+        filters: {
+            saleId?: Schemas["Id"];
+            state?: Schemas["SoldState"];
+            /** @description True: the filter was `state: ORDERED`. */
+            waiting?: boolean;
+            delivery?: Schemas["DeliveryState"];
+            itemId?: Schemas["Id"];
+            paidFrom?: Schemas["Timestamp"];
+            paidUntil?: Schemas["Timestamp"];
+            /** @enum {string} */
+            recipient?: "missing";
+        };
+        since: Schemas["Id"] | null;
+        /** @description The orders that are in the file already. */
+        orders: number;
+        /** @description The orders that matched when the export began. */
+        ordersExpected: number;
+        /** @description Rows below the header: one for each item of an order. */
+        rows: number;
+        /** @description Why there is no file. */
+        problem: string | null;
+        createdAt: Schemas["Timestamp"];
+        finishedAt: Schemas["Timestamp"] | null;
+        /** @description When the file is deleted. */
+        expiresAt: Schemas["Timestamp"] | null;
+    };
+    OrderExportPage: {
+        items: Schemas["OrderExport"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    /** @enum {string} */
+    SoldState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED";
+    /** @enum {string} */
+    ListedState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED" | "ORDERED";
+    /** @enum {string} */
+    DeliveryState: "open" | "packed" | "shipped" | "delivered";
+    SoldItems: {
+        saleId: Schemas["Id"];
+        items: {
+            itemId: Schemas["Id"];
+            /** @description Units that were paid, without refunded ones. */
+            sold: number;
+            /** @description Of the sold units, the goods that are still to be shipped. */
+            open: number;
+            /** @description Units whose money was given back or is on its way back. */
+            refunded: number;
+        }[];
+    };
+    /** @description The money of the payment that pays the order. Other payments of the order go back whole, and do not count here. */
+    OrderMoney: {
+        /** @description What the buyer really paid. */
+        taken: Schemas["Money"];
+        /** @description Refunds that are made. */
+        returned: Schemas["Money"];
+        /** @description Refunds that are not made yet. */
+        waiting: Schemas["Money"];
+        /** @description What can still be refunded. */
+        left: Schemas["Money"];
+        /** @description `returned` and `waiting`, without the part of a late payment that was more than the price. */
+        refunded: Schemas["Money"];
+    };
+    OrderPayment: {
+        /** @description The number that the payment provider has. */
+        id: string;
+        provider: string;
+        amount: Schemas["Money"];
+        /** @description The shop's own number, if the shop took the payment itself. */
+        reference?: string;
+        /** @description What the buyer paid in the shop's own checkout, if it was not the price. */
+        paid?: Schemas["Money"];
+        /** @enum {string} */
+        state: "STARTING" | "OPEN" | "CAPTURED" | "DECLINED" | "EXPIRED" | "CLOSED" | "REFUNDED";
+        /** @description This payment pays the order. */
+        pays: boolean;
+        createdAt: Schemas["Timestamp"];
+        updatedAt: Schemas["Timestamp"];
+    };
+    OrderRefundEntry: {
+        id: string;
+        paymentId: string;
+        amount: Schemas["Money"];
+        /** @description The units for which it is returned. Null if it is the whole payment, or an amount that staff have named. */
+        items: {
+            itemId: Schemas["Id"];
+            quantity: number;
+        }[] | null;
+        reason: string;
+        createdAt: Schemas["Timestamp"];
+        /** @description Null until the provider has sent the money. */
+        madeAt: Schemas["Timestamp"] | null;
+    };
+    OrderItem: {
+        itemId: Schemas["Id"];
+        skuId: Schemas["Sku"];
+        title: string;
+        quantity: number;
+        price: Schemas["Money"];
+        /** @description Those of the order's `codes` that belong to this item. */
+        codes?: string[];
+    };
+    OrderPage: {
+        items: Schemas["Order"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    OrderCancelled: {
+        id: Schemas["Id"];
+        state: Schemas["ReservationState"];
+    };
+    PaymentRequest: {
+        /** @description Absent: the live payment, or the first configured provider. */
+        provider?: string;
+        /** @description A web page, or an address of a phone app whose scheme the operator allows (`myshop://paid`). A placeholder of the provider, such as `{CHECKOUT_SESSION_ID}`, is passed on unchanged. */
+        returnUrl?: string;
+    };
+    PaymentPageRequest: {
+        provider?: string;
+        /**
+         * @description `wechat`: the browser inside WeChat. Default: `computer`.
+         * @enum {string}
+         */
+        device?: "computer" | "phone" | "wechat";
+        /** @description What WeChat added to the address of the page. */
+        code?: string;
+    };
+    PaymentPage: {
+        paymentId: Schemas["Id"];
+        provider: string;
+        /** @description All providers that take this amount. */
+        providers: string[];
+        amount: Schemas["Money"];
+        expiresAt: Schemas["Timestamp"];
+        /**
+         * @description `paid`: this payment or another one has paid the order. `over`: this payment can no longer be paid.
+         * @enum {string}
+         */
+        state: "open" | "paid" | "over";
+        /**
+         * @description `closing`: no payment can begin, but money that is on its way may still pay the order. `ended`: it was closed or refunded.
+         * @enum {string}
+         */
+        order?: "payable" | "closing" | "paid" | "ended";
+        /** @description The payment with which the buyer can pay the order now, if it is not this one. */
+        replacedBy?: Schemas["Id"] | null;
+        /** @description The name of the shop, if it had a profile when the sale was armed. */
+        shop?: string | null;
+        goods?: {
+            title: string;
+            quantity: number;
+        }[];
+        returnUrl: string | null;
+        way: Schemas["PaymentWay"] | null;
+    };
+    /** @description `address`: open `url`. `code`: show `text` as a QR code for WeChat. `wechat`: call `getBrandWCPayRequest` with `parameters`. */
+    PaymentWay: {
+        /** @enum {string} */
+        kind: "address" | "code" | "wechat";
+        url?: string;
+        text?: string;
+        parameters?: {
+            [key: string]: string;
+        };
+    };
+    PaymentProgress: {
+        /**
+         * @description `none`: the buyer can start one. `open`: the buyer has not paid yet. `confirming`: the buyer has paid, and the provider still confirms it. `declined`: the last one was declined.
+         * @enum {string}
+         */
+        state: "none" | "open" | "confirming" | "captured" | "declined";
+    };
+    /** @description Money that goes back to the buyer. Absent if there is none. */
+    OrderRefund: {
+        amount: Schemas["Money"];
+        /** @description When the provider sent the money. Null until then. */
+        madeAt: Schemas["Timestamp"] | null;
+        /** @description When the buyer's bank has it at the latest. */
+        arrivesBy: Schemas["Timestamp"] | null;
+        /** @description True: the buyer keeps the order, and gets back only this part of the money. */
+        isPart?: boolean;
+    };
+    Payment: {
+        paymentId: Schemas["Id"];
+        provider: string;
+        amount: Schemas["Money"];
+        /** Format: uri */
+        redirectUrl: string;
+        expiresAt: Schemas["Timestamp"];
+    };
+    SandboxPaymentNotice: {
+        id: Schemas["Id"];
+        /** @description Known: `payment.captured`, `payment.declined`, `payment.expired`, `payment.refunded`, `payment.partly-refunded` (`amount` is then the sum of all refunds). All others are ignored and answered with 200. */
+        type: string;
+        paymentId: Schemas["Id"];
+        orderId: Schemas["Id"];
+        amount: Schemas["MoneyInput"];
+        occurredAt: Schemas["Timestamp"];
+    };
+    CallbackHandled: Record<string, never>;
+    /** @description The address of a picture. It begins with `https://`, or is a path on the gateway's host. */
+    PictureInput: string;
+    ShopInput: {
+        name: string;
+        logoUrl?: Schemas["PictureInput"] | null;
+        /** @description Such as `#0a7d4f`. */
+        accentColor?: string | null;
+        backgroundColor?: string | null;
+        /** @description Pages begin with `https://`. */
+        imprintUrl?: string | null;
+        returnsUrl?: string | null;
+        privacyUrl?: string | null;
+    };
+    /** @description How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent. */
+    Shop: {
+        name: string;
+        logoUrl?: string;
+        accentColor?: string;
+        backgroundColor?: string;
+        imprintUrl?: string;
+        returnsUrl?: string;
+        privacyUrl?: string;
+    };
+    SaleInput: {
+        title: string;
+        description?: string | null;
+        imageUrls?: Schemas["PictureInput"][] | null;
+        /** @description Must be the caller's `sub`, or the merchant that the token names. */
+        merchantId: Schemas["Account"];
+        mode: Schemas["SaleMode"];
+        opensAt: Schemas["TimestampInput"];
+        closesAt: Schemas["TimestampInput"];
+        paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
+        latePayment?: Schemas["LatePayment"];
+        afterDecline?: Schemas["AfterDecline"];
+        returns?: Schemas["Returns"];
+        recipient?: Schemas["RecipientKind"];
+        payment?: Schemas["SalePayment"];
+        /** @description Only with `at-pickup`: until when the units are kept for their buyers, at most 90 days after `closesAt`. Units that are not collected return to this sale if it is open, otherwise to the next session or another sale. */
+        collectBy?: Schemas["TimestampInput"];
+        limits: Schemas["LimitsInput"];
+        audience?: Schemas["AudienceInput"] | null;
+        challenge: Schemas["ChallengeKind"];
+        codes?: Schemas["CodesNeeded"];
+        items: Schemas["SaleItemInput"][];
+        id?: Schemas["SetByPlatform"];
+        state?: Schemas["SetByPlatform"];
+        version?: Schemas["SetByPlatform"];
+        submittedBy?: Schemas["SetByPlatform"];
+        approvedBy?: Schemas["SetByPlatform"];
+        createdAt?: Schemas["SetByPlatform"];
+        updatedAt?: Schemas["SetByPlatform"];
+        armError?: Schemas["SetByPlatform"];
+        rejectionReason?: Schemas["SetByPlatform"];
+        warnings?: Schemas["SetByPlatform"];
+        purgedAt?: Schemas["SetByPlatform"];
+        proposal?: Schemas["SetByPlatform"];
+        activityId?: Schemas["SetByPlatform"];
+        activityTitle?: Schemas["SetByPlatform"];
+        itemCount?: Schemas["SetByPlatform"];
+        units?: Schemas["SetByPlatform"];
+    };
+    SaleCopyRequest: {
+        opensAt: Schemas["TimestampInput"];
+        closesAt: Schemas["TimestampInput"];
+        /** @description Only for `payment: at-pickup`. Absent: it moves by as much as the opening. */
+        collectBy?: Schemas["TimestampInput"];
+    };
+    /** @description Buyers of one session of the activity cannot buy in another. Absent: false. */
+    OneSessionPerBuyer: boolean;
+    ActivityRequest: {
+        title: string;
+        oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
+        /** @description Drafts and rejected sales of the merchant that become sessions. */
+        saleIds?: Schemas["Id"][];
+        /** @description The sale that is copied for each of the `sessions`, in any state. */
+        copyOf?: Schemas["Id"];
+        sessions?: Schemas["SaleCopyRequest"][];
+    };
+    Activity: {
+        id: Schemas["Id"];
+        title: string;
+        merchantId: Schemas["Account"];
+        oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
+        /** @description By opening time. */
+        sessions: Schemas["Session"][];
+        /** @description Only in the answers to the creation and the submission. */
+        warnings?: {
+            /** @description The session or the copied sale that the warning is about. */
+            saleId: Schemas["Id"];
+            /** @description A check of the preflight, `pictures` or `lost-data`. */
+            check: string;
+            detail: string;
+        }[];
+    };
+    Session: {
+        saleId: Schemas["Id"];
+        title: string;
+        state: Schemas["SaleState"];
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+        itemCount: number;
+        /** @description The sum of all quotas. */
+        units: number;
+        rejectionReason: string | null;
+    };
+    /** @description Each given field replaces the old one completely. */
+    SalePatch: {
+        title?: string;
+        description?: string | null;
+        imageUrls?: Schemas["PictureInput"][] | null;
+        merchantId?: Schemas["Account"];
+        mode?: Schemas["SaleMode"];
+        opensAt?: Schemas["TimestampInput"];
+        closesAt?: Schemas["TimestampInput"];
+        paymentWindowSeconds?: Schemas["PaymentWindowSeconds"];
+        latePayment?: Schemas["LatePayment"];
+        afterDecline?: Schemas["AfterDecline"];
+        returns?: Schemas["Returns"];
+        recipient?: Schemas["RecipientKind"];
+        payment?: Schemas["SalePayment"];
+        /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
+        collectBy?: Schemas["TimestampInput"];
+        limits?: Schemas["LimitsInput"];
+        audience?: Schemas["AudienceInput"] | null;
+        challenge?: Schemas["ChallengeKind"];
+        codes?: Schemas["CodesNeeded"];
+        items?: Schemas["SaleItemInput"][];
+        id?: Schemas["SetByPlatform"];
+        state?: Schemas["SetByPlatform"];
+        version?: Schemas["SetByPlatform"];
+        submittedBy?: Schemas["SetByPlatform"];
+        approvedBy?: Schemas["SetByPlatform"];
+        createdAt?: Schemas["SetByPlatform"];
+        updatedAt?: Schemas["SetByPlatform"];
+        armError?: Schemas["SetByPlatform"];
+        rejectionReason?: Schemas["SetByPlatform"];
+        warnings?: Schemas["SetByPlatform"];
+        purgedAt?: Schemas["SetByPlatform"];
+        proposal?: Schemas["SetByPlatform"];
+        activityId?: Schemas["SetByPlatform"];
+        activityTitle?: Schemas["SetByPlatform"];
+        itemCount?: Schemas["SetByPlatform"];
+        units?: Schemas["SetByPlatform"];
+    };
+    /**
+     * @description Units that are released at a planned time. Each wave is a `STOCK_IN` entry of the ledger. Audit and export count it in
+     *     `quota` once it has come.
+     */
+    Wave: {
+        at: Schemas["Timestamp"];
+        units: number;
+    };
+    WaveInput: {
+        at: Schemas["TimestampInput"];
+        units: number;
+    };
+    SaleItemInput: {
+        skuId: Schemas["Sku"];
+        title: string;
+        description?: string | null;
+        /** @description As in `PictureInput`. Other addresses are accepted, but buyers do not see the picture, and `warnings` names the item. */
+        imageUrl?: string | null;
+        moreImageUrls?: Schemas["PictureInput"][] | null;
+        /** @description How and when the item is delivered. */
+        deliveryNote?: string | null;
+        kind: Schemas["ItemKind"];
+        price: Schemas["MoneyInput"];
+        listPrice?: Schemas["MoneyInput"] | null;
+        /** @description The units that the sale offers. It can be left out if there are `waves`; otherwise it must be their sum. */
+        quota?: number;
+        /** @description Releases the units in parts. The first wave may come at the opening. Each must come at least 10 s after the one before it, and at least 10 s before the closing. If a change moves only the opening, the waves move with it. */
+        waves?: Schemas["WaveInput"][] | null;
+        /** @description Absent or null means no limit. */
+        perAccount?: number | null;
+        id?: Schemas["SetByPlatform"];
+        stockVersion?: Schemas["SetByPlatform"];
+    };
+    /** @description In a patch, accounts that are missing are removed and new ones are added. Accounts from uploaded lists, and presale codes, stay until `audience` is null. */
+    AudienceInput: {
+        accounts: Schemas["Account"][];
+        /** @description Above 0 in a patch: the audience stays as it is. */
+        omitted?: number;
+    };
+    Audience: {
+        accounts: Schemas["Account"][];
+        /** @description In lists of sales: the number of accounts that are not shown. */
+        omitted?: number;
+    };
+    Sale: {
+        id: Schemas["Id"];
+        state: Schemas["SaleState"];
+        version: number;
+        title: string;
+        /** @description Only for a session of an activity. */
+        activityId?: Schemas["Id"];
+        activityTitle?: string;
+        description?: string;
+        imageUrls?: string[];
+        merchantId: Schemas["Account"];
+        mode: Schemas["SaleMode"];
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+        paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
+        latePayment?: Schemas["LatePayment"];
+        afterDecline?: Schemas["AfterDecline"];
+        returns?: Schemas["Returns"];
+        recipient?: Schemas["RecipientKind"];
+        payment?: Schemas["SalePayment"];
+        /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
+        collectBy?: Schemas["Timestamp"];
+        limits: Schemas["Limits"];
+        audience?: Schemas["Audience"] | null;
+        challenge: Schemas["ChallengeKind"];
+        codes?: Schemas["CodesNeeded"];
+        submittedBy: Schemas["Id"] | null;
+        approvedBy: Schemas["Id"] | null;
+        createdAt: Schemas["Timestamp"];
+        updatedAt: Schemas["Timestamp"];
+        /** @description The reason why an approved sale is not armed. */
+        armError: string | null;
+        /** @description Why an approver rejected the sale. Null after the next submission. */
+        rejectionReason: string | null;
+        items: Schemas["SaleItem"][];
+        /** @description Only for a sale whose records were deleted. Their last export proves it. */
+        purgedAt?: Schemas["Timestamp"];
+        proposal?: Schemas["SaleProposal"];
+        /** @description Only in the answers to a change and to the submission, and to the creation if there are any. */
+        warnings?: Schemas["SaleWarning"][];
+    };
+    /** @description The `proposedAt` of the change that the approver has seen. If the merchant has replaced it, it is not approved. */
+    ProposalApproval: {
+        proposedAt: Schemas["Timestamp"];
+    };
+    /** @description A change after the approval that waits for a second person. Until then, the sale continues unchanged. */
+    SaleProposal: {
+        proposedBy: Schemas["Account"];
+        proposedAt: Schemas["Timestamp"];
+        changes: {
+            /** @description A field of the sale, or of the item with this SKU. */
+            field: string;
+            skuId?: Schemas["Sku"];
+            /** @description The present value. Absent or null if there is none. */
+            from?: unknown;
+            /** @description The proposed value. */
+            to?: unknown;
+        }[];
+    };
+    SaleChanges: {
+        /** @description The version or sale that the sale is compared with. Null if there is none. */
+        since: {
+            /** @enum {string} */
+            kind: "rejected" | "copied";
+            saleId: Schemas["Id"];
+            title: string;
+            at: Schemas["Timestamp"];
+            /** @description Why the version was rejected. */
+            reason?: string;
+        } | null;
+        /** @description At most 1,000. Texts have at most 300 characters. */
+        changes: {
+            /** @description A field of the sale, or of the item with this SKU. */
+            field: string;
+            skuId?: Schemas["Sku"];
+            /** @description The earlier value. Absent or null if there was none. */
+            from?: unknown;
+            /** @description The present value. */
+            to?: unknown;
+        }[];
+        /** @description How many further changes there are. */
+        more: number;
+    };
+    SaleWarning: {
+        /** @description A check of the preflight, `pictures` or `lost-data`. */
+        check: string;
+        /** @description In words, with SKU and row. */
+        detail: string;
+    };
+    SaleItem: {
+        id: Schemas["Id"];
+        skuId: Schemas["Sku"];
+        title: string;
+        description?: string;
+        imageUrl?: string | null;
+        /** @description Pictures beside `imageUrl`. */
+        moreImageUrls?: string[];
+        /** @description How and when the item is delivered. */
+        deliveryNote?: string;
+        kind: Schemas["ItemKind"];
+        price: Schemas["Money"];
+        listPrice?: Schemas["Money"] | null;
+        quota: number;
+        /** @description When the units are released. Absent: all at the opening. */
+        waves?: Schemas["Wave"][];
+        perAccount?: number | null;
+        /** @description Rises with each change of the quota after the approval. Absent before the first. */
+        stockVersion?: number;
+    };
+    /** @description A sale. The items may be missing. */
+    SaleSummary: {
+        id: Schemas["Id"];
+        state: Schemas["SaleState"];
+        version: number;
+        title: string;
+        /** @description Only for a session of an activity. */
+        activityId?: Schemas["Id"];
+        activityTitle?: string;
+        description?: string;
+        imageUrls?: string[];
+        merchantId: Schemas["Account"];
+        mode: Schemas["SaleMode"];
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+        paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
+        latePayment?: Schemas["LatePayment"];
+        afterDecline?: Schemas["AfterDecline"];
+        returns?: Schemas["Returns"];
+        recipient?: Schemas["RecipientKind"];
+        payment?: Schemas["SalePayment"];
+        /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
+        collectBy?: Schemas["Timestamp"];
+        limits: Schemas["Limits"];
+        audience?: Schemas["Audience"] | null;
+        challenge: Schemas["ChallengeKind"];
+        codes?: Schemas["CodesNeeded"];
+        submittedBy: Schemas["Id"] | null;
+        approvedBy: Schemas["Id"] | null;
+        createdAt: Schemas["Timestamp"];
+        updatedAt: Schemas["Timestamp"];
+        /** @description The reason why an approved sale is not armed. */
+        armError: string | null;
+        /** @description Only in a brief list. */
+        itemCount?: number;
+        /** @description The sum of all quotas, only in a brief list. */
+        units?: number;
+        /** @description Why an approver rejected the sale. Null after the next submission. */
+        rejectionReason: string | null;
+    };
+    SalePage: {
+        items: Schemas["SaleSummary"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    ReasonRequest: {
+        reason: string;
+    };
+    Preflight: {
+        ok: boolean;
+        rows: {
+            check: string;
+            ok: boolean;
+            detail: string;
+            /** @description A problem that does not prevent the arming. */
+            warning?: string;
+        }[];
+    };
+    ProviderCheck: {
+        provider: string;
+        /**
+         * @description The result of the worst finding.
+         * @enum {string}
+         */
+        result: "ok" | "warning" | "failed";
+        checkedAt: Schemas["Timestamp"];
+        findings: {
+            check: string;
+            /** @enum {string} */
+            result: "ok" | "warning" | "failed";
+            /** @description What works, or which product or setting is missing. */
+            text: string;
+        }[];
+    };
+    RehearsalRequest: {
+        /** @description How many virtual buyers will come. */
+        buyers: number;
+        /** @description For how long the copy is open. */
+        seconds: number;
+        /** @description True: also while another sale is open, which then has less capacity. */
+        besideSales?: boolean;
+    };
+    Rehearsal: {
+        id: Schemas["Id"];
+        drawAt: Schemas["Timestamp"];
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+        items: {
+            id: Schemas["Id"];
+            quota: number;
+        }[];
+        /** @description Signs the bearer tokens of virtual buyers, hex. A token is `vb1.ID.N.SIGNATURE`: the id of the rehearsal, the number of the buyer from 0, and the HMAC-SHA256 of all before the last dot in base64url. It is valid in this rehearsal only. */
+        buyerKey: string;
+    };
+    RehearsalEnd: {
+        /** @description The pace with which waiting lines begin from now on. Absent or null leaves it as it is. */
+        reservationsPerSecond?: number | null;
+    };
+    StockChangeRequest: {
+        /** @description Positive to add units, negative to remove them. */
+        delta: number;
+        reason: string;
+    };
+    StockChange: {
+        itemId?: Schemas["Id"];
+        delta?: number;
+        quota?: number;
+        /** @description Only for vouchers. Units for which there is no code yet; their buyers would be refunded. */
+        codesMissing?: number;
+    };
+    CodePool: {
+        saleId: Schemas["Id"];
+        itemId: Schemas["Id"];
+        total: number;
+        free: number;
+        issued: number;
+        redeemed: number;
+        burned: number;
+        /** @enum {string} */
+        onRefund: "burn" | "return";
+    };
+    CodePolicy: {
+        /** @enum {string} */
+        onRefund: "burn" | "return";
+    };
+    Codes: string[];
+    CodesRemoved: {
+        removed: number;
+        /** @description False: there are more. Send the request again. */
+        isDone: boolean;
+    };
+    CodeMoveRequest: {
+        /** @description A voucher of the same merchant, in a sale that is not over. */
+        to: {
+            saleId: Schemas["Id"];
+            itemId: Schemas["Id"];
+        };
+    };
+    CodesMoved: {
+        moved: number;
+        /** @description False: there are more. Send the request again. */
+        isDone: boolean;
+    };
+    CodeRedemptionRequest: {
+        codes: Schemas["Codes"];
+    };
+    TillRedemption: {
+        redeemedAt: Schemas["Timestamp"];
+        /** @description In the sequence of the request. */
+        codes: {
+            orderId: Schemas["Id"];
+            itemId: Schemas["Id"];
+            skuId: Schemas["Sku"];
+            title: string;
+        }[];
+    };
+    CodeRedemption: {
+        orderId: Schemas["Id"];
+        redeemed: number;
+        /** @description Codes of the order that are not redeemed yet. */
+        left: number;
+        redeemedAt: Schemas["Timestamp"];
+    };
+    CodeReissueRequest: {
+        codes: Schemas["Codes"];
+        reason: string;
+    };
+    CodeReissue: {
+        orderId: Schemas["Id"];
+        replaced: number;
+        codes: string[];
+    };
+    CodeImport: {
+        received: number;
+        added: number;
+        duplicates: number;
+        invalid: number;
+        errors: Schemas["LineErrors"];
+        ignored?: Schemas["IgnoredColumns"];
+        warnings?: Schemas["UploadWarnings"];
+        /** @description Where the duplicates are already. Absent if there are none. */
+        places?: {
+            saleId: Schemas["Id"];
+            itemId: Schemas["Id"];
+            /** @description Null until the sale is approved. */
+            skuId: string | null;
+            /** @description How many of the duplicates are there. */
+            codes: number;
+            /** @description The line of the first of them. */
+            line: number;
+        }[];
+    };
+    /** @description The columns of the file that were not used. Absent if there are none. */
+    IgnoredColumns: string[];
+    /** @description What you should check, although the values were stored. Absent if there is nothing. */
+    UploadWarnings: string[];
+    /** @description The first 100 lines that could not be read. */
+    LineErrors: {
+        line: number;
+        message: string;
+    }[];
+    Audit: {
+        verdict: Schemas["Verdict"];
+        saleId: Schemas["Id"];
+        asOf: Schemas["Timestamp"];
+        /** @description Messages, relay entries and outbox entries in transit. Above 0 the verdict is `unknown`. */
+        settling: number;
+        /** @description Units. */
+        oversold: number;
+        /** @description Reservations. */
+        lost: number;
+        /** @description Reservations. */
+        duplicated: number;
+        /** @description Reservations. */
+        unexplained: number;
+        redisEqualsPostgres: boolean;
+        items: Schemas["AuditItem"][];
+        payments: {
+            captured: unknown;
+            refunded: unknown;
+        };
+    };
+    /** @enum {string} */
+    Verdict: "clean" | "broken" | "unknown";
+    Reconciliation: {
+        saleId: Schemas["Id"];
+        asOf: Schemas["Timestamp"];
+        /** @description Messages in transit, which may resolve a difference. */
+        settling: number;
+        /** @description The messages that were sent; empty if nothing needed repair. */
+        mended: Schemas["Difference"][];
+        /** @description The differences, after a repair the remaining ones. At most 500. */
+        differences: Schemas["Difference"][];
+        /** @description Differences that are not shown. */
+        more: number;
+    };
+    ReconcileInput: {
+        reason: string;
+    };
+    Difference: {
+        /** @enum {string} */
+        kind: "in-two-lanes" | "no-order" | "held-in-redis" | "held-in-postgres" | "not-in-redis" | "available";
+        lane: number | null;
+        /** @description A reservation, or an item if `kind` is `available`. */
+        subject: string;
+        /** @description The record in Redis. */
+        redis: string;
+        /** @description The record in Postgres. */
+        postgres: string;
+        /** @enum {string} */
+        mend: "republish" | "resend" | "with-others" | "wait" | "recount" | "reload" | "operator";
+        advice: string;
+    };
+    SaleExport: {
+        /** @description Counts, units, policy, the head of the chain, and the size and SHA-256 of each file. The same on every page. */
+        certificate: Record<string, never>;
+        /** @description The file that contains the text. The pages of a file are consecutive. */
+        file: string;
+        /** @description Complete lines of the file. */
+        text: string;
+        nextCursor: string | null;
+    };
+    /** @description The certificate of an export. Only these members are read. */
+    SaleProof: {
+        chain: {
+            entries: number;
+            head: string;
+        };
+        files: {
+            [key: string]: {
+                sha256: string;
+            };
+        };
+    };
+    SalePurge: {
+        saleId: Schemas["Id"];
+        /**
+         * @description `purged`: every row is deleted.
+         * @enum {string}
+         */
+        state: "purging" | "purged";
+        purgedAt: Schemas["Timestamp"];
+        /** @description The end of the hash chain in the export that proves the sale. */
+        chain: {
+            entries: number;
+            head: string;
+        };
+    };
+    Settlement: {
+        id: Schemas["Id"];
+        provider: string;
+        /**
+         * Format: date
+         * @description In UTC; null for all days.
+         */
+        day: string | null;
+        /**
+         * @description `unknown`: the provider did not return all records, or the comparison was interrupted.
+         * @enum {string}
+         */
+        state: "running" | "equal" | "different" | "unknown";
+        /** @description The reason for `unknown`. */
+        problem: string | null;
+        startedAt: Schemas["Timestamp"];
+        finishedAt: Schemas["Timestamp"] | null;
+        payments: {
+            /** @description In the provider's records. */
+            there: number;
+            /** @description In the platform's records. */
+            here: number;
+        };
+        counts: {
+            [key: string]: number;
+        };
+        differences: Schemas["SettlementDifference"][];
+        nextCursor: string | null;
+    };
+    /** @enum {string} */
+    SettlementDifferenceKind: "not-here" | "not-there" | "other-order" | "state" | "amount" | "refund-missing" | "refund-double" | "refund-unasked" | "no-order" | "paid-and-refunded" | "paid-without-money";
+    SettlementDifference: {
+        kind: Schemas["SettlementDifferenceKind"];
+        paymentId: Schemas["Id"] | null;
+        orderId: Schemas["Id"];
+        /** @description The platform's record. */
+        here: string;
+        /** @description The provider's record. */
+        there: string;
+    };
+    /** @description A reason, and one of `units`, `amount` and `items`. */
+    OrderRefundRequest: {
+        /** @description For the audit log. */
+        reason: string;
+        /**
+         * @description Refunds the whole order. `sell`: its units are sold again. `missing`: they do not exist any more, and are written off.
+         * @enum {string}
+         */
+        units?: "sell" | "missing";
+        /** @description Returns this amount. */
+        amount?: Schemas["MoneyInput"];
+        /** @description Returns what these units of the order cost. */
+        items?: Schemas["ReservationItemInput"][];
+    };
+    RefundedOrder: {
+        orderId: Schemas["Id"];
+        /** @description The money that this refund returns. */
+        amount: Schemas["Money"];
+        /** @description What can still be refunded. */
+        left: Schemas["Money"];
+        /**
+         * @description Present if the order ends.
+         * @enum {string}
+         */
+        units?: "sell" | "missing";
+        /** @description Vouchers of the order that were used before. Absent: none. */
+        redeemed?: number;
+    };
+    /** @description With `order-open`: the first 100 paid orders that still owe goods, or have unused vouchers. */
+    UnfinishedOrders: Schemas["Id"][];
+    HandOver: {
+        /** @description The shop's own number of this hand-over, such as that of the receipt. It tells a repeated request from a second till. */
+        reference?: string;
+        /** @description For a payment at pickup: ordered units that do not exist. The buyer pays for the others, which become a new order. */
+        missing?: Schemas["ReservationItemInput"][];
+    };
+    HandedOver: {
+        orderId: Schemas["Id"];
+        state: Schemas["ReservationState"];
+        amount: Schemas["Money"];
+        /** @description Absent if the order has no goods. */
+        handedOverAt?: Schemas["Timestamp"];
+        /** @description The order that this one has replaced, because units were missing. */
+        replaces?: Schemas["Id"];
+    };
+    MoneyReport: {
+        /**
+         * @description `captured`: the buyer has paid. `refunded`: the shop has returned the money.
+         * @enum {string}
+         */
+        state: "captured" | "refunded";
+        /** @description The shop's own number of the payment. A second payment of the same order has another one. */
+        reference: string;
+        /** @description What the buyer really paid, if it was not the order's price. Refunds return this amount. An amount in another currency is only stored. */
+        paid?: Schemas["MoneyInput"];
+        /** @description With `refunded`: the refund that was made, from `refunds`. Without it, all of the payment was returned. */
+        refundId?: Schemas["Id"];
+    };
+    ReportedMoney: {
+        orderId: Schemas["Id"];
+        paymentId: Schemas["Id"];
+        state: Schemas["ReservationState"];
+        /**
+         * @description The state of this payment.
+         * @enum {string}
+         */
+        money: "CAPTURED" | "REFUNDED";
+        /** @description The order of the report, if it had ended and its money pays the new order `orderId`. */
+        replaces?: Schemas["Id"];
+        /** @description What the shop has to return to the buyer. Report each refund with its `id` when it is made. */
+        refunds: {
+            id: Schemas["Id"];
+            amount: Schemas["Money"];
+        }[];
+    };
+    OrderCancelRequest: {
+        /** @description For the audit log. */
+        reason: string;
+    };
+    SettleRefundRequest: {
+        /** @enum {string} */
+        by: "provider" | "staff";
+        /** @description For the audit log. */
+        reason: string;
+    };
+    Refund: {
+        paymentId: Schemas["Id"];
+        orderId: Schemas["Id"];
+        amount: Schemas["Money"];
+        /**
+         * @description `WAITING`: the provider still has to make it.
+         * @enum {string}
+         */
+        state: "WAITING" | "DONE";
+    };
+    AuditItem: {
+        itemId: Schemas["Id"];
+        quota: number;
+        available: number;
+        held: number;
+        sold: number;
+        burned: number;
+        redisAvailable: number;
+    };
+    /** @description Funnel, sell-out time, amount and percentiles. */
+    SaleReport: {
+        saleId?: Schemas["Id"];
+        funnel?: {
+            [key: string]: number;
+        };
+        soldOutAt?: Schemas["Timestamp"] | null;
+        amount?: Schemas["Money"];
+        /** @description Partial refunds of paid orders. They are a part of `amount`. */
+        refunded?: Schemas["Money"];
+        /** @description The sums of `money` of all orders that were ever paid. They equal the sums of these columns in the file of orders. */
+        money?: {
+            taken: Schemas["Money"];
+            returned: Schemas["Money"];
+            waiting: Schemas["Money"];
+        };
+        percentiles?: Record<string, never>;
+    };
+    InventoryInput: {
+        units: number;
+    };
+    Inventory: {
+        skuId?: string;
+        /** @description Null if no merchant has offered the SKU yet. */
+        merchantId?: string | null;
+        /** @description The last count. For a SKU that was never counted, the units that its sales offer. */
+        units: number;
+        /** @description Units of orders since the count. */
+        taken?: number;
+        /** @description Units of orders that are missing. */
+        short?: number;
+        /** @description What should be on the shelf now. Paid units have left it. */
+        onShelf?: number;
+        /** @description Of these, the units that sales have set aside. */
+        setAside?: number;
+        /** @description Units that a new sale can offer. */
+        free?: number;
+    };
+    AudienceImport: {
+        accounts: Schemas["Account"][];
+    };
+    AudienceImported: {
+        received: number;
+        added: number;
+        duplicates: number;
+        /** @description Only for files. */
+        invalid?: number;
+        errors?: Schemas["LineErrors"];
+        ignored?: Schemas["IgnoredColumns"];
+        warnings?: Schemas["UploadWarnings"];
+    };
+    AudienceCode: {
+        code: string;
+    };
+    AudienceCodes: {
+        codes: {
+            code: string;
+            /** @default 1 */
+            uses?: number;
+        }[];
+    };
+    AudienceCodesAdded: {
+        /** @description Only for files. */
+        received?: number;
+        added: number;
+        duplicates: number;
+        /** @description Only for files. */
+        invalid?: number;
+        errors?: Schemas["LineErrors"];
+        ignored?: Schemas["IgnoredColumns"];
+        warnings?: Schemas["UploadWarnings"];
+    };
+    BlockRequest: {
+        reason?: string;
+        /** @description End of the block. Absent or null: until it is lifted. */
+        until?: Schemas["TimestampInput"] | null;
+    };
+    Person: {
+        accountId: Schemas["Account"];
+        /** @description By place, such as `orders.orders`, the rows that concern the account. */
+        records: {
+            [key: string]: Record<string, never>[];
+        };
+    };
+    ErasedPerson: {
+        accountId: Schemas["Account"];
+        /** @description The tables that may still name the person, and why. */
+        kept: {
+            place: string;
+            reason: string;
+        }[];
+        /** @description The tables whose records stay with a pseudonym instead of the account, and why. */
+        underPseudonym: {
+            place: string;
+            reason: string;
+        }[];
+    };
+    BlockedAccount: {
+        accountId: Schemas["Account"];
+        reason: string | null;
+        until: Schemas["Timestamp"] | null;
+        /** @description The account that set the block, or `system` after repeated abuse. */
+        actor: string;
+        blockedAt: Schemas["Timestamp"];
+    };
+    ChannelInput: {
+        /** @enum {string} */
+        kind: "wecom" | "feishu" | "dingtalk" | "slack" | "webhook" | "mail";
+        /** @description The https URL of the robot or listener, or `mailto:` with one address. */
+        url: string;
+        /** @description Secret that signs the messages. Required for `webhook`, optional for `feishu` and `dingtalk`. */
+        secret?: string | null;
+        hears: ("alerts" | "digests")[];
+    };
+    Channel: {
+        name: string;
+        /** @enum {string} */
+        kind: "wecom" | "feishu" | "dingtalk" | "slack" | "webhook" | "mail";
+        /** @description The host of the URL. */
+        leadsTo: string;
+        signed: boolean;
+        hears: ("alerts" | "digests")[];
+        savedBy: string;
+        savedAt: Schemas["Timestamp"];
+        lastSentAt: Schemas["Timestamp"] | null;
+        /** @description Messages that are not delivered yet. */
+        waiting: number;
+        /** @description The error of the last failed delivery. */
+        lastError: string | null;
+        /** @description What may keep messages from arriving, such as a blocked port. Only in the answer to saving it. */
+        warnings?: string[];
+    };
+    ChannelPage: {
+        items: Schemas["Channel"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    ChannelTest: {
+        name: string;
+        /**
+         * @description `waiting`: delivery is retried.
+         * @enum {string}
+         */
+        outcome: "sent" | "waiting";
+        error: string | null;
+    };
+    SwitchInput: {
+        /** @description The valid values depend on the switch. */
+        value: unknown;
+    };
+    Switch: {
+        name: string;
+        value?: unknown;
+    };
+    SwitchPage: {
+        items: Schemas["Switch"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    Lines: {
+        /** @description The pace: for so many reservations the lines together call buyers. Null while there are no lines. */
+        reservationsPerSecond: number | null;
+        /**
+         * @description What limits the pace. `demand`: nothing, the called buyers come no faster. `operator`: it is set by hand.
+         * @enum {string|null}
+         */
+        limitedBy: "demand" | "gateways" | "postgres" | "operator" | null;
+        /** @description False: an operator has stopped the counters. */
+        calling: boolean;
+        items: Schemas["LineStatus"][];
+    };
+    /** @description A waiting line. `at`: when its counter was last read, usually less than a second ago. */
+    LineStatus: {
+        saleId: Schemas["Id"];
+        /** @enum {string} */
+        state: "none" | "joining" | "drawn" | "calling" | "paused" | "sold-out" | "over";
+        at: Schemas["Timestamp"];
+        drawAt: Schemas["Timestamp"];
+        opensAt: Schemas["Timestamp"];
+        /** @description Accounts that joined before the draw. */
+        joined: number;
+        /** @description Numbers up to this one are called. */
+        counter: number;
+        /** @description The last number that was given. */
+        last: number;
+        /** @description Numbers that are not called yet; before the draw, accounts that have joined. */
+        waiting: number;
+        /** @description How fast the counter moves. */
+        perSecond: number;
+        /** @description Since when nobody is called although the sale sells and buyers wait. Null: the counter moves. */
+        stillSince: Schemas["Timestamp"] | null;
+        unitsLeft: number;
+    };
+    /** @description A running sale at the time `at`. */
+    LiveSale: {
+        saleId: Schemas["Id"];
+        title: string;
+        at: Schemas["Timestamp"];
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+        state: Schemas["SaleState"];
+        condition: Schemas["SaleCondition"];
+        /** @description The units of all items together. */
+        units: {
+            left: number;
+            /** @description Units of unpaid orders, which may come back. */
+            unpaid: number;
+            quota: number;
+            items: number;
+            soldOutItems: number;
+        };
+        items: Schemas["LiveItem"][];
+        /** @description All orders of the sale. `amount`: the price of the paid ones. Null until the orders were counted. */
+        orders: {
+            /** @description Reservations that Postgres has decided. */
+            reserved: number;
+            /** @description Of these, the ones that could be paid. */
+            ordered: number;
+            /** @description Orders that wait for their payment. */
+            open: number;
+            paid: number;
+            /** @description Orders that ended without a payment, or were refunded. */
+            released: number;
+            amount: Schemas["Money"];
+        } | null;
+        /** @description The last second. */
+        perSecond: Schemas["SaleSecond"] & {
+            attempts: number;
+        };
+        /** @description In the first event: the seconds before the last one, the latest last. */
+        course?: Schemas["SaleSecond"][];
+        /** @description Refused attempts in the last ten seconds, the most frequent reason first. */
+        refusals: {
+            code: Schemas["Code"];
+            /** @description Of a limit: `ip`, `account`, `sale` or `item`. */
+            scope: string | null;
+            count: number;
+        }[];
+        /** @description For how long the oldest reservation has waited for its order. 0: none waits. */
+        undecidedMs: number;
+        /** @description The waiting line. Null if the sale has none. */
+        line: {
+            waiting: number;
+            /** @description Numbers up to this one are called. */
+            counter: number;
+            /** @description How fast the counter moves. */
+            perSecond: number;
+            stillSince: Schemas["Timestamp"] | null;
+            /** @description False: an operator has stopped the lines. */
+            calling: boolean;
+            /** @description For so many reservations a second all lines together call buyers. */
+            pace: number | null;
+            /**
+             * @description What limits the pace.
+             * @enum {string|null}
+             */
+            limitedBy: "demand" | "gateways" | "postgres" | "operator" | null;
+        } | null;
+    };
+    LiveItem: {
+        id: Schemas["Id"];
+        title: string;
+        left: number;
+        unpaid: number;
+        quota: number;
+    };
+    /** @description What happened in one second. */
+    SaleSecond: {
+        reservations: number;
+        orders: number;
+        payments: number;
+        releases: number;
+    };
+    /**
+     * @description Whether the sale sells, waits, stands still although it should sell, or is over, and why.
+     *
+     *     - `late-orders`: the oldest reservation has waited 5 s for Postgres.
+     *     - `crowded`: at least a tenth of the refusals are `OVERLOADED`.
+     *     - `quiet`: no attempt has come for 10 s.
+     *     - `paused`, `line-stopped`: an operator did this.
+     *     - `not-armed`: the sale is not loaded.
+     *     - `switched-off`: the switch `reservations.enabled` is off.
+     *     - `no-news`: seckill sends no news.
+     *     - `redis`: the stock is being loaded into Redis.
+     *     - `postgres`: reservations have waited 30 s for Postgres, so new ones are refused.
+     *     - `line`: the waiting line has called no number for 5 s.
+     *     - `refused`: all attempts are refused for unusual reasons, such as invalid entry tokens.
+     */
+    SaleCondition: {
+        /** @enum {string} */
+        is: "selling" | "waiting" | "still" | "over";
+        /** @enum {string|null} */
+        why: null | "late-orders" | "crowded" | "quiet" | "opening" | "paused" | "line-stopped" | "sold-out" | "not-armed" | "switched-off" | "no-news" | "redis" | "postgres" | "line" | "refused" | "ended" | "withdrawn";
+    };
+    Withdrawal: {
+        saleId: Schemas["Id"];
+        /** @description Orders that wait, are being closed, or are paid and not being refunded. */
+        open: number;
+        refunding: number;
+        closed: number;
+        /** @description Orders that were handed over or shipped. Buyers keep what they have got. */
+        fulfilled?: number;
+        /** @description Of these, those with a parcel. The list of orders finds them by `delivery`. */
+        shipped?: number;
+        total: number;
+        /** @description True if no order is open or being refunded. */
+        done: boolean;
+    };
+    StuckSaga: {
+        /** @enum {string} */
+        kind: "closing" | "refunding" | "reacquiring" | "parked";
+        orderId: Schemas["Id"];
+        saleId: Schemas["Id"];
+        /** @description The payment to refund. */
+        paymentId: string | null;
+        /** @description The refund that waits, if there is one. */
+        refundId?: string;
+        /** @description The state of the order's row. */
+        orderState: string;
+        reason: string | null;
+        attempts: number;
+        /** @description The next attempt, or for a parked order the time at which it is given up. */
+        nextAttemptAt: Schemas["Timestamp"] | null;
+        lastError: string | null;
+        since: Schemas["Timestamp"];
+    };
+    StuckSagaPage: {
+        items: Schemas["StuckSaga"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    DeadLetter: {
+        id: Schemas["Id"];
+        reason?: string;
+        firstError?: string;
+        lastError?: string;
+    };
+    DeadLetterPage: {
+        items: Schemas["DeadLetter"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    DeadLetterReplay: {
+        id?: Schemas["Id"];
+        dryRun?: boolean;
+        outcome?: string;
+    };
+    Queues: {
+        items: Schemas["Queue"][];
+    };
+    Queue: {
+        /** @description The service that consumes the queue, a dot, and what it does. */
+        name: string;
+        /** @description Messages that no consumer has taken yet. */
+        waiting: number;
+        /** @description Age of the oldest of them. */
+        oldestSeconds: number | null;
+        /** @description In how many seconds none will wait, at the present pace. Null if none waits, or if they do not become fewer. */
+        drainSeconds: number | null;
+        /** @description Messages that have failed and wait for their next attempt. */
+        retrying: number;
+        deadLetters: number;
+        /** @description Processes that take messages from the queue. */
+        consumers: number;
+    };
+    DeadLetterGroup: {
+        queue: string;
+        /** @description The error of these letters, without ids, numbers and names. */
+        error: string;
+        letters: number;
+        orders: number;
+        since: Schemas["Timestamp"];
+        /** @description When the first of their orders is closed. Null if no order waits for them. */
+        closesAt: Schemas["Timestamp"] | null;
+        /** @description What a replay would do with the letter that it would try first, as the `outcome` of a dry run. */
+        replay: string | null;
+        /** @description The replay or discard that is under way. */
+        runId: string | null;
+    };
+    DeadLetterGroupPage: {
+        items: Schemas["DeadLetterGroup"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    DeadLetterGroupRequest: {
+        queue: Schemas["Id"];
+        error: Schemas["DeadLetterError"];
+    };
+    DeadLetterGroupDiscard: {
+        queue: Schemas["Id"];
+        error: Schemas["DeadLetterError"];
+        reason: string;
+    };
+    DeadLetterGroupProlongation: {
+        queue: Schemas["Id"];
+        error: Schemas["DeadLetterError"];
+        /** @description From now. */
+        minutes: number;
+    };
+    /** @description The `error` of the group, or the complete `lastError` of one of its letters. */
+    DeadLetterError: string;
+    DeadLetterGroupDeadline: {
+        /** @description Letters for which orders wait. */
+        letters: number;
+        closesAt: Schemas["Timestamp"];
+    };
+    DeadLetterRun: {
+        id: Schemas["Id"];
+        /** @enum {string} */
+        action: "replay" | "discard";
+        queue: string;
+        error: string;
+        /**
+         * @description `stopped`: letters failed again, or were not taken from their queue within ten seconds (`failed` is 0). They wait, and so do the others.
+         * @enum {string}
+         */
+        state: "running" | "done" | "stopped";
+        /** @description Letters at the beginning. */
+        letters: number;
+        /** @description Letters that were processed or discarded. */
+        done: number;
+        /** @description Letters that failed again. */
+        failed: number;
+        /** @description The error of one of them. */
+        problem: string | null;
+        accountId: Schemas["Account"];
+        startedAt: Schemas["Timestamp"];
+        endedAt: Schemas["Timestamp"] | null;
+    };
+    /** @description A change, with its actor and the values before and after. `refused`: forbidden attempts at the operation in `subject`. */
+    AuditLogEntry: {
+        at?: Schemas["Timestamp"];
+        accountId?: Schemas["Account"];
+        action?: string;
+        before?: unknown;
+        after?: unknown;
+        id?: string;
+        /** @description The id of the changed sale, item, SKU, account or dead letter. */
+        subject?: string;
+        reason?: string | null;
+        /** @description The name of the key that has acted, or that is the subject. */
+        keyName?: string;
+        /** @description Hash of this entry and all earlier ones. */
+        hash?: string;
+        /** @description Whether the hash matches the entry and the hash before it. */
+        intact?: boolean;
+    };
+    AuditLogPage: {
+        items: Schemas["AuditLogEntry"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    Me: {
+        accountId: Schemas["Account"];
+        roles: string[];
+        /** @description The merchant for whom the account acts, if it has the role `merchant`. Usually the account itself. */
+        merchantId: string;
+        /** @description The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant. */
+        operations: {
+            [key: string]: "own" | "all";
+        };
+    };
+    LoginOffer: {
+        /**
+         * @description `openid-connect`: authorization code with PKCE, at `issuer`. `name`: `POST /v1/dev/login`, in development. `none`: the shop makes the tokens.
+         * @enum {string}
+         */
+        kind: "openid-connect" | "name" | "none";
+        /** Format: uri */
+        issuer?: string;
+        clientId?: string;
+        scope?: string;
+    };
+    LoginRequest: {
+        accountId: Schemas["Account"];
+        roles: Schemas["Role"][];
+    };
+    Login: {
+        token: string;
+        expiresAt: Schemas["Timestamp"];
+    };
+    Liveness: Record<string, never>;
+    Readiness: {
+        /** @description The state of each dependency. */
+        dependencies: unknown;
+    };
+    /** @enum {string} */
+    Code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "BAD_SIGNATURE" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "NOT_FOUND" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "METHOD_NOT_ALLOWED" | "SOLD_OUT" | "NOT_SOLD_OUT" | "NO_WISHES" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "INSUFFICIENT_STOCK" | "INVALID_TRANSITION" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
+    /** @description RFC 9457. Programs should use `code`, which never changes. */
+    Problem: {
+        /** @description Ends with the code. */
+        type: string;
+        title: string;
+        status: number;
+        detail: string;
+        code: Schemas["Code"];
+        requestId: string;
+    };
+    /** @description JSON may also be in UTF-16, or have a byte-order mark. If a body is not JSON, the error names line, column and cause. */
+    InvalidRequestProblem: Schemas["Problem"] & {
+        /** @constant */
+        code: "INVALID_REQUEST";
+        /** @description All errors of the request. */
+        errors: {
+            /**
+             * @example /items/0/quantity
+             * @example /headers/idempotency-key
+             */
+            path: string;
+            message: string;
+        }[];
+    };
+    InvalidTransitionProblem: Schemas["Problem"] & {
+        /** @constant */
+        code: "INVALID_TRANSITION";
+        /** @description The present state. */
+        state: Schemas["ReservationState"] | Schemas["SaleState"];
+    };
+    SoldOutProblem: Schemas["Problem"] & {
+        /** @constant */
+        code: "SOLD_OUT";
+        itemId: Schemas["Id"];
+        /** @description Fewer units than requested. */
+        remaining: number;
+        /** @description Whether there may be units later, because unpaid orders hold some, or the sale will release more. */
+        mayReturn: boolean;
+        nextUnitsAt?: Schemas["NextUnitsAt"];
+    };
+    LimitReachedProblem: Schemas["Problem"] & {
+        /** @constant */
+        code: "LIMIT_REACHED";
+        limit: number;
+        /** @enum {string} */
+        scope: "item" | "sale" | "ip";
+        /** @description The buyer has bought in another session of the activity, and can buy in one only. */
+        otherSession?: boolean;
+    };
+    /** @description A withdrawn sale counts as ended. */
+    SaleClosedProblem: Schemas["Problem"] & {
+        /** @enum {string} */
+        code: "SALE_PAUSED" | "SALE_ENDED";
+    };
+    SaleNotOpenProblem: Schemas["Problem"] & {
+        /** @constant */
+        code: "SALE_NOT_OPEN";
+        opensAt: Schemas["Timestamp"];
+    };
+    RateLimitedProblem: Schemas["Problem"] & {
+        /** @constant */
+        code: "RATE_LIMITED";
+        /** @enum {string} */
+        scope: "ip" | "account" | "sale";
+        retryAfterMs: number;
+        /** @description The number of the account in the waiting line. A busy gateway may leave it out. */
+        number?: number;
+        /** @description The number up to which accounts may reserve, if that of this account is not called yet. */
+        counter?: number;
+    };
+    UnavailableProblem: Schemas["Problem"] & {
+        /** @enum {string} */
+        code: "OVERLOADED" | "UNAVAILABLE";
+        retryAfterMs: number;
+    };
+    /** @description Units may be held. Repeating the request with the same key returns the definite answer and never reserves twice. */
+    OutcomeUnknownProblem: Schemas["Problem"] & {
+        /** @constant */
+        code: "OUTCOME_UNKNOWN";
+        retryAfterMs: number;
+        reservationId: Schemas["Id"];
+        /** Format: uri-reference */
+        statusUrl: string;
+    };
+}
+export interface Operations {
+    getTime: {
+        input: Record<string, never>;
+        answer: Schemas["Time"];
+    };
+    getLogin: {
+        input: Record<string, never>;
+        answer: Schemas["LoginOffer"];
+    };
+    listSales: {
+        input: {
+            query?: {
+                merchantId?: Schemas["Account"];
+                activityId?: Schemas["Id"];
+                q?: string;
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["PublicSalePage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    getSale: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+            query?: {
+                itemIds?: Schemas["Id"][];
+            };
+        };
+        answer: Schemas["PublicSale"];
+    };
+    getSaleDescription: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+            query?: {
+                revision?: string;
+            };
+        };
+        answer: Schemas["SaleDescription"];
+    };
+    getSaleStock: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+            query?: {
+                itemIds?: Schemas["Id"][];
+            };
+        };
+        answer: Schemas["SaleStock"];
+    };
+    getPrices: {
+        input: {
+            query: {
+                merchantId: Schemas["Account"];
+                skuIds: Schemas["Sku"][];
+            };
+        };
+        answer: Schemas["PriceList"];
+    };
+    getSaleLine: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["SaleLine"];
+    };
+    joinAudience: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+            body: Schemas["AudienceCode"];
+        };
+        answer: {
+            saleId: Schemas["Id"];
+        };
+    };
+    createChallenge: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Challenge"];
+    };
+    createEntryToken: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+            body?: Schemas["EntryTokenRequest"];
+        };
+        answer: Schemas["EntryToken"];
+    };
+    listSaleReservations: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["ReservationPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    createReservation: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+            body: Schemas["ReservationRequest"];
+        };
+        answer: Schemas["ReservationAccepted"];
+    };
+    getWish: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Wish"];
+    };
+    createWish: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+            body: Schemas["WishRequest"];
+        };
+        answer: Schemas["Wish"];
+    };
+    deleteWish: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+    };
+    getReservation: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Reservation"];
+    };
+    streamReservation: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Reservation"];
+    };
+    setReservationReference: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["ReferenceInput"];
+        };
+        answer: Schemas["Reservation"];
+    };
+    explainReservation: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Explanation"];
+    };
+    getMe: {
+        input: Record<string, never>;
+        answer: Schemas["Me"];
+    };
+    listMyReservations: {
+        input: {
+            query?: {
+                saleId?: Schemas["Id"];
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["ReservationPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    listMyOrders: {
+        input: {
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["OrderPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    getMessageSettings: {
+        input: Record<string, never>;
+        answer: Schemas["MessageSettings"];
+    };
+    setMessageSettings: {
+        input: {
+            body: Schemas["MessageSettings"];
+        };
+        answer: Schemas["MessageSettings"];
+    };
+    getOrder: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Order"];
+    };
+    getRecipient: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["OrderRecipient"];
+    };
+    setRecipient: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["RecipientInput"];
+        };
+        answer: Schemas["OrderRecipient"];
+    };
+    checkPayment: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["PaymentProgress"];
+    };
+    startPayment: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["PaymentRequest"];
+        };
+        answer: Schemas["Payment"];
+    };
+    cancelOrder: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["OrderCancelled"];
+    };
+    receivePaymentCallback: {
+        input: {
+            path: {
+                provider: string;
+            };
+            body: Schemas["SandboxPaymentNotice"];
+        };
+        answer: Schemas["CallbackHandled"];
+    };
+    preOrderForPartner: {
+        input: {
+            path: {
+                name: string;
+                orderId: Schemas["PartnerOrderId"];
+            };
+            body: Schemas["PartnerPreOrderInput"];
+        };
+        answer: Schemas["PartnerOrder"];
+    };
+    issueForPartner: {
+        input: {
+            path: {
+                name: string;
+                orderId: Schemas["PartnerOrderId"];
+            };
+            body: Schemas["PartnerIssueInput"];
+        };
+        answer: Schemas["PartnerOrder"];
+    };
+    refundForPartner: {
+        input: {
+            path: {
+                name: string;
+                orderId: Schemas["PartnerOrderId"];
+            };
+            body: Schemas["PartnerRefundInput"];
+        };
+        answer: Schemas["PartnerOrder"];
+    };
+    queryForPartner: {
+        input: {
+            path: {
+                name: string;
+            };
+            body: Schemas["PartnerQueryInput"];
+        };
+        answer: Schemas["PartnerOrderList"];
+    };
+    receivePartnerCall: {
+        input: {
+            path: {
+                name: string;
+                call: string;
+            };
+            body: Record<string, never>;
+        };
+        answer: Record<string, never>;
+    };
+    usePaymentPage: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["PaymentPageRequest"];
+        };
+        answer: Schemas["PaymentPage"];
+    };
+    getShop: {
+        input: Record<string, never>;
+        answer: Schemas["Shop"];
+    };
+    saveShop: {
+        input: {
+            body: Schemas["ShopInput"];
+        };
+        answer: Schemas["Shop"];
+    };
+    listAdminSales: {
+        input: {
+            query?: {
+                state?: Schemas["SaleState"];
+                merchantId?: Schemas["Account"];
+                opensFrom?: Schemas["TimestampInput"];
+                opensUntil?: Schemas["TimestampInput"];
+                brief?: boolean;
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["SalePage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    createSale: {
+        input: {
+            body: Schemas["SaleInput"];
+        };
+        answer: Schemas["Sale"];
+    };
+    getAdminSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Sale"];
+    };
+    updateSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                /** @default false */
+                dryRun?: boolean;
+                version?: number;
+            };
+            body: Schemas["SalePatch"];
+        };
+        answer: Schemas["Sale"];
+        /** @enum {unknown} */
+        defaulted: "dryRun";
+    };
+    deleteSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+    };
+    approveProposal: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["ProposalApproval"];
+        };
+        answer: Schemas["Sale"];
+    };
+    rejectProposal: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Sale"];
+    };
+    copySale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["SaleCopyRequest"];
+        };
+        answer: Schemas["Sale"];
+    };
+    createActivity: {
+        input: {
+            body: Schemas["ActivityRequest"];
+        };
+        answer: Schemas["Activity"];
+    };
+    getActivity: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Activity"];
+    };
+    submitActivity: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Activity"];
+    };
+    approveActivity: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Activity"];
+    };
+    rejectActivity: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["ReasonRequest"];
+        };
+        answer: Schemas["Activity"];
+    };
+    submitSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                version?: number;
+            };
+        };
+        answer: Schemas["Sale"];
+    };
+    approveSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                version?: number;
+            };
+        };
+        answer: Schemas["Sale"];
+    };
+    rejectSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                version?: number;
+            };
+            body: Schemas["ReasonRequest"];
+        };
+        answer: Schemas["Sale"];
+    };
+    getPreflight: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Preflight"];
+    };
+    getSaleChanges: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["SaleChanges"];
+    };
+    startRehearsal: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["RehearsalRequest"];
+        };
+        answer: Schemas["Rehearsal"];
+    };
+    endRehearsal: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["RehearsalEnd"];
+        };
+    };
+    pauseSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Sale"];
+    };
+    resumeSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Sale"];
+    };
+    closeSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Sale"];
+    };
+    withdrawSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Sale"];
+    };
+    changeStock: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+                itemId: Schemas["Id"];
+            };
+            body: Schemas["StockChangeRequest"];
+        };
+        answer: Schemas["StockChange"];
+    };
+    importCodes: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+                itemId: Schemas["Id"];
+            };
+            query?: {
+                column?: string;
+                pin?: string;
+            };
+        };
+        answer: Schemas["CodeImport"];
+    };
+    removeCodes: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+                itemId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["CodesRemoved"];
+    };
+    moveCodes: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+                itemId: Schemas["Id"];
+            };
+            body: Schemas["CodeMoveRequest"];
+        };
+        answer: Schemas["CodesMoved"];
+    };
+    getCodePool: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+                itemId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["CodePool"];
+    };
+    setCodePolicy: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+                itemId: Schemas["Id"];
+            };
+            body: Schemas["CodePolicy"];
+        };
+        answer: Schemas["CodePool"];
+    };
+    listSoldOrders: {
+        input: {
+            query?: {
+                saleId?: Schemas["Id"];
+                state?: Schemas["ListedState"];
+                delivery?: Schemas["DeliveryState"];
+                itemId?: Schemas["Id"];
+                /** @enum {string} */
+                recipient?: "missing";
+                paidFrom?: Schemas["TimestampInput"];
+                paidUntil?: Schemas["TimestampInput"];
+                search?: string;
+                /** @default false */
+                total?: boolean;
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["OrderDocumentPage"];
+        /** @enum {unknown} */
+        defaulted: "total" | "limit";
+    };
+    listEvents: {
+        input: {
+            query?: {
+                after?: number;
+                merchantId?: Schemas["Account"];
+                /** @default 20 */
+                limit?: number;
+            };
+        };
+        answer: Schemas["EventPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    listApiKeys: {
+        input: {
+            query?: {
+                merchantId?: Schemas["Account"];
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["ApiKeyPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    createApiKey: {
+        input: {
+            body: Schemas["ApiKeyInput"];
+        };
+        answer: Schemas["NewApiKey"];
+    };
+    revokeApiKey: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+        };
+        answer: Schemas["ApiKey"];
+    };
+    listWebhooks: {
+        input: {
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+        };
+        answer: Schemas["WebhookList"];
+    };
+    saveWebhook: {
+        input: {
+            path: {
+                name: string;
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+            body: Schemas["WebhookInput"];
+        };
+        answer: Schemas["Webhook"];
+    };
+    removeWebhook: {
+        input: {
+            path: {
+                name: string;
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+        };
+    };
+    testWebhook: {
+        input: {
+            path: {
+                name: string;
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+        };
+        answer: Schemas["WebhookTest"];
+    };
+    changeWebhookSecret: {
+        input: {
+            path: {
+                name: string;
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+        };
+        answer: Schemas["WebhookSecret"];
+    };
+    listWebhookFailures: {
+        input: {
+            path: {
+                name: string;
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+        };
+        answer: Schemas["WebhookFailureList"];
+    };
+    sendEventsAgain: {
+        input: {
+            path: {
+                name: string;
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+            body: Schemas["SendAgainRequest"];
+        };
+        answer: Schemas["Webhook"];
+    };
+    listPartners: {
+        input: {
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+        };
+        answer: Schemas["PartnerList"];
+    };
+    savePartner: {
+        input: {
+            path: {
+                name: string;
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+            body: Schemas["PartnerInput"];
+        };
+        answer: Schemas["Partner"];
+    };
+    removePartner: {
+        input: {
+            path: {
+                name: string;
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+        };
+    };
+    changePartnerSecret: {
+        input: {
+            path: {
+                name: string;
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+            body?: Schemas["PartnerSecretInput"];
+        };
+        answer: Schemas["PartnerSecret"];
+    };
+    moveParcels: {
+        input: {
+            query: {
+                /** @enum {string} */
+                step: "packed" | "shipped" | "delivered" | "undo";
+                column?: string;
+                carrier?: string;
+                /** @default false */
+                preview?: boolean;
+                /** @default false */
+                further?: boolean;
+                /** @default false */
+                needsAddress?: boolean;
+                /** @default false */
+                rows?: boolean;
+            };
+            body: Schemas["ParcelInputs"];
+        };
+        answer: Schemas["ParcelsMoved"];
+        /** @enum {unknown} */
+        defaulted: "preview" | "further" | "needsAddress" | "rows";
+    };
+    listOrderExports: {
+        input: {
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["OrderExportPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    startOrderExport: {
+        input: {
+            body: Schemas["OrderExportRequest"];
+        };
+        answer: Schemas["OrderExport"];
+    };
+    getOrderExport: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["OrderExport"];
+    };
+    downloadOrderExport: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+    };
+    getStaffOrder: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["OrderDocument"];
+    };
+    refundOrder: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["OrderRefundRequest"];
+        };
+        answer: Schemas["RefundedOrder"];
+    };
+    reportMoney: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["MoneyReport"];
+        };
+        answer: Schemas["ReportedMoney"];
+    };
+    cancelBuyersOrder: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["OrderCancelRequest"];
+        };
+        answer: Schemas["OrderCancelled"];
+    };
+    handOverOrder: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["HandOver"];
+        };
+        answer: Schemas["HandedOver"];
+    };
+    redeemAtTill: {
+        input: {
+            body: Schemas["CodeRedemptionRequest"];
+        };
+        answer: Schemas["TillRedemption"];
+    };
+    redeemCodes: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["CodeRedemptionRequest"];
+        };
+        answer: Schemas["CodeRedemption"];
+    };
+    reissueCodes: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["CodeReissueRequest"];
+        };
+        answer: Schemas["CodeReissue"];
+    };
+    auditSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Audit"];
+    };
+    getReconciliation: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Reconciliation"];
+    };
+    reconcileSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["ReconcileInput"];
+        };
+        answer: Schemas["Reconciliation"];
+    };
+    exportSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                cursor?: string;
+            };
+        };
+        answer: Schemas["SaleExport"];
+    };
+    purgeSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                /**
+                 * @default wait
+                 * @enum {string}
+                 */
+                unfinished?: "wait" | "abandon";
+            };
+            body?: Schemas["SaleProof"];
+        };
+        answer: Schemas["SalePurge"];
+        /** @enum {unknown} */
+        defaulted: "unfinished";
+    };
+    getSaleReport: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["SaleReport"];
+    };
+    listSaleOrders: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                state?: Schemas["ReservationState"];
+                accountId?: Schemas["Account"];
+                id?: Schemas["Id"];
+                reference?: string;
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["OrderPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    countSoldItems: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["SoldItems"];
+    };
+    getWithdrawal: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Withdrawal"];
+    };
+    listSagas: {
+        input: {
+            query?: {
+                /**
+                 * @default stuck
+                 * @enum {string}
+                 */
+                state?: "stuck";
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["StuckSagaPage"];
+        /** @enum {unknown} */
+        defaulted: "state" | "limit";
+    };
+    getInventory: {
+        input: {
+            path: {
+                skuId: Schemas["Sku"];
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+        };
+        answer: Schemas["Inventory"];
+    };
+    setInventory: {
+        input: {
+            path: {
+                skuId: Schemas["Sku"];
+            };
+            query?: {
+                merchantId?: Schemas["Account"];
+            };
+            body: Schemas["InventoryInput"];
+        };
+        answer: Schemas["Inventory"];
+    };
+    importAudience: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                column?: string;
+            };
+            body: Schemas["AudienceImport"];
+        };
+        answer: Schemas["AudienceImported"];
+    };
+    addAudienceCodes: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                column?: string;
+            };
+            body: Schemas["AudienceCodes"];
+        };
+        answer: Schemas["AudienceCodesAdded"];
+    };
+    getBlockedAccount: {
+        input: {
+            path: {
+                accountId: Schemas["Account"];
+            };
+        };
+        answer: Schemas["BlockedAccount"];
+    };
+    blockAccount: {
+        input: {
+            path: {
+                accountId: Schemas["Account"];
+            };
+            body?: Schemas["BlockRequest"];
+        };
+        answer: Schemas["BlockedAccount"];
+    };
+    unblockAccount: {
+        input: {
+            path: {
+                accountId: Schemas["Account"];
+            };
+        };
+    };
+    listChannels: {
+        input: {
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["ChannelPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    saveChannel: {
+        input: {
+            path: {
+                name: string;
+            };
+            body: Schemas["ChannelInput"];
+        };
+        answer: Schemas["Channel"];
+    };
+    removeChannel: {
+        input: {
+            path: {
+                name: string;
+            };
+        };
+    };
+    testChannel: {
+        input: {
+            path: {
+                name: string;
+            };
+        };
+        answer: Schemas["ChannelTest"];
+    };
+    listSwitches: {
+        input: {
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["SwitchPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    getSwitch: {
+        input: {
+            path: {
+                name: string;
+            };
+        };
+        answer: Schemas["Switch"];
+    };
+    setSwitch: {
+        input: {
+            path: {
+                name: string;
+            };
+            body: Schemas["SwitchInput"];
+        };
+        answer: Schemas["Switch"];
+    };
+    listLines: {
+        input: Record<string, never>;
+        answer: Schemas["Lines"];
+    };
+    listQueues: {
+        input: Record<string, never>;
+        answer: Schemas["Queues"];
+    };
+    streamLiveSale: {
+        input: {
+            query: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["LiveSale"];
+    };
+    listDeadLetters: {
+        input: {
+            query?: {
+                /** @enum {string} */
+                state?: "waiting" | "replayed" | "discarded" | "retrying";
+                queue?: Schemas["Id"];
+                error?: Schemas["DeadLetterError"];
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["DeadLetterPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    getDeadLetter: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["DeadLetter"];
+    };
+    replayDeadLetter: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                /** @default false */
+                dryRun?: boolean;
+            };
+        };
+        answer: Schemas["DeadLetterReplay"];
+        /** @enum {unknown} */
+        defaulted: "dryRun";
+    };
+    discardDeadLetter: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["ReasonRequest"];
+        };
+        answer: Schemas["DeadLetter"];
+    };
+    listDeadLetterGroups: {
+        input: {
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["DeadLetterGroupPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    replayDeadLetterGroup: {
+        input: {
+            body: Schemas["DeadLetterGroupRequest"];
+        };
+        answer: Schemas["DeadLetterRun"];
+    };
+    discardDeadLetterGroup: {
+        input: {
+            body: Schemas["DeadLetterGroupDiscard"];
+        };
+        answer: Schemas["DeadLetterRun"];
+    };
+    prolongDeadLetterGroup: {
+        input: {
+            body: Schemas["DeadLetterGroupProlongation"];
+        };
+        answer: Schemas["DeadLetterGroupDeadline"];
+    };
+    getDeadLetterRun: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["DeadLetterRun"];
+    };
+    listAuditLog: {
+        input: {
+            query?: {
+                accountId?: Schemas["Account"];
+                subject?: string;
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["AuditLogPage"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    tellPerson: {
+        input: {
+            path: {
+                accountId: Schemas["Account"];
+            };
+            query?: {
+                saleId?: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Story"];
+    };
+    exportPerson: {
+        input: {
+            path: {
+                accountId: Schemas["Account"];
+            };
+        };
+        answer: Schemas["Person"];
+    };
+    erasePerson: {
+        input: {
+            path: {
+                accountId: Schemas["Account"];
+            };
+            query?: {
+                /**
+                 * @default wait
+                 * @enum {string}
+                 */
+                unfinished?: "wait" | "abandon";
+            };
+        };
+        answer: Schemas["ErasedPerson"];
+        /** @enum {unknown} */
+        defaulted: "unfinished";
+    };
+    checkPaymentProvider: {
+        input: {
+            path: {
+                provider: string;
+            };
+        };
+        answer: Schemas["ProviderCheck"];
+    };
+    compareSettlement: {
+        input: {
+            path: {
+                provider: string;
+            };
+            query?: {
+                /** Format: date */
+                day?: string;
+            };
+        };
+        answer: Schemas["Settlement"];
+    };
+    getSettlement: {
+        input: {
+            path: {
+                provider: string;
+                id: Schemas["Id"];
+            };
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["Settlement"];
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    settleRefund: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["SettleRefundRequest"];
+        };
+        answer: Schemas["Refund"];
+    };
+    loginDeveloper: {
+        input: {
+            body: Schemas["LoginRequest"];
+        };
+        answer: Schemas["Login"];
+    };
+    getLiveness: {
+        input: Record<string, never>;
+        answer: Schemas["Liveness"];
+    };
+    getReadiness: {
+        input: Record<string, never>;
+        answer: Schemas["Readiness"];
+    };
+}
