@@ -1,4 +1,4 @@
-import { closeSync, mkdirSync, openSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { AxeBuilder } from '@axe-core/playwright';
 import { chromium, type Browser, type Page } from 'playwright-core';
@@ -48,12 +48,7 @@ async function provideChromium(): Promise<string> {
   const folder = path.join(floodgateDir(), 'logs');
   mkdirSync(folder, { recursive: true });
   const logName = path.join(folder, 'apt.log');
-  const log = openSync(logName, 'a');
-  try {
-    await install(['chromium-headless-shell'], log, logName);
-  } finally {
-    closeSync(log);
-  }
+  await install(['chromium-headless-shell'], logName);
   const installed = find();
   if (!installed) throw new Error('chromium is still missing, though apt-get installed its package');
   return installed;

@@ -1,5 +1,5 @@
 import { execFile, type ExecFileException } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { floodgateDir, repositoryRoot } from '../../tools/local-platform/src/config.js';
@@ -99,5 +99,5 @@ async function installPrograms(folder: string): Promise<void> {
   if (missing.length === 0) return;
   if (!canInstall()) throw new Error(`install ${missing.join(', ')}, or run this as root on Debian or Ubuntu`);
   const log = path.join(folder, 'apt.log');
-  await install(missing, openSync(log, 'a'), log);
+  await install(missing, log);
 }

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
@@ -66,12 +66,7 @@ async function provideNginx(logName: string): Promise<string> {
   const find = (): string | undefined => findBinary(`${loadToolsConfig().PATH}:/usr/sbin`, 'nginx');
   const found = find();
   if (found) return found;
-  const log = openSync(logName, 'a');
-  try {
-    await install(['nginx-light'], log, logName);
-  } finally {
-    closeSync(log);
-  }
+  await install(['nginx-light'], logName);
   const installed = find();
   if (!installed) throw new Error('nginx is still missing, though apt-get installed its package');
   return installed;

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { closeSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { loadToolsConfig, repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import { canInstall, install } from '../../../tools/local-platform/src/infra/apt.js';
@@ -59,10 +59,5 @@ export async function provideShellTools(logDir: string): Promise<void> {
   if (!canInstall()) throw new Error(`missing on this machine: ${missing.join(' and ')}`);
   mkdirSync(logDir, { recursive: true });
   const logName = path.join(logDir, 'apt.log');
-  const log = openSync(logName, 'a');
-  try {
-    await install(missing, log, logName);
-  } finally {
-    closeSync(log);
-  }
+  await install(missing, logName);
 }

@@ -1,4 +1,4 @@
-import { chownSync, closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { chownSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
@@ -84,12 +84,7 @@ export async function startPgBouncer(
 async function providePgBouncer(logName: string): Promise<string> {
   const find = (): string | undefined => findBinary(loadToolsConfig().PATH, 'pgbouncer');
   if (find() === undefined && canInstall()) {
-    const log = openSync(logName, 'a');
-    try {
-      await install(['pgbouncer'], log, logName);
-    } finally {
-      closeSync(log);
-    }
+    await install(['pgbouncer'], logName);
   }
   const found = find();
   if (!found) throw new Error('missing on this machine: pgbouncer; install it, or run as root on Debian or Ubuntu');

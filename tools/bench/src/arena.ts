@@ -1,5 +1,4 @@
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import path from 'node:path';
 
 import { Redis } from 'ioredis';
@@ -9,7 +8,8 @@ import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { loadSecrets } from '@floodgate/local-platform/infra/secrets.js';
 import { freePort } from '@floodgate/local-platform/process/free-port.js';
 import { greets } from '@floodgate/local-platform/process/greeting.js';
-import { SupervisedProcess } from '@floodgate/local-platform/process/supervised-process.js';
+import { exitCodeOf } from '@floodgate/local-platform/process/owned-process.js';
+import { noteTrouble, SupervisedProcess } from '@floodgate/local-platform/process/supervised-process.js';
 import { Platform, type PlatformOptions } from '@floodgate/local-platform/supervisor/platform.js';
 import { localUrl, serviceNames, type ServiceName } from '@floodgate/local-platform/supervisor/services.js';
 import { otherFloodgate } from './comparisons/between-versions.js';
@@ -20,7 +20,7 @@ import { FloorSubject } from './subjects/floor.subject.js';
 import { PeerSubject } from './subjects/peer.subject.js';
 import type { Subject } from './subjects/subject.js';
 
-export const peerNames = ['tutorial', 'tuned'] as const;
+const peerNames = ['tutorial', 'tuned'] as const;
 const peerRoles = ['gateway', 'seckill', 'order'] as const;
 const readyWithinMs = 60_000;
 const stopWithinMs = 5_000;
@@ -184,9 +184,7 @@ export class BenchArena implements Arena {
         stopSignal: 'SIGTERM',
         stopWithinMs,
       },
-      (event, { spec }, detail) => {
-        if (event !== 'started') this.note(`${spec.name} ${event} (${detail})`);
-      },
+      noteTrouble(this.note),
     );
     this.processes.push(started);
     await started.start();
@@ -196,15 +194,8 @@ export class BenchArena implements Arena {
   private async buildPeers(): Promise<void> {
     const root = repositoryRoot();
     const rolldown = path.join(root, 'node_modules', 'rolldown', 'bin', 'cli.mjs');
-    const child = spawn(
-      process.execPath,
-      [rolldown, '-c', path.join(root, 'tools/bench/programs/rolldown.config.mjs')],
-      {
-        cwd: '/',
-        stdio: ['ignore', 'ignore', 'inherit'],
-      },
-    );
-    const [code] = (await once(child, 'exit')) as [number | null];
+    const args = [rolldown, '-c', path.join(root, 'tools/bench/programs/rolldown.config.mjs')];
+    const code = await exitCodeOf(spawn(process.execPath, args, { cwd: '/', stdio: ['ignore', 'ignore', 'inherit'] }));
     if (code !== 0) throw new Error(`the peers could not be built (exit ${String(code)})`);
   }
 }

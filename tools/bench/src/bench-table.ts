@@ -108,5 +108,4 @@ const targetRow = ({ name, value, sense, must, stretch, verdict }: TargetReport)
 export const figure = (value: number): string =>
   value >= 100 ? Math.round(value).toLocaleString('en') : value.toPrecision(3);
 /** The median with its spread. */
-export const shown = ({ median, least, most }: Spread): string =>
-  `${figure(median)} (${figure(least)}–${figure(most)})`;
+const shown = ({ median, least, most }: Spread): string => `${figure(median)} (${figure(least)}–${figure(most)})`;

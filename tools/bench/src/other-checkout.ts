@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
@@ -7,7 +6,7 @@ import path from 'node:path';
 import { lacks, type Lockfile } from '../../bootstrap-rules.mjs';
 import { loadToolsConfig } from '@floodgate/local-platform/config.js';
 import { searchPath } from '@floodgate/local-platform/process/find-binary.js';
-import { spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
+import { exitCodeOf, spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
 import { sandboxName, serviceNames } from '@floodgate/local-platform/supervisor/services.js';
 
 const projectName = 'floodgate';
@@ -37,10 +36,7 @@ export async function buildCheckout(
     const PATH = [bin, path.dirname(process.execPath), searchPath(loadToolsConfig().PATH)].join(path.delimiter);
     const env = { ...(process.env as Record<string, string>), PATH, NX_DAEMON: 'false', NX_TUI: 'false', CI: 'true' };
     const child = spawnOwned({ command, args, env, cwd: folder, logFile, deathSignal: 'TERM' });
-    const stop = (): void => void child.kill('SIGTERM');
-    signal.addEventListener('abort', stop, { once: true });
-    const [code] = (await once(child, 'exit')) as [number | null];
-    signal.removeEventListener('abort', stop);
+    const code = await exitCodeOf(child, signal);
     if (signal.aborted) throw new Error('stopped');
     if (code === 0) return;
     const tail = readFileSync(logFile, 'utf8').trimEnd().split('\n').slice(-tailLines).join('\n');

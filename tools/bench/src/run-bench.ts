@@ -9,20 +9,18 @@ import { cpuPerOperation, perSecond, type Measurement } from './measurement.js';
 import { buildCheckout } from './other-checkout.js';
 import { rotated } from './statistics.js';
 
-export interface BenchOptions {
+/** What the user chooses. */
+export interface BenchSettings extends Omit<RoundOptions, 'answersMin' | 'signal' | 'duet'> {
   readonly rounds: number;
-  /** Duration of the load per subject, comparison and round. */
-  readonly seconds: number;
-  readonly connections: number;
-  readonly orders: number;
-  readonly machines: number;
-  readonly late: boolean;
   readonly comparisons: readonly Comparison[];
+  /** Another checkout, whose platform is measured too; null: none. */
+  readonly against: string | null;
+}
+
+export interface BenchOptions extends BenchSettings {
   /** The folder for data and logs. Data is removed afterwards, logs only after a complete run. */
   readonly stateDir: string;
   readonly profile: Profile | null;
-  /** Another checkout, whose platform is measured too; null: none. */
-  readonly against: string | null;
   readonly signal: AbortSignal;
   /** Aborted to skip the orderly shutdown. */
   readonly hurry?: AbortSignal;

@@ -1,10 +1,12 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { inPostgres } from '@floodgate/local-platform/infra/in-servers.js';
 
 import { TcpProxy } from '@floodgate/platform/faults';
-import { Client, type QueryResultRow } from 'pg';
+import type { QueryResultRow } from 'pg';
 
 import type { ServerName } from '@floodgate/local-platform/infra/server-programs.js';
+import { signalIfRunning } from '@floodgate/local-platform/process/owned-process.js';
 import { Pauses } from '@floodgate/scenario/buyers/pauses.js';
 import { Platform } from '@floodgate/local-platform/supervisor/platform.js';
 import type { AppName, ServiceName } from '@floodgate/local-platform/supervisor/services.js';
@@ -119,22 +121,12 @@ export class Arena {
 
   /** Runs a statement in Postgres directly, not through the proxy. */
   async query<Row extends QueryResultRow>(statement: string): Promise<Row[]> {
-    const client = new Client({ connectionString: this.platform.run.postgres.url });
-    await client.connect();
-    try {
-      return (await client.query<Row>(statement)).rows;
-    } finally {
-      await client.end();
-    }
+    return (await inPostgres(this.platform.run.postgres.url, (database) => database.query<Row>(statement))).rows;
   }
 
   /** Sends a signal to a service or server. Ignores a process that has already ended. */
   signal(name: AppName | ServerName, signal: NodeJS.Signals): void {
-    try {
-      process.kill(this.platform.pidOf(name), signal);
-    } catch {
-      // ESRCH: the process has just ended, and the supervisor starts it again.
-    }
+    signalIfRunning(this.platform.pidOf(name), signal);
   }
 
   /** Ends a process with a signal, and waits until its replacement is ready. */

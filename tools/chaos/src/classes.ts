@@ -4,7 +4,7 @@ import { lineRules } from '@floodgate/scenario/verdict/line-rules.js';
 import { isUncertain, outcomeOf } from '@floodgate/scenario/buyers/history.js';
 
 /** The classes of faults, named as in tests of databases. `wrong`: any other contradiction between the records. */
-export const classNames = ['lost', 'unexpected', 'duplicated', 'takenBack', 'wrong'] as const;
+const classNames = ['lost', 'unexpected', 'duplicated', 'takenBack', 'wrong'] as const;
 export type ClassName = (typeof classNames)[number];
 
 export const byClass = (count: (name: ClassName) => number): Record<ClassName, number> =>

@@ -1,8 +1,9 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
+import { writeFileAtomically } from '@floodgate/local-platform/process/atomic-file.js';
 import { eventually } from '@floodgate/local-platform/support/eventually.js';
 import type { AppName } from '@floodgate/local-platform/supervisor/services.js';
 
@@ -23,8 +24,7 @@ export class Clocks {
   /** Sets the clock of a process `skewMs` ahead (negative: behind). Resolves when the process uses it. */
   async set(app: AppName, skewMs: number): Promise<void> {
     const file = this.fileOf(app);
-    writeFileSync(`${file}.new`, String(skewMs));
-    renameSync(`${file}.new`, file);
+    writeFileAtomically(file, String(skewMs));
     await eventually(
       () => {
         if (readFileSync(`${file}.seen`, 'utf8') !== String(skewMs)) throw new Error(`${app} has not read ${file}`);

@@ -1,6 +1,8 @@
 import { armFileOf, type CrashPoint } from '@floodgate/platform';
 import { readPassages, type Passage } from '@floodgate/platform/faults';
-import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
+import { writeFileAtomically } from '@floodgate/local-platform/process/atomic-file.js';
+import { signalIfRunning } from '@floodgate/local-platform/process/owned-process.js';
 
 import { eventually } from '@floodgate/local-platform/support/eventually.js';
 
@@ -22,15 +24,14 @@ export class Crashes {
   async arm(service: string, point: CrashPoint, nth = 1, quietMs = 0): Promise<void> {
     const file = armFileOf(this.folder, service);
     mkdirSync(this.folder, { recursive: true });
-    writeFileSync(`${file}.new`, `${point}@${nth}`);
-    renameSync(`${file}.new`, file);
+    writeFileAtomically(file, `${point}@${nth}`);
     let [signalled, fromMs] = [0, performance.now() + quietMs];
     await eventually(
       () => {
         const pid = this.pidOf(service);
         // A starting process has no handler for the signal yet, and would die. It reads the file without one.
         if (signalled !== 0 && pid !== signalled) [signalled, fromMs] = [0, performance.now() + startsWithinMs];
-        if (existsSync(file) && performance.now() >= fromMs) signal((signalled = pid));
+        if (existsSync(file) && performance.now() >= fromMs) signalIfRunning((signalled = pid), 'SIGUSR2');
         if (existsSync(file)) throw new Error(`${service} has not read ${file}`);
       },
       { timeoutMs: readWithinMs },
@@ -44,13 +45,5 @@ export class Crashes {
 
   passages(): Passage[] {
     return readPassages(this.folder);
-  }
-}
-
-function signal(pid: number): void {
-  try {
-    if (pid > 0) process.kill(pid, 'SIGUSR2');
-  } catch {
-    // ESRCH: the process has ended, and will be started again.
   }
 }

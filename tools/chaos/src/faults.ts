@@ -26,7 +26,7 @@ const platformServices: readonly AppName[] = ['gateway', 'promotion', 'seckill',
 export const allApps: readonly AppName[] = [...platformServices, 'sandbox-payment'];
 const server = { seconds: 6 } as const;
 
-export const faultKinds = {
+const faultKinds = {
   'process-kill': { what: 'SIGKILL', targets: allApps, each: true, seconds: 4, sellsWithinSeconds: 5 },
   'process-freeze': {
     what: 'SIGSTOP, SIGCONT',

@@ -68,7 +68,8 @@ export async function poison(arena: Arena): Promise<number> {
 /** Prefix of the ids of unreadable messages. */
 export const poisonPrefix = 'poison-';
 
-async function atTheBroker(
+/** Runs `act` on a connection of its own, not through the proxy. */
+export async function atTheBroker(
   arena: Arena,
   act: (channel: ConfirmChannel, exchange: string) => Promise<number>,
 ): Promise<number> {

@@ -101,7 +101,7 @@ export function nameOf({ fault, target, point, nth, by, skewMs, lastsMs }: Step)
  * The time within which a buyer must get a unit after a fault. If a process dies while Redis is loaded again, the limit for a Redis that
  * lost its data applies.
  */
-export function limitMsOf({ fault, by }: Step): number {
+function limitMsOf({ fault, by }: Step): number {
   return (
     Math.max(...[fault, by].flatMap((name) => (name === undefined ? [] : faultKind(name).sellsWithinSeconds))) * 1_000
   );

@@ -17,7 +17,7 @@ export interface KillsOptions extends ArenaOptions {
  * The result of one kill. `told`: the number of attempts that were answered with 202. `stuck`: units that no order holds and that cannot
  * be bought.
  */
-export interface KillResult {
+interface KillResult {
   readonly killed: string;
   readonly told: number;
   readonly orders: number;

@@ -1,34 +1,17 @@
 import { cpSync, rmSync } from 'node:fs';
 import path from 'node:path';
-
-import { connect } from 'amqplib';
-import { Redis } from 'ioredis';
+import { inRedis } from '@floodgate/local-platform/infra/in-servers.js';
 
 import type { Arena } from './arena.js';
+import { atTheBroker } from './message-faults.js';
 
 /** Purge repeatedly, because messages return to the queue only when the broker notices that their consumer has died. */
 const purgesMax = 200;
 const purgeEveryMs = 20;
 
-/** Sends a command to Redis directly, not through the proxy. */
-async function callRedis(arena: Arena, command: string, ...args: string[]): Promise<void> {
-  const redis = new Redis(arena.platform.run.redis.url, {
-    lazyConnect: true,
-    enableOfflineQueue: false,
-    maxRetriesPerRequest: 0,
-    retryStrategy: () => null,
-  });
-  redis.on('error', () => undefined); // The calls below throw.
-  try {
-    await redis.connect();
-    await redis.call(command, ...args);
-  } finally {
-    redis.disconnect();
-  }
-}
-
-export const emptyRedis = (arena: Arena): Promise<void> => callRedis(arena, 'FLUSHALL');
-export const forgetScripts = (arena: Arena): Promise<void> => callRedis(arena, 'SCRIPT', 'FLUSH');
+// These commands go to Redis directly, not through the proxy.
+export const emptyRedis = ({ platform }: Arena) => inRedis(platform.run.redis.url, (redis) => redis.flushall());
+export const forgetScripts = ({ platform }: Arena) => inRedis(platform.run.redis.url, (redis) => redis.script('FLUSH'));
 
 /** Kills Redis and restores its append-only file from `lastsMs` ago. */
 export async function rollBackRedis(arena: Arena, { lastsMs }: { lastsMs: number }): Promise<void> {
@@ -47,11 +30,8 @@ export async function rollBackRedis(arena: Arena, { lastsMs }: { lastsMs: number
 }
 
 /** Deletes confirmed reservations from their queue while the consumer is dead. Resolves to their number. */
-export async function loseMessages(arena: Arena): Promise<number> {
-  const connection = await connect(arena.platform.run.rabbitmq.url);
-  connection.on('error', () => undefined); // The next call throws.
-  try {
-    const channel = await connection.createChannel();
+export function loseMessages(arena: Arena): Promise<number> {
+  return atTheBroker(arena, async (channel) => {
     const before = arena.platform.pidOf('order');
     arena.signal('order', 'SIGKILL');
     let lost = 0;
@@ -61,9 +41,7 @@ export async function loseMessages(arena: Arena): Promise<number> {
     }
     await arena.replaced('order', before);
     return lost;
-  } finally {
-    await connection.close();
-  }
+  });
 }
 
 /** Terminates all database sessions. */

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
 import type { OrderExportView } from '@floodgate/contracts';
+import { inPostgres } from '@floodgate/local-platform/infra/in-servers.js';
 import { startMeter } from '../measurement.js';
 import { readMemory } from '../process-cpu.js';
-import { inPostgres } from '../subjects/in-servers.js';
 import { paidOrders, withPaidOrders } from '../subjects/paid-orders.js';
 import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
 import { atMost, extraOf, type Comparison } from './comparison.js';

@@ -2,14 +2,14 @@ import { isClean, type BenchReport } from '../bench-report.js';
 import type { Spread } from '../statistics.js';
 
 /** The comparisons that the manual shows, each with the name of its operation there. */
-export const operations = {
+const operations = {
   accepted: 'an order',
   refused: 'a refusal',
   status: 'a status request',
   purchase: 'a whole purchase',
 } as const;
-export type Operation = keyof typeof operations;
-export const operationNames = Object.keys(operations) as Operation[];
+type Operation = keyof typeof operations;
+const operationNames = Object.keys(operations) as Operation[];
 
 /** The options of `npm run bench -- --evidence`. On two cores the run takes about ten minutes. */
 export const evidenceArguments = ['--only', operationNames.join(','), '--rounds', '3', '--seconds', '4'] as const;

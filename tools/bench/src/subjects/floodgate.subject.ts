@@ -1,3 +1,4 @@
+import { inRedis } from '@floodgate/local-platform/infra/in-servers.js';
 import type { Client } from 'pg';
 
 import { Entry } from '@floodgate/scenario/buyers/entry.js';
@@ -10,7 +11,6 @@ import type { Arena } from '../comparisons/comparison.js';
 import type { Roots } from '../process-cpu.js';
 import { makeBenchSale, type BenchSale } from './bench-sale.js';
 import { floodgateShop, rowsOfSale } from './floodgate.shop.js';
-import { inRedis } from './in-servers.js';
 import { buyAndPay, grab, paidWithinMs, pollMs } from './one-purchase.js';
 import type { Shop } from './shop.js';
 import { growthBetween, storedBytes } from './stored-bytes.js';

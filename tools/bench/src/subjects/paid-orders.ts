@@ -1,8 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { inPostgres } from '@floodgate/local-platform/infra/in-servers.js';
 
 import type { Client } from 'pg';
-
-import { inPostgres } from './in-servers.js';
 
 export const paidOrders = 1_000_000;
 /** A sale for each 2,000 orders, and a merchant for each 5 sales. */

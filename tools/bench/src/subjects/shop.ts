@@ -10,7 +10,7 @@ export const purchaseSteps = [
   'start of the payment',
   'notice of the provider',
 ] as const;
-export type PurchaseStep = (typeof purchaseSteps)[number];
+type PurchaseStep = (typeof purchaseSteps)[number];
 
 /** An open sale in which each buyer buys one unit and pays it. Buyers have numbers from 0. */
 export interface Shop {

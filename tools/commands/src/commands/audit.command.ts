@@ -1,6 +1,4 @@
-import path from 'node:path';
-
-import { loadToolsConfig } from '@floodgate/local-platform/config.js';
+import { callersPath } from './arguments.js';
 import type { CommandContext } from './command.js';
 import { runOperatorCommand } from './operator.command.js';
 
@@ -26,11 +24,10 @@ export async function auditCommand({ args, ...context }: CommandContext): Promis
 }
 
 function operatorArguments(options: AuditArguments): string[] {
-  const from = loadToolsConfig().INIT_CWD ?? process.cwd(); // npm changes to the top folder; INIT_CWD is the caller's folder
   if (options.verb === 'verdict') return ['audit', options.saleId];
-  if (options.verb === 'export') return ['sale', 'export', options.saleId, '--out', path.resolve(from, options.out)];
-  const earlier = options.earlier === null ? [] : ['--earlier', path.resolve(from, options.earlier)];
-  return ['sale', 'verify', path.resolve(from, options.dir), ...earlier];
+  if (options.verb === 'export') return ['sale', 'export', options.saleId, '--out', callersPath(options.out)];
+  const earlier = options.earlier === null ? [] : ['--earlier', callersPath(options.earlier)];
+  return ['sale', 'verify', callersPath(options.dir), ...earlier];
 }
 
 /** @throws a one-sentence error with the usage */

@@ -1,22 +1,21 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { parseArgs } from 'node:util';
 
 import { benchPage } from '@floodgate/bench/bench-page.js';
 import { isClean, reportOf, type BenchReport } from '@floodgate/bench/bench-report.js';
 import { benchTable } from '@floodgate/bench/bench-table.js';
-import type { Comparison } from '@floodgate/bench/comparisons/comparison.js';
 import { comparisons } from '@floodgate/bench/comparisons/comparisons.js';
 import { storeEvidence } from '@floodgate/bench/evidence/evidence-pages.js';
 import { evidenceArguments, evidenceOf } from '@floodgate/bench/evidence/evidence.js';
 import { profileTable, type CpuProfile } from '@floodgate/bench/profile-table.js';
 import { betweenVersions } from '@floodgate/bench/comparisons/between-versions.js';
 import { requireCheckout } from '@floodgate/bench/other-checkout.js';
-import { runBench, type Measured } from '@floodgate/bench/run-bench.js';
-import { loadToolsConfig, repositoryRoot } from '@floodgate/local-platform/config.js';
+import { runBench, type BenchSettings, type Measured } from '@floodgate/bench/run-bench.js';
+import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import { serviceNames, type ServiceName } from '@floodgate/local-platform/supervisor/services.js';
 import { floodgateDir } from '@floodgate/local-platform/supervisor/clone-platform.js';
+import { callersPath, readOptions, text, withExtension } from './arguments.js';
 import type { CommandContext } from './command.js';
 
 const usage =
@@ -25,19 +24,7 @@ const defaults = { rounds: 5, seconds: 5, connections: 256, orders: 250_000, mac
 const maxima = { rounds: 100, seconds: 600, connections: 4_096, orders: 50_000_000, machines: 50_000 } as const;
 
 /** The arguments of `npm run bench`. */
-export interface BenchArguments {
-  readonly rounds: number;
-  readonly seconds: number;
-  readonly connections: number;
-  /** Orders that are stored in each round of `growth`. */
-  readonly orders: number;
-  /** For the comparison `crowd`: the number of accounts that send an attempt every second. */
-  readonly machines: number;
-  /** For the comparison `crowd`: whether a tenth of the buyers joins the waiting line only after the opening. */
-  readonly late: boolean;
-  readonly comparisons: readonly Comparison[];
-  /** Another checkout of this project, whose platform is compared with this one. */
-  readonly against: string | null;
+export interface BenchArguments extends BenchSettings {
   readonly reportFile: string | null;
   /** The service to profile. */
   readonly profile: ServiceName | null;
@@ -50,17 +37,14 @@ export interface BenchArguments {
 export async function benchCommand({ args, note, stop, hurry }: CommandContext): Promise<number> {
   const options = readArguments(args);
   const evidenceCommit = args.includes('--evidence') ? currentCommit() : null;
-  const from = loadToolsConfig().INIT_CWD ?? process.cwd(); // npm changes to the top folder; INIT_CWD is the caller's folder
-  const against = options.against === null ? null : path.resolve(from, options.against);
+  const against = options.against === null ? null : callersPath(options.against);
   if (against !== null) requireCheckout(against);
   mkdirSync(floodgateDir(), { recursive: true, mode: 0o700 });
-  const folder = options.reportFile === null ? floodgateDir() : path.dirname(path.resolve(from, options.reportFile));
+  const file = options.reportFile === null ? path.join(floodgateDir(), 'bench.json') : callersPath(options.reportFile);
+  const folder = path.dirname(file);
   mkdirSync(folder, { recursive: true }); // Fail on a wrong path now, not after the run.
   const profile = options.profile === null ? null : { service: options.profile, folder };
-  const file =
-    options.reportFile === null ? path.join(floodgateDir(), 'bench.json') : path.resolve(from, options.reportFile);
-  const beside = (ending: string): string =>
-    path.join(path.dirname(file), `${path.basename(file, path.extname(file))}${ending}`);
+  const beside = (extension: string): string => withExtension(file, extension);
   const write = (measured: readonly Measured[]): BenchReport => {
     const report = reportOf(measured, { ...options, against });
     writeFileSync(file, `${JSON.stringify(report, null, 2)}\n`);
@@ -106,7 +90,19 @@ function newestProfile(folder: string): CpuProfile {
 
 /** @throws a one-sentence error with the usage */
 export function readArguments(args: readonly string[]): BenchArguments {
-  const { values } = parseOrExplain(args);
+  const values = readOptions(args, usage, {
+    rounds: text,
+    seconds: text,
+    connections: text,
+    orders: text,
+    machines: text,
+    late: { type: 'boolean' },
+    only: text,
+    against: text,
+    report: text,
+    profile: text,
+    evidence: { type: 'boolean' },
+  });
   if (values.evidence) {
     if (args.length > 1) throw new Error(`--evidence takes no other option: ${usage}`);
     return readArguments(evidenceArguments);
@@ -150,42 +146,4 @@ export function readArguments(args: readonly string[]): BenchArguments {
     against: values.against ?? null,
     reportFile: values.report ?? null,
   };
-}
-
-function parseOrExplain(args: readonly string[]): {
-  values: {
-    rounds?: string;
-    seconds?: string;
-    connections?: string;
-    orders?: string;
-    machines?: string;
-    late?: boolean;
-    only?: string;
-    against?: string;
-    report?: string;
-    profile?: string;
-    evidence?: boolean;
-  };
-} {
-  try {
-    const text = { type: 'string' } as const;
-    return parseArgs({
-      args: [...args],
-      options: {
-        rounds: text,
-        seconds: text,
-        connections: text,
-        orders: text,
-        machines: text,
-        late: { type: 'boolean' },
-        only: text,
-        against: text,
-        report: text,
-        profile: text,
-        evidence: { type: 'boolean' },
-      },
-    });
-  } catch (error) {
-    throw new Error(`${(error as Error).message}: ${usage}`, { cause: error });
-  }
 }

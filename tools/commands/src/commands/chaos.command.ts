@@ -1,14 +1,14 @@
 import { randomInt } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { parseArgs } from 'node:util';
+import type { ArenaOptions } from '@floodgate/chaos/arena.js';
 
 import { chaosPage, type ChaosReport } from '@floodgate/chaos/chaos-report.js';
 import { exitCodes } from '@floodgate/chaos/chaos-verdict.js';
 import { runChaos } from '@floodgate/chaos/run-chaos.js';
 import { killsPage, runKills } from '@floodgate/chaos/run-kills.js';
-import { loadToolsConfig } from '@floodgate/local-platform/config.js';
 import { floodgateDir } from '@floodgate/local-platform/supervisor/clone-platform.js';
+import { callersPath, readOptions, text, withExtension } from './arguments.js';
 import type { CommandContext } from './command.js';
 
 const usage =
@@ -33,63 +33,48 @@ export interface ChaosArguments {
 }
 
 /** Causes faults in a platform on a seeded schedule and checks the results. Exit code 0: valid, 1: invalid, 2: unknown. */
-export async function chaosCommand(context: CommandContext): Promise<number> {
-  const options = readArguments(context.args);
+export async function chaosCommand({ args, note, stop, hurry }: CommandContext): Promise<number> {
+  const options = readArguments(args);
   mkdirSync(floodgateDir(), { recursive: true, mode: 0o700 });
-  const stateDir = path.join(floodgateDir(), `test-${process.pid}-chaos`);
-  return options.kills === null
-    ? await runSchedule(context, options, stateDir)
-    : await runKillScenarios(context, options.kills, { stateDir, options });
-}
-
-async function runSchedule(
-  { note, stop, hurry }: CommandContext,
-  options: ChaosArguments,
-  stateDir: string,
-): Promise<number> {
-  const seed = options.seed ?? randomInt(1, seedMax);
-  const historyFile = resolve(options.historyFile);
-  const report = await runChaos({
-    seed,
-    minutes: options.minutes,
-    stateDir,
-    perSecond,
-    signal: stop,
-    hurry,
-    note,
-    ...(historyFile === null ? {} : { historyFile }),
-  });
-  for (const line of summary(report)) note(line);
-  writeReport(resolve(options.reportFile) ?? path.join(floodgateDir(), 'chaos.json'), report, chaosPage(report), note);
-  if (report.verdict !== 'valid') note(`logs: ${path.join(stateDir, 'logs')}`);
-  note(`seed ${seed}: ${report.verdict}`);
-  return exitCodes[report.verdict];
-}
-
-async function runKillScenarios(
-  { note, stop, hurry }: CommandContext,
-  rounds: number,
-  { stateDir, options }: { stateDir: string; options: ChaosArguments },
-): Promise<number> {
-  const report = await runKills({ ...kills, rounds, stateDir, signal: stop, hurry, note });
-  const page = killsPage(report);
-  for (const line of page.split('\n')) note(line);
-  writeReport(resolve(options.reportFile) ?? path.join(floodgateDir(), 'kills.json'), report, page, note);
-  if (report.verdict !== 'valid') note(`logs: ${path.join(stateDir, 'logs')}`);
-  note(`kills: ${report.verdict}`);
-  return exitCodes[report.verdict];
-}
-
-function writeReport(file: string, report: unknown, page: string, note: (line: string) => void): void {
+  const arena = { stateDir: path.join(floodgateDir(), `test-${process.pid}-chaos`), signal: stop, hurry, note };
+  const { name, title, report, page } = await (options.kills === null
+    ? runSchedule(options, arena)
+    : runKillScenarios(options.kills, arena));
+  const file = callersPath(options.reportFile ?? path.join(floodgateDir(), `${name}.json`));
   mkdirSync(path.dirname(file), { recursive: true });
   writeFileSync(file, `${JSON.stringify(report, null, 2)}\n`);
-  writeFileSync(pageOf(file), page);
-  note(`report: ${file}, and as a page: ${pageOf(file)}`);
+  writeFileSync(withExtension(file, '.md'), page);
+  note(`report: ${file}, and as a page: ${withExtension(file, '.md')}`);
+  if (report.verdict !== 'valid') note(`logs: ${path.join(arena.stateDir, 'logs')}`);
+  note(`${title}: ${report.verdict}`);
+  return exitCodes[report.verdict];
+}
+
+async function runSchedule({ minutes, historyFile, ...options }: ChaosArguments, arena: ArenaOptions) {
+  const seed = options.seed ?? randomInt(1, seedMax);
+  const history = historyFile === null ? {} : { historyFile: callersPath(historyFile) };
+  const report = await runChaos({ seed, minutes, perSecond, ...arena, ...history });
+  for (const line of summary(report)) arena.note(line);
+  return { name: 'chaos', title: `seed ${seed}`, report, page: chaosPage(report) };
+}
+
+async function runKillScenarios(rounds: number, arena: ArenaOptions) {
+  const report = await runKills({ ...kills, rounds, ...arena });
+  const page = killsPage(report);
+  for (const line of page.split('\n')) arena.note(line);
+  return { name: 'kills', title: 'kills', report, page };
 }
 
 /** @throws a one-sentence error with the usage */
 export function readArguments(args: readonly string[]): ChaosArguments {
-  const { values } = parseOrExplain(args);
+  const values = readOptions(args, usage, {
+    minutes: text,
+    seed: text,
+    report: text,
+    history: text,
+    rounds: text,
+    kills: { type: 'boolean' },
+  });
   const minutes = values.minutes === undefined ? minutesDefault : Number(values.minutes);
   if (!(minutes > 0 && minutes <= minutesMax))
     throw new Error(`--minutes must be a number up to ${minutesMax}, not ${values.minutes || 'nothing'}: ${usage}`);
@@ -112,33 +97,6 @@ export function readArguments(args: readonly string[]): ChaosArguments {
     kills: values.kills ? rounds : null,
   };
 }
-
-function parseOrExplain(args: readonly string[]): {
-  values: { minutes?: string; seed?: string; report?: string; history?: string; rounds?: string; kills?: boolean };
-} {
-  try {
-    return parseArgs({
-      args: [...args],
-      options: {
-        minutes: { type: 'string' },
-        seed: { type: 'string' },
-        report: { type: 'string' },
-        history: { type: 'string' },
-        rounds: { type: 'string' },
-        kills: { type: 'boolean' },
-      },
-    });
-  } catch (error) {
-    throw new Error(`${(error as Error).message}: ${usage}`, { cause: error });
-  }
-}
-
-/** npm changes to the top folder; INIT_CWD is the caller's folder. */
-const resolve = (file: string | null): string | null =>
-  file === null ? null : path.resolve(loadToolsConfig().INIT_CWD ?? process.cwd(), file);
-
-/** The Markdown page has the report's path with another extension. */
-const pageOf = (file: string): string => path.join(path.dirname(file), `${path.basename(file, path.extname(file))}.md`);
 
 function summary(report: ChaosReport): string[] {
   const { operations: all, classes } = report;

@@ -2,16 +2,14 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 
-import { loadToolsConfig } from '@floodgate/local-platform/config.js';
 import { infraFilePath } from '@floodgate/local-platform/infra/infra-file.js';
-import { PrivateInfra } from '@floodgate/local-platform/infra/private-infra.js';
-import { loadSecrets } from '@floodgate/local-platform/infra/secrets.js';
 import { writeFileAtomically } from '@floodgate/local-platform/process/atomic-file.js';
 import { identify } from '@floodgate/local-platform/process/process-identity.js';
 import { floodgateDir } from '@floodgate/local-platform/supervisor/clone-platform.js';
 import { Ownership } from '@floodgate/local-platform/supervisor/ownership.js';
 import { aborted, type CommandContext } from './command.js';
 import { alreadyUp } from './up.command.js';
+import { privateServers } from './with-servers.js';
 
 /**
  * Runs only the three private servers, in the foreground: for single integration tests, or with `--data` those of `npm run up` with
@@ -35,18 +33,9 @@ async function runServers(
   file: string,
   { stop, note }: Pick<CommandContext, 'stop' | 'note'>,
 ): Promise<number> {
-  const infra = new PrivateInfra({
-    stateDir,
-    logDir: path.join(stateDir, 'logs'),
-    config: loadToolsConfig(),
-    passwords: loadSecrets(stateDir),
-    note,
-    onEvent: (event, server, detail) => note(`${server.spec.name} ${event} (${detail})`),
-  });
+  const infra = privateServers(stateDir, note, (event, { spec }, detail) => note(`${spec.name} ${event} (${detail})`));
   try {
-    const starting = infra.start();
-    starting.catch(() => undefined); // Awaited below, unless the command is stopped first.
-    await Promise.race([starting, aborted(stop)]);
+    await Promise.race([infra.start(), aborted(stop)]);
     if (stop.aborted) return 0;
     const { redis, rabbitmq, postgres } = infra.urls;
     const content = { redisUrl: redis, amqpUrl: rabbitmq, databaseUrl: postgres, owner: identify(process.pid) };

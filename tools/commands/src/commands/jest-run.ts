@@ -6,10 +6,11 @@ import path from 'node:path';
 import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import type { InfraUrls } from '@floodgate/local-platform/infra/private-infra.js';
 import type { TestReport } from '../mutants/mutant.js';
-import { spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
+import { signalIfRunning, spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
+import type { CommandContext } from './command.js';
 import { fileTimes, type FileTime, type TimedReport } from './file-times.js';
 import { filesToRetry, reasonOf } from './retry.js';
-import { addTallies, jestTally, type JestReport, type Tally } from './tally.js';
+import { addTallies, jestTally, tallyLine, type JestReport, type Tally } from './tally.js';
 import { toolEnvironment } from './tool-run.js';
 
 /** The projects of jest.config.mjs. */
@@ -74,6 +75,16 @@ export async function runJest(options: JestOptions & { note: (line: string) => v
   const count = (status: string): number => replaced.filter((test) => test.status === status).length;
   const others = { passed: tally.passed - count('passed'), failed: tally.failed - count('failed') };
   return { tally: addTallies(others, tallyOf(second, note)), times: [...first.times, ...second.times], retried };
+}
+
+/** Runs files that need no servers, one after the other, and prints the tally. @returns the exit code */
+export async function runJestAlone(
+  { note, stop }: CommandContext,
+  options: Pick<JestOptions, 'projects' | 'patterns' | 'env'>,
+): Promise<number> {
+  const { tally } = await runJest({ ...options, urls: null, workersMax: 1, stop, note });
+  note(tallyLine(tally));
+  return tally.failed === 0 && tally.passed > 0 ? 0 : 1;
 }
 
 function tallyOf({ report, ended }: JestRun, note: (line: string) => void): Tally {
@@ -171,10 +182,5 @@ async function watch(child: ChildProcess, report: string, stop: AbortSignal): Pr
 
 /** Jest's workers are in its process group. Platforms that tests started end with the worker that owns them. */
 function killTree({ pid }: ChildProcess): void {
-  if (pid === undefined) return;
-  try {
-    process.kill(-pid, 'SIGKILL');
-  } catch {
-    // ESRCH: it has already ended.
-  }
+  if (pid !== undefined) signalIfRunning(-pid, 'SIGKILL');
 }

@@ -9,7 +9,7 @@ type FileReport = TestReport['testResults'][number];
  * The only test files that may run again. They wait for Chromium or for a build of images, which can stall on a busy machine. Never
  * add a test about units or money: a rare fault there would pass at the second run.
  */
-export const retryable: readonly string[] = [
+const retryable: readonly string[] = [
   'test/browser/console/scenes.int-spec.ts',
   'test/browser/storefront/embedded.int-spec.ts',
   'test/browser/storefront/scenes.int-spec.ts',

@@ -2,10 +2,10 @@ import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 
-import { loadToolsConfig } from '@floodgate/local-platform/config.js';
 import { playScenario, scenarioNames } from '@floodgate/scenario/play.js';
 import { ClonePlatform, floodgateDir } from '@floodgate/local-platform/supervisor/clone-platform.js';
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
+import { callersPath } from './arguments.js';
 import { aborted, type CommandContext } from './command.js';
 import { alreadyUp } from './up.command.js';
 
@@ -24,7 +24,6 @@ export async function startCommand({ args, note, stop, hurry }: CommandContext):
   mkdirSync(stateDir, { recursive: true, mode: 0o700 });
   try {
     const starting = clone.start(stateDir, note);
-    starting.catch(() => undefined); // Awaited below, unless the command is stopped first.
     await Promise.race([starting, aborted(stop)]);
     if (stop.aborted) return interruptedExitCode;
     const platform = await starting;
@@ -32,7 +31,6 @@ export async function startCommand({ args, note, stop, hurry }: CommandContext):
     note(`the platform is up; playing ${options.name}`);
     const { run } = platform;
     const playing = playScenario({ ...options, visitors: !options.once, fitsMachine: true, run, signal: stop, note });
-    playing.catch(() => undefined); // Awaited below, unless the command is stopped first.
     await Promise.race([playing, aborted(stop)]);
     if (stop.aborted) return interruptedExitCode;
     const { verdict } = await playing;
@@ -81,12 +79,11 @@ function readArguments(args: readonly string[]): StartArguments {
   const seed = values.seed === undefined ? undefined : Number(values.seed);
   if (seed !== undefined && !Number.isSafeInteger(seed))
     throw new Error(`--seed must be a whole number, not ${values.seed}`);
-  const from = loadToolsConfig().INIT_CWD ?? process.cwd(); // npm changes to the top folder; INIT_CWD is the caller's folder
   return {
     name: values.scenario,
     once: values.once,
     observe: values.observe,
-    ...(values.report === undefined ? {} : { reportFile: path.resolve(from, values.report) }),
+    ...(values.report === undefined ? {} : { reportFile: callersPath(values.report) }),
     ...(seed === undefined ? {} : { seed }),
   };
 }

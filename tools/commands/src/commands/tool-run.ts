@@ -1,11 +1,10 @@
-import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
 import { loadToolsConfig, repositoryRoot } from '@floodgate/local-platform/config.js';
 import { searchPath } from '@floodgate/local-platform/process/find-binary.js';
-import { spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
+import { exitCodeOf, spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
 import type { Tally } from './tally.js';
 
 /** A minimal environment for the project's tools (lint, compiler, Jest). */
@@ -34,10 +33,7 @@ export async function runTool(
       cwd: repositoryRoot(),
       logFile,
     });
-    const kill = (): void => void child.kill('SIGKILL');
-    stop.addEventListener('abort', kill, { once: true });
-    const [code] = (await once(child, 'exit')) as [number | null];
-    stop.removeEventListener('abort', kill);
+    const code = await exitCodeOf(child, stop, 'SIGKILL');
     const seconds = ((Date.now() - startedAt) / 1000).toFixed(1);
     if (code !== 0 && !stop.aborted) note(readFileSync(logFile, 'utf8').trimEnd());
     note(`${title}: ${code === 0 ? 'ok' : 'FAILED'} in ${seconds} s`);

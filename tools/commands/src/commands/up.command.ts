@@ -41,7 +41,7 @@ export async function upCommand(context: CommandContext): Promise<number> {
 }
 
 /** Prints the addresses of a platform. */
-export function describe(run: RunFile, note: (line: string) => void): void {
+function describe(run: RunFile, note: (line: string) => void): void {
   note(
     `storefront ${run.gatewayUrl}/ · console ${run.gatewayUrl}/console/ · API ${run.gatewayUrl}/docs · sandbox payment provider ${run.sandboxPayment.url}`,
   );
@@ -59,7 +59,6 @@ async function supervise(
   hurry.addEventListener('abort', () => clone.killNow(), { once: true });
   try {
     const starting = clone.start(floodgateDir(), note, reach, { isObserved: observe, wallets });
-    starting.catch(() => undefined); // Awaited below, unless the command is stopped first.
     await Promise.race([starting, aborted(stop)]);
     if (!stop.aborted) {
       const platform = await starting;

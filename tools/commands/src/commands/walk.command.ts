@@ -1,4 +1,4 @@
-import { parseArgs } from 'node:util';
+import { readOptions, text } from './arguments.js';
 
 import type { CommandContext } from './command.js';
 import { jestReport } from './jest-run.js';
@@ -39,7 +39,8 @@ export async function walkCommand(context: CommandContext): Promise<number> {
 
 /** @throws a one-sentence error with the usage */
 export function readArguments(args: readonly string[]): WalkArguments {
-  const { seed, seeds, shrink, kills = false } = parseOrExplain(args);
+  const options = { seed: text, seeds: text, shrink: text, kills: { type: 'boolean' } } as const;
+  const { seed, seeds, shrink, kills = false } = readOptions(args, usage, options);
   return {
     firstSeed: wholeNumber('seed', seed, [0, 1_000_000_000]) ?? 1,
     seeds: wholeNumber('seeds', seeds, [1, 10_000]) ?? (seed === undefined ? seedsDefault : 1),
@@ -48,20 +49,8 @@ export function readArguments(args: readonly string[]): WalkArguments {
   };
 }
 
-function wholeNumber(name: string, text: string | undefined, [min, max]: readonly [number, number]): number | null {
-  if (text === undefined) return null;
-  if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
-  throw new Error(`--${name} must be a whole number from ${min} to ${max}, not ${text || 'nothing'}: ${usage}`);
-}
-
-function parseOrExplain(args: readonly string[]): { seed?: string; seeds?: string; shrink?: string; kills?: boolean } {
-  const text = { type: 'string' } as const;
-  try {
-    return parseArgs({
-      args: [...args],
-      options: { seed: text, seeds: text, shrink: text, kills: { type: 'boolean' } },
-    }).values;
-  } catch (error) {
-    throw new Error(`${(error as Error).message}: ${usage}`, { cause: error });
-  }
+function wholeNumber(name: string, given: string | undefined, [min, max]: readonly [number, number]): number | null {
+  if (given === undefined) return null;
+  if (/^\d+$/.test(given) && Number(given) >= min && Number(given) <= max) return Number(given);
+  throw new Error(`--${name} must be a whole number from ${min} to ${max}, not ${given || 'nothing'}: ${usage}`);
 }

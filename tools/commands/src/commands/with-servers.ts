@@ -3,8 +3,9 @@ import path from 'node:path';
 
 import { loadToolsConfig } from '@floodgate/local-platform/config.js';
 import { readRunningInfra } from '@floodgate/local-platform/infra/infra-file.js';
-import { PrivateInfra, type InfraUrls } from '@floodgate/local-platform/infra/private-infra.js';
+import { PrivateInfra, type InfraOptions, type InfraUrls } from '@floodgate/local-platform/infra/private-infra.js';
 import { loadSecrets } from '@floodgate/local-platform/infra/secrets.js';
+import { noteTrouble } from '@floodgate/local-platform/process/supervised-process.js';
 import { floodgateDir } from '@floodgate/local-platform/supervisor/clone-platform.js';
 import { aborted, type CommandContext } from './command.js';
 
@@ -27,16 +28,7 @@ export async function withServers<T>(
   if (existing) return await use(() => Promise.resolve(existing));
   const stateDir = path.join(floodgateDir(), `test-${process.pid}-servers`);
   mkdirSync(stateDir, { recursive: true, mode: 0o700 });
-  const infra = new PrivateInfra({
-    stateDir,
-    logDir: path.join(stateDir, 'logs'),
-    config: loadToolsConfig(),
-    passwords: loadSecrets(stateDir),
-    note,
-    onEvent: (event, server, detail) => {
-      if (event !== 'started') note(`${server.spec.name} ${event} (${detail})`);
-    },
-  });
+  const infra = privateServers(stateDir, note, noteTrouble(note));
   const starting = infra.start();
   starting.catch(() => undefined); // Awaited by `ready`.
   try {
@@ -48,4 +40,14 @@ export async function withServers<T>(
     await infra.stop();
     rmSync(stateDir, { recursive: true, force: true });
   }
+}
+
+/** Three private servers with their data and logs in this folder. They are not started yet. */
+export function privateServers(
+  stateDir: string,
+  note: InfraOptions['note'],
+  onEvent: InfraOptions['onEvent'],
+): PrivateInfra {
+  const [logDir, passwords] = [path.join(stateDir, 'logs'), loadSecrets(stateDir)];
+  return new PrivateInfra({ stateDir, logDir, config: loadToolsConfig(), passwords, note, onEvent });
 }

@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import {
   cpSync,
   mkdirSync,
@@ -13,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 
-import { spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
+import { exitCodeOf, spawnOwned } from '@floodgate/local-platform/process/owned-process.js';
 import { toolEnvironment } from '../commands/tool-run.js';
 import { mutate, type Mutant } from './mutant.js';
 
@@ -56,11 +55,7 @@ export class MutantCopy {
     // Unlike `build`, `prepare` never installs packages, which are links here.
     const args = [path.join(this.root, 'tools', 'bootstrap.mjs'), 'prepare'];
     const child = spawnOwned({ command: process.execPath, args, env: toolEnvironment(), cwd: this.root, logFile });
-    const end = (): void => void child.kill('SIGTERM');
-    stop.addEventListener('abort', end, { once: true });
-    const [code] = (await once(child, 'exit')) as [number | null];
-    stop.removeEventListener('abort', end);
-    return code === 0 ? null : readFileSync(logFile, 'utf8');
+    return (await exitCodeOf(child, stop)) === 0 ? null : readFileSync(logFile, 'utf8');
   }
 
   remove(): void {

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
-import { accessSync, constants, readFileSync } from 'node:fs';
+import { accessSync, closeSync, constants, mkdirSync, openSync, readFileSync } from 'node:fs';
+import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 
 /**
@@ -46,11 +47,12 @@ export function canInstall(): boolean {
 
 /**
  * Installs Debian packages without questions, and without starting a system service.
- * @param logFile gets the output of apt-get. If the installation fails, the error contains its name.
+ * @param logName the file that gets the output of apt-get. If the installation fails, the error contains its name.
  */
-export async function install(packages: readonly string[], logFile: number, logName: string): Promise<void> {
+export async function install(packages: readonly string[], logName: string): Promise<void> {
+  mkdirSync(path.dirname(logName), { recursive: true });
   const before = packages.includes('rabbitmq-server') ? await epmdPids() : null;
-  const code = await run('/bin/sh', ['-c', script, 'apt', ...packages], logFile);
+  const code = await run('/bin/sh', ['-c', script, 'apt', ...packages], logName);
   if (code !== 0)
     throw new Error(`apt-get could not install ${packages.join(', ')} (exit ${String(code)}); see ${logName}`);
   const units = packages.flatMap((name) => unitsOf[name] ?? []);
@@ -58,24 +60,25 @@ export async function install(packages: readonly string[], logFile: number, logN
     await run(
       '/bin/sh',
       ['-c', 'command -v systemctl >/dev/null || exit 0; systemctl disable "$@"', 'units', ...units],
-      logFile,
+      logName,
     );
   // Installing rabbitmq-server runs its command line once, which starts a system-wide epmd. End that. After other packages, a new epmd
   // belongs to a broker that has started meanwhile.
   if (before) for (const pid of await epmdPids()) if (!before.has(pid)) process.kill(pid, 'SIGKILL');
 }
 
-function run(command: string, args: readonly string[], log: number): Promise<number | null> {
+function run(command: string, args: readonly string[], logName: string): Promise<number | null> {
   return new Promise((resolve, reject) => {
     const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C.UTF-8' };
+    const log = openSync(logName, 'a');
     const child = spawn(command, args, { stdio: ['ignore', log, log], detached: true, env, cwd: '/' });
+    closeSync(log);
     child.once('error', reject).once('exit', resolve);
     child.unref(); // After Ctrl-C this process ends at once, and the installation completes by itself.
   });
 }
 
 async function epmdPids(): Promise<Set<number>> {
-  const { readdir, readFile } = await import('node:fs/promises');
   const found = new Set<number>();
   for (const entry of await readdir('/proc')) {
     if (!/^\d+$/.test(entry)) continue;

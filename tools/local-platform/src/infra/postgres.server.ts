@@ -1,4 +1,3 @@
-import { once } from 'node:events';
 import { chownSync, existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import path from 'node:path';
@@ -6,7 +5,7 @@ import path from 'node:path';
 import { Client, DatabaseError, escapeIdentifier } from 'pg';
 
 import { greets } from '../process/greeting.js';
-import { spawnOwned } from '../process/owned-process.js';
+import { exitCodeOf, spawnOwned } from '../process/owned-process.js';
 import type { ServerSpec } from '../process/supervised-process.js';
 import { giveTo, type Account } from './postgres-data-dir.js';
 
@@ -119,7 +118,7 @@ async function initialise(options: PostgresOptions, cluster: string): Promise<vo
       ...handOver,
       ...(runAs ? { user: runAs } : {}),
     });
-    const [code] = (await once(initdb, 'exit')) as [number | null];
+    const code = await exitCodeOf(initdb);
     if (code !== 0) throw new Error(`initdb failed (exit ${String(code)})${reasonOf(code)}; see ${logFile}`);
     renameSync(unfinished, cluster);
   } finally {

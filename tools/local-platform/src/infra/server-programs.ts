@@ -1,4 +1,3 @@
-import { mkdirSync, openSync, closeSync } from 'node:fs';
 import path from 'node:path';
 
 import type { ToolsConfig } from '../config.js';
@@ -45,16 +44,9 @@ export async function providePrograms(
   if (!canInstall()) throw refuse(missing, '');
 
   note(`installing ${packages.join(', ')} with apt-get (starts no system service)`);
-  mkdirSync(logDir, { recursive: true });
-  const logName = path.join(logDir, 'apt.log');
-  const log = openSync(logName, 'a');
-  try {
-    await install(packages, log, logName);
-  } catch (error) {
-    throw Object.assign(refuse(missing, `: ${(error as Error).message}`), { cause: error });
-  } finally {
-    closeSync(log);
-  }
+  await install(packages, path.join(logDir, 'apt.log')).catch((error: Error) => {
+    throw Object.assign(refuse(missing, `: ${error.message}`), { cause: error });
+  });
   programs = lookUp(config, dataVersion);
   const still = needed.filter((name) => !isPresent(name, programs));
   if (still.length > 0) throw refuse(still, ', though apt-get installed its package');

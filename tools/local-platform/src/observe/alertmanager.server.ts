@@ -1,21 +1,16 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 
-import { parse, stringify } from 'yaml';
+import { parse } from 'yaml';
 
 import { repositoryRoot } from '../config.js';
 import type { ServerSpec } from '../process/supervised-process.js';
+import { monitoringServer, type MonitoringOptions } from './monitoring-server.js';
 
-export interface AlertmanagerOptions {
-  readonly binary: string;
-  readonly port: number;
+export interface AlertmanagerOptions extends MonitoringOptions {
   /** The internal address of notification, and its `ALERTS_SECRET`. */
   readonly notificationUrl: string;
   readonly secret: string;
-  /** Configuration, silences, and what was sent. */
-  readonly dataDir: string;
-  readonly logFile: string;
-  readonly env: Readonly<Record<string, string>>;
 }
 
 interface Configuration {
@@ -24,29 +19,10 @@ interface Configuration {
 
 /** A private Alertmanager on 127.0.0.1 with the routes of deploy/alertmanager. It sends alerts to the notification service of one platform. */
 export function alertmanagerServer(options: AlertmanagerOptions): ServerSpec {
-  const { binary, port, dataDir, logFile, env } = options;
-  const config = path.join(dataDir, 'alertmanager.yaml');
-  const args = [
-    `--config.file=${config}`,
-    `--storage.path=${path.join(dataDir, 'data')}`,
-    `--web.listen-address=127.0.0.1:${port}`,
+  return monitoringServer('alertmanager', options, configuration(options), [
+    `--storage.path=${path.join(options.dataDir, 'data')}`,
     '--cluster.listen-address=', // There is only one.
-  ];
-  return {
-    name: 'alertmanager',
-    launch: () => {
-      mkdirSync(dataDir, { recursive: true, mode: 0o700 });
-      writeFileSync(config, stringify(configuration(options)), { mode: 0o600 });
-      return Promise.resolve({ command: binary, args, env, logFile });
-    },
-    isReady: async () =>
-      (await fetch(`http://127.0.0.1:${port}/-/ready`, { signal: AbortSignal.timeout(2_000) }).catch(() => null))
-        ?.status === 200,
-    ports: [port],
-    readyWithinMs: 60_000,
-    stopSignal: 'SIGTERM',
-    stopWithinMs: 10_000,
-  };
+  ]);
 }
 
 function configuration({ notificationUrl, secret }: AlertmanagerOptions): Configuration {

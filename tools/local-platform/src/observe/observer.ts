@@ -3,7 +3,7 @@ import path from 'node:path';
 import { loadToolsConfig, repositoryRoot } from '../config.js';
 import { searchPath } from '../process/find-binary.js';
 import { freePort, retryTakenPorts } from '../process/free-port.js';
-import { SupervisedProcess } from '../process/supervised-process.js';
+import { noteTrouble, SupervisedProcess } from '../process/supervised-process.js';
 import type { RunFile } from '../supervisor/run-file.js';
 import { loadSecrets } from '../infra/secrets.js';
 import { alertmanagerServer } from './alertmanager.server.js';
@@ -72,12 +72,7 @@ export class Observer {
             }),
           ]),
     ];
-    const servers = specs.map(
-      (spec) =>
-        new SupervisedProcess(spec, (event, _server, detail) => {
-          if (event !== 'started') note(`${spec.name} ${event} (${detail})`);
-        }),
-    );
+    const servers = specs.map((spec) => new SupervisedProcess(spec, noteTrouble(note)));
     const observer = new Observer(`http://127.0.0.1:${port}`, alertmanagerUrl, servers);
     try {
       await Promise.all(servers.map((server) => server.start()));

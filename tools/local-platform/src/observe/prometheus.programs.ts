@@ -1,4 +1,3 @@
-import { closeSync, mkdirSync, openSync } from 'node:fs';
 import path from 'node:path';
 
 import type { ToolsConfig } from '../config.js';
@@ -32,14 +31,7 @@ export async function providePrometheus(
     );
   }
   note(`installing ${debianPackages.join(' and ')} with apt-get (starts no system service)`);
-  mkdirSync(logDir, { recursive: true });
-  const logName = path.join(logDir, 'apt.log');
-  const log = openSync(logName, 'a');
-  try {
-    await install(debianPackages, log, logName);
-  } finally {
-    closeSync(log);
-  }
+  await install(debianPackages, path.join(logDir, 'apt.log'));
   const installed = lookUp(config);
   if (!installed) throw new Error('prometheus is still missing, though apt-get installed its package');
   return installed;

@@ -1,19 +1,15 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-import { stringify } from 'yaml';
-
 import type { ServerSpec } from '../process/supervised-process.js';
+import { monitoringServer, type MonitoringOptions } from './monitoring-server.js';
 
 /** The internal address of a service, which Prometheus scrapes. */
-export interface Target {
+interface Target {
   readonly service: string;
   readonly url: string;
 }
 
-export interface PrometheusOptions {
-  readonly binary: string;
-  readonly port: number;
+export interface PrometheusOptions extends MonitoringOptions {
   readonly targets: readonly Target[];
   /** The addresses of the broker's metrics and of an Alertmanager, if there are any. */
   readonly brokerMetricsUrl?: string | undefined;
@@ -21,37 +17,14 @@ export interface PrometheusOptions {
   /** Rule files; Prometheus expands wildcards. */
   readonly ruleFiles: readonly string[];
   readonly intervalSeconds: number;
-  /** Configuration and samples. */
-  readonly dataDir: string;
-  readonly logFile: string;
-  readonly env: Readonly<Record<string, string>>;
 }
 
 /** A private Prometheus on 127.0.0.1 that scrapes the services of one platform and evaluates its rules. */
 export function prometheusServer(options: PrometheusOptions): ServerSpec {
-  const { binary, port, dataDir, logFile, env } = options;
-  const config = path.join(dataDir, 'prometheus.yaml');
-  const args = [
-    `--config.file=${config}`,
-    `--storage.tsdb.path=${path.join(dataDir, 'samples')}`,
+  return monitoringServer('prometheus', options, configuration(options), [
+    `--storage.tsdb.path=${path.join(options.dataDir, 'samples')}`,
     '--storage.tsdb.retention.time=2d',
-    `--web.listen-address=127.0.0.1:${port}`,
-  ];
-  return {
-    name: 'prometheus',
-    launch: () => {
-      mkdirSync(dataDir, { recursive: true, mode: 0o700 });
-      writeFileSync(config, stringify(configuration(options)), { mode: 0o600 });
-      return Promise.resolve({ command: binary, args, env, logFile });
-    },
-    isReady: async () =>
-      (await fetch(`http://127.0.0.1:${port}/-/ready`, { signal: AbortSignal.timeout(2_000) }).catch(() => null))
-        ?.status === 200,
-    ports: [port],
-    readyWithinMs: 60_000,
-    stopSignal: 'SIGTERM',
-    stopWithinMs: 10_000,
-  };
+  ]);
 }
 
 function configuration(options: PrometheusOptions): object {

@@ -1,9 +1,10 @@
 import { spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
 import { closeSync, constants, existsSync, mkdirSync, openSync } from 'node:fs';
 import path from 'node:path';
 
 /** The signal that the kernel sends to a child if this process dies without stopping it. */
-export type DeathSignal = 'KILL' | 'QUIT' | 'TERM';
+type DeathSignal = 'KILL' | 'QUIT' | 'TERM';
 
 export interface ProcessSpec {
   readonly command: string;
@@ -56,6 +57,27 @@ export function spawnOwned(spec: ProcessSpec): ChildProcess {
     });
   } finally {
     for (const file of [log, folder]) if (file !== undefined) closeSync(file);
+  }
+}
+
+/** Waits for the end of a child, which gets `signal` if `stop` is aborted. @returns its exit code; null if a signal ended it */
+export async function exitCodeOf(
+  child: ChildProcess,
+  stop?: AbortSignal,
+  signal: NodeJS.Signals = 'SIGTERM',
+): Promise<number | null> {
+  const end = (): void => void child.kill(signal);
+  stop?.addEventListener('abort', end, { once: true });
+  await once(child, 'exit').finally(() => stop?.removeEventListener('abort', end));
+  return child.exitCode;
+}
+
+/** Signals a process, or with a negative number its group. @returns false if it has already ended */
+export function signalIfRunning(pid: number, signal: NodeJS.Signals): boolean {
+  try {
+    return pid !== 0 && process.kill(pid, signal); // 0 would be the group of this process.
+  } catch {
+    return false;
   }
 }
 

@@ -1,6 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
+import { signalIfRunning } from './owned-process.js';
+
 /** A process with its start time, because pids are reused. */
 export interface ProcessIdentity {
   readonly pid: number;
@@ -21,13 +23,7 @@ export function isRunning(identity: ProcessIdentity): boolean {
 
 /** Sends SIGKILL to exactly this process, if it still runs. */
 export function killIfRunning(identity: ProcessIdentity): boolean {
-  if (!isRunning(identity)) return false;
-  try {
-    process.kill(identity.pid, 'SIGKILL');
-    return true;
-  } catch {
-    return false; // It has just ended.
-  }
+  return isRunning(identity) && signalIfRunning(identity.pid, 'SIGKILL');
 }
 
 function linuxStart(pid: number): string | null {

@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { backOffDelay } from '@floodgate/platform';
 import { diskProblem } from './disk.js';
 import { isFree, PortTakenError } from './free-port.js';
-import { spawnOwned, type ProcessSpec } from './owned-process.js';
+import { signalIfRunning, spawnOwned, type ProcessSpec } from './owned-process.js';
 import { activityOf, hasForeignListener } from './process-tree.js';
 import { StartProgress, type StartSample } from './start-progress.js';
 
@@ -33,6 +33,13 @@ export interface ServerSpec {
 
 /** Events of a supervised process, for the log and for run.json. */
 export type ProcessEvent = 'started' | 'died' | 'restarted' | 'killed';
+
+/** A listener that prints all events except the first start. */
+export const noteTrouble =
+  (note: (line: string) => void) =>
+  (event: ProcessEvent, { spec }: SupervisedProcess, detail: string): void => {
+    if (event !== 'started') note(`${spec.name} ${event} (${detail})`);
+  };
 
 /** The pauses between probes grow with the wait, because probes take the CPU from a slow start. */
 const pollMs = (waitedMs: number): number => Math.min(Math.max(40, waitedMs / 20), 250);
@@ -211,10 +218,4 @@ export class SupervisedProcess {
 }
 
 /** Kills child processes that a server left in its group, for example Redis's process that rewrites the file. */
-function killGroup(pid: number): void {
-  try {
-    process.kill(-pid, 'SIGKILL');
-  } catch {
-    // ESRCH: the group is empty, which is normal.
-  }
-}
+const killGroup = (pid: number): boolean => signalIfRunning(-pid, 'SIGKILL');

@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
 
-import { Client } from 'pg';
+import type { Client } from 'pg';
+
+import { inPostgres } from '../infra/in-servers.js';
 
 /** An address of a private server, without its path. Its host changes with `--host`. */
 const origin = '^http://[^/]+';
@@ -23,31 +25,25 @@ export async function correctAddresses(
   gateway: string,
   sandboxes: readonly SandboxAddress[],
 ): Promise<void> {
-  await correctPayments(postgresUrl, sandboxes);
+  await inPostgres(postgresUrl, (client) => correctPayments(client, sandboxes));
   for (const { bookFile } of sandboxes) if (existsSync(bookFile)) correctBook(bookFile, gateway);
 }
 
-async function correctPayments(postgresUrl: string, sandboxes: readonly SandboxAddress[]): Promise<void> {
-  const client = new Client({ connectionString: postgresUrl });
-  await client.connect();
-  try {
-    const { rows } = await client.query<{ known: boolean }>(
-      `SELECT to_regclass('orders.payment') IS NOT NULL AND to_regclass('orders.idempotency_key') IS NOT NULL AS known`,
+async function correctPayments(client: Client, sandboxes: readonly SandboxAddress[]): Promise<void> {
+  const { rows } = await client.query<{ known: boolean }>(
+    `SELECT to_regclass('orders.payment') IS NOT NULL AND to_regclass('orders.idempotency_key') IS NOT NULL AS known`,
+  );
+  if (!rows[0]?.known) return; // The first start.
+  for (const { provider, url } of sandboxes)
+    await client.query(
+      `WITH corrected AS (
+         UPDATE orders.payment SET redirect_url = regexp_replace(redirect_url, $1, $2)
+         WHERE provider = $3 AND state = 'OPEN' AND redirect_url ~ $1 AND NOT starts_with(redirect_url, $2 || '/')
+         RETURNING rid, payment_id, redirect_url)
+       UPDATE orders.idempotency_key k SET body = jsonb_set(k.body, '{redirectUrl}', to_jsonb(c.redirect_url))
+       FROM corrected c WHERE k.route = 'start-payment' AND k.subject = c.rid AND k.body->>'paymentId' = c.payment_id`,
+      [origin, url, provider],
     );
-    if (!rows[0]?.known) return; // The first start.
-    for (const { provider, url } of sandboxes)
-      await client.query(
-        `WITH corrected AS (
-           UPDATE orders.payment SET redirect_url = regexp_replace(redirect_url, $1, $2)
-           WHERE provider = $3 AND state = 'OPEN' AND redirect_url ~ $1 AND NOT starts_with(redirect_url, $2 || '/')
-           RETURNING rid, payment_id, redirect_url)
-         UPDATE orders.idempotency_key k SET body = jsonb_set(k.body, '{redirectUrl}', to_jsonb(c.redirect_url))
-         FROM corrected c WHERE k.route = 'start-payment' AND k.subject = c.rid AND k.body->>'paymentId' = c.payment_id`,
-        [origin, url, provider],
-      );
-  } finally {
-    await client.end();
-  }
 }
 
 function correctBook(file: string, gateway: string): void {

@@ -5,7 +5,7 @@ import { z } from 'zod';
 const server = z.object({ url: z.string(), pid: z.number().int().nullable() });
 
 /** The format of `.floodgate/run.json`, which programs read. A pid is null for servers that are not private. */
-export const runFileSchema = z.object({
+const runFileSchema = z.object({
   gatewayUrl: z.string(),
   supervisorPid: z.number().int(),
   services: z.array(z.object({ name: z.string(), pid: z.number().int(), internalUrl: z.string() })),

@@ -2,7 +2,8 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-import { Client, escapeIdentifier } from 'pg';
+import { escapeIdentifier } from 'pg';
+import { inPostgres } from '../infra/in-servers.js';
 
 import type { InfraUrls } from '../infra/private-infra.js';
 import { floodgateDir } from './clone-platform.js';
@@ -116,15 +117,8 @@ export function sharedSettings(stateDir: string): AppEnv {
 }
 
 async function createDatabase(serverUrl: string, name: string): Promise<{ url: string; drop: () => Promise<void> }> {
-  const administer = async (statement: string): Promise<void> => {
-    const client = new Client({ connectionString: serverUrl });
-    await client.connect();
-    try {
-      await client.query(statement);
-    } finally {
-      await client.end();
-    }
-  };
+  const administer = (statement: string) =>
+    inPostgres(serverUrl, async (client) => void (await client.query(statement)));
   const identifier = escapeIdentifier(name);
   await administer(`create database ${identifier}`);
   const url = new URL(serverUrl);

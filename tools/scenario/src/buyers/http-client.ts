@@ -11,7 +11,7 @@ export interface Answered {
   body: Record<string, unknown>;
   replayed: boolean;
 }
-export interface Lost {
+interface Lost {
   kind: 'lost';
   sentAtMs: number;
   reached: 'no' | 'maybe';

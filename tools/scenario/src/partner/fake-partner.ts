@@ -21,7 +21,6 @@ export const troubled = {
   listens: 0.5,
 };
 export type Trouble = Record<keyof typeof troubled, number>;
-export const calm: Trouble = { skips: 0, swaps: 0, repeats: 0, loses: 0, cancels: 0, refunds: 0, listens: 0 };
 
 export interface Wanted {
   id: string;

@@ -144,7 +144,7 @@ const salesWithBots = ({ sales }: SiegeReport): SiegeReport['sales'] => sales.fi
 const round = (value: number): number => Math.round(value * 10) / 10;
 
 /** The median; 0 for an empty list. */
-export function median(values: readonly number[]): number {
+function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = sorted.length >> 1;
   return round(sorted.length % 2 === 1 ? sorted[middle]! : ((sorted[middle - 1] ?? 0) + (sorted[middle] ?? 0)) / 2);

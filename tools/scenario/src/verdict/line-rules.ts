@@ -30,7 +30,7 @@ export function numberOf(line: SeenLine, place: SeenPlace): number | null {
 }
 
 /** An account gets another number only if the old one has expired. */
-export function* eachAccountHasOneNumber(evidence: Evidence): Iterable<Fault> {
+function* eachAccountHasOneNumber(evidence: Evidence): Iterable<Fault> {
   const validFrom = validFromOf(evidence.line);
   for (const [buyer, numbers] of numbersTold(evidence)) {
     const valid = [...numbers].filter((number) => number >= validFrom);
@@ -40,7 +40,7 @@ export function* eachAccountHasOneNumber(evidence: Evidence): Iterable<Fault> {
 }
 
 /** The seed was fixed before anybody joined, and the key follows from it and from the list of those who joined. */
-export function* drawIsThePromisedOne({ line, visitors }: Evidence): Iterable<Fault> {
+function* drawIsThePromisedOne({ line, visitors }: Evidence): Iterable<Fault> {
   const draw = line && drawIn(line);
   if (!draw) return;
   const promised = line.looks[0]!.line.seedHash;
@@ -55,7 +55,7 @@ export function* drawIsThePromisedOne({ line, visitors }: Evidence): Iterable<Fa
 }
 
 /** Each account has the number that the draw gave it. Ignores expired numbers, because an account that comes too late gets another number. */
-export function* drawnNumbersFollowFromTheKey(evidence: Evidence): Iterable<Fault> {
+function* drawnNumbersFollowFromTheKey(evidence: Evidence): Iterable<Fault> {
   const { line } = evidence;
   const draw = line && drawIn(line);
   if (!draw) return;
@@ -70,7 +70,7 @@ export function* drawnNumbersFollowFromTheKey(evidence: Evidence): Iterable<Faul
 }
 
 /** No buyer is served while a buyer with an earlier number is still refused as too early. */
-export function* laterNumbersWait({ line, attempts }: Evidence): Iterable<Fault> {
+function* laterNumbersWait({ line, attempts }: Evidence): Iterable<Fault> {
   if (!line) return;
   const answers = [...attempts.values()].flatMap(({ buyer, exchanges }) => exchanges.map((one) => ({ buyer, ...one })));
   const refused = answers.flatMap(({ early, sentAtMs }) => (early ? { ...early, sentAtMs } : []));

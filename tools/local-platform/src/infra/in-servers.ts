@@ -1,10 +1,12 @@
 import { Redis } from 'ioredis';
 import { Client } from 'pg';
 
-/** Runs commands over a connection of their own. */
+/** Runs commands over a connection of their own. Throws if Redis is away. */
 export async function inRedis<T>(url: string, run: (redis: Redis) => Promise<T>): Promise<T> {
-  const redis = new Redis(url);
+  const redis = new Redis(url, { lazyConnect: true, retryStrategy: () => null });
+  redis.on('error', () => undefined); // The calls below throw.
   try {
+    await redis.connect();
     return await run(redis);
   } finally {
     redis.disconnect();
