@@ -22,6 +22,7 @@ export const packages = [
   '@nestjs/microservices',
   '@nestjs/platform-fastify',
   '@nestjs/schedule',
+  '@nestjs/typeorm',
   '@noble/curves/bls12-381.js',
   '@opentelemetry/api',
   '@opentelemetry/core',
@@ -53,6 +54,7 @@ export const packages = [
   'standardwebhooks',
   'stripe',
   'typeorm',
+  'typeorm/driver/postgres/PostgresQueryRunner.js',
   'undici',
   'uqr',
   'yaml',
@@ -106,6 +108,15 @@ const strictWechatPay = {
   },
 };
 
+/** `@nestjs/typeorm` looks for two classes that TypeORM no longer has. For that it would load all of TypeORM again, from node_modules. */
+export const oneTypeOrm = {
+  name: 'one-typeorm',
+  transform: {
+    filter: { id: /@nestjs\/typeorm\/dist\/common\/typeorm-compat\.js$/ },
+    handler: () => 'export const Connection = undefined, AbstractRepository = undefined;',
+  },
+};
+
 export default {
   input: Object.fromEntries(packages.filter(isBundled).map((name) => [fileOf(name), entryOf(name)])),
   platform: 'node',
@@ -113,7 +124,7 @@ export default {
   external: ['@nestjs/platform-express'],
   // Bundlers cannot resolve the imports in the CommonJS build of this package.
   resolve: { alias: { 'jsonc-parser': path.resolve('node_modules/jsonc-parser/lib/esm/main.js') } },
-  plugins: [entries, strictWechatPay, licences],
+  plugins: [entries, strictWechatPay, oneTypeOrm, licences],
   onLog: () => undefined, // Ignores warnings about optional drivers and transports that are not installed.
   output: {
     dir: process.env.BUILD_DIR ?? 'dist/packages',

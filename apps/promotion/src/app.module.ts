@@ -1,4 +1,5 @@
 import { Module, type DynamicModule } from '@nestjs/common';
+import { TypeOrmModule } from '@nestjs/typeorm';
 import { JobsModule, OutboxModule, PostgresModule, type PostgresOptions } from '@floodgate/platform';
 import { ActivityController } from './activity/activity.controller.js';
 import { ActivityStore } from './activity/activity.store.js';
@@ -61,12 +62,15 @@ import { lanesMaxToken } from './sale/sale.lanes.js';
 import { SaleStore } from './sale/sale.store.js';
 import { StockConsumer } from './sale/stock.consumer.js';
 import { ShopController } from './shop/shop.controller.js';
+import { ShopEntity } from './shop/shop.entity.js';
 import { ShopStore } from './shop/shop.store.js';
 import { SaleWords } from './sale/search/sale-words.store.js';
 import { SearchController } from './sale/search/search.controller.js';
 import { SwitchController } from './switches/switch.controller.js';
 import { productionToken, SwitchStore } from './switches/switch.store.js';
 
+/** The tables that have a repository. */
+const entities = [ShopEntity];
 const migrations = [
   Sale1764000000000,
   Switch1765000007000,
@@ -97,7 +101,12 @@ const migrations = [
   AuditText1772000059303,
 ];
 /** The connection options for the Postgres schema of this app. */
-export const postgres: Omit<PostgresOptions, 'url'> = { schema: 'promotion', migrations, applicationName: 'promotion' };
+export const postgres: Omit<PostgresOptions, 'url'> = {
+  schema: 'promotion',
+  migrations,
+  entities,
+  applicationName: 'promotion',
+};
 const settings = (config: Partial<Config>) => [
   { provide: productionToken, useValue: config.NODE_ENV === 'production' },
   { provide: lanesMaxToken, useValue: config.SALE_LANES ?? 1 },
@@ -109,7 +118,12 @@ export class AppModule {
   static with(config: Pick<Config, 'DATABASE_URL'> & Partial<Config>): DynamicModule {
     return {
       module: AppModule,
-      imports: [JobsModule, PostgresModule.forRoot({ url: config.DATABASE_URL, ...postgres }), OutboxModule],
+      imports: [
+        JobsModule,
+        PostgresModule.forRoot({ url: config.DATABASE_URL, ...postgres }),
+        TypeOrmModule.forFeature(entities),
+        OutboxModule,
+      ],
       controllers: [
         DraftController,
         SaleController,

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
-import { entries, entryOf } from '../../../rolldown.packages.config.mjs';
+import { entries, entryOf, oneTypeOrm } from '../../../rolldown.packages.config.mjs';
 
 const packages = [
   '@nestjs/common',
@@ -13,6 +13,7 @@ const packages = [
   '@nestjs/platform-fastify',
   '@nestjs/schedule',
   '@nestjs/testing',
+  '@nestjs/typeorm',
   'ajv/dist/2020.js',
   'ajv-formats',
   'alipay-sdk',
@@ -28,6 +29,7 @@ const packages = [
   'reflect-metadata',
   'rxjs',
   'typeorm',
+  'typeorm/driver/postgres/PostgresQueryRunner.js',
   'undici',
   'yaml',
   'zod',
@@ -57,7 +59,7 @@ async function bundle(cache, folder) {
   const bundled = await rolldown({
     input: Object.fromEntries(packages.map((name) => [fileOf(name), entryOf(name)])),
     platform: 'node',
-    plugins: [entries],
+    plugins: [entries, oneTypeOrm],
     onLog: () => undefined, // Ignore warnings about optional packages that are not installed.
   });
   mkdirSync(cache, { recursive: true });

@@ -1,9 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import pg from 'pg';
+import type { EntityManager, ObjectLiteral, Repository } from 'typeorm';
 import { errorText } from '../errors.js';
 import { traced } from '../telemetry/trace.js';
 import { aside } from '../telemetry/work.js';
+import { EntitySource, type EntityClass } from './entity-source.js';
 import { isAway, isLockTimeout, isRetryable, translate } from './postgres.errors.js';
 import {
   localSettings,
@@ -22,6 +24,8 @@ export interface DatabaseOptions {
   applicationName: string;
   /** Most connections; default 10. */
   connectionsMax?: number;
+  /** The tables that have a repository. */
+  entities?: readonly EntityClass[];
 }
 
 /** SQL text, or text with a name, which is prepared once per direct connection. */
@@ -50,6 +54,8 @@ const types: pg.CustomTypesConfig = {
  * errors are pg's own.
  */
 export class Database {
+  /** The source of repositories. They work after {@link open}. */
+  readonly dataSource: EntitySource;
   /** Only the pool of the route opens connections. */
   private readonly pools: Record<Route, pg.Pool>;
   /** For {@link reachable}: transactions that wait for locks can occupy all other connections. */
@@ -62,6 +68,7 @@ export class Database {
 
   constructor(readonly options: DatabaseOptions) {
     this.logger = new Logger(`postgres ${options.schema}`);
+    this.dataSource = new EntitySource(this, options.entities ?? []);
     this.localSettings = localSettings(options.schema, options.applicationName);
     const connection: pg.PoolConfig = {
       connectionString: options.url,
@@ -104,12 +111,17 @@ export class Database {
    * @throws InfrastructureError with outcome `unknown` if the connection broke meanwhile
    */
   query<T = Record<string, unknown>>(statement: Statement, values?: unknown[]): Promise<T[]> {
-    if (this.route === undefined) return this.open().then(() => this.query<T>(statement, values));
-    if (this.route === 'pooler') return this.transaction((tx) => tx.query<T>(statement, values), { attemptsMax: 1 });
+    return this.execute(statement, values).then(rowsOf<T>);
+  }
+
+  /** Like {@link query}, but also returns the number of changed rows. */
+  execute(statement: Statement, values?: unknown[]): Promise<pg.QueryResult> {
+    if (this.route === undefined) return this.open().then(() => this.execute(statement, values));
+    if (this.route === 'pooler') return this.transaction((tx) => tx.execute(statement, values), { attemptsMax: 1 });
     return traced(
       () => nameOf(statement),
       asking,
-      () => this.queryAlone<T>(statement, values),
+      () => this.executeAlone(statement, values),
     );
   }
 
@@ -161,6 +173,7 @@ export class Database {
     const [found] = await this.tryTransaction(route, (tx) => tx.query<Record<string, string>>(readSettingsSql), {});
     requireSettings(found!, this.options.schema);
     if (route === 'pooler') this.logger.log('connected through a pooler: each transaction sets schema and time-outs');
+    await this.dataSource.initialize();
     this.route = route;
     return route;
   }
@@ -184,11 +197,11 @@ export class Database {
     };
   }
 
-  private async queryAlone<T>(statement: Statement, values?: unknown[]): Promise<T[]> {
+  private async executeAlone(statement: Statement, values?: unknown[]): Promise<pg.QueryResult> {
     const { client, release } = await this.acquire(this.pools.direct);
     let broken = false;
     try {
-      return await run<T>(client, 'direct', statement, values);
+      return await run(client, 'direct', statement, values);
     } catch (error) {
       broken = isAway(error);
       throw translate(error, 'unknown');
@@ -217,7 +230,7 @@ export class Database {
     options: TransactionOptions,
   ): Promise<T> {
     const { client, release } = await this.acquire(this.pools[route]);
-    const tx = new Transaction(client, route);
+    const tx = new Transaction(client, route, this.dataSource);
     const begin = `BEGIN ISOLATION LEVEL ${options.isolation ?? 'read committed'}`;
     let committing = false;
     let broken = false;
@@ -241,18 +254,30 @@ export class Database {
 
 export class Transaction {
   private readonly afterwards: (() => void)[] = [];
+  private manager: EntityManager | undefined;
 
   constructor(
     private readonly client: pg.PoolClient,
-    private readonly route: Route = 'direct',
+    private readonly route: Route,
+    private readonly dataSource: EntitySource,
   ) {}
 
   query<T = Record<string, unknown>>(statement: Statement, values?: unknown[]): Promise<T[]> {
+    return this.execute(statement, values).then(rowsOf<T>);
+  }
+
+  execute(statement: Statement, values?: unknown[]): Promise<pg.QueryResult> {
     return traced(
       () => nameOf(statement),
       asking,
-      () => run<T>(this.client, this.route, statement, values),
+      () => run(this.client, this.route, statement, values),
     );
+  }
+
+  /** The same repository, inside this transaction. An injected repository runs each statement alone, on another connection. */
+  with<Entity extends ObjectLiteral>(repository: Repository<Entity>): Repository<Entity> {
+    this.manager ??= this.dataSource.managerIn(this);
+    return this.manager.getRepository(repository.target);
   }
 
   /** Runs once after the COMMIT. A crash may skip it, so use it only for optional things such as waking the relay. */
@@ -278,14 +303,21 @@ const nameOf = (statement: Statement): string =>
   (typeof statement === 'string' ? undefined : statement.name) ??
   (typeof statement === 'string' ? statement : statement.text).trim().split(/\s/, 1)[0]!;
 
-async function run<T>(client: pg.PoolClient, route: Route, statement: Statement, values?: unknown[]): Promise<T[]> {
+const rowsOf = <T>({ rows }: pg.QueryResult): T[] => rows as T[];
+
+async function run(
+  client: pg.PoolClient,
+  route: Route,
+  statement: Statement,
+  values?: unknown[],
+): Promise<pg.QueryResult> {
   const given = typeof statement === 'string' ? { text: statement } : statement;
   // A prepared statement belongs to a session, and behind a pooler the next transaction may get another one.
   const config = route === 'direct' ? given : { ...given, name: undefined };
   try {
     const result = await client.query(values ? { ...config, values } : config);
     if (result.rowCount) noteChanges(given);
-    return result.rows as T[];
+    return result;
   } catch (error) {
     // Postgres says only that the wait was too long.
     if (isLockTimeout(error)) error.message += ` (statement ${nameOf(statement)})`;

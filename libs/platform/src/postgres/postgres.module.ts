@@ -23,7 +23,6 @@ export const postgresOptions = Symbol('postgres options');
 class PostgresLifecycle implements OnModuleInit, OnApplicationShutdown {
   constructor(
     private readonly database: Database,
-    private readonly dataSource: DataSource,
     private readonly readiness: Readiness,
     @Optional() private readonly probes?: ConsumerProbes,
   ) {}
@@ -37,11 +36,11 @@ class PostgresLifecycle implements OnModuleInit, OnApplicationShutdown {
 
   async onApplicationShutdown(): Promise<void> {
     await this.database.close();
-    if (this.dataSource.isInitialized) await this.dataSource.destroy();
   }
 }
 
-async function openDatabase(options: DatabaseOptions): Promise<Database> {
+async function openDatabase(options: PostgresOptions): Promise<Database> {
+  await (await migrate(options)).destroy();
   const database = new Database(options);
   try {
     await waitForPostgres(options.schema, () => database.open());
@@ -53,8 +52,8 @@ async function openDatabase(options: DatabaseOptions): Promise<Database> {
 }
 
 /**
- * Global. Migrates the schema first (and waits for the server if necessary), then provides Database and typeorm's DataSource. The start
- * fails if the schema or a time-out is not in force.
+ * Global. Migrates the schema first (and waits for the server if necessary), then provides Database, and the DataSource that
+ * `TypeOrmModule.forFeature` needs. The start fails if the schema or a time-out is not in force.
  */
 @Global()
 @Module({})
@@ -65,9 +64,8 @@ export class PostgresModule {
       imports: [ServiceModule],
       providers: [
         { provide: postgresOptions, useValue: options },
-        { provide: DataSource, useFactory: migrate, inject: [postgresOptions] },
-        // Needs the DataSource, so that no query runs before the migration.
-        { provide: Database, useFactory: () => openDatabase(options), inject: [DataSource] },
+        { provide: Database, useFactory: openDatabase, inject: [postgresOptions] },
+        { provide: DataSource, useFactory: ({ dataSource }: Database) => dataSource, inject: [Database] },
         PostgresLifecycle,
       ],
       exports: [Database, DataSource],

@@ -1,5 +1,5 @@
 /** `FOR UPDATE OF` and `DO UPDATE SET` also match, and give words that are no tables. */
-const write = /\b(?:INSERT\s+INTO|UPDATE|DELETE\s+FROM)\s+(\w+)/g;
+const write = /\b(?:INSERT\s+INTO|UPDATE|DELETE\s+FROM)\s+"?(\w+)/g;
 
 const tablesByStatement = new Map<string, readonly string[]>();
 const changedAtMs = new Map<string, number>();
