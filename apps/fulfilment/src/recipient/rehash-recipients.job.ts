@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { createLogger, Database, Job, texts, type SealedText, type Transaction } from '@floodgate/platform';
+import { createLogger, Database, errorText, Job, texts, type SealedText, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Openings } from '../export/openings.js';
 import { hashForm, RecipientCipher } from './recipient.cipher.js';
@@ -47,9 +47,7 @@ export class RehashRecipientsJob {
       [after],
     );
     if (rows.length === 0) return rows;
-    const hashes = rows.map((row) => this.hashesOf(row));
-    const unreadable = hashes.filter((one) => one === null).length;
-    if (unreadable > 0) this.log.warn({ unreadable }, 'recipients cannot be decrypted with RECIPIENT_KEYS');
+    const hashes = this.hashesOf(rows);
     await tx.query(
       `UPDATE recipient r SET hashes = n.hashes::bigint[] FROM unnest($1::text[], $2::text[]) AS n (rid, hashes)
        WHERE r.rid = ANY ($1::text[]) AND r.rid = n.rid AND n.hashes IS NOT NULL`,
@@ -58,12 +56,22 @@ export class RehashRecipientsJob {
     return rows;
   }
 
-  /** Null: the row's key is no longer configured. That must not stop the work on the other rows. */
-  private hashesOf(row: Row): string | null {
-    try {
-      return this.cipher.storedHashes(row.keyId, this.cipher.open(row.rid, row));
-    } catch {
-      return null;
-    }
+  /** Null for a row that cannot be decrypted, for example because its key is no longer configured. That must not stop the others. */
+  private hashesOf(rows: readonly Row[]): (string | null)[] {
+    const causes: string[] = [];
+    const hashes = rows.map((row) => {
+      try {
+        return this.cipher.storedHashes(row.keyId, this.cipher.open(row.rid, row));
+      } catch (error) {
+        causes.push(errorText(error));
+        return null;
+      }
+    });
+    if (causes.length > 0)
+      this.log.warn(
+        { unreadable: causes.length, causes: [...new Set(causes)] },
+        'recipients cannot be decrypted with RECIPIENT_KEYS',
+      );
+    return hashes;
   }
 }
