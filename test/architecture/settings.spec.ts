@@ -1,4 +1,5 @@
 import { expect, it } from '@jest/globals';
+import { schemas } from '../deploy/environment.js';
 import { commentsIn, readSettings } from './settings.js';
 
 const settings = readSettings();
@@ -13,6 +14,12 @@ it.each([
   ['notification', 'WATCHDOG_AWAY_S', { isRequired: false, default: '`300`' }],
 ])('reads from the schema of %s what %s is', (app, name, expected) => {
   expect(settings.find((one) => one.app === app && one.name === name)).toMatchObject(expected);
+});
+
+it.each(settings.filter(({ name }) => name === 'AMQP_URL'))('$app accepts only the URL of a broker', ({ app }) => {
+  const { AMQP_URL: schema } = schemas[app].shape ?? schemas[app].in.shape;
+  const urls = ['amqp://app@rabbitmq', 'amqps://app@rabbitmq', 'https://rabbitmq', 'rabbitmq:5672'];
+  expect(urls.map((url) => schema.safeParse(url).success)).toEqual([true, true, false, false]);
 });
 
 it('a comment describes only the setting that follows it', () => {

@@ -1,10 +1,16 @@
-import { cipherKeys, commonConfig, loadConfig, outboundConfig, postgresConfig } from '@floodgate/platform';
+import {
+  brokerConfig,
+  cipherKeys,
+  commonConfig,
+  loadConfig,
+  outboundConfig,
+  postgresConfig,
+} from '@floodgate/platform';
 import { z } from 'zod';
 
 export const configSchema = z.object({
   ...commonConfig,
-  /** RabbitMQ, as `amqp://user:password@host`, or with `amqps://` for TLS. */
-  AMQP_URL: z.url(),
+  ...brokerConfig,
   ...postgresConfig,
   ...outboundConfig,
   /**

@@ -1,10 +1,10 @@
 import { fileURLToPath } from 'node:url';
 import {
+  brokerConfig,
   commonConfig,
   loadConfig,
   secret,
   secretPair,
-  serverUrl,
   settingList,
   withOtherFaults,
 } from '@floodgate/platform';
@@ -41,8 +41,7 @@ export const configSchema = z
     ...commonConfig,
     /** The public port. 0 chooses a free one. */
     PORT: z.coerce.number().int().min(0).max(65535),
-    /** RabbitMQ, as `amqp://user:password@host`, or with `amqps://` for TLS. */
-    AMQP_URL: serverUrl('amqp', 'amqps'),
+    ...brokerConfig,
     /**
      * The secret of bearer tokens that are signed with HS256. Two during a rotation. This setting or `JWKS_URL` is
      * required.

@@ -1,5 +1,5 @@
 import 'reflect-metadata';
-import { configOrExit, exchangeMessages, messagingOptions, runService, warmUpMaxMs } from '@floodgate/platform';
+import { configOrExit, exchangeMessages, runService, serviceOptions, warmUpMaxMs } from '@floodgate/platform';
 import { orderCreatedSample } from '@floodgate/contracts';
 import { gatewayModule } from './app.module.js';
 import { readConfig } from './config.js';
@@ -9,16 +9,11 @@ import { warmUpGateway } from './warm-up/warm-up-gateway.js';
 const config = configOrExit(readConfig);
 
 await runService(gatewayModule(config), {
-  name: 'gateway',
-  internalPort: config.INTERNAL_PORT,
-  internalHost: config.INTERNAL_HOST,
-  host: config.HOST,
-  logLevel: config.LOG_LEVEL,
+  ...serviceOptions('gateway', config),
   warmUpWith: async (app) => {
     const maxMs = warmUpMaxMs(config.NODE_ENV);
     await warmUpGateway(app, config, maxMs);
     await exchangeMessages(app, { name: 'order.created', body: orderCreatedSample, maxMs });
   },
-  messaging: configOrExit(() => messagingOptions(config)),
   http: { port: config.PORT, adapter: serverOptions as object, configure: configureServer },
 });

@@ -1,4 +1,5 @@
 import {
+  brokerConfig,
   commonConfig,
   loadConfig,
   outboundConfig,
@@ -24,8 +25,7 @@ const sender = z.string().transform((text, context): Sender => {
 export const configSchema = z
   .object({
     ...commonConfig,
-    /** RabbitMQ, as `amqp://user:password@host`, or with `amqps://` for TLS. */
-    AMQP_URL: serverUrl('amqp', 'amqps'),
+    ...brokerConfig,
     ...postgresConfig,
     ...outboundConfig,
     /**

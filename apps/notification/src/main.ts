@@ -3,8 +3,8 @@ import {
   exchangeMessages,
   isMigration,
   migrateOnly,
-  messagingOptions,
   runService,
+  serviceOptions,
   warmUpMaxMs,
 } from '@floodgate/platform';
 import { orderCreatedSample } from '@floodgate/contracts';
@@ -14,16 +14,11 @@ import { readConfig } from './config.js';
 if (isMigration()) await migrateOnly(postgres);
 const config = configOrExit(readConfig);
 await runService(AppModule.with(config), {
-  name: 'notification',
-  internalPort: config.INTERNAL_PORT,
-  internalHost: config.INTERNAL_HOST,
-  host: config.HOST,
-  logLevel: config.LOG_LEVEL,
+  ...serviceOptions('notification', config),
   warmUpWith: (app) =>
     exchangeMessages(app, {
       name: 'order.created',
       body: orderCreatedSample,
       maxMs: warmUpMaxMs(config.NODE_ENV),
     }),
-  messaging: configOrExit(() => messagingOptions(config)),
 });

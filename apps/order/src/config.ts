@@ -1,4 +1,5 @@
 import {
+  brokerConfig,
   cipherKeys,
   commonConfig,
   loadConfig,
@@ -113,8 +114,7 @@ const codeConfig = {
 export const configSchema = z
   .object({
     ...commonConfig,
-    /** RabbitMQ, as `amqp://user:password@host`, or with `amqps://` for TLS. */
-    AMQP_URL: serverUrl('amqp', 'amqps'),
+    ...brokerConfig,
     ...postgresConfig,
     /**
      * A streaming standby (read replica) of the database, for exports and reports. Each instance opens up to ten

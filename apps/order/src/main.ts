@@ -3,8 +3,8 @@ import {
   exchangeMessages,
   isMigration,
   migrateOnly,
-  messagingOptions,
   runService,
+  serviceOptions,
   warmUpMaxMs,
 } from '@floodgate/platform';
 import { AppModule, postgres } from './app.module.js';
@@ -14,15 +14,10 @@ import { placeOrderSample, warmUpOrder } from './warm-up/warm-up-order.js';
 if (isMigration()) await migrateOnly(postgres);
 const config = configOrExit(readConfig);
 await runService(AppModule.with(config), {
-  name: 'order',
-  internalPort: config.INTERNAL_PORT,
-  internalHost: config.INTERNAL_HOST,
-  host: config.HOST,
-  logLevel: config.LOG_LEVEL,
+  ...serviceOptions('order', config),
   warmUpWith: async (app) => {
     const maxMs = warmUpMaxMs(config.NODE_ENV);
     await warmUpOrder(app, maxMs);
     await exchangeMessages(app, { name: 'place-order', body: placeOrderSample, maxMs });
   },
-  messaging: configOrExit(() => messagingOptions(config)),
 });

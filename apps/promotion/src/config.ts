@@ -1,10 +1,9 @@
-import { commonConfig, loadConfig, postgresConfig, serverUrl } from '@floodgate/platform';
+import { brokerConfig, commonConfig, loadConfig, postgresConfig } from '@floodgate/platform';
 import { z } from 'zod';
 
 export const configSchema = z.object({
   ...commonConfig,
-  /** RabbitMQ, as `amqp://user:password@host`, or with `amqps://` for TLS. */
-  AMQP_URL: serverUrl('amqp', 'amqps'),
+  ...brokerConfig,
   ...postgresConfig,
   /**
    * The most lanes (shards) of a sale. Each lane can use its own CPU core in Redis and in the order service. Applies to

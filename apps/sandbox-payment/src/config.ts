@@ -1,16 +1,7 @@
-import { commonConfig, loadConfig, secret, secretPair } from '@floodgate/platform';
+import { commonConfig, jsonSetting, loadConfig, secret, secretPair } from '@floodgate/platform';
 import { z } from 'zod';
 import { misbehaviourSchema } from './misbehaviour/misbehaviour.js';
 import { walletsSchema } from './wallets/wallets.js';
-
-function fromJson(text: string, context: z.RefinementCtx): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    context.addIssue({ code: 'custom', message: 'must be JSON' });
-    return z.NEVER;
-  }
-}
 
 export const configSchema = z.object({
   ...commonConfig,
@@ -28,12 +19,12 @@ export const configSchema = z.object({
    */
   PUBLIC_URL: z.url().optional(),
   /** Also serves fakes of Alipay and WeChat Pay, with these identities and keys (JSON). */
-  SANDBOX_WALLETS: z.string().transform(fromJson).pipe(walletsSchema).optional(),
+  SANDBOX_WALLETS: jsonSetting().pipe(walletsSchema).optional(),
   /**
    * The faults to simulate from the start, as the JSON body of `PUT /v1/misbehaviour`.
    * @default none
    */
-  SANDBOX_MISBEHAVIOUR: z.string().default('{}').transform(fromJson).pipe(misbehaviourSchema),
+  SANDBOX_MISBEHAVIOUR: jsonSetting().pipe(misbehaviourSchema).prefault('{}'),
 });
 
 export type Config = z.infer<typeof configSchema>;

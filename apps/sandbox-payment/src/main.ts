@@ -1,14 +1,10 @@
 import 'reflect-metadata';
-import { configOrExit, runService } from '@floodgate/platform';
+import { configOrExit, runService, serviceOptions } from '@floodgate/platform';
 import { AppModule } from './app.module.js';
 import { readConfig } from './config.js';
 
 const config = configOrExit(readConfig);
 await runService(AppModule.forRoot(config), {
-  name: 'sandbox-payment',
-  internalPort: config.INTERNAL_PORT,
-  internalHost: config.INTERNAL_HOST,
-  host: config.HOST,
-  logLevel: config.LOG_LEVEL,
+  ...serviceOptions('sandbox-payment', config),
   http: { port: config.PORT },
 });

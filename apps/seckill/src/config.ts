@@ -1,11 +1,10 @@
-import { commonConfig, loadConfig, serverUrl, settingList } from '@floodgate/platform';
+import { brokerConfig, commonConfig, jsonSetting, loadConfig, serverUrl, settingList } from '@floodgate/platform';
 import { z } from 'zod';
 import { beaconChainSchema, quicknet } from './waiting-line/beacon/beacon.chain.js';
 
 export const configSchema = z.object({
   ...commonConfig,
-  /** RabbitMQ, as `amqp://user:password@host`, or with `amqps://` for TLS. */
-  AMQP_URL: serverUrl('amqp', 'amqps'),
+  ...brokerConfig,
   /** Redis or Valkey, as `redis://:password@host:6379`, or with `rediss://` for TLS. */
   REDIS_URL: serverUrl('redis', 'rediss'),
   /** Whether `REDIS_URL` is a node of a Redis Cluster. */
@@ -27,18 +26,7 @@ export const configSchema = z.object({
    * The chain of the beacon, as the JSON that a server returns at `/CHAIN/info`.
    * @default quicknet
    */
-  BEACON_CHAIN: z
-    .string()
-    .transform((text, context) => {
-      try {
-        return JSON.parse(text) as unknown;
-      } catch {
-        context.addIssue({ code: 'custom', message: 'must be the JSON of /CHAIN/info' });
-        return z.NEVER;
-      }
-    })
-    .pipe(beaconChainSchema)
-    .default(quicknet),
+  BEACON_CHAIN: jsonSetting('must be the JSON of /CHAIN/info').pipe(beaconChainSchema).default(quicknet),
 });
 
 export type Config = z.infer<typeof configSchema>;

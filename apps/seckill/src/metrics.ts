@@ -1,22 +1,12 @@
-import { gaugeFrom, metrics } from '@floodgate/platform';
-import { Counter, Gauge, Histogram } from 'prom-client';
-
-const registers = [metrics];
-const counter = <L extends string = never>(name: string, help: string, ...labelNames: L[]): Counter<L> =>
-  new Counter({ name, help, labelNames, registers });
+import { counter, gauge, gaugeFrom, histogram } from '@floodgate/platform';
 
 export const attemptsDecided = counter('floodgate_attempts_total', 'Attempts by the word of their result.', 'word');
-export const vectorAttempts = new Histogram({
-  name: 'floodgate_vector_attempts',
-  help: 'Attempts per vector.',
-  buckets: [1, 2, 4, 8, 16, 32, 64, 128, 256],
-  registers,
-});
-export const vectorsInFlight = new Gauge({
-  name: 'floodgate_vectors_in_flight',
-  help: 'Vectors that are being processed.',
-  registers,
-});
+export const vectorAttempts = histogram(
+  'floodgate_vector_attempts',
+  'Attempts per vector.',
+  [1, 2, 4, 8, 16, 32, 64, 128, 256],
+);
+export const vectorsInFlight = gauge('floodgate_vectors_in_flight', 'Vectors that are being processed.');
 export const suspicions = counter(
   'floodgate_fence_suspicions_total',
   'How often all lanes were closed, by reason.',

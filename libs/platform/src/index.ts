@@ -5,7 +5,7 @@ export { isolateFailures } from './batching/isolate-failures.js';
 export { pauseBetweenBatchesMs } from './batching/pause-between-batches.js';
 export { collectGarbage } from './collect-garbage.js';
 export * from './config/load-config.js';
-export { messagingOptions } from './config/messaging-options.js';
+export { serviceOptions } from './config/service-options.js';
 export { armFileOf, crashLogOf, crashPoint, crashPoints, type CrashPoint, type CrashPointRow } from './crash-points.js';
 export { cipherKeys, isSecret, secret, secretPair } from './config/secrets.js';
 export { packCursor, unpackCursor } from './cursor.js';
@@ -107,7 +107,7 @@ export { runService, bootService, type BootedService, type ServiceOptions } from
 export { ServiceModule } from './shutdown/service.module.js';
 export { Shutdown } from './shutdown/shutdown.js';
 export { createLogger, hashForLog, setLogLevel, type Logger } from './telemetry/logger.js';
-export { gaugeFrom, metrics, type GaugeSource } from './telemetry/metrics.js';
+export { counter, gauge, gaugeFrom, histogram, metrics, type GaugeSource } from './telemetry/metrics.js';
 export type { Span, SpanAttributes, SpanStart, Tracer } from './telemetry/span.js';
 export { currentSpan, served, together, traced, traceWith } from './telemetry/trace.js';
 export { aside, currentWork, partOf, requestIdPattern, wholeOf, workFor, type Work } from './telemetry/work.js';

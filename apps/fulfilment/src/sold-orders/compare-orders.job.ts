@@ -1,7 +1,6 @@
 import { isRehearsal, type Answer, type SoldSum } from '@floodgate/contracts';
-import { createLogger, Job, metrics, RequestClient } from '@floodgate/platform';
+import { counter, createLogger, Job, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { Counter } from 'prom-client';
 import { ListRepair } from './list.repair.js';
 import { SoldOrderStore } from './sold-order.store.js';
 import { SoldSaleStore, type Due } from './sold-sale.store.js';
@@ -14,11 +13,10 @@ const restShare = 30;
 /** Events about orders that were paid later may still be on their way. */
 const settledAfterMs = 10_000;
 
-const repaired = new Counter({
-  name: 'floodgate_sold_orders_repaired_total',
-  help: 'Rows of the list of paid orders that differed from the order service, and were repaired.',
-  registers: [metrics],
-});
+const repaired = counter(
+  'floodgate_sold_orders_repaired_total',
+  'Rows of the list of paid orders that differed from the order service, and were repaired.',
+);
 
 /**
  * Compares the list with the order service, sale by sale, and repairs it. This also fills the list after an update from a release without

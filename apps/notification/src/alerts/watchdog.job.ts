@@ -1,17 +1,15 @@
-import { createLogger, Database, Job, metrics } from '@floodgate/platform';
+import { counter, createLogger, Database, Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { Counter } from 'prom-client';
 import { deliveryOf } from './delivery.controller.js';
 import { Runbooks } from './runbooks.js';
 import { Settings } from '../settings.js';
 import { TeamMessageStore, type TeamNews } from '../team/team-message.store.js';
 
-const watchdogAlerts = new Counter({
-  name: 'floodgate_watchdog_alerts_total',
-  help: 'Watchdog alerts that arrived and were stored, by whether another alert would have reached a channel.',
-  labelNames: ['delivery'],
-  registers: [metrics],
-});
+const watchdogAlerts = counter(
+  'floodgate_watchdog_alerts_total',
+  'Watchdog alerts that arrived and were stored, by whether another alert would have reached a channel.',
+  'delivery',
+);
 // Start at 0: increase() misses a first sample of 1.
 watchdogAlerts.inc({ delivery: 'works' }, 0);
 

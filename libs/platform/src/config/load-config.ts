@@ -10,6 +10,17 @@ export class ConfigError extends Error {
 /** Entries with commas, semicolons, blanks or line breaks between them. */
 export const settingList = z.string().transform((text) => text.split(/[\s,;]+/).filter(Boolean));
 
+/** A setting that is written as JSON. Pipe it into the schema of its value. */
+export const jsonSetting = (fault = 'must be JSON') =>
+  z.string().transform((text, context): unknown => {
+    try {
+      return JSON.parse(text);
+    } catch {
+      context.addIssue({ code: 'custom', message: fault });
+      return z.NEVER;
+    }
+  });
+
 /** The URL of a server. `redis:6379` is a URL, too, but has no host, so a driver would connect to this machine. */
 export const serverUrl = (...schemes: readonly [string, ...string[]]) =>
   z
@@ -59,6 +70,12 @@ export const commonConfig = {
   NODE_EXTRA_CA_CERTS: z.string().optional(),
   ...fallbackConfig,
   ...traceConfig,
+};
+
+/** The settings of every service that uses the broker. */
+export const brokerConfig = {
+  /** RabbitMQ, as `amqp://user:password@host`, or with `amqps://` for TLS. */
+  AMQP_URL: serverUrl('amqp', 'amqps'),
 };
 
 /**

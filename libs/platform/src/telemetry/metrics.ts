@@ -15,6 +15,20 @@ export function startDefaultMetrics(service: string): void {
 }
 
 const registers = [metrics];
+
+export const counter = <L extends string = never>(name: string, help: string, ...labelNames: L[]): Counter<L> =>
+  new Counter({ name, help, labelNames, registers });
+
+export const gauge = <L extends string = never>(name: string, help: string, ...labelNames: L[]): Gauge<L> =>
+  new Gauge({ name, help, labelNames, registers });
+
+export const histogram = <L extends string = never>(
+  name: string,
+  help: string,
+  buckets: number[],
+  ...labelNames: L[]
+): Histogram<L> => new Histogram({ name, help, buckets, labelNames, registers });
+
 /** The sources of all gauges that {@link gaugeFrom} made. */
 export const gaugeSources: { read: unknown }[] = [];
 
@@ -45,54 +59,47 @@ export function gaugeFrom<L extends string = never>(name: string, help: string, 
   return source;
 }
 
-export const published = new Counter({
-  name: 'floodgate_published_total',
-  help: 'Publishes by outcome (confirmed, or the error code).',
-  labelNames: ['message', 'outcome'],
-  registers,
-});
-export const publishesPending = new Gauge({
-  name: 'floodgate_publishes_pending',
-  help: 'Publishes that wait for their confirm.',
-  registers,
-});
-export const confirmSeconds = new Histogram({
-  name: 'floodgate_confirm_seconds',
-  help: 'From a publish to its confirm by the broker.',
-  buckets: [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5],
-  registers,
-});
+export const published = counter(
+  'floodgate_published_total',
+  'Publishes by outcome (confirmed, or the error code).',
+  'message',
+  'outcome',
+);
+export const publishesPending = gauge('floodgate_publishes_pending', 'Publishes that wait for their confirm.');
+export const confirmSeconds = histogram(
+  'floodgate_confirm_seconds',
+  'From a publish to its confirm by the broker.',
+  [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5],
+);
 export const publisherState = gaugeFrom(
   'floodgate_publisher_state',
   '1 for the state of the link that publishes, 0 for the others.',
   'state',
 );
-export const handled = new Counter({
-  name: 'floodgate_messages_handled_total',
-  help: 'Messages settled by what became of them.',
-  labelNames: ['queue', 'outcome'],
-  registers,
-});
+export const handled = counter(
+  'floodgate_messages_handled_total',
+  'Messages settled by what became of them.',
+  'queue',
+  'outcome',
+);
 export const repeatedFailures = gaugeFrom(
   'floodgate_repeated_failures',
   'Failures of messages that had failed twice before, by their error, until two minutes pass without one.',
   'queue',
   'error',
 );
-export const handlerSeconds = new Histogram({
-  name: 'floodgate_handler_seconds',
-  help: 'Time in a message handler, per batch.',
-  labelNames: ['queue'],
-  buckets: [0.001, 0.005, 0.02, 0.1, 0.5, 2, 10],
-  registers,
-});
-export const messageAgeSeconds = new Histogram({
-  name: 'floodgate_message_age_seconds',
-  help: 'Age of the oldest message of each batch when it was taken up for the first time.',
-  labelNames: ['queue'],
-  buckets: [0.005, 0.025, 0.1, 0.5, 1, 2, 5, 10, 30, 60, 300, 1_800],
-  registers,
-});
+export const handlerSeconds = histogram(
+  'floodgate_handler_seconds',
+  'Time in a message handler, per batch.',
+  [0.001, 0.005, 0.02, 0.1, 0.5, 2, 10],
+  'queue',
+);
+export const messageAgeSeconds = histogram(
+  'floodgate_message_age_seconds',
+  'Age of the oldest message of each batch when it was taken up for the first time.',
+  [0.005, 0.025, 0.1, 0.5, 1, 2, 5, 10, 30, 60, 300, 1_800],
+  'queue',
+);
 export const consumerUp = gaugeFrom(
   'floodgate_consumer_up',
   '1 while this process takes messages from the queue, 0 while it is paused or has no channel.',
@@ -104,18 +111,18 @@ export const queueMessages = gaugeFrom(
   'queue',
   'kind',
 );
-export const asked = new Counter({
-  name: 'floodgate_requests_asked_total',
-  help: 'Requests to other services by outcome.',
-  labelNames: ['request', 'outcome'],
-  registers,
-});
-export const answered = new Counter({
-  name: 'floodgate_requests_answered_total',
-  help: 'Requests answered by outcome.',
-  labelNames: ['request', 'outcome'],
-  registers,
-});
+export const asked = counter(
+  'floodgate_requests_asked_total',
+  'Requests to other services by outcome.',
+  'request',
+  'outcome',
+);
+export const answered = counter(
+  'floodgate_requests_answered_total',
+  'Requests answered by outcome.',
+  'request',
+  'outcome',
+);
 export const messageWay = gaugeFrom(
   'floodgate_way',
   '1 for the way of requests and messages from this process (broker, http, none), 0 for the others.',
@@ -125,19 +132,17 @@ export const brokerAwaySeconds = gaugeFrom(
   'floodgate_broker_away_seconds',
   'For how long this process has been without the broker; 0 while it has it.',
 );
-export const fallbackCalls = new Counter({
-  name: 'floodgate_fallback_calls_total',
-  help: 'Requests and messages sent by HTTP instead of the broker, by receiving service and outcome (answered, or the error code).',
-  labelNames: ['to', 'outcome'],
-  registers,
-});
-export const outboxMessages = new Gauge({
-  name: 'floodgate_outbox_messages',
-  help: 'Messages that wait in the outbox, counted once the oldest has waited for five seconds.',
-  registers,
-});
-export const outboxOldest = new Gauge({
-  name: 'floodgate_outbox_oldest_seconds',
-  help: 'Age of the oldest message not yet handed to the broker.',
-  registers,
-});
+export const fallbackCalls = counter(
+  'floodgate_fallback_calls_total',
+  'Requests and messages sent by HTTP instead of the broker, by receiving service and outcome (answered, or the error code).',
+  'to',
+  'outcome',
+);
+export const outboxMessages = gauge(
+  'floodgate_outbox_messages',
+  'Messages that wait in the outbox, counted once the oldest has waited for five seconds.',
+);
+export const outboxOldest = gauge(
+  'floodgate_outbox_oldest_seconds',
+  'Age of the oldest message not yet handed to the broker.',
+);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { z } from 'zod';
 import { commonConfig, loadConfig } from './load-config.js';
-import { messagingOptions } from './messaging-options.js';
+import { messagingOptions } from './service-options.js';
 
 const schema = z.object({ ...commonConfig, AMQP_URL: z.string() });
 const urls = 'promotion=http://promotion:9464, seckill=http://seckill:9464/,order=http://order:9464';
