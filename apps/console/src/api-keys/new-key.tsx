@@ -3,8 +3,9 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
-import { Field, Options } from '../parts/field.js';
+import { Field, Input, Options } from '../parts/field.js';
+import { Form, Submit, type Entered } from '../parts/form.js';
+import { keysOf } from '../parts/keys-of.js';
 import { copy } from '../parts/notice.js';
 import { usePartsTexts } from '../parts/parts.texts.js';
 import { useApiKeyTexts } from './api-keys.texts.js';
@@ -26,45 +27,29 @@ export function NewKey({
   const { cancel } = usePartsTexts();
   const { run, isBusy, fault } = useAction();
   const [lacksRight, setLacksRight] = useState(false);
-  const create = async (values: FormData): Promise<void> => {
-    const rights = values.getAll('rights');
+  const create = async ({ text, chosen }: Entered): Promise<void> => {
+    const rights = chosen('rights', keysOf(t.rightNames));
     setLacksRight(rights.length === 0);
     if (rights.length === 0 || isBusy) return;
-    const days = Number(values.get('days'));
+    const days = Number(text('days'));
     const expiresAt = days > 0 ? new Date(Date.now() + days * dayMs).toISOString() : null;
-    const answer = await run<Created>('POST', '/v1/admin/keys', { name: values.get('name'), rights, expiresAt });
+    const answer = await run<Created>('POST', '/v1/admin/keys', { name: text('name'), rights, expiresAt });
     if (!answer.ok) return;
     onClose();
     onCreated(answer.value);
   };
   return (
     <Dialog title={t.newKey} onClose={onClose}>
-      <form
-        class="key-form"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void create(new FormData(event.currentTarget));
-        }}
-      >
-        <Field label={t.name} hint={t.nameHint}>
-          <input name="name" required maxLength={100} autoComplete="off" />
-        </Field>
+      <Form class="key-form" onSend={create}>
+        <Input label={t.name} hint={t.nameHint} name="name" required maxLength={100} autoComplete="off" />
         <Rights isFaulty={lacksRight} />
         <Field label={t.expires}>
           <select name="days">
             <Options of={[[0, t.never], ...lifetimesInDays.map((days) => [days, t.inDays(days)] as const)]} />
           </select>
         </Field>
-        <Fault fault={fault} />
-        <div class="row end">
-          <button type="button" onClick={onClose}>
-            {cancel}
-          </button>
-          <button class="primary" aria-busy={isBusy}>
-            {t.create}
-          </button>
-        </div>
-      </form>
+        <Submit action={t.create} other={[cancel, onClose]} {...{ isBusy, fault }} />
+      </Form>
     </Dialog>
   );
 }
@@ -74,7 +59,7 @@ function Rights({ isFaulty }: { isFaulty: boolean }): JSX.Element {
   return (
     <fieldset>
       <legend>{t.rights}</legend>
-      {(Object.keys(t.rightNames) as Schemas['KeyRight'][]).map((right) => (
+      {keysOf(t.rightNames).map((right) => (
         <label key={right}>
           <input type="checkbox" name="rights" value={right} />
           <span>

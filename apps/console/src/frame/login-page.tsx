@@ -27,7 +27,7 @@ export function LoginPage({ onLanguage }: { onLanguage: () => void }): JSX.Eleme
   );
 }
 
-export function useLoginOffer(): LoginOffer | null {
+function useLoginOffer(): LoginOffer | null {
   const [offer, setOffer] = useState<LoginOffer | null>(null);
   useEffect(() => void logins.howToLogIn().then((answer) => answer.ok && setOffer(answer.value)), []);
   return offer;

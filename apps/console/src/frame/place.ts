@@ -33,7 +33,7 @@ export function addressOf(area: string, parts: readonly string[] = [], query: Qu
   return `#/${path}${kept.length > 0 ? `?${new URLSearchParams(kept).toString()}` : ''}`;
 }
 
-export function readAddress(hash: string): Address {
+function readAddress(hash: string): Address {
   const [path = '', query = ''] = hash.replace(/^#?\/?/, '').split(/\?(.*)/s);
   const [area = '', ...parts] = path.split('/').map(decoded);
   return { area, parts: parts.filter(Boolean), query: Object.fromEntries(new URLSearchParams(query)) };

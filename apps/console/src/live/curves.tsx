@@ -4,7 +4,7 @@ import { height, pointsOf, scaleFor, width } from './curve.js';
 import type { LiveSale, Second } from './live-sale.js';
 import { useLiveTexts } from './live.texts.js';
 
-export type Kind = keyof Second;
+type Kind = keyof Second;
 const kinds: readonly Kind[] = ['reservations', 'orders', 'payments', 'releases'];
 /** The shortest time that the curves show, so that they do not jump in the first seconds. */
 const secondsMin = 60;

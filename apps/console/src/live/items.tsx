@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
-import { Field } from '../parts/field.js';
+import { Input } from '../parts/field.js';
 import { List, type Column } from '../parts/list.js';
 import { say } from '../parts/notice.js';
 import { byUrgency, soldOutIn, type LiveItem, type LiveSale } from './live-sale.js';
@@ -84,12 +84,8 @@ function AddUnits({ saleId, item }: { saleId: string; item: LiveItem }): JSX.Ele
   };
   return (
     <Confirm title={t.addTo(item.title)} action={t.addUnits} onConfirm={change}>
-      <Field label={t.count} hint={t.countHint}>
-        <input type="number" step="1" value={delta} onInput={({ currentTarget }) => setDelta(currentTarget.value)} />
-      </Field>
-      <Field label={t.reason} hint={t.reasonHint}>
-        <input value={reason} onInput={({ currentTarget }) => setReason(currentTarget.value)} />
-      </Field>
+      <Input label={t.count} hint={t.countHint} type="number" step="1" value={delta} onText={setDelta} />
+      <Input label={t.reason} hint={t.reasonHint} value={reason} onText={setReason} />
       <p>{t.result(Math.max(0, item.left + units), Math.max(0, item.quota + units))}</p>
     </Confirm>
   );

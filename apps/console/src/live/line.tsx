@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
-import { Field } from '../parts/field.js';
+import { Input } from '../parts/field.js';
 import { say } from '../parts/notice.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live.texts.js';
@@ -65,15 +65,7 @@ function Pace({ sale: { line } }: { sale: LiveSale }): JSX.Element {
       onConfirm={() => run('PUT', '/v1/admin/switches/line.reservations-per-second', { value: Number(value) })}
     >
       <p>{t.paceSays(rounded(line?.pace ?? 0))}</p>
-      <Field label={t.paceField}>
-        <input
-          type="number"
-          min="0"
-          max="1000000"
-          value={value}
-          onInput={({ currentTarget }) => setValue(currentTarget.value)}
-        />
-      </Field>
+      <Input label={t.paceField} type="number" min="0" max="1000000" value={value} onText={setValue} />
     </Confirm>
   );
 }

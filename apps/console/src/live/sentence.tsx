@@ -5,7 +5,7 @@ import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live.texts.js';
 import { sentences, type ConditionName } from './sentence.texts.js';
 
-export type Tone = 'good' | 'warn' | 'bad' | 'calm';
+type Tone = 'good' | 'warn' | 'bad' | 'calm';
 
 /** Colours also differ in their sign, for people who cannot tell them apart. */
 const signs = {
@@ -17,10 +17,10 @@ const signs = {
   away: 'M4 4l16 16M8.5 14.5a5 5 0 0 1 7 0M5 11a10 10 0 0 1 5-2.7M14 8.3a10 10 0 0 1 5 2.7M12 18h.01',
 };
 
-export const nameOf = ({ condition: { is, why } }: LiveSale): ConditionName =>
+const nameOf = ({ condition: { is, why } }: LiveSale): ConditionName =>
   (why === null ? is : `${is} ${why}`) as ConditionName;
 
-export function toneOf({ condition: { is, why } }: LiveSale): Tone {
+function toneOf({ condition: { is, why } }: LiveSale): Tone {
   if (is === 'selling') return why === null ? 'good' : why === 'quiet' ? 'calm' : 'warn';
   if (is === 'still') return 'bad';
   return is === 'over' || why === 'opening' || why === 'sold-out' ? 'calm' : 'warn';

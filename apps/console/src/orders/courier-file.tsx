@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import type { Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { Fault } from '../parts/fault.js';
-import { Field } from '../parts/field.js';
+import { Input } from '../parts/field.js';
 import type { FileFault } from '../spreadsheet/sheet.js';
 import { courierTable } from './courier-table.js';
 import { useCourierTexts } from './courier.texts.js';
@@ -85,20 +85,20 @@ function CourierForm({
   const t = useCourierTexts();
   return (
     <div class="card courier">
-      <Field label={t.file} hint={t.fileHint}>
-        <input
-          type="file"
-          accept=".csv,.txt,.tsv,.xlsx,.xls,.ods,text/csv"
-          onChange={({ currentTarget }) => onFile(currentTarget.files?.[0])}
-        />
-      </Field>
-      <Field label={t.carrier} hint={t.carrierHint}>
-        <input
-          value={options.carrier}
-          maxLength={100}
-          onChange={({ currentTarget }) => onChange({ carrier: currentTarget.value })}
-        />
-      </Field>
+      <Input
+        label={t.file}
+        hint={t.fileHint}
+        type="file"
+        accept=".csv,.txt,.tsv,.xlsx,.xls,.ods,text/csv"
+        onChange={({ currentTarget }) => onFile(currentTarget.files?.[0])}
+      />
+      <Input
+        label={t.carrier}
+        hint={t.carrierHint}
+        value={options.carrier}
+        maxLength={100}
+        onChange={({ currentTarget }) => onChange({ carrier: currentTarget.value })}
+      />
       <label class="order-option">
         <input
           type="checkbox"

@@ -1,7 +1,8 @@
 import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
+import { counted } from '../parts/words.js';
 
-const orders = (count: number): string => `${formatCount(count)} ${count === 1 ? 'parcel' : 'parcels'}`;
+const orders = (count: number): string => counted(count, 'parcel');
 
 export const useCourierTexts = textsOf({
   en: {

@@ -4,7 +4,9 @@ import { useState } from 'preact/hooks';
 import type { Place, QueryChange } from '../frame/place.js';
 import { useAnswer } from '../parts/answer.js';
 import { Dialog } from '../parts/confirm.js';
-import { Field } from '../parts/field.js';
+import { Field, Input } from '../parts/field.js';
+import { Form, Submit, type Entered } from '../parts/form.js';
+import { isoOf, localTime } from '../parts/local-time.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { filterNames, filtersIn, type Filters } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
@@ -18,14 +20,10 @@ export function FilterBar({ place }: { place: Place }): JSX.Element {
   const filters = filtersIn(place.query);
   const [isOpen, setOpen] = useState(false);
   const textOf = useFilterText(Boolean(filters.saleId));
-  const search = (event: SubmitEvent): void => {
-    event.preventDefault();
-    const text = new FormData(event.currentTarget as HTMLFormElement).get('search') as string;
-    place.go([], { search: text.trim() });
-  };
+
   return (
     <div class="filter-bar">
-      <form role="search" onSubmit={search}>
+      <Form role="search" onSend={({ text }) => place.go([], { search: text('search').trim() })}>
         <input
           key={filters.search}
           type="search"
@@ -35,7 +33,7 @@ export function FilterBar({ place }: { place: Place }): JSX.Element {
           aria-label={t.search}
           autocomplete="off"
         />
-      </form>
+      </Form>
       <button onClick={() => setOpen(true)}>{t.filter}</button>
       {Object.entries(filters).map(([name, value]) => {
         const text = textOf(name as keyof Filters, value);
@@ -82,9 +80,8 @@ function FilterDialog({
 }): JSX.Element {
   const t = useOrdersTexts();
   const { value: sales } = useAnswer<Page<Sale>>(salesPath);
-  const save = (event: SubmitEvent): void => {
-    event.preventDefault();
-    place.go([], changesIn(new FormData(event.currentTarget as HTMLFormElement), filters));
+  const go = (change: QueryChange): void => {
+    place.go([], change);
     onClose();
   };
   const choice = (name: 'state' | 'delivery', texts: Readonly<Record<string, string>>): JSX.Element => (
@@ -101,7 +98,7 @@ function FilterDialog({
   );
   return (
     <Dialog title={t.filter} onClose={onClose}>
-      <form class="filters-form" onSubmit={save}>
+      <Form class="filters-form" onSend={(form) => go(changesIn(form, filters))}>
         <Field label={t.sale}>
           <select name="saleId">
             <option value="">{t.anything}</option>
@@ -115,51 +112,31 @@ function FilterDialog({
         {choice('state', t.states)}
         {choice('delivery', t.deliveries)}
         {(['paidFrom', 'paidUntil'] as const).map((name) => (
-          <Field key={name} label={t[name]}>
-            <input type="datetime-local" name={name} defaultValue={localTime(filters[name])} />
-          </Field>
+          <Input key={name} label={t[name]} type="datetime-local" name={name} defaultValue={minuteOf(filters[name])} />
         ))}
         <label class="order-option">
           <input type="checkbox" name="recipient" defaultChecked={filters.recipient === 'missing'} /> {t.missing}
         </label>
-        <div class="row end">
-          <button
-            type="button"
-            onClick={() => {
-              place.go([], emptied);
-              onClose();
-            }}
-          >
-            {t.clear}
-          </button>
-          <button class="primary" type="submit">
-            {t.filter}
-          </button>
-        </div>
-      </form>
+        <Submit action={t.filter} other={[t.clear, () => go(emptied)]} />
+      </Form>
     </Dialog>
   );
 }
 
 /** The filters that somebody has chosen in the dialog. */
-function changesIn(form: FormData, filters: Filters): QueryChange {
-  const textIn = (name: string): string => (form.get(name) as string | null) ?? '';
-  const timeIn = (name: string): string => textIn(name) && new Date(textIn(name)).toISOString();
-  const saleId = textIn('saleId');
+function changesIn({ text }: Entered, filters: Filters): QueryChange {
+  const time = (name: string): string => text(name) && isoOf(text(name));
+  const saleId = text('saleId');
   return {
-    ...{ saleId, state: textIn('state'), delivery: textIn('delivery') },
-    recipient: saleId && form.get('recipient') ? 'missing' : null,
+    ...{ saleId, state: text('state'), delivery: text('delivery') },
+    recipient: saleId && text('recipient') ? 'missing' : null,
     itemId: filters.itemId?.startsWith(`${saleId}-`) ? filters.itemId : null,
-    ...{ paidFrom: timeIn('paidFrom'), paidUntil: timeIn('paidUntil') },
+    ...{ paidFrom: time('paidFrom'), paidUntil: time('paidUntil') },
   };
 }
 
 /** Removes all filters from the address. */
 export const emptied = Object.fromEntries(filterNames.map((name) => [name, null]));
 
-/** An instant as the browser's field for times writes it: in the zone of this device, without the zone. */
-function localTime(iso: string | undefined): string {
-  const ms = Date.parse(iso ?? '');
-  if (Number.isNaN(ms)) return '';
-  return new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
-}
+/** A time of the address for its field, which has no seconds. */
+const minuteOf = (iso = ''): string => (Number.isNaN(Date.parse(iso)) ? '' : localTime(iso).slice(0, 16));

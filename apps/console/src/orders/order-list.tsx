@@ -70,19 +70,19 @@ export function OrderList({ me, place }: { me: Me; place: Place }): JSX.Element 
         </BulkBar>
       )}
       <Fault fault={fault} onRetry={reload} />
-      {items?.length === 0 && <NoOrders filters={filters} place={place} />}
+
       {items === null && isLoading && <p role="status">{t.loading}</p>}
-      {items !== null && items.length > 0 && (
-        <List
-          title={t.title}
-          columns={columns}
-          rows={items}
-          idOf={({ id }) => id}
-          linkOf={({ id }) => place.link([id])}
-          current={place.parts[0]}
-          selection={{ chosen: ids, choose }}
-        />
-      )}
+
+      <List
+        title={t.title}
+        columns={columns}
+        rows={items}
+        empty={<NoOrders filters={filters} place={place} />}
+        idOf={({ id }) => id}
+        linkOf={({ id }) => place.link([id])}
+        current={place.parts[0]}
+        selection={{ chosen: ids, choose }}
+      />
       {more && <More onClick={more} />}
     </section>
   );

@@ -1,7 +1,8 @@
 import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
+import { counted } from '../parts/words.js';
 
-const orders = (count: number): string => `${formatCount(count)} ${count === 1 ? 'order' : 'orders'}`;
+const orders = (count: number): string => counted(count, 'order');
 const zhOrders = (count: number): string => `${formatCount(count)} 个订单`;
 
 export const useOrdersTexts = textsOf({

@@ -3,8 +3,8 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
-import { Field } from '../parts/field.js';
+import { Input } from '../parts/field.js';
+import { Form, Submit, type Entered } from '../parts/form.js';
 import { say } from '../parts/notice.js';
 import { useLanguage } from '../parts/values.js';
 import { itemsOf, minorUnits, notRefunded, shortId, type Order } from './order.js';
@@ -23,14 +23,12 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
   const { left } = order.money;
   const refundable = notRefunded(order);
   const hasSeveral = refundable.reduce((sum, { quantity }) => sum + quantity, 0) > 1;
-  const refund = async (event: SubmitEvent): Promise<void> => {
-    event.preventDefault();
-    const form = new FormData(event.currentTarget as HTMLFormElement);
+  const refund = async (form: Entered): Promise<void> => {
     const body = bodyOf(share, form, order, left);
     if (!body) return setProblem(share === 'items' ? t.noUnits : t.noAmount(formatMoney(left, language)));
     setProblem(null);
     const path = `/v1/admin/orders/${order.id}/refund`;
-    const answer = await run<Schemas['RefundedOrder']>('POST', path, { ...body, reason: form.get('reason') });
+    const answer = await run<Schemas['RefundedOrder']>('POST', path, { ...body, reason: form.text('reason') });
     if (!answer.ok) return;
     say(t.refundStarted(formatMoney(answer.value.amount, language)));
     onClose();
@@ -43,23 +41,34 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
   );
   return (
     <Dialog title={t.refundTitle(shortId(order.id))} onClose={onClose}>
-      <form class="consequence refund" onSubmit={(event) => void refund(event)}>
+      <Form class="consequence refund" onSend={refund}>
         <UsedVouchers order={order} />
         <fieldset>
           <legend>{t.money}</legend>
           {choice('all', t.everything(formatMoney(left, language)))}
           {choice('amount', t.aPart)}
           {share === 'amount' && (
-            <Field label={`${t.amount} (${left.currency})`} fault={problem}>
-              <input name="amount" inputMode="decimal" autocomplete="off" />
-            </Field>
+            <Input
+              label={`${t.amount} (${left.currency})`}
+              fault={problem}
+              name="amount"
+              inputMode="decimal"
+              autocomplete="off"
+            />
           )}
           {hasSeveral && choice('items', t.someUnits)}
           {share === 'items' &&
             refundable.map(({ itemId, title, quantity }) => (
-              <Field key={itemId} label={title} hint={t.atMost(quantity)}>
-                <input type="number" name={`units ${itemId}`} min={0} max={quantity} defaultValue="0" />
-              </Field>
+              <Input
+                key={itemId}
+                label={title}
+                hint={t.atMost(quantity)}
+                type="number"
+                name={`units ${itemId}`}
+                min={0}
+                max={quantity}
+                defaultValue="0"
+              />
             ))}
           {share === 'items' && problem && (
             <p class="fault" role="alert">
@@ -68,19 +77,9 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
           )}
         </fieldset>
         {share === 'all' ? <UnitsQuestion order={order} /> : <p>{share === 'items' ? t.unitsHint : t.partHint}</p>}
-        <Field label={t.reason} hint={t.reasonHint}>
-          <input name="reason" required maxLength={500} />
-        </Field>
-        <Fault fault={fault} />
-        <div class="row end">
-          <button type="button" onClick={onClose}>
-            {t.close}
-          </button>
-          <button class="danger filled" type="submit" aria-busy={isBusy}>
-            {t.refund}
-          </button>
-        </div>
-      </form>
+        <Input label={t.reason} hint={t.reasonHint} name="reason" required maxLength={500} />
+        <Submit action={t.refund} isDangerous other={[t.close, onClose]} {...{ isBusy, fault }} />
+      </Form>
     </Dialog>
   );
 }
@@ -117,14 +116,14 @@ function UnitsQuestion({ order }: { order: Order }): JSX.Element {
 }
 
 /** What the form asks for; null if a part of it is missing. */
-function bodyOf(share: Share, form: FormData, order: Order, left: Money): Body | null {
-  if (share === 'all') return { units: form.get('units') as 'sell' | 'missing' };
+function bodyOf(share: Share, { text }: Entered, order: Order, left: Money): Body | null {
+  if (share === 'all') return { units: text('units') === 'sell' ? 'sell' : 'missing' };
   if (share === 'amount') {
-    const amount = minorUnits(form.get('amount') as string, left.currency);
+    const amount = minorUnits(text('amount'), left.currency);
     return amount && amount <= left.amount ? { amount: { amount, currency: left.currency } } : null;
   }
   const items = order.items
-    .map(({ itemId }) => ({ itemId, quantity: Number(form.get(`units ${itemId}`)) }))
+    .map(({ itemId }) => ({ itemId, quantity: Number(text(`units ${itemId}`)) }))
     .filter(({ quantity }) => quantity > 0);
   return items.length > 0 ? { items } : null;
 }

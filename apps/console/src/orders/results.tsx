@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { Dialog } from '../parts/confirm.js';
+import { Submit } from '../parts/form.js';
 import { useLanguage } from '../parts/values.js';
 import { shortId } from './order.js';
 import { refusalText, useOrdersTexts } from './orders.texts.js';
@@ -60,11 +61,7 @@ export function Results({ rows, onClose }: { rows: readonly ParcelRow[]; onClose
   return (
     <Dialog title={t.results} onClose={onClose}>
       <ResultTable rows={rows} />
-      <div class="row end">
-        <button class="primary" onClick={onClose}>
-          {t.close}
-        </button>
-      </div>
+      <Submit action={t.close} onClick={onClose} />
     </Dialog>
   );
 }

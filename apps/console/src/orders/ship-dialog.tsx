@@ -1,7 +1,8 @@
 import { useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { Dialog } from '../parts/confirm.js';
-import { Field } from '../parts/field.js';
+import { Input } from '../parts/field.js';
+import { Form, Submit, type Entered } from '../parts/form.js';
 import { useOrdersTexts } from './orders.texts.js';
 
 interface Props {
@@ -16,36 +17,20 @@ interface Props {
 export function ShipDialog({ title, withNumber = false, onShip, onClose }: Props): JSX.Element {
   const t = useOrdersTexts();
   const [carrier, setCarrier] = useStoredState('floodgate console carrier', '');
-  const ship = (event: SubmitEvent): void => {
-    event.preventDefault();
-    const form = new FormData(event.currentTarget as HTMLFormElement);
-    const textOf = (name: string): string => ((form.get(name) as string | null) ?? '').trim();
-    const [by, trackingNumber] = [textOf('carrier'), textOf('number')];
+  const ship = ({ text }: Entered): void => {
+    const [by, trackingNumber] = [text('carrier').trim(), text('number').trim()];
     setCarrier(by);
     onShip({ ...(by && { carrier: by }), ...(trackingNumber && { trackingNumber }) });
     onClose();
   };
   return (
     <Dialog title={title} onClose={onClose}>
-      <form class="consequence" onSubmit={ship}>
+      <Form class="consequence" onSend={ship}>
         <p>{t.shipHint}</p>
-        {withNumber && (
-          <Field label={t.trackingNumber}>
-            <input name="number" maxLength={100} autocomplete="off" />
-          </Field>
-        )}
-        <Field label={t.carrier}>
-          <input name="carrier" defaultValue={carrier} maxLength={100} />
-        </Field>
-        <div class="row end">
-          <button type="button" onClick={onClose}>
-            {t.close}
-          </button>
-          <button class="primary" type="submit">
-            {t.ship}
-          </button>
-        </div>
-      </form>
+        {withNumber && <Input label={t.trackingNumber} name="number" maxLength={100} autocomplete="off" />}
+        <Input label={t.carrier} name="carrier" defaultValue={carrier} maxLength={100} />
+        <Submit action={t.ship} other={[t.close, onClose]} />
+      </Form>
     </Dialog>
   );
 }

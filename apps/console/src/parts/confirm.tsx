@@ -1,7 +1,8 @@
-import type { Result } from '@floodgate/client';
+import type { Refusal, Result } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Fault } from './fault.js';
+import { useAction, type Action } from './action.js';
+import { Submit } from './form.js';
 import { say } from './notice.js';
 import { usePartsTexts } from './parts.texts.js';
 
@@ -43,7 +44,7 @@ interface ConfirmProps {
   /** Whether the button is the main one of its page. */
   isPrimary?: boolean;
   /** The dialog closes after a success. It shows a refusal, and stays. */
-  onConfirm: () => Promise<Result<unknown>>;
+  onConfirm: (run: Action['run']) => Promise<Result<unknown>>;
   /** The notice after a success. */
   done?: string;
   /** The consequence, in present numbers. It is rendered when the dialog opens. */
@@ -53,21 +54,21 @@ interface ConfirmProps {
 /** A button that first asks in a dialog. */
 export function Confirm({ title, action, isDangerous, isPrimary, ...dialog }: ConfirmProps): JSX.Element {
   const t = usePartsTexts();
+  const { run } = useAction();
   const [isOpen, setOpen] = useState(false);
   const [isBusy, setBusy] = useState(false);
-  const [answer, setAnswer] = useState<Result<unknown>>();
+  const [fault, setFault] = useState<Refusal | null>(null);
   const style = isDangerous ? 'danger' : isPrimary ? 'primary' : '';
   const close = (): void => {
     setOpen(false);
-    setAnswer(undefined);
+    setFault(null);
   };
   const confirm = async (): Promise<void> => {
     if (isBusy) return;
     setBusy(true);
-    const result = await dialog.onConfirm();
+    const result = await dialog.onConfirm(run);
     setBusy(false);
-    setAnswer(result);
-    if (!result.ok) return;
+    if (!result.ok) return setFault(result);
     if (dialog.done) say(dialog.done);
     close();
   };
@@ -79,13 +80,7 @@ export function Confirm({ title, action, isDangerous, isPrimary, ...dialog }: Co
       {isOpen && (
         <Dialog title={title} onClose={close}>
           <div class="consequence">{dialog.children}</div>
-          <Fault fault={answer && !answer.ok ? answer : null} />
-          <div class="row end">
-            <button onClick={close}>{t.cancel}</button>
-            <button class={isDangerous ? 'danger filled' : 'primary'} aria-busy={isBusy} onClick={() => void confirm()}>
-              {action}
-            </button>
-          </div>
+          <Submit {...{ action, isDangerous, isBusy, fault }} other={[t.cancel, close]} onClick={confirm} />
         </Dialog>
       )}
     </>

@@ -1,4 +1,11 @@
-import { cloneElement, type ComponentChildren, type HTMLAttributes, type JSX, type VNode } from 'preact';
+import {
+  cloneElement,
+  type ComponentChildren,
+  type HTMLAttributes,
+  type InputHTMLAttributes,
+  type JSX,
+  type VNode,
+} from 'preact';
 import { useId } from 'preact/hooks';
 
 interface Props {
@@ -32,7 +39,37 @@ export function Field({ label, hint, fault, children }: Props): JSX.Element {
   );
 }
 
-type Option = readonly [value: string | number, text: string | number];
+type Labels = Omit<Props, 'children'>;
+type InputProps = Labels & InputHTMLAttributes & { onText?: (text: string) => void };
+
+/** An `input` with its label. */
+export function Input({ label, hint, fault, onText, ...attributes }: InputProps): JSX.Element {
+  return (
+    <Field {...{ label, hint, fault }}>
+      <input {...attributes} onInput={({ currentTarget }) => onText?.(currentTarget.value)} />
+    </Field>
+  );
+}
+
+type Option<Value = string | number> = readonly [value: Value, text: string | number];
+
+interface SelectProps<Value> extends Labels {
+  options: readonly Option<Value>[];
+  value: Value;
+  onChoose: (value: Value) => void;
+}
+
+/** A `select` with its label. */
+export function Select<Value extends string | number>(props: SelectProps<Value>): JSX.Element {
+  const { options, value, onChoose, ...labels } = props;
+  return (
+    <Field {...labels}>
+      <select value={value} onChange={({ currentTarget }) => onChoose(options[currentTarget.selectedIndex]![0])}>
+        <Options of={options} />
+      </select>
+    </Field>
+  );
+}
 
 /** The choices of a `select`. */
 export function Options({ of }: { of: readonly Option[] }): JSX.Element[] {

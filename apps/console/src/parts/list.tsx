@@ -10,7 +10,7 @@ export interface Column<Row> {
   isNumber?: boolean;
 }
 
-export interface Selection {
+interface Selection {
   chosen: ReadonlySet<string>;
   choose: (chosen: ReadonlySet<string>) => void;
 }
@@ -29,8 +29,20 @@ interface Props<Row> {
   selection?: Selection;
 }
 
+interface ListProps<Row> extends Omit<Props<Row>, 'rows'> {
+  rows: readonly Row[] | null | undefined;
+  /** Shown instead of a table without rows. */
+  empty?: ComponentChildren;
+}
+
+/** A list that may be empty. Its rows are null while they load. */
+export function List<Row>({ rows, empty, ...props }: ListProps<Row>): ComponentChildren {
+  if (rows?.length === 0 && empty !== undefined) return empty;
+  return rows && <Table rows={rows} {...props} />;
+}
+
 /** A table; on a phone, cards. `j` and `k` move, `x` selects, Enter opens. */
-export function List<Row>({ title, rows, idOf, linkOf, current, selection, ...props }: Props<Row>): JSX.Element {
+function Table<Row>({ title, rows, idOf, linkOf, current, selection, ...props }: Props<Row>): JSX.Element {
   const columns = props.columns.filter((column) => column !== false);
   const t = usePartsTexts();
   const body = useRef<HTMLTableSectionElement>(null);

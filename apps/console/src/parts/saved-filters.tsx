@@ -2,7 +2,8 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Place, QueryChange } from '../frame/place.js';
 import { Dialog } from './confirm.js';
-import { Field } from './field.js';
+import { Input } from './field.js';
+import { Form, Submit, type Entered } from './form.js';
 import { usePartsTexts } from './parts.texts.js';
 
 interface Filter {
@@ -40,9 +41,8 @@ export function SavedFilters({ place, given }: Props): JSX.Element {
     ...query,
   });
   const known = [...given, ...saved].some(({ query }) => textOf(query) === current);
-  const save = (event: SubmitEvent): void => {
-    event.preventDefault();
-    const name = (new FormData(event.currentTarget as HTMLFormElement).get('name') as string).trim();
+  const save = ({ text }: Entered): void => {
+    const name = text('name').trim();
     if (!name) return;
     store([...saved.filter((one) => one.name !== name), { name, query: place.query }]);
     setNaming(false);
@@ -70,16 +70,10 @@ export function SavedFilters({ place, given }: Props): JSX.Element {
       )}
       {isNaming && (
         <Dialog title={t.saveFilter} onClose={() => setNaming(false)}>
-          <form class="consequence" onSubmit={save}>
-            <Field label={t.filterName} hint={t.filterHint}>
-              <input name="name" required maxLength={40} autocomplete="off" />
-            </Field>
-            <div class="row end">
-              <button class="primary" type="submit">
-                {t.save}
-              </button>
-            </div>
-          </form>
+          <Form class="consequence" onSend={save}>
+            <Input label={t.filterName} hint={t.filterHint} name="name" required maxLength={40} autocomplete="off" />
+            <Submit action={t.save} />
+          </Form>
         </Dialog>
       )}
     </nav>

@@ -7,7 +7,7 @@ import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
-import { Field, Options } from '../parts/field.js';
+import { Input, Select } from '../parts/field.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { ListSection } from '../sections/list-section.js';
@@ -84,6 +84,7 @@ function Decisions({ group, place }: { group: Group; place: PageProps['place'] }
     if (answer.ok) place.go(['run', answer.value.id]);
     return answer;
   };
+  const options = minuteChoices.map((choice) => [choice, duration(choice * 60)] as const);
   const prolong = () => run('POST', '/v1/admin/dead-letter-groups/prolong', { queue, error, minutes });
   return (
     <>
@@ -105,11 +106,7 @@ function Decisions({ group, place }: { group: Group; place: PageProps['place'] }
         {group.closesAt && (
           <Confirm title={t.prolongTitle} action={t.prolongAction} onConfirm={prolong} done={t.prolonged}>
             <p>{t.prolongEffect(orders)}</p>
-            <Field label={t.prolongBy}>
-              <select value={minutes} onChange={({ currentTarget }) => setMinutes(Number(currentTarget.value))}>
-                <Options of={minuteChoices.map((choice) => [choice, duration(choice * 60)])} />
-              </select>
-            </Field>
+            <Select label={t.prolongBy} options={options} value={minutes} onChoose={setMinutes} />
           </Confirm>
         )}
         <Confirm
@@ -119,9 +116,7 @@ function Decisions({ group, place }: { group: Group; place: PageProps['place'] }
           onConfirm={() => begin('discard', { reason })}
         >
           <p>{t.discardEffect(orders)}</p>
-          <Field label={reasonLabel}>
-            <input value={reason} required onInput={({ currentTarget }) => setReason(currentTarget.value)} />
-          </Field>
+          <Input label={reasonLabel} value={reason} required onText={setReason} />
         </Confirm>
       </div>
     </>

@@ -5,7 +5,7 @@ import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
-import { Field } from '../parts/field.js';
+import { Input } from '../parts/field.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { useSectionTexts } from '../sections/sections.texts.js';
@@ -74,9 +74,7 @@ function Decisions({ letter, path }: { letter: Letter; path: string }): JSX.Elem
           onConfirm={() => run('POST', `${path}/discard`, { reason })}
         >
           <p>{t.discardEffect(letter.reservationIds.length)}</p>
-          <Field label={reasonLabel}>
-            <input value={reason} required onInput={({ currentTarget }) => setReason(currentTarget.value)} />
-          </Field>
+          <Input label={reasonLabel} value={reason} required onText={setReason} />
         </Confirm>
       )}
     </div>

@@ -1,14 +1,13 @@
 import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
-
-const s = (count: number, one: string, many = `${one}s`): string => `${formatCount(count)} ${count === 1 ? one : many}`;
+import { counted } from '../parts/words.js';
 
 export const useQueueTexts = textsOf({
   en: {
     title: 'Queues',
     calm: 'No message waits for a decision.',
     decide: (letters: number, orders: number) =>
-      `${s(letters, 'message')} could not be processed${orders > 0 ? `. ${s(orders, 'order waits', 'orders wait')} for a decision` : ''}.`,
+      `${counted(letters, 'message')} could not be processed${orders > 0 ? `. ${counted(orders, 'order waits', 'orders wait')} for a decision` : ''}.`,
     deadline: (time: string) => `The first orders are closed in ${time}.`,
     groups: 'Messages that could not be processed',
     error: 'Error',
@@ -28,7 +27,7 @@ export const useQueueTexts = textsOf({
     back: 'All queues',
     failsNow: 'Now, the first message would fail again. Repair the cause first:',
     replayAction: (letters: number) => `Replay ${formatCount(letters)}`,
-    replayTitle: (letters: number) => `Replay ${s(letters, 'message')}?`,
+    replayTitle: (letters: number) => `Replay ${counted(letters, 'message')}?`,
     replayEffect: (letters: number) =>
       letters === 1
         ? 'The message is sent to its queue again. If it fails, it comes back to this list.'
@@ -36,13 +35,13 @@ export const useQueueTexts = textsOf({
     prolongAction: 'More time',
     prolongTitle: 'Keep the orders open for longer?',
     prolongEffect: (orders: number) =>
-      `${s(orders, 'order keeps its units', 'orders keep their units')} until then. Nobody else can buy them.`,
+      `${counted(orders, 'order keeps its units', 'orders keep their units')} until then. Nobody else can buy them.`,
     prolongBy: 'From now',
     discardAction: 'Discard',
-    discardTitle: (letters: number) => `Discard ${s(letters, 'message')}?`,
+    discardTitle: (letters: number) => `Discard ${counted(letters, 'message')}?`,
     discardEffect: (orders: number) =>
       orders > 0
-        ? `${s(orders, 'order is', 'orders are')} closed, and the units are sold to others. This cannot be undone.`
+        ? `${counted(orders, 'order is', 'orders are')} closed, and the units are sold to others. This cannot be undone.`
         : 'No order waits for them. This cannot be undone.',
     prolonged: 'The orders stay open.',
     each: 'Each message',
@@ -61,11 +60,11 @@ export const useQueueTexts = textsOf({
     content: 'Content',
     sentAgain: 'The message is in its queue again.',
     runTitle: { replay: 'Replay', discard: 'Discard' },
-    runProgress: (done: number, letters: number) => `${formatCount(done)} of ${s(letters, 'message')}`,
+    runProgress: (done: number, letters: number) => `${formatCount(done)} of ${counted(letters, 'message')}`,
     runStates: {
       running: 'You can leave this page. It continues.',
       done: 'Done. No message with this error is left.',
-      failed: (failed: number) => `Stopped: ${s(failed, 'message')} failed again. The others still wait.`,
+      failed: (failed: number) => `Stopped: ${counted(failed, 'message')} failed again. The others still wait.`,
       silent:
         'Stopped: no consumer took the next message within ten seconds. The list of all queues shows who consumes it.',
     },

@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import type { Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
-import { Field, Options } from '../parts/field.js';
+import { Input, Select } from '../parts/field.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
 import { useSectionTexts } from '../sections/sections.texts.js';
@@ -59,14 +59,8 @@ function SettleRefund({ order }: { order: Stuck }): JSX.Element | null {
       onConfirm={() => run('POST', `/v1/admin/refunds/${encodeURIComponent(id)}/settle`, { by, reason })}
     >
       <p>{t.settleEffect}</p>
-      <Field label={t.settleBy}>
-        <select value={by} onChange={({ currentTarget }) => setBy(currentTarget.value as typeof by)}>
-          <Options of={ways.map((way) => [way, t.settleWays[way]])} />
-        </select>
-      </Field>
-      <Field label={reasonLabel}>
-        <input value={reason} required onInput={({ currentTarget }) => setReason(currentTarget.value)} />
-      </Field>
+      <Select label={t.settleBy} options={ways.map((way) => [way, t.settleWays[way]])} value={by} onChoose={setBy} />
+      <Input label={reasonLabel} value={reason} required onText={setReason} />
     </Confirm>
   );
 }

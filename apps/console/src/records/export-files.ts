@@ -8,7 +8,7 @@ export interface ExportPage {
   nextCursor: string | null;
 }
 
-export interface ExportFile {
+interface ExportFile {
   name: string;
   content: Blob;
 }

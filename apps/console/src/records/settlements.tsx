@@ -45,20 +45,20 @@ export function Settlements({ place }: PageProps): JSX.Element {
               ),
             ]}
           />
-          {found.differences.length > 0 && (
-            <List
-              title={t.differences}
-              rows={found.differences}
-              idOf={({ kind, paymentId, orderId }) => `${kind} ${paymentId} ${orderId}`}
-              columns={[
-                { title: t.kind, show: ({ kind }) => t.kinds[kind] },
-                { title: t.order, show: ({ orderId }) => orderId },
-                { title: t.payment, show: ({ paymentId }) => paymentId },
-                { title: t.ours, show: ({ here }) => here },
-                { title: t.theirs, show: ({ there }) => there },
-              ]}
-            />
-          )}
+
+          <List
+            title={t.differences}
+            rows={found.differences}
+            empty={null}
+            idOf={({ kind, paymentId, orderId }) => `${kind} ${paymentId} ${orderId}`}
+            columns={[
+              { title: t.kind, show: ({ kind }) => t.kinds[kind] },
+              { title: t.order, show: ({ orderId }) => orderId },
+              { title: t.payment, show: ({ paymentId }) => paymentId },
+              { title: t.ours, show: ({ here }) => here },
+              { title: t.theirs, show: ({ there }) => there },
+            ]}
+          />
         </>
       )}
     </>

@@ -30,20 +30,18 @@ function LastSales({ place }: PageProps): JSX.Element {
   return (
     <>
       <Fault fault={fault} onRetry={reload} />
-      {value?.items.length === 0 && <Empty>{t.noSales}</Empty>}
-      {value && value.items.length > 0 && (
-        <List
-          title={t.verdicts}
-          rows={value.items}
-          idOf={({ id }) => id}
-          linkOf={({ id }) => place.link(['verdicts', id])}
-          columns={[
-            { title: t.sale, show: ({ title }) => title },
-            { title: t.ended, show: ({ closesAt }) => <Time iso={closesAt} /> },
-            { title: t.verdict, show: ({ id }) => <VerdictChip verdict={verdicts.get(id)} /> },
-          ]}
-        />
-      )}
+      <List
+        title={t.verdicts}
+        rows={value?.items}
+        empty={<Empty>{t.noSales}</Empty>}
+        idOf={({ id }) => id}
+        linkOf={({ id }) => place.link(['verdicts', id])}
+        columns={[
+          { title: t.sale, show: ({ title }) => title },
+          { title: t.ended, show: ({ closesAt }) => <Time iso={closesAt} /> },
+          { title: t.verdict, show: ({ id }) => <VerdictChip verdict={verdicts.get(id)} /> },
+        ]}
+      />
     </>
   );
 }

@@ -4,6 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
+import { Submit } from '../parts/form.js';
 import { openFile } from '../spreadsheet/open-file.js';
 import type { FileFault, Sheet } from '../spreadsheet/sheet.js';
 import { useFaultTexts } from './editor/fault.texts.js';
@@ -59,11 +60,7 @@ export function AddCodes({ saleId, item }: { saleId: string; item: Schemas['Sale
               </ul>
             </div>
           )}
-          <div class="row end">
-            <button class="primary" aria-busy={isBusy} onClick={() => input.current?.click()}>
-              {t.chooseFile}
-            </button>
-          </div>
+          <Submit action={t.chooseFile} isBusy={isBusy} onClick={() => input.current?.click()} />
           <input
             ref={input}
             type="file"

@@ -4,11 +4,12 @@ import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
-import { Fault } from '../parts/fault.js';
+import { Submit } from '../parts/form.js';
+import { isoOf } from '../parts/local-time.js';
 import { say } from '../parts/notice.js';
-import { emptyForm, formFaults, isoOf } from './editor/sale-form.js';
-import { Times } from './editor/sale-fields.js';
 import { useSalesTexts } from './sales.texts.js';
+import { Times } from './terms/sale-fields.js';
+import { emptyForm, formFaults } from './terms/sale-form.js';
 
 interface Props extends Pick<PageProps, 'place'> {
   sale: Pick<Schemas['Sale'], 'id' | 'title'>;
@@ -39,12 +40,7 @@ export function CopySale({ sale, place }: Props): JSX.Element {
         <Dialog title={t.copyTitle(sale.title)} onClose={() => setOpen(false)}>
           <p>{t.copyHint}</p>
           <Times values={times} faults={wasTried ? { opensAt, closesAt } : {}} onChange={setTimes} />
-          <Fault fault={fault} />
-          <div class="row end">
-            <button class="primary" aria-busy={isBusy} onClick={() => void copy()}>
-              {t.copy}
-            </button>
-          </div>
+          <Submit action={t.copy} onClick={copy} {...{ isBusy, fault }} />
         </Dialog>
       )}
     </>

@@ -3,9 +3,9 @@ import type { JSX } from 'preact';
 import { useAnswer } from '../parts/answer.js';
 import { Fault } from '../parts/fault.js';
 import { timeText, useLanguage } from '../parts/values.js';
-import { ChangeTable } from './change-table.js';
+import { useCheckTexts } from './checks.texts.js';
 import { useSalesTexts } from './sales.texts.js';
-import { useWords } from './words.texts.js';
+import { ChangeTable } from './terms/change-table.js';
 
 type Row = Schemas['Preflight']['rows'][number];
 
@@ -37,14 +37,14 @@ export function SaleChecks({ saleId }: { saleId: string }): JSX.Element | null {
 }
 
 function CheckList({ rows }: { rows: readonly Row[] }): JSX.Element {
-  const words = useWords();
+  const checks = useCheckTexts();
   return (
     <ul class="check-list">
       {rows.map((row) => (
         <li key={row.check} class={`is-${stateOf(row)}`}>
           <span aria-hidden="true">{stateOf(row) === 'good' ? '✓' : '!'}</span>
           <div>
-            <b>{words.checks[row.check]?.[row.ok ? 0 : 1] ?? row.check}</b>
+            <b>{checks[row.check]?.[row.ok ? 0 : 1] ?? row.check}</b>
             {/* The platform writes these sentences, with names and numbers. */}
             <small lang="en">{row.warning ?? row.detail}</small>
           </div>

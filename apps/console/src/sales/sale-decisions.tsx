@@ -7,8 +7,8 @@ import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Field } from '../parts/field.js';
 import { timeText, useLanguage } from '../parts/values.js';
-import { ChangeTable } from './change-table.js';
 import { useSalesTexts } from './sales.texts.js';
+import { ChangeTable } from './terms/change-table.js';
 
 type Sale = Schemas['Sale'];
 

@@ -48,6 +48,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
   const state = place.query['state'];
   const path = `/v1/admin/sales?brief=true&limit=50${state ? `&state=${state}` : ''}`;
   const { items, more, fault, reload } = usePages<ListedSale>(path);
+  const all = <a href={place.link({ state: null })}>{t.allSales}</a>;
   const seesAll = me.operations['listAdminSales'] === 'all';
   return (
     <>
@@ -59,26 +60,21 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
         </select>
       </label>
       <Fault fault={fault} onRetry={reload} />
-      {items?.length === 0 && state && (
-        <Empty next={<a href={place.link({ state: null })}>{t.allSales}</a>}>{t.noSalesInState}</Empty>
-      )}
-      {items?.length === 0 && !state && <Empty next={t.noSalesHint}>{t.noSales}</Empty>}
-      {items && items.length > 0 && (
-        <List
-          title={t.title}
-          rows={items}
-          idOf={({ id }) => id}
-          linkOf={({ id }) => place.link([id])}
-          columns={[
-            { title: t.sale, show: ({ title }) => title },
-            seesAll && { title: t.merchant, show: ({ merchantId }) => merchantId },
-            { title: t.state, show: (sale) => <StateChip state={sale.state} /> },
-            { title: t.opens, show: ({ opensAt }) => <Time iso={opensAt} /> },
-            { title: t.products, isNumber: true, show: ({ itemCount = 0 }) => formatCount(itemCount) },
-            { title: t.units, isNumber: true, show: ({ units = 0 }) => formatCount(units) },
-          ]}
-        />
-      )}
+      <List
+        title={t.title}
+        rows={items}
+        empty={state ? <Empty next={all}>{t.noSalesInState}</Empty> : <Empty next={t.noSalesHint}>{t.noSales}</Empty>}
+        idOf={({ id }) => id}
+        linkOf={({ id }) => place.link([id])}
+        columns={[
+          { title: t.sale, show: ({ title }) => title },
+          seesAll && { title: t.merchant, show: ({ merchantId }) => merchantId },
+          { title: t.state, show: (sale) => <StateChip state={sale.state} /> },
+          { title: t.opens, show: ({ opensAt }) => <Time iso={opensAt} /> },
+          { title: t.products, isNumber: true, show: ({ itemCount = 0 }) => formatCount(itemCount) },
+          { title: t.units, isNumber: true, show: ({ units = 0 }) => formatCount(units) },
+        ]}
+      />
       {more && <More onClick={more} />}
     </>
   );

@@ -15,6 +15,8 @@ import { Approval, Proposal, unitsOf } from './sale-decisions.js';
 import { SaleItems } from './sale-items.js';
 import { useSalesTexts } from './sales.texts.js';
 import { StateChip, type SaleState } from './state-chip.js';
+import { formFields } from './terms/terms.js';
+import { useTermTexts } from './terms/terms.texts.js';
 
 type Sale = Schemas['Sale'];
 
@@ -61,13 +63,11 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
 
 function Terms({ sale }: { sale: Sale }): JSX.Element {
   const t = useSalesTexts();
-  const { limits, recipient = 'none' } = sale;
+  const { facts } = useTermTexts();
   const rows: FactRow[] = [
     [t.opens, <Time key="opens" iso={sale.opensAt} />],
     [t.closes, <Time key="closes" iso={sale.closesAt} />],
-    [t.perAccount, limits.perAccount ?? t.noLimit],
-    [t.payment, t.minutes(Math.round(sale.paymentWindowSeconds / 6) / 10)],
-    [t.recipient, t.recipients[recipient]],
+    ...Object.values(formFields).flatMap(({ fact }) => (fact ? [fact(sale, facts)] : [])),
   ];
   return <Facts rows={rows} />;
 }

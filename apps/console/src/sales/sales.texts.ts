@@ -1,8 +1,6 @@
 import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
-
-const one = (count: number, single: string, many: string): string =>
-  `${formatCount(count)} ${count === 1 ? single : many}`;
+import { counted } from '../parts/words.js';
 
 export const useSalesTexts = textsOf({
   en: {
@@ -56,7 +54,7 @@ export const useSalesTexts = textsOf({
     submit: 'Submit for approval',
     submitTitle: (title: string) => `Submit ${title}?`,
     submitHint: (products: number, units: number) =>
-      `Another person checks ${one(products, 'product', 'products')} with ${one(units, 'unit', 'units')}. You cannot change them meanwhile.`,
+      `Another person checks ${counted(products, 'product')} with ${counted(units, 'unit')}. You cannot change them meanwhile.`,
     submitted: 'Submitted. Another person can approve it now.',
     edit: 'Change',
     copy: 'Copy',
@@ -70,7 +68,7 @@ export const useSalesTexts = textsOf({
     withdraw: 'Withdraw',
     withdrawTitle: (title: string) => `Withdraw ${title}?`,
     withdrawHint: 'The sale ends at once, and everybody who has paid gets the money back. This cannot be undone.',
-    givesBack: (orders: number, amount: string) => `${one(orders, 'paid order', 'paid orders')}: ${amount}`,
+    givesBack: (orders: number, amount: string) => `${counted(orders, 'paid order')}: ${amount}`,
     withdrawn: 'The sale is withdrawn',
     live: 'Watch it live',
 
@@ -78,7 +76,7 @@ export const useSalesTexts = textsOf({
     approve: 'Approve',
     approveTitle: (title: string) => `Approve ${title}?`,
     approveHint: (opens: string, units: number, value: string) =>
-      `It opens by itself: ${opens}. ${one(units, 'unit', 'units')} worth ${value} can be sold.`,
+      `It opens by itself: ${opens}. ${counted(units, 'unit')} worth ${value} can be sold.`,
     approved: 'Approved',
     reject: 'Reject',
     rejectTitle: (title: string) => `Reject ${title}?`,
@@ -88,13 +86,13 @@ export const useSalesTexts = textsOf({
 
     checks: 'Checks',
     checksFine: 'All checks are fine',
-    checksBad: (count: number) => `${one(count, 'check needs', 'checks need')} attention`,
-    otherChecks: (count: number) => one(count, 'check is fine', 'checks are fine'),
+    checksBad: (count: number) => `${counted(count, 'check needs', 'checks need')} attention`,
+    otherChecks: (count: number) => counted(count, 'check is fine', 'checks are fine'),
     changes: 'What is different',
     sinceRejected: (time: string) => `Compared with the version that was rejected: ${time}.`,
     sinceCopied: (title: string) => `Compared with “${title}”, of which this is a copy.`,
     noChanges: 'Nothing is different.',
-    moreChanges: (count: number) => `And ${one(count, 'more change', 'more changes')}.`,
+    moreChanges: (count: number) => `And ${counted(count, 'more change')}.`,
     proposal: 'A change waits for approval',
     proposalHint: 'Until then, the sale continues as it is.',
     discardChange: 'Discard the change',
@@ -106,11 +104,6 @@ export const useSalesTexts = textsOf({
     after: 'After',
 
     perAccount: 'For each buyer',
-    noLimit: 'no limit',
-    payment: 'Time to pay',
-    minutes: (count: number) => `${formatCount(count)} min`,
-    recipient: 'Asks for',
-    recipients: { address: 'delivery address', contact: 'name and contact', none: 'nothing' },
     price: 'Price',
     oldPrice: 'Old price',
     codes: 'Codes',
@@ -119,8 +112,8 @@ export const useSalesTexts = textsOf({
     addCodesHint: 'A file with one code in each row. CSV and Excel work.',
     chooseFile: 'Choose a file',
     codesAdded: (added: number, duplicates: number) =>
-      `${one(added, 'code is', 'codes are')} added${duplicates > 0 ? `, ${formatCount(duplicates)} were there already` : ''}.`,
-    codesInvalid: (count: number) => `${one(count, 'row was', 'rows were')} not accepted:`,
+      `${counted(added, 'code is', 'codes are')} added${duplicates > 0 ? `, ${formatCount(duplicates)} were there already` : ''}.`,
+    codesInvalid: (count: number) => `${counted(count, 'row was', 'rows were')} not accepted:`,
     line: (line: number) => `Row ${line}:`,
   },
   'zh-CN': {
@@ -221,11 +214,6 @@ export const useSalesTexts = textsOf({
     after: '之后',
 
     perAccount: '每位买家限购',
-    noLimit: '不限',
-    payment: '付款时限',
-    minutes: (count) => `${formatCount(count)} 分钟`,
-    recipient: '索取信息',
-    recipients: { address: '收货地址', contact: '姓名和联系方式', none: '无' },
     price: '售价',
     oldPrice: '原价',
     codes: '兑换码',

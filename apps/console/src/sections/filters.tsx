@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import type { Place } from '../frame/place.js';
-import { Field } from '../parts/field.js';
+import { Input } from '../parts/field.js';
+import { Form } from '../parts/form.js';
 import { useSectionTexts } from './sections.texts.js';
 
 /** A field whose value is in the address. */
@@ -17,28 +18,24 @@ export interface FilterRow {
 export function Filters({ rows, place }: { rows: readonly FilterRow[]; place: Place }): JSX.Element {
   const t = useSectionTexts();
   return (
-    <form
+    <Form
       // The fields have the values of the address, also after Back.
       key={rows.map(({ name }) => place.query[name]).join()}
       class="filters"
-      onSubmit={(event) => {
-        event.preventDefault();
-        const values = new FormData(event.currentTarget);
-        place.go(Object.fromEntries(rows.map(({ name }) => [name, (values.get(name) as string | null)?.trim()])));
-      }}
+      onSend={({ text }) => place.go(Object.fromEntries(rows.map(({ name }) => [name, text(name).trim()])))}
     >
       {rows.map(({ name, label, type = 'text', choices, required }) => (
-        <Field key={name} label={label}>
-          <input
-            name={name}
-            type={type}
-            value={place.query[name] ?? ''}
-            required={required}
-            autoComplete="off"
-            spellcheck={false}
-            list={choices && `${name}-choices`}
-          />
-        </Field>
+        <Input
+          key={name}
+          label={label}
+          name={name}
+          type={type}
+          value={place.query[name] ?? ''}
+          required={required}
+          autoComplete="off"
+          spellcheck={false}
+          list={choices && `${name}-choices`}
+        />
       ))}
       {rows.map(
         ({ name, choices }) =>
@@ -51,6 +48,6 @@ export function Filters({ rows, place }: { rows: readonly FilterRow[]; place: Pl
           ),
       )}
       <button>{t.show}</button>
-    </form>
+    </Form>
   );
 }

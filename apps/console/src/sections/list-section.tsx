@@ -33,13 +33,12 @@ export function ListSection<Row>({ title, path, query = {}, filters = [], place,
   const { keep = () => true, everyMs = 0 } = props;
   const sent = new URLSearchParams({ ...query, ...Object.fromEntries(chosen) }).toString();
   const { items, fault, more, reload } = usePages<Row>(`${path}${sent && `?${sent}`}`, { everyMs });
-  const rows = items?.filter(keep);
+  const empty = !more && <Empty next={props.next}>{props.empty}</Empty>;
   return (
     <>
       {filters.length > 0 && <Filters rows={filters} place={place} />}
       <Fault fault={fault} onRetry={reload} />
-      {rows && rows.length > 0 && <List title={title} rows={rows} {...props} />}
-      {rows?.length === 0 && !more && <Empty next={props.next}>{props.empty}</Empty>}
+      <List {...props} title={title} rows={items?.filter(keep)} empty={empty} />
       {more && <button onClick={more}>{t.more}</button>}
     </>
   );

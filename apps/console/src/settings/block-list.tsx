@@ -7,7 +7,8 @@ import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
-import { Field } from '../parts/field.js';
+import { Input } from '../parts/field.js';
+import { isoOf } from '../parts/local-time.js';
 import { say } from '../parts/notice.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
@@ -60,17 +61,13 @@ function BlockAccount({ account, path }: { account: string; path: string }): JSX
   const block = () =>
     run('PUT', path, {
       ...(reason ? { reason } : {}),
-      until: until ? new Date(until).toISOString() : null,
+      until: until ? isoOf(until) : null,
     });
   return (
     <Confirm title={t.blockTitle(account)} action={t.block} isDangerous onConfirm={block}>
       <p>{t.blockEffect}</p>
-      <Field label={reasonLabel}>
-        <input value={reason} maxLength={1_000} onInput={({ currentTarget }) => setReason(currentTarget.value)} />
-      </Field>
-      <Field label={t.until} hint={t.untilHint}>
-        <input type="datetime-local" value={until} onInput={({ currentTarget }) => setUntil(currentTarget.value)} />
-      </Field>
+      <Input label={reasonLabel} value={reason} maxLength={1_000} onText={setReason} />
+      <Input label={t.until} hint={t.untilHint} type="datetime-local" value={until} onText={setUntil} />
     </Confirm>
   );
 }

@@ -5,7 +5,8 @@ import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
-import { Field } from '../parts/field.js';
+import { Field, Input, Options } from '../parts/field.js';
+import { Form, Submit, type Entered } from '../parts/form.js';
 import { say } from '../parts/notice.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
@@ -76,12 +77,11 @@ function NewChannel(): JSX.Element {
   const t = useSettingsTexts();
   const { run, isBusy, fault } = useAction();
   const [warnings, setWarnings] = useState<readonly string[]>([]);
-  const add = async (form: HTMLFormElement): Promise<void> => {
-    const values = new FormData(form);
-    const text = (name: string): string => (values.get(name) as string | null)?.trim() ?? '';
+  const add = async (form: Entered): Promise<void> => {
+    const text = (name: string): string => form.text(name).trim();
     const secret = text('secret');
     const body = {
-      ...{ kind: text('kind'), url: text('url'), hears: values.getAll('hears') },
+      ...{ kind: form.chosen('kind', kinds)[0]!, url: text('url'), hears: form.chosen('hears', topics) },
       ...(secret ? { secret } : {}),
     };
     const answer = await run<Channel>('PUT', pathOf(text('name')), body);
@@ -89,30 +89,16 @@ function NewChannel(): JSX.Element {
     setWarnings((answer.ok && answer.value.warnings) || []);
   };
   return (
-    <form
-      class="form card"
-      onSubmit={(event) => {
-        event.preventDefault();
-        void add(event.currentTarget);
-      }}
-    >
+    <Form class="form card" onSend={add}>
       <h2>{t.addChannel}</h2>
-      <Field label={t.name}>
-        <input name="name" required autoComplete="off" />
-      </Field>
+      <Input label={t.name} name="name" required autoComplete="off" />
       <Field label={t.kind}>
         <select name="kind">
-          {kinds.map((kind) => (
-            <option key={kind}>{kind}</option>
-          ))}
+          <Options of={kinds.map((kind) => [kind, kind])} />
         </select>
       </Field>
-      <Field label={t.url} hint={t.urlHint}>
-        <input name="url" required autoComplete="off" spellcheck={false} />
-      </Field>
-      <Field label={t.secret}>
-        <input name="secret" type="password" autoComplete="new-password" />
-      </Field>
+      <Input label={t.url} hint={t.urlHint} name="url" required autoComplete="off" spellcheck={false} />
+      <Input label={t.secret} name="secret" type="password" autoComplete="new-password" />
       <div class="row">
         {topics.map((topic) => (
           <label key={topic} class="row">
@@ -127,11 +113,7 @@ function NewChannel(): JSX.Element {
           {warning}
         </p>
       ))}
-      <div class="row end">
-        <button class="primary" aria-busy={isBusy}>
-          {t.addChannel}
-        </button>
-      </div>
-    </form>
+      <Submit action={t.addChannel} isBusy={isBusy} />
+    </Form>
   );
 }

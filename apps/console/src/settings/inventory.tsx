@@ -6,8 +6,8 @@ import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
-import { Field } from '../parts/field.js';
 import { Facts } from '../parts/facts.js';
+import { Input } from '../parts/field.js';
 import { Filters } from '../sections/filters.js';
 import { useSettingsTexts } from './settings.texts.js';
 
@@ -53,9 +53,7 @@ function Count({ sku, path, onShelf }: { sku: string; path: string; onShelf: num
   return (
     <Confirm title={t.countTitle(sku)} action={t.count} onConfirm={() => run('PUT', path, { units: Number(units) })}>
       <p>{t.countEffect}</p>
-      <Field label={t.units}>
-        <input type="number" min={0} value={units} onInput={({ currentTarget }) => setUnits(currentTarget.value)} />
-      </Field>
+      <Input label={t.units} type="number" min={0} value={units} onText={setUnits} />
     </Confirm>
   );
 }

@@ -6,7 +6,7 @@ import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
-import { Field } from '../parts/field.js';
+import { Input } from '../parts/field.js';
 import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
@@ -29,22 +29,20 @@ export function Lines(): JSX.Element {
             ]}
           />
           <Controls lines={value} />
-          {value.items.length === 0 && <Empty>{t.noLines}</Empty>}
-          {value.items.length > 0 && (
-            <List
-              title={t.lines}
-              rows={value.items}
-              idOf={({ saleId }) => saleId}
-              columns={[
-                { title: t.sale, show: ({ saleId }) => saleId },
-                { title: t.state, show: ({ state }) => t.states[state] },
-                { title: t.waiting, show: ({ waiting }) => waiting.toLocaleString(), isNumber: true },
-                { title: t.called, show: ({ counter }) => counter.toLocaleString(), isNumber: true },
-                { title: t.left, show: ({ unitsLeft }) => unitsLeft.toLocaleString(), isNumber: true },
-                { title: t.still, show: ({ stillSince }) => stillSince && <Time iso={stillSince} withSeconds /> },
-              ]}
-            />
-          )}
+          <List
+            title={t.lines}
+            rows={value.items}
+            empty={<Empty>{t.noLines}</Empty>}
+            idOf={({ saleId }) => saleId}
+            columns={[
+              { title: t.sale, show: ({ saleId }) => saleId },
+              { title: t.state, show: ({ state }) => t.states[state] },
+              { title: t.waiting, show: ({ waiting }) => waiting.toLocaleString(), isNumber: true },
+              { title: t.called, show: ({ counter }) => counter.toLocaleString(), isNumber: true },
+              { title: t.left, show: ({ unitsLeft }) => unitsLeft.toLocaleString(), isNumber: true },
+              { title: t.still, show: ({ stillSince }) => stillSince && <Time iso={stillSince} withSeconds /> },
+            ]}
+          />
         </>
       )}
     </>
@@ -74,9 +72,7 @@ function Controls({ lines }: { lines: Schemas['Lines'] }): JSX.Element {
         action={t.paceAction}
         onConfirm={() => set('line.reservations-per-second', Number(pace))}
       >
-        <Field label={t.pace} hint={t.paceHint}>
-          <input type="number" min={0} value={pace} onInput={({ currentTarget }) => setPace(currentTarget.value)} />
-        </Field>
+        <Input label={t.pace} hint={t.paceHint} type="number" min={0} value={pace} onText={setPace} />
       </Confirm>
     </div>
   );

@@ -4,7 +4,8 @@ import { useState } from 'preact/hooks';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
-import { Field, Options } from '../parts/field.js';
+import { Input, Select } from '../parts/field.js';
+import { Submit } from '../parts/form.js';
 import { copy } from '../parts/notice.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { useSettingsTexts } from './settings.texts.js';
@@ -25,41 +26,20 @@ export function Rehearsal(): JSX.Element {
   );
   const sale = chosen || sales[0]?.id;
   const parts = [`npx floodgate rehearse ${sale}`, `--buyers ${buyers}`, `--seconds ${seconds}`];
+  const options = sales.map(({ id, title, opensAt }) => [id, `${title} · ${timeText(opensAt, language)}`] as const);
   if (!planned.items || !ready.items) return <Fault fault={planned.fault ?? ready.fault} onRetry={planned.reload} />;
   if (!sale) return <Empty next={t.noSalesNext}>{t.noSales}</Empty>;
   return (
     <div class="form card">
-      <Field label={t.sale}>
-        <select value={sale} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
-          <Options of={sales.map(({ id, title, opensAt }) => [id, `${title} · ${timeText(opensAt, language)}`])} />
-        </select>
-      </Field>
-      <Field label={t.buyers}>
-        <input
-          type="number"
-          min={1}
-          value={buyers}
-          onInput={({ currentTarget }) => setBuyers(currentTarget.valueAsNumber)}
-        />
-      </Field>
-      <Field label={t.seconds}>
-        <input
-          type="number"
-          min={1}
-          value={seconds}
-          onInput={({ currentTarget }) => setSeconds(currentTarget.valueAsNumber)}
-        />
-      </Field>
+      <Select label={t.sale} options={options} value={sale} onChoose={setChosen} />
+      <Input label={t.buyers} type="number" min={1} value={buyers} onText={(text) => setBuyers(parseFloat(text))} />
+      <Input label={t.seconds} type="number" min={1} value={seconds} onText={(text) => setSeconds(parseFloat(text))} />
       <code class="quoted command">
         {parts.map((part) => (
           <span key={part}>{part}</span>
         ))}
       </code>
-      <div class="row end">
-        <button class="primary" onClick={() => copy(parts.join(' '), t.copied)}>
-          {t.copy}
-        </button>
-      </div>
+      <Submit action={t.copy} onClick={() => copy(parts.join(' '), t.copied)} />
     </div>
   );
 }

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
+import { Form } from '../parts/form.js';
 import { say } from '../parts/notice.js';
 import { Fault } from '../parts/fault.js';
 import { ListSection } from '../sections/list-section.js';
@@ -78,13 +79,7 @@ function SwitchValue({ one, shown }: { one: Switch; shown: (value: boolean | num
       </span>
     );
   return (
-    <form
-      class="switch-value"
-      onSubmit={(event) => {
-        event.preventDefault();
-        void set(Number(typed));
-      }}
-    >
+    <Form class="switch-value" onSend={() => set(Number(typed))}>
       <input
         type="number"
         aria-label={name}
@@ -97,6 +92,6 @@ function SwitchValue({ one, shown }: { one: Switch; shown: (value: boolean | num
       />
       {typed !== String(value) && <button aria-busy={isBusy}>{t.save}</button>}
       <Fault fault={fault} />
-    </form>
+    </Form>
   );
 }

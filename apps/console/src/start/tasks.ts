@@ -4,10 +4,10 @@ import type { Me } from '../frame/page.js';
 
 type Sale = Schemas['SaleSummary'];
 type Order = Schemas['OrderDocument'];
-export type Check = Schemas['Preflight']['rows'][number];
+type Check = Schemas['Preflight']['rows'][number];
 
 /** How many of something there are. `isMore`: at least so many. */
-export interface Count {
+interface Count {
   count: number;
   isMore: boolean;
 }

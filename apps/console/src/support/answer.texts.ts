@@ -116,7 +116,7 @@ const ends: Partial<Record<NonNullable<Order['reason']>, Case>> = {
 };
 
 /** What the buyer has to know most. @param needsRecipient the sale asks for a recipient, and the buyer has not given it */
-export function caseOf(order: Order, needsRecipient: boolean): Case {
+function caseOf(order: Order, needsRecipient: boolean): Case {
   const standing = standingOf(order);
   if (order.cause === 'not-collected') return 'uncollected';
   if (standing === 'released') return ends[order.reason ?? 'order-rejected'] ?? 'short';

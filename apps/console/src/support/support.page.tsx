@@ -6,6 +6,7 @@ import { client } from '../frame/login.js';
 import type { PageProps } from '../frame/page.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
+import { Form } from '../parts/form.js';
 import { findPersons, type Person } from './find-persons.js';
 import { PersonStory } from './person-story.js';
 import './support.css';
@@ -29,10 +30,7 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
     if (person) setLast([person, ...last.filter(({ accountId }) => accountId !== person.accountId)].slice(0, lastMax));
     else field.current?.focus();
   }, [person?.accountId]);
-  const search = (event: SubmitEvent): void => {
-    event.preventDefault();
-    place.go([], { q: field.current?.value.trim() ?? '', saleId: null });
-  };
+
   const links = (title: string, list: readonly Person[]): JSX.Element => (
     <section class="persons">
       <h2>{title}</h2>
@@ -50,7 +48,11 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
   return (
     <>
       <h1>{t.title}</h1>
-      <form class="find-person" role="search" onSubmit={search}>
+      <Form
+        class="find-person"
+        role="search"
+        onSend={({ text }) => place.go([], { q: text('q').trim(), saleId: null })}
+      >
         <input
           key={q}
           ref={field}
@@ -65,7 +67,7 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
         <button class="primary" type="submit">
           {t.find}
         </button>
-      </form>
+      </Form>
       <Fault fault={fault} onRetry={reload} />
       {!person && q !== '' && persons === null && !fault && <p role="status">{t.looking}</p>}
       {!person && persons?.length === 0 && <Empty next={t.nobodyHint}>{t.nobody}</Empty>}

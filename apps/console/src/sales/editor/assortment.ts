@@ -56,7 +56,7 @@ export function withColumn({ at, columns }: Header, column: number, field: Field
 }
 
 /** The currency that prices, headings and number formats name. */
-export function currencyOf({ book, sheet, header }: OpenedFile): string | null {
+function currencyOf({ book, sheet, header }: OpenedFile): string | null {
   const { rows, units } = book.sheets[sheet]!;
   const { price, listPrice } = header.columns;
   const heads = rows[header.at]?.cells ?? [];

@@ -1,6 +1,6 @@
 import { currencyDecimals } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
-import { Field as Labelled, Options } from '../../parts/field.js';
+import { Field as Labelled, Input, Options, Select } from '../../parts/field.js';
 import { fields, type Field } from '../../spreadsheet/columns.js';
 import { encodings, type Encoding, type Sheet } from '../../spreadsheet/sheet.js';
 import { withColumn, withSheet, type Assortment, type OpenedFile } from './assortment.js';
@@ -63,17 +63,15 @@ function ListSettings({ assortment, onChange }: Props): JSX.Element {
         <CurrencySelect value={rules.currency} onChoose={(currency) => setRules({ currency })} />
       </Labelled>
       {file.header.columns.quota === undefined && (
-        <Labelled label={t.unitsForAll} hint={t.unitsForAllHint}>
-          <input
-            type="number"
-            min="1"
-            name="quota"
-            value={rules.quota ?? ''}
-            onInput={({ currentTarget: { valueAsNumber: quota } }) =>
-              setRules({ quota: quota > 0 ? Math.floor(quota) : null })
-            }
-          />
-        </Labelled>
+        <Input
+          label={t.unitsForAll}
+          hint={t.unitsForAllHint}
+          type="number"
+          min="1"
+          name="quota"
+          value={rules.quota ?? ''}
+          onText={(text) => setRules({ quota: Number(text) > 0 ? Math.floor(Number(text)) : null })}
+        />
       )}
     </>
   );
@@ -87,33 +85,27 @@ function FileSettings({ assortment, onChange, onEncoding }: Props): JSX.Element 
   return (
     <>
       {book.sheets.length > 1 && (
-        <Labelled label={t.sheet}>
-          <select
-            value={sheet}
-            onChange={(event) => onChange(withSheet(assortment, Number(event.currentTarget.value)))}
-          >
-            <Options of={book.sheets.map(({ name }, at) => [at, name])} />
-          </select>
-        </Labelled>
+        <Select
+          label={t.sheet}
+          options={book.sheets.map(({ name }, at) => [at, name])}
+          value={sheet}
+          onChoose={(at) => onChange(withSheet(assortment, at))}
+        />
       )}
-      <Labelled label={t.headings}>
-        <select
-          value={header.at}
-          onChange={({ currentTarget: { value } }) =>
-            onChange({ ...assortment, file: { ...file, header: { ...header, at: Number(value) } } })
-          }
-        >
-          <Options of={book.sheets[sheet]!.rows.slice(0, rowsAboveMax).map(({ number }, at) => [at, number])} />
-        </select>
-      </Labelled>
+      <Select
+        label={t.headings}
+        options={book.sheets[sheet]!.rows.slice(0, rowsAboveMax).map(({ number }, at) => [at, number])}
+        value={header.at}
+        onChoose={(at) => onChange({ ...assortment, file: { ...file, header: { ...header, at } } })}
+      />
       {book.encoding && book.encoding !== 'utf-8' && onEncoding && (
-        <Labelled label={t.encoding} hint={t.encodingHint}>
-          <select value={book.encoding} onChange={(event) => onEncoding(event.currentTarget.value as Encoding)}>
-            {encodings.map((encoding) => (
-              <option key={encoding}>{encoding}</option>
-            ))}
-          </select>
-        </Labelled>
+        <Select
+          label={t.encoding}
+          hint={t.encodingHint}
+          options={encodings.map((encoding) => [encoding, encoding])}
+          value={book.encoding}
+          onChoose={onEncoding}
+        />
       )}
     </>
   );
@@ -180,10 +172,7 @@ export function CurrencySelect({ value, onChoose, ...field }: CurrencyProps): JS
   const others = [...currencyDecimals.keys()].filter((code) => !usualCurrencies.includes(code)).toSorted();
   return (
     <select {...field} value={value ?? ''} onChange={(event) => onChoose(event.currentTarget.value || null)}>
-      <option value="">{t.chooseCurrency}</option>
-      {[...usualCurrencies, ...others].map((code) => (
-        <option key={code}>{code}</option>
-      ))}
+      <Options of={[['', t.chooseCurrency], ...[...usualCurrencies, ...others].map((code) => [code, code] as const)]} />
     </select>
   );
 }

@@ -6,15 +6,16 @@ import type { PageProps } from '../../frame/page.js';
 import { useAnswer } from '../../parts/answer.js';
 import { Dialog } from '../../parts/confirm.js';
 import { Fault } from '../../parts/fault.js';
+import { Submit } from '../../parts/form.js';
 import { say } from '../../parts/notice.js';
 import { blocks } from '../../spreadsheet/check.js';
-import { useWords } from '../words.texts.js';
+import { useTermTexts, wordFor } from '../terms/terms.texts.js';
 import { noAssortment, rowsOfItems, type AssortmentChange } from './assortment.js';
 import { CheckStep } from './check-step.js';
 import { useEditorTexts } from './editor.texts.js';
-import { changedFields, formFaults, formOf } from './sale-form.js';
+import { changedFields, formFaults, formOf } from '../terms/sale-form.js';
 import { isItemsChanged, type Conflict, type SaleEdit } from './sale-edit.js';
-import { SaleFields } from './sale-fields.js';
+import { SaleFields } from '../terms/sale-fields.js';
 import { useChecked } from './use-checked.js';
 import { useNewest } from './use-newest.js';
 import { useSaving, type Saving } from './use-saving.js';
@@ -89,7 +90,7 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
       <SaleFields
         values={form}
         faults={wasTried ? faults : {}}
-        hasKind={false}
+        isNew={false}
         onChange={(next) => onChange({ ...edit, form: next })}
       />
       <h2>{t.products}</h2>
@@ -127,11 +128,7 @@ function Losses({
           {loss}
         </p>
       ))}
-      <div class="row end">
-        <button class="danger filled" onClick={onAgree}>
-          {t.saveAnyway}
-        </button>
-      </div>
+      <Submit action={t.saveAnyway} isDangerous onClick={onAgree} />
     </Dialog>
   );
 }
@@ -145,8 +142,8 @@ interface ConflictProps {
 /** Says what another person has changed, and lets this person decide. */
 function ConflictNotice({ conflict: { theirs, fields, both }, onKeep, onDrop }: ConflictProps): JSX.Element {
   const t = useEditorTexts();
-  const words = useWords();
-  const namesOf = (list: string[]): string => list.map((field) => words.fields[field] ?? field).join(', ');
+  const words = useTermTexts();
+  const namesOf = (list: string[]): string => list.map((field) => wordFor(words.fields, field)).join(', ');
   return (
     <section class="notice warn conflict" role="alert">
       <h2>{t.conflict}</h2>

@@ -2,7 +2,7 @@ import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
 import type { CellFault, FaultKind } from '../../spreadsheet/check.js';
 import type { FileFault } from '../../spreadsheet/sheet.js';
-import type { FormFault } from './sale-form.js';
+import type { FormFault } from '../terms/form-field.js';
 
 type Texts = {
   /** Why a file cannot be read, and what to do. */

@@ -1,4 +1,3 @@
-import { useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
@@ -6,16 +5,15 @@ import { Fault } from '../../parts/fault.js';
 import { say } from '../../parts/notice.js';
 import { openFile } from '../../spreadsheet/open-file.js';
 import type { Encoding, Workbook } from '../../spreadsheet/sheet.js';
-import { noAssortment, opened, type Assortment, type AssortmentChange, type OpenedFile } from './assortment.js';
+import { noAssortment, opened, type Assortment, type OpenedFile } from './assortment.js';
 import { CheckStep } from './check-step.js';
 import { ColumnsStep } from './columns-step.js';
 import { useEditorTexts } from './editor.texts.js';
 import { FileStep } from './file-step.js';
 import { OtherWays } from './other-ways.js';
-import { emptyForm } from './sale-form.js';
-import { SaleFields } from './sale-fields.js';
-import { useNewest } from './use-newest.js';
-import { lastCurrency, useCreation, type Creation, type NewSale } from './use-creation.js';
+import { emptyForm } from '../terms/sale-form.js';
+import { SaleFields } from '../terms/sale-fields.js';
+import { lastCurrency, useCreation, useNewSale, type Creation, type NewSale } from './use-creation.js';
 
 const steps = ['file', 'columns', 'check', 'sale'] as const;
 type Step = (typeof steps)[number];
@@ -25,16 +23,13 @@ const nothing: NewSale = { assortment: noAssortment, form: emptyForm };
 export function NewSalePage(props: PageProps): JSX.Element {
   const { me, place } = props;
   const t = useEditorTexts();
-  const [sale, setSale] = useStoredState<NewSale>(`console new sale ${me.accountId}`, nothing);
+  const [sale, setSale, change] = useNewSale(`console new sale ${me.accountId}`, nothing);
   const source = useRef<File | null>(null);
   const { assortment } = sale;
   const { file } = assortment;
   const creation = useCreation(sale, props, () => setSale(nothing));
   const step: Step = (file && steps.find((one) => one === place.parts[1])) || 'file';
   const go = (next: Step): void => place.go(['new', next]);
-  const update = useNewest(sale, setSale);
-  const change = (next: AssortmentChange): void =>
-    update((newest) => ({ ...newest, assortment: typeof next === 'function' ? next(newest.assortment) : next }));
   const open = (name: string, book: Workbook, opening: File | null): void => {
     source.current = opening;
     change(opened(name, book, lastCurrency()));

@@ -3,7 +3,7 @@ import { describe, expect, it } from '@jest/globals';
 import { check } from '../../spreadsheet/check.js';
 import { noAssortment, rowsOf, rowsOfItems, withEdit, type SaleItem } from './assortment.js';
 import { conflictOf, patchOf, type SaleEdit } from './sale-edit.js';
-import { formOf } from './sale-form.js';
+import { formOf } from '../terms/sale-form.js';
 
 const item = (skuId: string, change: Partial<SaleItem> = {}): SaleItem => ({
   ...{ id: `x-${skuId}`, skuId, title: skuId, kind: 'goods', imageUrl: null, quota: 5, perAccount: null },

@@ -2,7 +2,8 @@ import type { Schemas } from '@floodgate/client';
 import type { Product } from '../../spreadsheet/check.js';
 import { itemsFrom, type Assortment, type SaleItem } from './assortment.js';
 import { mergeItems } from './merge-items.js';
-import { changedFields, formOf, type FormValues } from './sale-form.js';
+import { changedFields, formOf } from '../terms/sale-form.js';
+import type { FormValues } from '../terms/terms.js';
 
 type Sale = Schemas['Sale'];
 

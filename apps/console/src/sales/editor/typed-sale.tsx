@@ -1,4 +1,3 @@
-import { useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
@@ -8,10 +7,9 @@ import { emptyRow, noAssortment } from './assortment.js';
 import { CheckStep } from './check-step.js';
 import { CurrencySelect } from './columns-step.js';
 import { useEditorTexts } from './editor.texts.js';
-import { emptyForm } from './sale-form.js';
-import { SaleFields } from './sale-fields.js';
-import { useNewest } from './use-newest.js';
-import { lastCurrency, useCreation, type NewSale } from './use-creation.js';
+import { emptyForm } from '../terms/sale-form.js';
+import { SaleFields } from '../terms/sale-fields.js';
+import { lastCurrency, useCreation, useNewSale, type NewSale } from './use-creation.js';
 
 const rowsAtFirst = 3;
 
@@ -27,8 +25,7 @@ const nothing = (): NewSale => ({
 /** A small sale, typed on one page. */
 export function TypedSalePage(props: PageProps): JSX.Element {
   const t = useEditorTexts();
-  const [sale, setSale] = useStoredState<NewSale>(`console typed sale ${props.me.accountId}`, nothing());
-  const update = useNewest(sale, setSale);
+  const [sale, setSale, change] = useNewSale(`console typed sale ${props.me.accountId}`, nothing());
   const { assortment, form } = sale;
   const creation = useCreation(sale, props, () => setSale(nothing()));
   const [wanted, setWanted] = useState<string | null>(null);
@@ -41,17 +38,10 @@ export function TypedSalePage(props: PageProps): JSX.Element {
       <Field label={t.currency} fault={wanted && rules.currency === null ? t.noCurrency : null}>
         <CurrencySelect
           value={rules.currency}
-          onChoose={(currency) => setSale({ ...sale, assortment: { ...assortment, rules: { ...rules, currency } } })}
+          onChoose={(currency) => change({ ...assortment, rules: { ...rules, currency } })}
         />
       </Field>
-      <CheckStep
-        isForm
-        assortment={assortment}
-        {...creation.list}
-        onChange={(next) =>
-          update((newest) => ({ ...newest, assortment: typeof next === 'function' ? next(newest.assortment) : next }))
-        }
-      />
+      <CheckStep isForm assortment={assortment} {...creation.list} onChange={change} />
       <Fault fault={creation.fault} />
       {wanted && <p class="fault">{t.notReady}</p>}
       <div class="row next">

@@ -1,13 +1,16 @@
 import type { Schemas } from '@floodgate/client';
+import { useStoredState } from '@floodgate/pages';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { useAction, type Action } from '../../parts/action.js';
 import { say } from '../../parts/notice.js';
 import { blocks } from '../../spreadsheet/check.js';
-import { itemsFrom, type Assortment } from './assortment.js';
+import { itemsFrom, type Assortment, type AssortmentChange } from './assortment.js';
 import { useEditorTexts } from './editor.texts.js';
-import { fieldsOf, formFaults, type FormFaults, type FormValues } from './sale-form.js';
+import { fieldsOf, formFaults, type FormFaults } from '../terms/sale-form.js';
+import type { FormValues } from '../terms/terms.js';
 import { refusedCells, useChecked, type CheckedRows } from './use-checked.js';
+import { useNewest } from './use-newest.js';
 
 /** The currency of the last sale, for lists that name none. */
 const currencyKey = 'floodgate currency';
@@ -17,6 +20,15 @@ export const lastCurrency = (): string | null => localStorage.getItem(currencyKe
 export interface NewSale {
   assortment: Assortment;
   form: FormValues;
+}
+
+/** Keeps a new sale over a reload. @returns the sale, how to replace it, and how to change its products */
+export function useNewSale(key: string, nothing: NewSale) {
+  const [sale, setSale] = useStoredState(key, nothing);
+  const update = useNewest(sale, setSale);
+  const change = (next: AssortmentChange): void =>
+    update((newest) => ({ ...newest, assortment: typeof next === 'function' ? next(newest.assortment) : next }));
+  return [sale, setSale, change] as const;
 }
 
 export interface Creation extends Pick<Action, 'isBusy' | 'fault'> {

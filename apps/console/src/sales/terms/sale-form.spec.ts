@@ -1,5 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
-import { emptyForm, fieldsOf, formFaults, localTime, type FormValues } from './sale-form.js';
+import { localTime } from '../../parts/local-time.js';
+import { emptyForm, fieldsOf, formFaults } from './sale-form.js';
+import type { FormValues } from './terms.js';
 
 const nowMs = Date.parse('2030-01-01T09:00:00Z');
 const at = (minutes: number): string => localTime(new Date(nowMs + minutes * 60_000).toISOString());

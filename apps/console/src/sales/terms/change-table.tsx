@@ -1,23 +1,24 @@
 import { formatMoney, type Language, type Money, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { List } from '../parts/list.js';
-import { timeText, useLanguage } from '../parts/values.js';
-import { useSalesTexts } from './sales.texts.js';
-import { useWords } from './words.texts.js';
+import { List } from '../../parts/list.js';
+import { timeText, useLanguage } from '../../parts/values.js';
+import { useSalesTexts } from '../sales.texts.js';
+import { shownAs } from './terms.js';
+import { useTermTexts, wordFor, type TermTexts } from './terms.texts.js';
 
 type Change = Schemas['SaleChanges']['changes'][number];
-type Words = ReturnType<typeof useWords>;
 
 /** The value of a field in words. */
-function valueText(field: string, value: unknown, words: Words, language: Language): string {
+function valueText(field: string, value: unknown, words: TermTexts, language: Language): string {
   if (value === null || value === undefined || value === '') return words.none;
-  if (field.endsWith('At') || field === 'collectBy') return timeText(value as string, language);
-  if (field === 'price' || field === 'listPrice') return formatMoney(value as Money, language);
-  if (field === 'audience') {
+  const kind = shownAs[field];
+  if (kind === 'time') return timeText(value as string, language);
+  if (kind === 'money') return formatMoney(value as Money, language);
+  if (kind === 'audience') {
     const { accounts } = value as { accounts: number | string[] };
     return words.accounts(Array.isArray(accounts) ? accounts.length : accounts);
   }
-  if (field === 'waves')
+  if (kind === 'waves')
     return (value as { at: string; units: number }[])
       .map(({ at, units }) => `${units}: ${timeText(at, language)}`)
       .join(', ');
@@ -26,18 +27,17 @@ function valueText(field: string, value: unknown, words: Words, language: Langua
     return (
       Object.entries(value)
         .filter(([, one]) => one !== null)
-        .map(([name, one]) => `${words.fields[name] ?? name}: ${String(one)}`)
+        .map(([name, one]) => `${wordFor(words.fields, name)}: ${String(one)}`)
         .join(', ') || words.none
     );
   const text = `${value as string | number}`;
-  const isChoice = !['title', 'description', 'skuId', 'deliveryNote', 'imageUrl'].includes(field);
-  return (isChoice && words.values[text]) || text;
+  return kind === 'text' ? text : wordFor(words.values, text);
 }
 
 /** Changed fields with their values before and after. */
 export function ChangeTable({ changes }: { changes: readonly Change[] }): JSX.Element {
   const t = useSalesTexts();
-  const words = useWords();
+  const words = useTermTexts();
   const language = useLanguage();
   const shown = ({ field }: Change, value: unknown, isAfter: boolean): string => {
     if (field !== 'skuId') return valueText(field, value, words, language);
@@ -54,7 +54,7 @@ export function ChangeTable({ changes }: { changes: readonly Change[] }): JSX.El
           title: t.field,
           show: (change) => (
             <>
-              <b>{words.fields[change.field] ?? change.field}</b> {change.skuId && <small>{change.skuId}</small>}
+              <b>{wordFor(words.fields, change.field)}</b> {change.skuId && <small>{change.skuId}</small>}
             </>
           ),
         },

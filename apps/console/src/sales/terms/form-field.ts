@@ -1,0 +1,63 @@
+import type { Schemas } from '@floodgate/client';
+import { isoOf, localTime } from '../../parts/local-time.js';
+import type { TermTexts } from './terms.texts.js';
+
+export type Sale = Schemas['Sale'];
+/** What the form sends to the API. */
+export type Terms = Omit<Schemas['SaleInput'], 'items' | 'merchantId' | 'mode'>;
+type Term = keyof Terms & keyof Sale;
+
+export type FormFault = 'missing' | 'past' | 'before-opening' | 'no-number' | 'no-address';
+
+/** Everything that the console knows about one field of a sale, besides its texts. `Value` is what people type or choose. */
+export interface FormField<Value> {
+  /** Counts that follow each other stand side by side, and so do the two times of the period. */
+  input: 'line' | 'lines' | 'count' | 'period' | 'choice' | 'switch';
+  attributes?: { maxLength?: number; class?: string; spellcheck?: boolean };
+  /** Most merchants never change it, so it is behind "More settings". */
+  isRare?: boolean;
+  /** The form has it only for sales of this kind, or only for new sales. */
+  onlyFor?: Schemas['SaleItem']['kind'] | 'new';
+  /** Its value in a new sale. */
+  empty: Value;
+  read: (sale: Sale) => Value;
+  /** @param value has no fault. @param before what the fields above it send */
+  send: (value: Value, before: Partial<Terms>) => Partial<Terms>;
+  fault?: (value: Value) => FormFault | null;
+  /** Its row on the page of a sale, which approvers read. */
+  fact?: (sale: Sale, texts: TermTexts['facts']) => [name: string, value: string | number];
+}
+
+/** Gives the functions of a field the type of its empty value. */
+export const field = <Value>(one: FormField<Value>): FormField<Value> => one;
+
+export const required = (text: string): FormFault | null => (text.trim() === '' ? 'missing' : null);
+export const wholeNumber = (text: string): FormFault | null =>
+  /^(?:[1-9]\d{0,6})?$/.test(text.trim()) ? null : 'no-number';
+
+/** The opening or the closing. */
+export const periodEnd = (term: 'opensAt' | 'closesAt'): FormField<string> => ({
+  input: 'period',
+  empty: '',
+  read: (sale) => localTime(sale[term]),
+  send: (local) => ({ [term]: isoOf(local) }),
+  fault: required,
+});
+
+/** One of the sale's limits. An empty field means no limit. */
+export const limit = (name: 'perAccount' | 'perIp' | 'attemptsPerMinute'): FormField<string> => ({
+  input: 'count',
+  empty: '',
+  read: ({ limits }) => String(limits[name] ?? ''),
+  send: (text, { limits }) => ({ limits: { ...limits, [name]: text.trim() === '' ? null : Number(text) } }),
+  fault: wholeNumber,
+});
+
+/** A checkbox for a term with two values. */
+export const toggle = <Name extends Term>(term: Name, on: Terms[Name], off: Terms[Name]): FormField<boolean> => ({
+  input: 'switch',
+  isRare: true,
+  empty: false,
+  read: (sale) => Object.is(sale[term], on),
+  send: (isOn) => ({ [term]: isOn ? on : off }),
+});

@@ -1,0 +1,47 @@
+import { keysOf } from '../../parts/keys-of.js';
+import type { FormFault, Sale, Terms } from './form-field.js';
+import { formFields, type FieldName, type FormValues } from './terms.js';
+
+export type FormFaults = Partial<Record<FieldName, FormFault>>;
+
+export const fieldNames = keysOf(formFields);
+
+const formWith = (valueOf: (name: FieldName) => FormValues[FieldName]): FormValues =>
+  Object.fromEntries(fieldNames.map((name) => [name, valueOf(name)])) as FormValues;
+
+export const emptyForm = formWith((name) => formFields[name].empty);
+
+/** The form of an existing sale. */
+export const formOf = (sale: Sale): FormValues => formWith((name) => formFields[name].read(sale));
+
+/** What is missing or cannot be. @param openedBefore whether the sale has opened, so that its opening may be over */
+export function formFaults(values: FormValues, nowMs: number, openedBefore = false): FormFaults {
+  const faults: FormFaults = {};
+  const check = <Name extends FieldName>(name: Name): void => {
+    const fault = formFields[name].fault?.(values[name]);
+    if (fault) faults[name] = fault;
+  };
+  fieldNames.forEach(check);
+  if (faults.opensAt || faults.closesAt) return faults;
+  const [opens, closes] = [new Date(values.opensAt).getTime(), new Date(values.closesAt).getTime()];
+  if (closes <= opens) faults.closesAt = 'before-opening';
+  else if (closes <= nowMs) faults.closesAt = 'past';
+  else if (opens <= nowMs && !openedBefore) faults.opensAt = 'past';
+  return faults;
+}
+
+/** The fields that the API gets. `values` has no faults. */
+export function fieldsOf(values: FormValues): Terms {
+  const add = <Name extends FieldName>(sent: Partial<Terms>, name: Name): Partial<Terms> => ({
+    ...sent,
+    ...formFields[name].send(values[name], sent),
+  });
+  return fieldNames.reduce(add, {}) as Terms;
+}
+
+/** The fields that somebody has changed. The others are not sent, so they keep what another person has changed meanwhile. */
+export function changedFields(before: FormValues, after: FormValues): Partial<Terms> {
+  const [old, now] = [fieldsOf(before), fieldsOf(after)];
+  const changed = keysOf(now).filter((term) => JSON.stringify(old[term]) !== JSON.stringify(now[term]));
+  return Object.fromEntries(changed.map((term) => [term, now[term]]));
+}

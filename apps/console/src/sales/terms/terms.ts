@@ -1,0 +1,82 @@
+import type { Schemas } from '@floodgate/client';
+import { field, limit, periodEnd, required, toggle, wholeNumber, type FormField } from './form-field.js';
+
+const linesOf = (text: string): string[] => text.split(/\s+/).filter(Boolean);
+const isPicture = (url: string): boolean => /^(?:https:\/\/\S+|\/\S*)$/i.test(url);
+
+/** The fields of a sale, in the sequence of the form. A new one needs a row here, and its texts in terms.texts.ts. */
+const rows = {
+  title: field<string>({
+    input: 'line',
+    attributes: { maxLength: 500 },
+    empty: '',
+    read: ({ title }) => title,
+    send: (text) => ({ title: text.trim() }),
+    fault: required,
+  }),
+  opensAt: periodEnd('opensAt'),
+  closesAt: periodEnd('closesAt'),
+  perAccount: field({
+    ...limit('perAccount'),
+    fact: ({ limits }, t) => [t.perAccount, limits.perAccount ?? t.noLimit],
+  }),
+  paymentMinutes: field<string>({
+    input: 'count',
+    empty: '10',
+    read: (sale) => String(Math.max(1, Math.round(sale.paymentWindowSeconds / 60))),
+    send: (text) => ({ paymentWindowSeconds: Number(text) * 60 }),
+    fault: (text) => required(text) ?? (Number(text) > 1_440 ? 'no-number' : wholeNumber(text)),
+    fact: (sale, t) => [t.payment, t.minutes(Math.round(sale.paymentWindowSeconds / 6) / 10)],
+  }),
+  // The API gets it with each item.
+  kind: field<Schemas['SaleItem']['kind']>({
+    input: 'choice',
+    onlyFor: 'new',
+    empty: 'goods',
+    read: ({ items }) => items[0]?.kind ?? 'goods',
+    send: () => ({}),
+  }),
+  recipient: field<Schemas['RecipientKind']>({
+    input: 'choice',
+    empty: 'address',
+    read: ({ recipient = 'none' }) => recipient,
+    send: (recipient) => ({ recipient }),
+    fact: ({ recipient = 'none' }, t) => [t.recipient, t.recipients[recipient]],
+  }),
+  description: field<string>({
+    input: 'lines',
+    attributes: { maxLength: 5_000 },
+    empty: '',
+    read: ({ description }) => description ?? '',
+    send: (text) => ({ description: text.trim() || null }),
+  }),
+  pictures: field<string>({
+    input: 'lines',
+    attributes: { class: 'addresses', spellcheck: false },
+    empty: '',
+    read: ({ imageUrls = [] }) => imageUrls.join('\n'),
+    send: (text) => ({ imageUrls: linesOf(text) }),
+    fault: (text) => (linesOf(text).every(isPicture) ? null : 'no-address'),
+  }),
+  perIp: field({ ...limit('perIp'), isRare: true }),
+  attemptsPerMinute: field({ ...limit('attemptsPerMinute'), isRare: true }),
+  retry: field({ ...toggle('afterDecline', 'retry', 'release'), empty: true }),
+  wishes: toggle('returns', 'list', 'line'),
+  lateOrders: toggle('latePayment', 'reacquire', 'refund'),
+  challenge: toggle('challenge', 'proof-of-work', 'none'),
+  allCodes: field({ ...toggle('codes', 'all', null), onlyFor: 'voucher' }),
+};
+
+export type FieldName = keyof typeof rows;
+/** The fields of a sale as people type them. */
+export type FormValues = { [Name in FieldName]: (typeof rows)[Name]['empty'] };
+export const formFields: { [Name in FieldName]: FormField<FormValues[Name]> } = rows;
+
+const typedFields = Object.entries(rows).filter(([, { input }]) => input === 'line' || input === 'lines');
+
+/** How the table of changes shows the values of sales and items. Values of other fields are choices, or lists of them. */
+export const shownAs: Readonly<Record<string, 'text' | 'time' | 'money' | 'audience' | 'waves'>> = {
+  ...Object.fromEntries(typedFields.map(([name]) => [name, 'text'])),
+  ...{ deliveryNote: 'text', imageUrl: 'text', opensAt: 'time', closesAt: 'time', collectBy: 'time' },
+  ...{ price: 'money', listPrice: 'money', audience: 'audience', waves: 'waves' },
+};
