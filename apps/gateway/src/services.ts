@@ -37,6 +37,9 @@ const timeoutsMs: Partial<Record<RequestName, number>> = {
   'get-code-pool': 15_000,
 };
 
+/** Requests that every buyer makes, and that the gateway does not combine into batches itself. */
+const bundled = new Set<RequestName>(['start-payment', 'check-payment', 'use-payment-page', 'get-order']);
+
 /** Sends requests to the other services. A missing answer becomes a refusal. */
 @Injectable()
 export class Services {
@@ -55,7 +58,7 @@ export class Services {
    */
   async ask<N extends RequestName>(name: N, body: Ask<N>, timeoutMs = timeoutsMs[name]): Promise<Answer<N> | Refusal> {
     try {
-      return await this.client.ask(name, body, timeoutMs === undefined ? {} : { timeoutMs });
+      return await this.client.ask(name, body, { timeoutMs, isBundled: bundled.has(name) });
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       if (error.code === 'FAILED') this.logger.error(error.message);

@@ -4,7 +4,8 @@ import type { Channel } from 'amqplib';
 import { errorText, InfrastructureError } from '../../errors.js';
 import { Broker } from '../connection/broker.js';
 import { KeptChannel } from '../connection/kept.channel.js';
-import { replyTo, type ReplyBody } from '../request/request.client.js';
+import type { ReplyBody } from '../request/reply.js';
+import { replyTo } from '../request/request.client.js';
 import { readReplay, replayProperties, type ReplayableLetter } from './dead.letters.js';
 
 /** What became of a replayed message. `unanswered`: its consumer has not taken it yet, and may still process it. */

@@ -13,6 +13,8 @@ import { asked } from '../../telemetry/metrics.js';
 import { traced } from '../../telemetry/trace.js';
 import { workHeaders } from '../../telemetry/work.js';
 import { Answerers } from './answerers.js';
+import { Bundles, bundleType, partsOf, type BundledReply, type BundledRequest } from './bundles.js';
+import { readReply, type ReplyBody } from './reply.js';
 import { Broker } from '../connection/broker.js';
 import { Fallback } from '../fallback/fallback.js';
 import { KeptChannel } from '../connection/kept.channel.js';
@@ -25,25 +27,34 @@ const leftMinMs = 100;
 /** The broker's pseudo-queue: answers come directly to the channel that sent the request, without a queue. */
 export const replyTo = 'amq.rabbitmq.reply-to';
 
-const nothing = Buffer.alloc(0);
 /** The type of the call that looks for instances. The answer is the name of a queue. */
 export const presence = 'presence';
 
 const asking = { kind: 'client', attributes: { 'messaging.system': 'rabbitmq' } } as const;
 
-/** The types of answers. `gone`: the instance is stopping, and its queue will be deleted. */
-export type ReplyBody = { value: unknown } | { error: string } | { gone: string };
+export interface AskOptions {
+  /** Absent: 3 s. A request that no instance has taken by then is dropped from its queue, too. */
+  readonly timeoutMs?: number;
+  /** For small requests that many buyers make at once: those of one event-loop turn share a message. */
+  readonly isBundled?: boolean;
+}
 
 interface Pending {
   name: RequestName;
-  content: Buffer;
-  options: Options.Publish & { correlationId: string };
+  json: string;
+  isBundled: boolean;
+  options: Options.Publish & { correlationId: string; expiration: number; headers: Record<string, string> };
   /** False while more answers are expected. */
   answered: (value: unknown) => boolean;
   /** Whether it was sent, so that an instance may have it. */
   sent: boolean;
   reject: (error: RequestError) => void;
   timer: NodeJS.Timeout;
+}
+
+interface Addressed {
+  queue: string;
+  pending: Pending;
 }
 
 /** Sends requests to other services. Requests are not stored: one that gets no answer in time has failed. */
@@ -60,6 +71,7 @@ export class RequestClient {
       ),
     ]),
   );
+  private readonly bundles = new Bundles<Addressed>((all) => this.publishBundle(all));
   private sequence = 0;
 
   constructor(
@@ -88,11 +100,10 @@ export class RequestClient {
   /**
    * Sends a request to one instance that answers it. That instance checks the request against its schema. The client's request id and trace go with it.
    * It goes by HTTP if this process or all instances of that service have no broker.
-   * @param options `timeoutMs` defaults to 3 s; a request that no instance has taken by then is dropped from its queue, too
    * @throws RequestError with code and outcome
    */
-  ask<N extends RequestName>(name: N, body: Ask<N>, options: { timeoutMs?: number } = {}): Promise<Answer<N>> {
-    const { timeoutMs = askTimeoutMs } = options;
+  ask<N extends RequestName>(name: N, body: Ask<N>, options: AskOptions = {}): Promise<Answer<N>> {
+    const { timeoutMs = askTimeoutMs, isBundled = false } = options;
     return traced(`ask ${name}`, asking, () => {
       if (this.fallback.watch.isAway && this.fallback.takes(name)) return this.askByHttp(name, body, timeoutMs);
       const untilMs = performance.now() + timeoutMs;
@@ -104,7 +115,7 @@ export class RequestClient {
             resolve(this.askByHttp(name, body, leftMs));
           else reject(error);
         };
-        const pending = this.prepare(name, body, timeoutMs, failed, (value) => {
+        const pending = this.prepare(name, body, { timeoutMs, isBundled }, failed, (value) => {
           resolve(value);
           return true;
         });
@@ -129,7 +140,7 @@ export class RequestClient {
       asking,
       () =>
         new Promise((resolve, reject) => {
-          const pending = this.prepare(name, body, askTimeoutMs, reject, (value) => {
+          const pending = this.prepare(name, body, { timeoutMs: askTimeoutMs, isBundled: false }, reject, (value) => {
             answers.push(value as Answer<N>);
             const done = complete(answers);
             if (done) resolve(answers);
@@ -137,7 +148,7 @@ export class RequestClient {
           });
           if (!pending) return;
           pending.sent = true;
-          this.publish(this.broker.names.exchange('answerers'), requests[name].to, pending);
+          this.publish(this.broker.names.exchange('answerers'), requests[name].to, pending.json, pending.options);
         }),
     );
   }
@@ -161,7 +172,7 @@ export class RequestClient {
   private prepare(
     name: RequestName,
     body: unknown,
-    timeoutMs: number,
+    { timeoutMs, isBundled }: Required<AskOptions>,
     reject: Pending['reject'],
     answered: Pending['answered'],
   ): Pending | undefined {
@@ -188,7 +199,8 @@ export class RequestClient {
     );
     const pending: Pending = {
       name,
-      content: Buffer.from(JSON.stringify(body)),
+      json: JSON.stringify(body),
+      isBundled,
       options,
       answered,
       reject,
@@ -201,17 +213,36 @@ export class RequestClient {
 
   /** Sends the request to the next instance. If none is known, it is sent when one is found. */
   private post(pending: Pending): void {
-    const queue = this.answerers.get(requests[pending.name].to)!.next(pending);
-    pending.sent = queue !== undefined;
-    if (queue !== undefined) this.publish('', queue, pending);
+    const { name, json, options } = pending;
+    const instance = this.answerers.get(requests[name].to)!.next(pending);
+    pending.sent = instance !== undefined;
+    if (!instance) return;
+    const { queue, takesBundles } = instance;
+    if (pending.isBundled && takesBundles)
+      this.bundles.add(`${queue} ${name} ${options.expiration}`, { queue, pending });
+    else this.publish('', queue, json, options);
   }
 
-  private publish(exchange: string, key: string, { content, options }: Pick<Pending, 'content' | 'options'>): void {
+  /** The requests of a bundle have the same queue, name and time limit. One that has failed meanwhile is left out. */
+  private publishBundle(all: Addressed[]): void {
+    const open = all.filter(({ pending }) => this.pending.has(pending.options.correlationId));
+    if (!open[0]) return;
+    const { correlationId: _id, headers: _headers, ...shared } = open[0].pending.options;
+    const parts = open.map(({ pending: { options, json } }): BundledRequest => [
+      options.correlationId,
+      options.headers,
+      json,
+    ]);
+    this.publish('', open[0].queue, JSON.stringify(parts), { ...shared, contentType: bundleType });
+  }
+
+  private publish(exchange: string, key: string, json: string, options: Options.Publish): void {
+    const content = Buffer.from(json);
     try {
       this.kept.channel?.publish(exchange, key, content, options);
     } catch {
       // The channel throws before it writes: it is closed, and nothing was sent.
-      this.fail(options.correlationId, 'NOT_CONNECTED', 'the link broke');
+      for (const id of idsOf(content, options)) this.fail(id, 'NOT_CONNECTED', 'the link broke');
     }
   }
 
@@ -225,22 +256,22 @@ export class RequestClient {
       persistent: false,
       expiration: askTimeoutMs,
     };
-    this.publish(this.broker.names.exchange('answerers'), kind, { content: nothing, options });
+    this.publish(this.broker.names.exchange('answerers'), kind, '', options);
   }
 
   /**
    * Called when the broker returns a request, because its queue does not exist. A request to one instance may go to another; a request to
    * all instances has failed.
    */
-  private onReturn({ fields, properties }: Message): void {
-    const id = String(properties.correlationId);
-    const pending = this.pending.get(id);
+  private onReturn({ fields, properties, content }: Message): void {
     if (fields.exchange === '') {
-      if (!pending) return;
-      this.answerers.get(requests[pending.name].to)!.gone(fields.routingKey);
-      this.post(pending);
+      const open = idsOf(content, properties).flatMap((id) => this.pending.get(id) ?? []);
+      if (open[0]) this.answerers.get(requests[open[0].name].to)!.gone(fields.routingKey);
+      for (const pending of open) this.post(pending);
       return;
     }
+    const id = String(properties.correlationId);
+    const pending = this.pending.get(id);
     const waiting = this.answerers.get(id as RequestQueueName)?.unreached() ?? [];
     for (const { options } of pending ? [pending] : waiting)
       this.fail(options.correlationId, 'UNROUTABLE', 'no instance answers');
@@ -248,12 +279,17 @@ export class RequestClient {
 
   private onReply(message: ConsumeMessage | null): void {
     if (!message) return this.kept.reopen();
-    const id = String(message.properties.correlationId);
+    const { properties, content } = message;
+    if (properties.contentType === bundleType)
+      for (const [id, reply] of partsOf<BundledReply>(content)) this.settle(id, reply);
+    else this.settle(String(properties.correlationId), readReply(content));
+  }
+
+  private settle(id: string, reply: ReplyBody): void {
     const called = this.answerers.get(id as RequestQueueName);
-    if (called) return this.onPresence(called, message);
+    if (called) return this.onPresence(called, reply);
     const pending = this.pending.get(id);
     if (!pending) return; // answered after its time-out
-    const reply = readReply(message);
     if (!('value' in reply))
       return this.fail(id, 'FAILED', 'error' in reply ? reply.error : 'its instance has stopped');
     if (!pending.answered(reply.value)) return;
@@ -261,10 +297,11 @@ export class RequestClient {
     asked.inc({ request: pending.name, outcome: 'answered' });
   }
 
-  private onPresence(called: Answerers<Pending>, message: ConsumeMessage): void {
-    const reply = readReply(message);
+  private onPresence(called: Answerers<Pending>, reply: ReplyBody): void {
     if ('gone' in reply) called.gone(reply.gone);
-    else if ('value' in reply) for (const pending of called.replied(String(reply.value))) this.post(pending);
+    if (!('value' in reply)) return;
+    const instance = { queue: String(reply.value), takesBundles: reply.takesBundles === true };
+    for (const pending of called.replied(instance)) this.post(pending);
   }
 
   private fail(id: string, code: RequestErrorCode, detail: string): void {
@@ -283,10 +320,9 @@ export class RequestClient {
   }
 }
 
-function readReply({ content }: ConsumeMessage): ReplyBody {
-  try {
-    return JSON.parse(content.toString('utf8')) as ReplyBody;
-  } catch {
-    return { error: 'the answer is not JSON' };
-  }
-}
+/** The ids of the requests in a message. */
+const idsOf = (
+  content: Buffer,
+  { contentType, correlationId }: Pick<Options.Publish, 'contentType' | 'correlationId'>,
+): string[] =>
+  contentType === bundleType ? partsOf<BundledRequest>(content).map(([id]) => id) : [String(correlationId)];

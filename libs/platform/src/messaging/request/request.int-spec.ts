@@ -1,13 +1,18 @@
-import type { Answer, Ask } from '@floodgate/contracts';
+import { requests, type Answer, type Ask } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { connect } from 'amqplib';
 import { RequestError } from '../../errors.js';
 import { borrowNamespace, type BorrowedNamespace } from '../../support/borrowed.namespace.js';
 import { eventually, gate } from '../../support/eventually.js';
 import { MessagingHarness, testUrl } from '../../support/messaging.harness.js';
 import { TcpProxy } from '../../support/tcp.proxy.js';
 import { currentWork, wholeOf, workFor } from '../../telemetry/work.js';
+import { BrokerNames, declareRequestQueue } from '../connection/topology.declaration.js';
 import { Answers } from '../consume/handler.decorators.js';
+import { bundleType, partsOf } from './bundles.js';
+import { presence } from './request.client.js';
+import { encode, sendReply } from './request.responder.js';
 
 let onCount: () => Promise<unknown>;
 
@@ -24,7 +29,10 @@ class TestAnswers {
   }
 }
 
-describe('requests', () => {
+describe.each([
+  ['requests in a message each', false],
+  ['requests in bundles', true],
+])('%s', (_name, isBundled) => {
   const proxy = new TcpProxy(new URL(testUrl('TEST_AMQP_URL')));
   let borrowed: BorrowedNamespace;
   /** For tests that start their own instances. */
@@ -59,7 +67,7 @@ describe('requests', () => {
     await spare.giveBack();
   });
 
-  const count = (timeoutMs?: number) => asker.client.ask('count-unjudged', {}, timeoutMs ? { timeoutMs } : {});
+  const count = (timeoutMs?: number) => asker.client.ask('count-unjudged', {}, { timeoutMs, isBundled });
   const failure = async (attempt: Promise<unknown>) => {
     const error = await attempt.then(
       () => null,
@@ -77,9 +85,20 @@ describe('requests', () => {
   it('many requests at once each get their own answer', async () => {
     const afters = Array.from({ length: 500 }, (_, index) => String(index));
     const answers = await Promise.all(
-      afters.map((after) => asker.client.ask('read-rows', { saleId: 's', lane: 0, after, limit: 1 })),
+      afters.map((after) => asker.client.ask('read-rows', { saleId: 's', lane: 0, after, limit: 1 }, { isBundled })),
     );
     expect(answers.map(({ next }) => next)).toEqual(afters);
+  });
+
+  it('a slow or failing request does not affect those that were sent with it', async () => {
+    const { opened, open } = gate();
+    const counted = { placeOrderMessages: 3, instances: 1, consumes: true };
+    const turns = [() => opened.then(() => counted), () => Promise.reject(new Error('no')), async () => counted];
+    onCount = () => turns.shift()!();
+    const [slow, failing, quick] = [count(), failure(count()), count()];
+    expect([await failing, await quick]).toEqual(['FAILED, unknown', counted]);
+    open();
+    await expect(slow).resolves.toEqual(counted);
   });
 
   it('carries the id of the client’s request, and no other', async () => {
@@ -89,8 +108,7 @@ describe('requests', () => {
       seen.push(currentWork()?.requestId);
       return { placeOrderMessages: 3, instances: 1, consumes: true };
     };
-    await wholeOf(workFor('request-1'), () => count());
-    await count();
+    await Promise.all([wholeOf(workFor('request-1'), () => count()), count()]);
     expect(seen).toEqual(['request-1', undefined]);
   });
 
@@ -157,7 +175,7 @@ describe('requests', () => {
       }
       return (await MessagingHarness.start({ namespace, controllers: [Named], service })).ready();
     };
-    const ask = () => asking.client.ask('read-rows', { saleId: 's', lane: 0, after: null, limit: 1 });
+    const ask = () => asking.client.ask('read-rows', { saleId: 's', lane: 0, after: null, limit: 1 }, { isBundled });
     const asking = await (await MessagingHarness.start({ namespace, service: 'asking' })).ready();
     const [first, second] = [await start('first'), await start('second')];
     await eventually(async () => {
@@ -218,7 +236,7 @@ describe('requests', () => {
       await opened;
       return { placeOrderMessages: 9, instances: 1, consumes: true };
     };
-    const answer = other.client.ask('count-unjudged', {}, { timeoutMs: 30_000 });
+    const answer = other.client.ask('count-unjudged', {}, { timeoutMs: 30_000, isBundled });
     await eventually(() => expect(started).toBe(1));
     const closing = other.server.close();
     await eventually(async () =>
@@ -229,4 +247,29 @@ describe('requests', () => {
     await closing;
     await other.close();
   });
+});
+
+it.each([
+  ['in few messages to an instance that takes bundles', { takesBundles: true } as const, 3],
+  ['one by one to an instance of an earlier release', {}, 300],
+])('sends many requests %s', async (_name, abilities, messages) => {
+  const borrowed = await borrowNamespace();
+  const asking = await (await MessagingHarness.start({ namespace: borrowed.name })).ready();
+  const connection = await connect(testUrl('TEST_AMQP_URL'));
+  const channel = await connection.createChannel();
+  const queue = await declareRequestQueue(channel, new BrokerNames(borrowed.name), requests['count-unjudged'].to);
+  const received: number[] = [];
+  await channel.consume(queue, (message) => {
+    const { properties, content } = message!;
+    if (properties.type === presence) sendReply(channel, properties, encode({ value: queue, ...abilities }));
+    else received.push(properties.contentType === bundleType ? partsOf(content).length : 1);
+  });
+  const asked = Array.from({ length: 300 }, () =>
+    asking.client.ask('count-unjudged', {}, { isBundled: true, timeoutMs: 30_000 }).catch(() => null),
+  );
+  await eventually(() => expect(received.reduce((sum, count) => sum + count, 0)).toBe(asked.length));
+  expect(received).toHaveLength(messages);
+  await connection.close();
+  await asking.close();
+  await borrowed.giveBack();
 });

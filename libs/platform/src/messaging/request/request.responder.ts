@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { requests, type RequestName, type RequestQueueName } from '@floodgate/contracts';
 import { Logger } from '@nestjs/common';
-import type { Channel, ConsumeMessage } from 'amqplib';
+import type { Channel, ConsumeMessage, MessagePropertyHeaders } from 'amqplib';
 import type { z } from 'zod';
 import { errorText } from '../../errors.js';
 import { answered } from '../../telemetry/metrics.js';
@@ -9,7 +9,9 @@ import { currentSpan, resumed } from '../../telemetry/trace.js';
 import type { Broker } from '../connection/broker.js';
 import { KeptChannel } from '../connection/kept.channel.js';
 import { issuesOf, originOf, parseJson } from '../message.codec.js';
-import { presence, type ReplyBody } from './request.client.js';
+import { Bundles, bundleType, partsOf, type BundledReply, type BundledRequest } from './bundles.js';
+import type { ReplyBody } from './reply.js';
+import { presence } from './request.client.js';
 import { parseBy } from '../schema.check.js';
 import { declareRequestQueue } from '../connection/topology.declaration.js';
 
@@ -33,6 +35,12 @@ export class RequestResponder {
   private address = '';
   /** Where callers expect replies to their calls, with the time of their last call. */
   private readonly askers = new Map<string, number>();
+  private readonly bundles = new Bundles<{ replyTo: string; json: string }>((all) =>
+    this.send(
+      { replyTo: all[0]!.replyTo, contentType: bundleType },
+      Buffer.from(`[${all.map(({ json }) => json).join()}]`),
+    ),
+  );
   private running = 0;
   private idle: (() => void) | undefined;
 
@@ -56,10 +64,7 @@ export class RequestResponder {
             this.address,
             (message) => {
               if (message?.properties.type === presence) this.present(message);
-              else if (message)
-                void resumed(originOf(message.properties.headers), `answer ${message.properties.type}`, answering, () =>
-                  this.answer(message),
-                );
+              else if (message) this.receive(message);
               else this.asks.reopen();
             },
             { noAck: true },
@@ -83,6 +88,7 @@ export class RequestResponder {
     // The channel is closed, and the subscription with it.
     if (this.tag) await Promise.race([this.asks.channel?.cancel(this.tag).catch(() => undefined), deadline]);
     if (this.running > 0) await Promise.race([new Promise<void>((resolve) => (this.idle = resolve)), deadline]);
+    this.bundles.flush();
     await Promise.race([this.asks.close(), deadline]);
   }
 
@@ -90,7 +96,7 @@ export class RequestResponder {
     const now = performance.now();
     for (const [asker, calledAtMs] of this.askers) if (now - calledAtMs > askersKeptMs) this.askers.delete(asker);
     this.askers.set(String(message.properties.replyTo), now);
-    this.send(message.properties, encode({ value: this.address }));
+    this.send(askerOf(message), encode({ value: this.address, takesBundles: true }));
   }
 
   /** The broker drops requests that arrive while it deletes a queue. So all callers must use other instances first. */
@@ -103,20 +109,31 @@ export class RequestResponder {
     if (this.askers.size > 0) await delay(leavingMs);
   }
 
-  private async answer(message: ConsumeMessage): Promise<void> {
+  private receive(message: ConsumeMessage): void {
+    const { properties, content } = message;
+    const name = String(properties.type) as RequestName;
+    const begin = (headers: MessagePropertyHeaders | undefined, body: Buffer, send: (reply: ReplyBody) => void): void =>
+      void resumed(originOf(headers), `answer ${name}`, answering, () => this.answer(name, body, send));
+    if (properties.contentType !== bundleType)
+      return begin(properties.headers, content, (reply) => this.send(askerOf(message), encode(reply)));
+    const replyTo = String(properties.replyTo);
+    for (const [id, headers, body] of partsOf<BundledRequest>(content))
+      begin(headers, Buffer.from(body), (reply) =>
+        this.bundles.add(replyTo, { replyTo, json: JSON.stringify([id, reply] satisfies BundledReply) }),
+      );
+  }
+
+  private async answer(name: RequestName, content: Buffer, send: (reply: ReplyBody) => void): Promise<void> {
     this.running++;
-    const name = String(message.properties.type) as RequestName;
-    let reply: Buffer;
     try {
-      reply = encode({ value: await this.execute(name, message.content) });
+      send({ value: await this.execute(name, content) });
       answered.inc({ request: name, outcome: 'answered' });
     } catch (error) {
       currentSpan()?.fail(error);
       this.logger.error(`${name}: ${errorText(error)}`);
-      reply = encode({ error: errorText(error) });
+      send({ error: errorText(error) });
       answered.inc({ request: Object.hasOwn(requests, name) ? name : 'unknown', outcome: 'failed' });
     }
-    this.send(message.properties, reply);
     if (--this.running === 0) this.idle?.();
   }
 
@@ -126,8 +143,8 @@ export class RequestResponder {
     return execute(name, handler, content);
   }
 
-  private send(to: Asker, body: Buffer): void {
-    sendReply(this.replies.channel, to, body);
+  private send({ contentType, ...to }: Asker & { contentType?: string }, body: Buffer): void {
+    sendReply(this.replies.channel, to, body, contentType);
   }
 }
 
@@ -145,11 +162,18 @@ interface Asker {
   correlationId?: string;
 }
 
+const askerOf = ({ properties: { replyTo, correlationId } }: ConsumeMessage): Asker => ({ replyTo, correlationId });
+
 /** Answers a message whose sender waits for an answer. Without a channel, the sender waits until its time-out. */
-export function sendReply(channel: Channel | undefined, { replyTo, correlationId }: Asker, body: Buffer): void {
+export function sendReply(
+  channel: Channel | undefined,
+  { replyTo, correlationId }: Asker,
+  body: Buffer,
+  contentType?: string,
+): void {
   if (!replyTo || !channel) return;
   try {
-    channel.publish('', replyTo, body, { persistent: false, correlationId });
+    channel.publish('', replyTo, body, { persistent: false, correlationId, contentType });
   } catch {
     // The channel has just closed: the sender waits until its time-out.
   }
