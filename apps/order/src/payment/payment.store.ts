@@ -134,14 +134,16 @@ export class PaymentStore {
     if (rows.length === 0) return [];
     const written = await tx.query<Pick<PaymentRow, 'paymentId' | 'description'>>({
       name: 'payment-insert',
-      text: `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, description)
-        SELECT n.*, 'STARTING', ${descriptionSql}
-        FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::bigint[], $6::text[], $7::text[], $8::timestamptz[])
-          AS n (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at)
+      text: `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key, description)
+        SELECT n.*, ${descriptionSql}
+        FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::bigint[], $6::text[], $7::text[], $8::timestamptz[],
+            $9::text[], $10::text[], $11::text[])
+          AS n (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key)
         WHERE clock_timestamp() < n.expires_at RETURNING payment_id AS "paymentId", description`,
       values: [
         ...columnsOf(rows, 'paymentId', 'saleId', 'rid', 'provider', 'amount', 'currency', 'returnUrl'),
         texts(rows.map((row) => row.expiresAt.toISOString())),
+        ...columnsOf(rows, 'state', 'redirectUrl', 'startKey'),
       ],
     });
     const byId = new Map(rows.map((row) => [row.paymentId, row]));

@@ -133,6 +133,11 @@ export abstract class PaymentProvider {
     return { min: 1, max: Number.MAX_SAFE_INTEGER, step: 1 };
   }
 
+  /** The address at which the buyer pays, if it is known without a call to the provider. Then {@link open} is not needed. */
+  knownAddress(_paymentId: string): string | null {
+    return null;
+  }
+
   /**
    * Opens the payment unless it exists, and returns the address at which the buyer pays. Throws {@link
    * ProviderUnavailableError}, or its subclasses {@link ProviderBusyError} and {@link PaymentRefusedError}.

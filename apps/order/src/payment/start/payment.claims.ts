@@ -21,9 +21,12 @@ export interface PaymentStart {
   isChosen: boolean;
 }
 
-/** What a start finds before the provider is asked: an earlier answer, a refusal, or the order's live payment. */
+/**
+ * What a start finds before the provider is asked: an earlier answer, a refusal, or the order's live payment. `opened`: this start has
+ * made a payment that needs no call to the provider, so its answer is final.
+ */
 export type Claim =
-  | { kind: 'bound'; bound: BoundAnswer }
+  | { kind: 'bound' | 'opened'; bound: BoundAnswer }
   | { kind: 'refused'; refusal: Refusal }
   | { kind: 'payment'; payment: PaymentRow };
 /** `elsewhere`: the order's live payment is at another provider. */
@@ -95,20 +98,26 @@ export class PaymentClaims {
     const startedBy = ({ ask }: PaymentStart): PaymentRow | undefined =>
       payments.get(ask.rid)?.find(({ startKey }) => startKey === ask.key);
     const fresh = new Map<string, NewPayment>();
+    const makers = new Set<PaymentStart>();
     for (const start of open) {
       const { ask } = start;
       const order = orders.get(ask.rid);
       const other = live.get(ask.rid);
       const isFree = !startedBy(start) && (!other || (mayReplace && other.provider !== ask.provider));
-      if (isFree && !fresh.has(ask.rid) && isOwn(start, order) && refusalOf(start, order) === null)
-        fresh.set(ask.rid, newPayment(ask, order));
+      if (!isFree || fresh.has(ask.rid) || !isOwn(start, order) || refusalOf(start, order) !== null) continue;
+      fresh.set(ask.rid, newPayment(start, order));
+      makers.add(start);
     }
     if (mayReplace) await this.replaced.replaceLive(tx, [...fresh.values()]);
     for (const rid of fresh.keys()) live.delete(rid);
-    for (const payment of await this.payments.insert(tx, [...fresh.values()])) live.set(payment.rid, payment);
+    for (const payment of await this.payments.insert(tx, [...fresh.values()])) {
+      live.set(payment.rid, payment);
+      payments.set(payment.rid, [...(payments.get(payment.rid) ?? []), payment]);
+    }
     return starts.map((start, index) => {
       const order = orders.get(start.ask.rid);
       const started = isOwn(start, order) ? startedBy(start) : undefined;
+      if (started && makers.has(start)) return { kind: 'opened', bound: startAnswer(started) };
       return foundOf(start, bound[index] ?? (started ? startAnswer(started) : null), order, live.get(start.ask.rid));
     });
   }
@@ -165,18 +174,22 @@ function notPayable(order: OrderRow): Refusal {
   return refuse('INVALID_TRANSITION', detail, { state: publicState(order.state, order.payBy) });
 }
 
-const newPayment = (ask: Ask<'start-payment'>, order: OrderRow): NewPayment => ({
-  paymentId: `pay-${randomBytes(16).toString('base64url')}`,
-  saleId: order.saleId,
-  rid: order.rid,
-  provider: ask.provider,
-  amount: order.amount,
-  currency: order.currency,
-  state: 'STARTING',
-  redirectUrl: null,
-  returnUrl: ask.returnUrl,
-  expiresAt: order.payBy ?? order.createdAt,
-  pays: false,
-  openedFor: null,
-  startKey: null,
-});
+function newPayment({ ask, provider }: PaymentStart, order: OrderRow): NewPayment {
+  const paymentId = `pay-${randomBytes(16).toString('base64url')}`;
+  const redirectUrl = provider.knownAddress(paymentId);
+  return {
+    paymentId,
+    saleId: order.saleId,
+    rid: order.rid,
+    provider: ask.provider,
+    amount: order.amount,
+    currency: order.currency,
+    state: redirectUrl === null ? 'STARTING' : 'OPEN',
+    redirectUrl,
+    returnUrl: ask.returnUrl,
+    expiresAt: order.payBy ?? order.createdAt,
+    pays: false,
+    openedFor: null,
+    startKey: redirectUrl === null ? null : ask.key,
+  };
+}

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import type { Placed } from '../../support/order.harness.js';
 import { OrderHarness } from '../../support/order.harness.js';
 
@@ -38,46 +38,63 @@ describe('start-payment', () => {
     });
   });
 
-  it('returns the live payment for another key, and the first answer for the same key', async () => {
-    const placed = await harness.order();
-    const key = randomUUID();
-    const first = await harness.startPayment(placed, { key });
-    const payment = (first as { value: { payment: unknown } }).value.payment;
-    const another = randomUUID();
-    expect(await harness.startPayment(placed, { key: another })).toEqual({
-      ok: true,
-      value: { status: 200, replayed: false, payment },
-    });
-    expect(await harness.startPayment(placed, { key: another })).toEqual({
-      ok: true,
-      value: { status: 200, replayed: true, payment },
-    });
-    expect(await harness.startPayment(placed, { key })).toEqual({
-      ok: true,
-      value: { status: 201, replayed: true, payment },
-    });
-    expect(await harness.startPayment(placed, { key, returnUrl: 'https://shop.example/' })).toMatchObject({
-      ok: false,
-      code: 'IDEMPOTENCY_KEY_REUSED',
-    });
-    await harness.cancel(placed);
-    expect(await harness.startPayment(placed, { key })).toEqual({
-      ok: true,
-      value: { status: 201, replayed: true, payment },
-    });
-    expect(await paymentsOf(placed)).toHaveLength(1);
-  });
+  describe.each([
+    ['a provider that is called', null],
+    ['a provider whose address is known', 'https://pay.example/known'],
+  ])('at %s', (_name, address) => {
+    beforeEach(() => void jest.spyOn(harness.provider, 'knownAddress').mockReturnValue(address));
+    afterEach(() => void jest.restoreAllMocks());
 
-  it.each([
-    ['one key', () => 'the same'],
-    ['a key each', () => randomUUID()],
-  ])('makes one payment for twenty concurrent starts, with %s', async (_, key) => {
-    const placed = await harness.order();
-    const outcomes = await Promise.all(Array.from({ length: 20 }, () => harness.startPayment(placed, { key: key() })));
-    const values = outcomes.map((outcome) => (outcome.ok ? outcome.value : null));
-    expect(new Set(values.map((value) => value?.payment.paymentId)).size).toBe(1);
-    expect(values.filter((value) => value?.status === 201 && !value.replayed)).toHaveLength(1);
-    expect(await paymentsOf(placed)).toHaveLength(1);
+    it('needs a call only for an unknown address', async () => {
+      const placed = await harness.order();
+      harness.provider.away = true;
+      expect((await harness.startPayment(placed)).ok).toBe(address !== null);
+      expect(await paymentsOf(placed)).toMatchObject([{ state: address === null ? 'STARTING' : 'OPEN' }]);
+    });
+
+    it('returns the live payment for another key, and the first answer for the same key', async () => {
+      const placed = await harness.order();
+      const key = randomUUID();
+      const first = await harness.startPayment(placed, { key });
+      const payment = (first as { value: { payment: unknown } }).value.payment;
+      const another = randomUUID();
+      expect(await harness.startPayment(placed, { key: another })).toEqual({
+        ok: true,
+        value: { status: 200, replayed: false, payment },
+      });
+      expect(await harness.startPayment(placed, { key: another })).toEqual({
+        ok: true,
+        value: { status: 200, replayed: true, payment },
+      });
+      expect(await harness.startPayment(placed, { key })).toEqual({
+        ok: true,
+        value: { status: 201, replayed: true, payment },
+      });
+      expect(await harness.startPayment(placed, { key, returnUrl: 'https://shop.example/' })).toMatchObject({
+        ok: false,
+        code: 'IDEMPOTENCY_KEY_REUSED',
+      });
+      await harness.cancel(placed);
+      expect(await harness.startPayment(placed, { key })).toEqual({
+        ok: true,
+        value: { status: 201, replayed: true, payment },
+      });
+      expect(await paymentsOf(placed)).toHaveLength(1);
+    });
+
+    it.each([
+      ['one key', () => 'the same'],
+      ['a key each', () => randomUUID()],
+    ])('makes one payment for twenty concurrent starts, with %s', async (_, key) => {
+      const placed = await harness.order();
+      const outcomes = await Promise.all(
+        Array.from({ length: 20 }, () => harness.startPayment(placed, { key: key() })),
+      );
+      const values = outcomes.map((outcome) => (outcome.ok ? outcome.value : null));
+      expect(new Set(values.map((value) => value?.payment.paymentId)).size).toBe(1);
+      expect(values.filter((value) => value?.status === 201 && !value.replayed)).toHaveLength(1);
+      expect(await paymentsOf(placed)).toHaveLength(1);
+    });
   });
 
   it('answers many concurrent buyers, each for their own order', async () => {

@@ -38,7 +38,8 @@ export class StartPayment {
     const fingerprint = fingerprintOf(ask);
     const claim = await this.claims.claim(start);
     if (claim.kind === 'refused') return claim.refusal;
-    if (claim.kind === 'bound') return answerOf(claim.bound, fingerprint, true);
+    if (claim.kind === 'opened') crashPoint('payment.after-commit');
+    if (claim.kind !== 'payment') return answerOf(claim.bound, fingerprint, claim.kind === 'bound');
     const { payment } = claim;
     const redirectUrl = payment.redirectUrl ?? (await this.openAtProvider(payment));
     if (typeof redirectUrl !== 'string') return redirectUrl;

@@ -89,7 +89,7 @@ export abstract class WalletProvider extends PaymentProvider {
     return found && { tradeNo, found };
   }
 
-  protected pageOf({ paymentId }: PaymentOrder): string {
+  protected pageOf({ paymentId }: Pick<PaymentOrder, 'paymentId'>): string {
     return `${this.publicUrl}/?pay=${paymentId}`;
   }
 
@@ -103,6 +103,10 @@ export abstract class WalletProvider extends PaymentProvider {
 
   override divide(instances: number): void {
     this.http.budget.divide(instances);
+  }
+
+  override knownAddress(paymentId: string): string {
+    return this.pageOf({ paymentId });
   }
 
   override async open(payment: PaymentOrder): Promise<{ redirectUrl: string }> {
