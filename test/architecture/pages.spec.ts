@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
-import { switches } from '@floodgate/contracts';
+import { allTerms, switches } from '@floodgate/contracts';
 import { retention } from '@floodgate/platform';
 import { parse } from 'yaml';
 import { commands } from '../../apps/cli/src/commands.js';
@@ -22,7 +22,6 @@ import { files, root } from './source.js';
 // Imported by a variable name, so that the compiler does not include the apps in this project.
 const load = (name: string): Promise<any> => import(name);
 const race: RaceTables = await load('../../apps/order/src/payment/race/payment-race.ts');
-const { changeEffects } = await load('../../apps/promotion/src/sale/change/change-effects.ts');
 const contract = parse(files('apps/gateway/src/openapi/openapi.yaml')[0]!.text) as ApiDocument;
 
 /** Pages that are generated from tables in the code. `npm run docs` runs this test with WRITE_PAGES to write them. */
@@ -41,7 +40,7 @@ const pages: Record<string, () => string> = {
   'docs/reference/fault-matrix.md': () => faultPage(faultMatrix, notCaused),
   'docs/reference/retention.md': () => retentionPage(retention),
   'docs/reference/settings.md': () => settingsPage(readSettings(), switches),
-  'docs/reference/sale-changes.md': () => changesPage(changeEffects),
+  'docs/reference/sale-changes.md': () => changesPage(allTerms),
 };
 
 describe.each(Object.entries(pages))('%s', (name, render) => {

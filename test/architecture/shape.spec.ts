@@ -99,7 +99,7 @@ const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => s
   "only a sale's own file makes the ids of its items": {
     broken: { path: 'apps/a/src/b.ts', text: "import { itemId, refuse } from '@floodgate/contracts';" },
     check: (file) =>
-      isTest(file) || file.path === 'apps/promotion/src/sale/sale.entity.ts'
+      isTest(file) || file.path === 'apps/promotion/src/sale/sale.ts'
         ? []
         : found(file, /import (?:type )?\{[^}]*\b(itemId)\b[^}]*\} from '@floodgate\/contracts'/g),
   },

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { createClient, reserve } from '@floodgate/client';
+import { allTerms, namesOf, sampleInputs, type TermName } from '@floodgate/contracts';
 import { Chance } from '../../tools/scenario/src/plan/random.js';
 import { Api, expectStatus, nextPoll } from '../support/api.js';
 import { floodgate } from '../support/cli.js';
@@ -32,15 +33,16 @@ const money = (below: Below, least: number) => ({ amount: least + below(300), cu
 const text = (below: Below): string => `Text ${below(1e6)}`;
 const picture = (below: Below): string => `/pictures/${below(1e6)}.webp`;
 
-/** A random change of each field that can change while a sale is open. */
-const changes: Record<string, (sale: SaleInput, below: Below) => object> = {
+/** The terms that can change while a sale is open. The audience of a sale for everybody cannot. */
+const fields = namesOf(allTerms).filter((name) => allTerms[name].change.OPEN !== 'refused' && name !== 'audience');
+
+/** A random change of a term. Those without a row get one of their sample inputs. */
+const changes: Partial<Record<TermName, (sale: SaleInput, below: Below) => object>> = {
   title: (_, below) => ({ title: text(below) }),
   description: (_, below) => ({ description: text(below) }),
   imageUrls: (_, below) => ({ imageUrls: [picture(below)] }),
   closesAtMs: (_, below) => ({ closesAt: new Date(Date.now() + (10 + below(20)) * minuteMs).toISOString() }),
   paymentWindowSeconds: (_, below) => ({ paymentWindowSeconds: 600 + below(600) }),
-  recipient: (_, below) => ({ recipient: ['none', 'contact', 'address'][below(3)] }),
-  challenge: (_, below) => ({ challenge: below(2) === 0 ? 'none' : 'proof-of-work' }),
   'items.title': ofItems((_, below) => ({ title: text(below) })),
   'items.description': ofItems((_, below) => ({ description: text(below) })),
   'items.imageUrl': ofItems((_, below) => ({ imageUrl: picture(below) })),
@@ -87,9 +89,10 @@ describe('promise: every order is explained, also if the sale changes all the ti
   }
 
   /** Changes one field, with the consent of a second person if it needs it. Fails while a service restarts. */
-  async function change(saleId: string, field: string, below: Below): Promise<void> {
+  async function change(saleId: string, field: TermName, below: Below): Promise<void> {
     const sale = expectStatus(200, await api.admin('merchant', 'GET', `/sales/${saleId}`));
-    const patch = changes[field]!(sale, below);
+    const samples = sampleInputs(allTerms[field]);
+    const patch = changes[field]?.(sale, below) ?? { [field]: samples[below(samples.length)] };
     const { proposal } = expectStatus(200, await api.admin('merchant', 'PATCH', `/sales/${saleId}`, patch));
     if (!proposal) return;
     const { proposedAt } = proposal;
@@ -97,13 +100,7 @@ describe('promise: every order is explained, also if the sale changes all the ti
   }
 
   it(`seed ${seed}: ${buyers} buyers, random changes of every field, each service killed in turn`, async () => {
-    // Imported by a variable name, so that the compiler does not include the apps in this project.
-    const table = '../../apps/promotion/src/sale/change/change-effects.ts';
-    const { changeEffects } = (await import(table)) as { changeEffects: Record<string, { OPEN: string }> };
-    const changeable = Object.keys(changeEffects).filter((field) => changeEffects[field]!.OPEN !== 'refused');
-    // The audience of a sale for everybody cannot change.
-    expect(Object.keys(changes).sort()).toEqual(changeable.filter((field) => field !== 'audience').sort());
-
+    expect(fields.filter((field) => !changes[field] && sampleInputs(allTerms[field]).length === 0)).toEqual([]);
     const { id: saleId, items } = await api.armedSale([{ quota: buyers }, { quota: buyers }]);
     const told: { id: string; amount: number }[] = [];
     const bought = new AbortController();
@@ -119,7 +116,6 @@ describe('promise: every order is explained, also if the sale changes all the ti
       const chance = new Chance(seed);
       let draws = 0;
       const below: Below = (end) => chance.between(String(draws++), [0, end - 1]);
-      const fields = Object.keys(changes);
       for (; !bought.signal.aborted || changed.size < fields.length; await nextPoll()) {
         const left = fields.filter((field) => !changed.has(field));
         const name = (left.length > 0 ? left : fields)[below(left.length || fields.length)]!;

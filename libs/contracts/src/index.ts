@@ -1,3 +1,4 @@
+export * from './account.js';
 export * from './api-key.js';
 export * from './board.js';
 export * from './changed-price.js';
@@ -21,6 +22,11 @@ export * from './shop.js';
 export * from './sku.js';
 export * from './sold-order.js';
 export * from './switches.js';
+export type { ChangeRule, Effect, Term, Terms } from './terms/term.js';
+export * from './terms/sale-terms.js';
+export * from './terms/term-forms.js';
+export { pictureSchema, textSchema } from './terms/term-kinds.js';
+export { sampleInputs } from './terms/term.sample.js';
 export * from './topology.js';
 export * as View from './views.js';
 export type * from './views.js';

@@ -1,17 +1,16 @@
 import { z } from 'zod';
+import { accountSchema } from './account.js';
 import { changedTerms } from './changed-price.js';
 import { orderLineSchema } from './order-lines.js';
-import { recipientKinds } from './recipient.js';
 import { releaseReasons, reservationStates, storedSaleStates } from './sale-state.js';
 import { saleFrame } from './shop.js';
-import { skuSchema } from './sku.js';
 import { switchStateSchema } from './switches.js';
+import { itemTerms, saleTerms } from './terms/sale-terms.js';
+import { messageShape } from './terms/term-forms.js';
 import { releaseFields, waveFields } from './waves.js';
 
 /** Opaque ids: at most 64 URL-safe characters. */
 export const idSchema = z.string().regex(/^[A-Za-z0-9._~-]{1,64}$/);
-/** An account as the identity provider names it: the `sub` of its tokens. OpenID Connect allows 255 ASCII characters. */
-export const accountSchema = z.string().regex(/^[ -~]{1,255}$/);
 /** An account as `holderOf` writes it: a character can take three. */
 const holderSchema = z.string().regex(/^[ -{}~]{1,765}$/);
 const units = z.int().min(0);
@@ -22,44 +21,23 @@ const epoch = z.int().min(1);
 export const itemQuantitySchema = z.object({ itemId: idSchema, quantity: z.int().min(1).max(100) });
 const items = z.array(itemQuantitySchema).min(1).max(20);
 
+// Released services know these two terms as `paymentWindowMs` and `needsAllCodes`.
+const { paymentWindowSeconds: _window, codes: _codes, ...sentTerms } = messageShape(saleTerms);
+
 /** An approved sale, with everything that order, seckill and the gateways need. Prices are in minor units of `currency`. */
 export const saleDocumentSchema = z.object({
   saleId: idSchema,
   version: z.int().min(1),
   state: z.enum(storedSaleStates),
-  title: z.string(),
-  description: z.string().optional(),
-  imageUrls: z.array(z.string()).optional(),
-  merchantId: accountSchema,
-  ...saleFrame,
-  mode: z.literal('race'),
-  opensAtMs: timeMs,
-  closesAtMs: timeMs,
+  ...sentTerms,
   paymentWindowMs: timeMs,
-  latePayment: z.enum(['refund', 'reacquire']),
-  /** Buyers pay when they collect the goods, which are kept until then. Absent: they pay online. */
-  collectByMs: timeMs.optional(),
-  /** What happens after a declined payment: the order is released, or the buyer can pay again. Absent: `release`. */
-  afterDecline: z.enum(['release', 'retry']).optional(),
-  /** Who gets units that come back: the buyers on the page (`line`), or those who wished for them (`list`). Absent: `line`. */
-  returns: z.enum(['line', 'list']).optional(),
-  /** What the buyer is asked for after reserving. Absent: `none`. */
-  recipient: z.enum(recipientKinds).optional(),
   /** True: every unit of a voucher must have a code. */
   needsAllCodes: z.boolean().optional(),
-  /** `attemptsPerMinute` is per account; the gateways enforce it. */
-  limits: z.object({
-    perAccount: z.int().min(1).nullable(),
-    perIp: z.int().min(1).nullable(),
-    attemptsPerMinute: z.int().min(1).nullish(),
-  }),
-  challenge: z.enum(['none', 'proof-of-work']),
+  ...saleFrame,
   currency: z.string().length(3),
   /** Key of the reservation ids' HMAC, hex. */
   ridSecret: z.string().regex(/^[0-9a-f]{32,}$/),
   lanes: z.int().min(1),
-  /** Absent or null: everybody may buy. `byCode`: accounts may join the audience with a code. */
-  audience: z.object({ byCode: z.boolean() }).nullable().optional(),
   /** When it was closed or withdrawn. Absent: it ends, or has ended, at its closing time. */
   endedAtMs: timeMs.optional(),
   /** True: it was withdrawn before it could sell, so the public list does not show it. */
@@ -70,20 +48,10 @@ export const saleDocumentSchema = z.object({
     .array(
       z.object({
         itemId: idSchema,
-        skuId: skuSchema,
-        title: z.string(),
-        description: z.string().optional(),
-        imageUrl: z.string().nullable(),
-        moreImageUrls: z.array(z.string()).optional(),
-        deliveryNote: z.string().optional(),
-        kind: z.enum(['goods', 'voucher']),
-        price: z.int().min(0),
-        listPrice: z.int().min(0).nullable(),
-        quota: units,
-        perAccount: z.int().min(1).nullable(),
+        ...messageShape(itemTerms),
         /** Rises with each change of the quota after the approval; absent before the first. */
         stockVersion: z.int().min(1).optional(),
-        ...waveFields,
+        wavesAddedAtMs: waveFields.wavesAddedAtMs,
       }),
     )
     .min(1),

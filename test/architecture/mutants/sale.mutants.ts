@@ -213,8 +213,8 @@ export const saleMutants: readonly Mutant[] = [
     name: 'copy-keeps-old-deadline',
     guard: 'the time to collect moves with the opening',
     file: 'apps/promotion/src/sale/draft/sale-input.ts',
-    find: 'movedTime(collectBy, movedByMs)',
-    replace: 'collectBy',
+    find: 'movedTimes(draft, movedByMs)',
+    replace: 'movedTimes(draft, 0)',
     test: { path: 'apps/promotion/src/sale/judge/judge-sale.spec.ts', name: 'moves with the opening of a copy' },
   },
   {

@@ -1,4 +1,4 @@
-import { isShownPicture, unitsAtOpening, type SaleDocument } from '@floodgate/contracts';
+import { isShownPicture, publicTerms, unitsAtOpening, type SaleDocument } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { nextUnits, nextUnitsOf } from '../board/next-units.js';
 import type { LaneSnapshot } from '../board/lane-snapshot.js';
@@ -14,7 +14,6 @@ export function listedSale(document: SaleDocument, lanes: readonly LaneSnapshot[
 function summaryOf(document: SaleDocument, lanes: readonly LaneSnapshot[], nowMs: number) {
   return {
     id: document.saleId,
-    title: document.title,
     ...activityOf(document),
     ...statusOf(document, lanes, nowMs),
     ...termsOf(document),
@@ -48,7 +47,6 @@ export function viewOf(
 export function descriptionOf(document: SaleDocument) {
   return {
     id: document.saleId,
-    title: document.title,
     ...activityOf(document),
     merchantId: document.merchantId,
     ...presentationOf(document),
@@ -119,7 +117,7 @@ function newOffer({ items, imageUrls, merchantId, shop, currency }: SaleDocument
 }
 
 /** Optional fields: JSON leaves out those that are undefined. */
-const presentationOf = ({ description, imageUrls, shop }: SaleDocument) => ({ description, imageUrls, shop });
+const presentationOf = (document: SaleDocument) => ({ ...publicTerms(document, 'page'), shop: document.shop });
 
 const activityOf = ({ activity }: SaleDocument) =>
   activity && {
@@ -129,16 +127,9 @@ const activityOf = ({ activity }: SaleDocument) =>
   };
 
 const termsOf = (document: SaleDocument) => ({
-  mode: document.mode,
-  opensAt: isoTime(document.opensAtMs),
-  closesAt: isoTime(document.closesAtMs),
+  ...publicTerms(document, 'list'),
   paymentWindowSeconds: document.paymentWindowMs / 1_000,
-  limits: document.limits,
-  challenge: document.challenge,
-  // Absent for the default, as in earlier releases.
-  ...(document.returns === 'list' ? { returns: document.returns } : {}),
-  ...(document.recipient === 'none' ? {} : { recipient: document.recipient }),
-  ...(document.collectByMs === undefined ? {} : { payment: 'at-pickup', collectBy: isoTime(document.collectByMs) }),
+  ...(document.collectByMs === undefined ? {} : { payment: 'at-pickup' as const }),
 });
 
 const itemsOf = ({ items }: SaleDocument, itemIds: ReadonlySet<string> | null): Item[] =>

@@ -1,13 +1,13 @@
-import { accept, idSchema, type Outcome } from '@floodgate/contracts';
+import { accept, idSchema, textSchema, type Outcome } from '@floodgate/contracts';
 import { z } from 'zod';
 import { faultsOf, invalid } from '../sale/draft/sale-input.js';
-import { text, type Fault } from '../sale/draft/sale-input.schema.js';
+import type { Fault } from '../sale/draft/sale-input.schema.js';
 
 /** Enough for a day with a session every quarter of an hour. */
 const sessionsMax = 100;
 
 const activityInputSchema = z.strictObject({
-  title: text(500),
+  title: textSchema(500),
   oneSessionPerBuyer: z.boolean().default(false),
   /** Drafts that become sessions. */
   saleIds: z.array(idSchema).max(sessionsMax).default([]),

@@ -7,7 +7,7 @@ import { copiedContent, keyedRequest, newDraft } from '../sale/draft/new-draft.j
 import { invalid } from '../sale/draft/sale-input.js';
 import type { Fault } from '../sale/draft/sale-input.schema.js';
 import { pictureWarnings } from '../sale/pictures.js';
-import type { Sale } from '../sale/sale.entity.js';
+import type { Sale } from '../sale/sale.js';
 import { newSaleId } from '../sale/sale-id.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { isOwner, maySee } from '../sale/sale.transitions.js';

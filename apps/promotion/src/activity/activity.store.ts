@@ -1,7 +1,7 @@
 import { accept, refuse, type Activity, type Outcome, type Refusal } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { Sale } from '../sale/sale.entity.js';
+import type { Sale } from '../sale/sale.js';
 import { selectSales } from '../sale/sale.rows.js';
 import { SaleStore, type Change, type KeyedRequest } from '../sale/sale.store.js';
 

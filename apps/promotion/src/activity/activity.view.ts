@@ -1,6 +1,6 @@
 import { accept, refuse, saleStateAt, type ActivityView, type Outcome, type Refusal } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { Sale } from '../sale/sale.entity.js';
+import type { Sale } from '../sale/sale.js';
 
 export const noSuchActivity = (): Refusal => refuse('NOT_FOUND', 'There is no such activity.');
 

@@ -4,7 +4,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { pictureWarnings } from '../sale/pictures.js';
 import { PreflightFacts } from '../sale/preflight/preflight.facts.js';
 import { warnings } from '../sale/preflight/preflight.js';
-import type { Sale } from '../sale/sale.entity.js';
+import type { Sale } from '../sale/sale.js';
 import { lanesFor, lanesMaxToken } from '../sale/sale.lanes.js';
 import { ActivityStore } from './activity.store.js';
 import { activityView } from './activity.view.js';

@@ -12,7 +12,7 @@ import {
 import { isoTime } from '@floodgate/platform';
 import { invalid } from '../sale/draft/sale-input.js';
 import { faultsOfSale, judgeSale, textOf } from '../sale/judge/judge-sale.js';
-import type { Sale } from '../sale/sale.entity.js';
+import type { Sale } from '../sale/sale.js';
 import { isInReach, isOwner, judgeAction, type Changes } from '../sale/sale.transitions.js';
 import type { ActivityInput } from './activity-input.js';
 import { noSuchActivity } from './activity.view.js';

@@ -15,7 +15,7 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
-import type { Sale } from '../sale/sale.entity.js';
+import type { Sale } from '../sale/sale.js';
 import { lockSale, selectSales } from '../sale/sale.rows.js';
 import { isRunningFor, judgeEditor, notFound } from '../sale/draft/edit-sale.js';
 import { SaleStore } from '../sale/sale.store.js';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { audienceHash, audienceHashes, packHashes, personOf } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
-import type { Sale } from '../sale/sale.entity.js';
+import type { Sale } from '../sale/sale.js';
 
 /** Members per page. A message with this many has about 400 KB. */
 const pageMax = 40_000;

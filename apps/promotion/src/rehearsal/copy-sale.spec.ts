@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { Sale } from '../sale/sale.entity.js';
+import type { Sale } from '../sale/sale.js';
 import { draftSale } from '../support/sale.samples.js';
 import { copySale } from './copy-sale.js';
 

@@ -1,5 +1,5 @@
-import { rehearsalDrawMs, rehearsalId } from '@floodgate/contracts';
-import { idOfItem, type Sale } from '../sale/sale.entity.js';
+import { itemTerms, rehearsalDrawMs, rehearsalId, rehearsedTerms, saleTerms } from '@floodgate/contracts';
+import { idOfItem, type Sale } from '../sale/sale.js';
 import { lanesFor } from '../sale/sale.lanes.js';
 
 /** The time that is planned for arming the copy. Usually it takes less than two seconds. */
@@ -16,9 +16,8 @@ export interface RehearsalPlan {
 }
 
 /**
- * The copy of a sale for a rehearsal: the same items, units, limits per account and lanes. All units are there from the opening, without waves. It has its own SKUs, so it takes no real stock,
- * and no vouchers, so it needs no codes. It has no limit per address, no puzzles and no audience, because all virtual buyers have the same
- * address, solve no puzzles and are in no audience.
+ * The copy of a sale for a rehearsal: the same lanes, and the terms by their rules for rehearsals. It has its own SKUs, so it takes no real
+ * stock.
  * @param random letters and digits
  */
 export function copySale(sale: Sale, random: string, secretHex: string, plan: RehearsalPlan): Sale {
@@ -28,24 +27,17 @@ export function copySale(sale: Sale, random: string, secretHex: string, plan: Re
   const opensAtMs = nowMs + armMs + Math.ceil(buyers / joinsPerMs) + rehearsalDrawMs;
   return {
     ...original,
+    ...rehearsedTerms(saleTerms, sale),
     id,
     state: 'APPROVED',
     version: 1,
     opensAtMs,
     closesAtMs: opensAtMs + seconds * 1_000,
-    limits: { ...sale.limits, perIp: null },
-    challenge: 'none',
-    codes: null,
-    recipient: 'none',
-    collectByMs: null,
-    audience: null,
-    items: sale.items.map(
-      ({ stockVersion: _stock, priceFromMs: _price, waves: _waves, wavesAddedAtMs: _times, ...item }) => ({
-        ...item,
-        kind: 'goods',
-        skuId: idOfItem({ id }, item),
-      }),
-    ),
+    items: sale.items.map(({ stockVersion: _stock, priceFromMs: _price, wavesAddedAtMs: _times, ...item }) => ({
+      ...item,
+      ...rehearsedTerms(itemTerms, item),
+      skuId: idOfItem({ id }, item),
+    })),
     formerItems: [],
     editedBy: accountId,
     submittedBy: accountId,

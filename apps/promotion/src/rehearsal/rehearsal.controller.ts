@@ -3,7 +3,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { accept, isRehearsal, rehearsalDrawMs, virtualBuyerKey, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, isoTime, Jobs } from '@floodgate/platform';
 import { notFound } from '../sale/draft/edit-sale.js';
-import { idOfItem } from '../sale/sale.entity.js';
+import { idOfItem } from '../sale/sale.js';
 import { lanesMaxToken } from '../sale/sale.lanes.js';
 import { randomName } from '../sale/sale-id.js';
 import { SaleStore } from '../sale/sale.store.js';

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { accept, isRehearsal, isRehearsalSql, refuse, saleStateAt, type Outcome } from '@floodgate/contracts';
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
-import type { Sale } from '../sale/sale.entity.js';
+import type { Sale } from '../sale/sale.js';
 import { insertSale, lockSale, selectSales } from '../sale/sale.rows.js';
 
 /** Who ended a rehearsal, and the measured reservations per second, or null if they are unknown. */

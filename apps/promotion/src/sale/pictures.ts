@@ -1,6 +1,6 @@
 import { isShownPicture, type SaleWarning } from '@floodgate/contracts';
 import { named } from './preflight/item-names.js';
-import type { Sale } from './sale.entity.js';
+import type { Sale } from './sale.js';
 
 /** Names the items whose `imageUrl` no browser shows. Released programs may send them, so they are not refused. */
 export function pictureWarnings(sale: Sale): SaleWarning[] {

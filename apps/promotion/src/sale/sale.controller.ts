@@ -17,7 +17,7 @@ import { PreflightFacts } from './preflight/preflight.facts.js';
 import { preflight, warnings } from './preflight/preflight.js';
 import { ifSeen, notFound } from './draft/edit-sale.js';
 import { pictureWarnings } from './pictures.js';
-import type { Sale } from './sale.entity.js';
+import type { Sale } from './sale.js';
 import { lanesMaxToken, lanesFor } from './sale.lanes.js';
 import { SaleStore } from './sale.store.js';
 import { isInReach, judgeAction, maySee } from './sale.transitions.js';

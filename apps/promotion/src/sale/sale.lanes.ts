@@ -1,4 +1,4 @@
-import type { Sale } from './sale.entity.js';
+import type { Sale } from './sale.js';
 
 /** Injection token: the most lanes of a sale. */
 export const lanesMaxToken = Symbol('lanes max');

@@ -1,6 +1,6 @@
 import type { Activity, Shop, StoredSaleState } from '@floodgate/contracts';
 import { isoTime, type Database, type Statement, type Transaction } from '@floodgate/platform';
-import type { Proposal, Sale, SaleContent } from './sale.entity.js';
+import type { Proposal, Sale, SaleContent } from './sale.js';
 
 /** A row of the table `sale`, as the Postgres driver returns it. */
 export interface SaleRow {

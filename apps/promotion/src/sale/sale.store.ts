@@ -2,7 +2,9 @@ import { Injectable } from '@nestjs/common';
 import {
   accept,
   isRehearsalSql,
+  namesOf,
   refuse,
+  saleTerms,
   type Ask,
   type ChangedPrice,
   type MessageBody,
@@ -16,7 +18,7 @@ import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { notFound } from './draft/edit-sale.js';
 import { judgeSale } from './judge/judge-sale.js';
 import { hasSameWords, SaleWords } from './search/sale-words.store.js';
-import { idOfItem, type Sale } from './sale.entity.js';
+import { idOfItem, type Sale } from './sale.js';
 import { saleDocument } from './sale.view.js';
 import {
   auditedPart,
@@ -274,22 +276,14 @@ function changedPrices(sale: Sale): Pick<MessageBody<'sale.changed'>, 'prices'> 
   return prices.length > 0 ? { prices } : {};
 }
 
-/** Whether a public sale has changed in more than its state and times. */
+/** The terms that gateways use, without those that `sale.changed` has itself. */
+const rereadTerms = namesOf(saleTerms).filter(
+  (name) => saleTerms[name].buyers !== 'hidden' && !['opensAtMs', 'closesAtMs', 'recipient'].includes(name),
+);
+
+/** Whether gateways must read a public sale again. */
 const isReworded = (before: Sale, after: Sale): boolean =>
-  isPublic(before) &&
-  (
-    [
-      'title',
-      'description',
-      'imageUrls',
-      'items',
-      'audience',
-      'limits',
-      'paymentWindowSeconds',
-      'challenge',
-      'collectByMs',
-    ] as const
-  ).some((field) => before[field] !== after[field]);
+  isPublic(before) && ([...rereadTerms, 'items', 'audience'] as const).some((field) => before[field] !== after[field]);
 
 function changed(before: Sale, changes: Partial<Sale>): Sale {
   const nowMs = Date.now();

@@ -15,7 +15,7 @@ import {
   type SaleAction,
   type SaleState,
 } from '@floodgate/contracts';
-import type { Sale } from './sale.entity.js';
+import type { Sale } from './sale.js';
 
 /** The right that each action needs. The table `saleTransitions` defines in which states each action is possible. */
 export const actionRights = {

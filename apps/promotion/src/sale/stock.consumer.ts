@@ -2,7 +2,7 @@ import type { MessageBody } from '@floodgate/contracts';
 import { Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
-import { idOfItem } from './sale.entity.js';
+import { idOfItem } from './sale.js';
 import { lockSale } from './sale.rows.js';
 
 /** Stores changes of a sale's stock, by operators or because a wave has come: updates the quota that the API shows, and adds an entry to the audit log. */

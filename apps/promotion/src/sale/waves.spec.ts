@@ -4,7 +4,7 @@ import { draftSale, saleInput } from '../support/sale.samples.js';
 import { inputOf, readSaleInput, readSalePatch } from './draft/sale-input.js';
 import type { SaleInput } from './draft/sale-input.schema.js';
 import { judgeSale } from './judge/judge-sale.js';
-import type { SaleContent } from './sale.entity.js';
+import type { SaleContent } from './sale.js';
 import { lanesFor } from './sale.lanes.js';
 
 const { merchantId, opensAt, closesAt, items } = saleInput();
@@ -29,7 +29,7 @@ describe('waves', () => {
   it('give the item its quota, which may also be sent', () => {
     expect(read(body(wavesAt(0, 60, 120))).items[0]).toMatchObject({ quota: 30 });
     expect(read(body(wavesAt(0, 60, 120), 30)).items[0]).toMatchObject({ quota: 30 });
-    expect(read(body([], 7)).items[0]).not.toHaveProperty('waves');
+    expect(read(body([], 7)).items[0]!.waves).toBeUndefined();
   });
 
   it.each<[string, Waves | null, number | undefined, string, string]>([

@@ -1,4 +1,4 @@
-import { unitsOfWaves, type SaleItemView, type Wave } from '@floodgate/contracts';
+import { unitsOfWaves, type SaleItemView } from '@floodgate/contracts';
 import type { Fault, SaleInput } from './draft/sale-input.schema.js';
 
 type WaveView = NonNullable<SaleItemView['waves']>[number];
@@ -8,14 +8,6 @@ type WaveView = NonNullable<SaleItemView['waves']>[number];
  * and each wave should reach them before the next one.
  */
 const apartMs = 10_000;
-
-/** Waves as the public API shows them. */
-export const waveViews = (waves: readonly Wave[], opensAtMs: number): WaveView[] =>
-  waves.map(({ afterMs, units }) => ({ at: new Date(opensAtMs + afterMs).toISOString(), units }));
-
-/** Waves as they are stored: they move together with the opening. */
-export const storedWaves = (waves: readonly WaveView[], opensAtMs: number): Wave[] =>
-  waves.map(({ at, units }) => ({ afterMs: Date.parse(at) - opensAtMs, units }));
 
 /** A time that moves together with the opening. */
 export const movedTime = (time: string, byMs: number): string => new Date(Date.parse(time) + byMs).toISOString();

@@ -1,17 +1,16 @@
-import { accept, type Outcome, type Shop } from '@floodgate/contracts';
+import { accept, pictureSchema, textSchema, type Outcome, type Shop } from '@floodgate/contracts';
 import { z } from 'zod';
 import { faultsOf, invalid } from '../sale/draft/sale-input.js';
-import { picture, text } from '../sale/draft/sale-input.schema.js';
 
 const color = z.string().regex(/^#[0-9a-f]{6}$/i, 'must be a colour such as #0a7d4f');
-const page = text(2_048).refine(
+const page = textSchema(2_048).refine(
   (url) => URL.canParse(url) && new URL(url).protocol === 'https:',
   'must begin with https://',
 );
 
 const shopInputSchema = z.strictObject({
-  name: text(100),
-  logoUrl: picture.nullish(),
+  name: textSchema(100),
+  logoUrl: pictureSchema.nullish(),
   accentColor: color.nullish(),
   backgroundColor: color.nullish(),
   imprintUrl: page.nullish(),

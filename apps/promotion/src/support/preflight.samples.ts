@@ -1,7 +1,7 @@
 import { soundFacts } from './sound-facts.js';
 import type { Facts } from '../sale/preflight/preflight.facts.js';
 import { draftSale } from './sale.samples.js';
-import type { Sale } from '../sale/sale.entity.js';
+import type { Sale } from '../sale/sale.js';
 
 /** One fault for tests of the checklist. `sale` changes a correct sale; `facts` changes what other services answer about it. */
 export interface Fault {

@@ -14,7 +14,7 @@ import { eventually, startService, type RunningService } from '@floodgate/platfo
 import { AppModule } from '../app.module.js';
 import { DraftCodes } from '../sale/draft/draft-codes.js';
 import { PreflightFacts, type Facts } from '../sale/preflight/preflight.facts.js';
-import type { Sale } from '../sale/sale.entity.js';
+import type { Sale } from '../sale/sale.js';
 import { saleInput } from './sale.samples.js';
 import { soundFacts } from './sound-facts.js';
 

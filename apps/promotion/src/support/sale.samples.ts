@@ -1,4 +1,5 @@
-import type { Sale } from '../sale/sale.entity.js';
+import { termDefaults } from '@floodgate/contracts';
+import type { Sale } from '../sale/sale.js';
 import type { SaleInput } from '../sale/draft/sale-input.schema.js';
 
 /** The body of a sale with two items, open from 2026-11-27 10:00 UTC for an hour. */
@@ -34,6 +35,7 @@ export const saleInput = (changes: Partial<SaleInput> = {}): SaleInput => ({
 
 /** A stored draft. */
 export const draftSale = (changes: Partial<Sale> = {}): Sale => ({
+  ...termDefaults,
   id: 'Sale000001',
   state: 'DRAFT',
   version: 1,
@@ -43,14 +45,8 @@ export const draftSale = (changes: Partial<Sale> = {}): Sale => ({
   opensAtMs: Date.UTC(2026, 10, 27, 10),
   closesAtMs: Date.UTC(2026, 10, 27, 11),
   paymentWindowSeconds: 600,
-  collectByMs: null,
-  latePayment: 'refund',
-  afterDecline: 'release',
-  returns: 'line',
-  recipient: 'none',
   limits: { perAccount: 2 },
   challenge: 'none',
-  codes: null,
   items: [
     {
       number: 1,
@@ -76,7 +72,6 @@ export const draftSale = (changes: Partial<Sale> = {}): Sale => ({
     },
   ],
   formerItems: [],
-  audience: null,
   editedBy: 'merchant-1',
   submittedBy: null,
   approvedBy: null,

@@ -1,5 +1,5 @@
 import type { Facts } from '../sale/preflight/preflight.facts.js';
-import { idOfItem, type Sale } from '../sale/sale.entity.js';
+import { idOfItem, type Sale } from '../sale/sale.js';
 
 /** The answers of the other services about a sale that passes every check and that Redis has loaded. */
 export function soundFacts(sale: Sale, changes: Partial<Facts> = {}): Facts {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { keyChecksMax, keyRights } from '../api-key.js';
-import { accountSchema, idSchema } from '../messages.js';
+import { accountSchema } from '../account.js';
+import { idSchema } from '../messages.js';
 import type * as View from '../views.js';
 import { actor, listOf, ofMerchant, page } from './fields.js';
 import { toPromotion } from './row.js';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { accountSchema } from '../messages.js';
+import { accountSchema } from '../account.js';
 import { accountId, listOf } from './fields.js';
 import { toNotification } from './row.js';
 

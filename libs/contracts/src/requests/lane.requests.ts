@@ -1,12 +1,6 @@
 import { z } from 'zod';
-import {
-  accountSchema,
-  idSchema,
-  laneLoadSchema,
-  syncRowSchema,
-  type Allotment,
-  type Reservation,
-} from '../messages.js';
+import { accountSchema } from '../account.js';
+import { idSchema, laneLoadSchema, syncRowSchema, type Allotment, type Reservation } from '../messages.js';
 import { skuSchema } from '../sku.js';
 import { listOf, readsMax, rid, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';

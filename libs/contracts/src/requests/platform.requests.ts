@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { accountSchema, blockSchema, idSchema } from '../messages.js';
+import { accountSchema } from '../account.js';
+import { blockSchema, idSchema } from '../messages.js';
 import { switchStateSchema } from '../switches.js';
 import type * as View from '../views.js';
 import { accountId, actor, nowMs, page, saleId } from './fields.js';

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { boardLaneSchema, waitingLineSchema } from '../board.js';
-import { accountSchema, idSchema } from '../messages.js';
+import { accountSchema } from '../account.js';
+import { idSchema } from '../messages.js';
 import { listOf, nowMs, rid, saleId } from './fields.js';
 import { toReserver, toSeckill } from './row.js';
 

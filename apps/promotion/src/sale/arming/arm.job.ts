@@ -3,7 +3,7 @@ import { Database, Job } from '@floodgate/platform';
 import { armAgainAfterMs, armLeadMs, checkAgainAfterMs } from './arm-time.js';
 import { PreflightFacts } from '../preflight/preflight.facts.js';
 import { armFault } from '../preflight/preflight.js';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 import { selectSales } from '../sale.rows.js';
 import { SaleStore } from '../sale.store.js';
 

@@ -5,7 +5,7 @@ import { approver, fromNow, minuteMs, operator, PromotionFixture } from '../../s
 import { soundFacts } from '../../support/sound-facts.js';
 import { checks } from '../preflight/preflight.checks.js';
 import { faults } from '../../support/preflight.samples.js';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 import { ArmJob } from './arm.job.js';
 
 let at: PromotionFixture;

@@ -1,10 +1,18 @@
 import { describe, expect, it } from '@jest/globals';
-import { saleStateAt, saleStates, type Actor, type SaleState, type StoredSaleState } from '@floodgate/contracts';
+import {
+  allTerms,
+  namesOf,
+  sampleInputs,
+  saleStateAt,
+  saleStates,
+  type Actor,
+  type SaleState,
+  type StoredSaleState,
+} from '@floodgate/contracts';
 import { editSale } from '../draft/edit-sale.js';
-import type { FieldChange, Sale } from '../sale.entity.js';
+import type { FieldChange, Sale } from '../sale.js';
 import { draftSale } from '../../support/sale.samples.js';
 import { saleView } from '../sale.view.js';
-import { changeEffects } from './change-effects.js';
 import { approveProposal, noticeMs } from './change-sale.js';
 import { nameOf } from './proposal.view.js';
 
@@ -28,47 +36,37 @@ function saleIn(state: SaleState): { sale: Sale; nowMs: number } {
 const [first, second] = draftSale().items.map(({ number: _, ...item }) => item);
 const ofItem = (change: object) => ({ items: [{ ...first!, ...change }, second!] });
 const price = { amount: 150, currency: 'GBP' };
-/** A change of each field, as a merchant sends it. */
-const patches: Record<Field, object> = {
-  title: { title: 'Other' },
-  description: { description: 'Other' },
+/** Changes as a merchant sends them, for the terms that `sampleInputs` cannot change. */
+const patches = {
   imageUrls: { imageUrls: ['/other.webp'] },
   closesAtMs: { closesAt: iso(closesAtMs + minuteMs) },
   audience: { audience: { accounts: ['ann', 'bob'] } },
   opensAtMs: { opensAt: iso(opensAtMs + minuteMs) },
-  paymentWindowSeconds: { paymentWindowSeconds: 60 },
   limits: { limits: { perAccount: 9 } },
-  challenge: { challenge: 'proof-of-work' },
   collectByMs: { payment: 'at-pickup', collectBy: iso(closesAtMs + minuteMs) },
-  latePayment: { latePayment: 'reacquire' },
-  afterDecline: { afterDecline: 'retry' },
-  returns: { returns: 'list' },
-  recipient: { recipient: 'address' },
   codes: { codes: 'all' },
-  merchantId: { merchantId: 'merchant-2' },
-  mode: { mode: 'lottery' },
-  'items.title': ofItem({ title: 'Other' }),
-  'items.description': ofItem({ description: 'Other' }),
-  'items.imageUrl': ofItem({ imageUrl: '/other.webp' }),
   'items.moreImageUrls': ofItem({ moreImageUrls: ['/other.webp'] }),
-  'items.deliveryNote': ofItem({ deliveryNote: 'Other' }),
   'items.price': ofItem({ price }),
   'items.listPrice': ofItem({ listPrice: price }),
-  'items.perAccount': ofItem({ perAccount: 7 }),
-  'items.quota': ofItem({ quota: 7 }),
   'items.waves': ofItem({ waves: [{ at: iso(opensAtMs + minuteMs), units: first!.quota }] }),
-  'items.kind': ofItem({ kind: 'voucher' }),
-  'items.skuId': ofItem({ skuId: 'other' }),
 };
-const fields = Object.keys(patches) as Field[];
+
+function patchOf(field: Field): object {
+  const written: Partial<Record<Field, object>> = patches;
+  const name = field.replace('items.', '');
+  const present: Record<string, unknown> = name === field ? { ...draftSale() } : first!;
+  const patch = { [name]: sampleInputs(allTerms[field]).find((value) => value !== present[name]) };
+  return written[field] ?? (name === field ? patch : ofItem(patch));
+}
+const fields = namesOf(allTerms);
 const every = fields.flatMap((field) =>
-  saleStates.map((state) => [field, state, changeEffects[field][state]] as const),
+  saleStates.map((state) => [field, state, allTerms[field].change[state]] as const),
 );
 
 describe('a change of a sale', () => {
   it.each(every)('of the field %s in the state %s: %s', (field, state, effect) => {
     const { sale, nowMs } = saleIn(state);
-    const outcome = editSale(sale, patches[field], merchant, nowMs);
+    const outcome = editSale(sale, patchOf(field), merchant, nowMs);
     if (effect === 'refused') {
       expect(outcome.ok).toBe(false);
       return;
@@ -157,7 +155,7 @@ describe('a change of a sale', () => {
 
   it('is treated as in an armed sale as soon as the arming was requested', () => {
     const { sale, nowMs } = saleIn('APPROVED');
-    expect(editSale({ ...sale, isCopied: true }, patches['items.quota'], merchant, nowMs)).toMatchObject({ ok: false });
+    expect(editSale({ ...sale, isCopied: true }, patchOf('items.quota'), merchant, nowMs)).toMatchObject({ ok: false });
   });
 
   it('is approved only by another person with the role', () => {

@@ -1,20 +1,21 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   accept,
+  allTerms,
   authorOf,
   may,
   merchantOf,
   refuse,
   saleStateAt,
   type Actor,
+  type Effect,
   type Outcome,
   type Refusal,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { armLeadMs } from '../arming/arm-time.js';
 import { inputOf, readSalePatch } from '../draft/sale-input.js';
-import type { FieldChange, Sale, SaleItem } from '../sale.entity.js';
-import { changeEffects, type Effect } from './change-effects.js';
+import type { FieldChange, Sale, SaleItem } from '../sale.js';
 import { applied, changedFields } from './changed-fields.js';
 import { nameOf } from './proposal.view.js';
 
@@ -103,7 +104,7 @@ function effectOf(sale: Sale, changes: readonly FieldChange[], change: FieldChan
   const state = saleStateAt(sale, nowMs);
   const field = goesWithOpening(change, changes) ? 'opensAtMs' : change.field;
   if (field === 'audience' && !isLonger(change)) return 'refused';
-  return changeEffects[field][state === 'APPROVED' && sale.isCopied ? 'ARMED' : state];
+  return allTerms[field].change[state === 'APPROVED' && sale.isCopied ? 'ARMED' : state];
 }
 
 /**
@@ -111,7 +112,7 @@ function effectOf(sale: Sale, changes: readonly FieldChange[], change: FieldChan
  * `collectBy`, if it moves by as much.
  */
 function goesWithOpening(change: FieldChange, changes: readonly FieldChange[]): boolean {
-  if (change.field !== 'closesAtMs' && change.field !== 'collectByMs') return false;
+  if (change.field !== 'closesAtMs' && allTerms[change.field].copy !== 'moves') return false;
   const opening = changes.find(({ field }) => field === 'opensAtMs');
   const movedMs = ({ from, to }: FieldChange): number => Number(to) - Number(from);
   return opening !== undefined && (change.field === 'closesAtMs' || movedMs(change) === movedMs(opening));

@@ -1,12 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { FieldChange, OfferedItem, Sale, SaleContent } from '../sale.entity.js';
-import { changeEffects } from './change-effects.js';
+import { itemTerms, namesOf, saleTerms } from '@floodgate/contracts';
+import type { FieldChange, OfferedItem, Sale, SaleContent } from '../sale.js';
 
-const fields = Object.keys(changeEffects) as FieldChange['field'][];
-const saleFields = fields.filter((field) => !field.startsWith('items.')) as Exclude<keyof SaleContent, 'items'>[];
-const itemFields = fields
-  .filter((field) => field.startsWith('items.'))
-  .map((field) => field.slice('items.'.length)) as (keyof OfferedItem)[];
+const saleFields = namesOf(saleTerms);
+const itemFields = namesOf(itemTerms);
 
 /** The fields in which two versions of a sale differ. Items are matched by their SKU, so their order does not matter. */
 export function changedFields(before: SaleContent, after: SaleContent): FieldChange[] {

@@ -3,7 +3,7 @@ import { Answers, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AuditLogStore } from '../../audit-log/audit-log.store.js';
 import { notFound } from '../draft/edit-sale.js';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 import { SaleStore } from '../sale.store.js';
 import { maySee } from '../sale.transitions.js';
 import { differences } from './proposal.view.js';

@@ -2,7 +2,7 @@ import { accept, may, refuse, type Actor, type Answer, type Ask, type Outcome } 
 import { Answers } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { notFound } from '../draft/edit-sale.js';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 import { lanesMaxToken, lanesFor } from '../sale.lanes.js';
 import { SaleStore } from '../sale.store.js';
 import { isOwner, maySee } from '../sale.transitions.js';

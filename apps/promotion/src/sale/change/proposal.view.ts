@@ -1,17 +1,10 @@
-import type { SaleProposalView, Wave } from '@floodgate/contracts';
+import { allTerms, apiName, type SaleProposalView } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { FieldChange, Proposal, Sale } from '../sale.entity.js';
-import { waveViews } from '../waves.js';
+import type { FieldChange, Proposal, Sale } from '../sale.js';
 import { applied, changedFields } from './changed-fields.js';
 
-const times: Partial<Record<FieldChange['field'], string>> = {
-  opensAtMs: 'opensAt',
-  closesAtMs: 'closesAt',
-  collectByMs: 'collectBy',
-};
-
 /** The name of a field in the public API. */
-export const nameOf = ({ field }: FieldChange): string => times[field] ?? field.replace('items.', '');
+export const nameOf = ({ field }: FieldChange): string => apiName(field.replace('items.', ''));
 
 /** Shows the proposed values beside the present ones, which may have changed since the proposal. */
 export const proposalView = (sale: Sale, { by, atMs, changes }: Proposal): SaleProposalView => ({
@@ -29,7 +22,5 @@ export const differences = (before: Sale, after: Sale): SaleProposalView['change
     to: shown(change, to, after),
   }));
 
-function shown({ field }: FieldChange, value: unknown, { opensAtMs }: Sale): unknown {
-  if (field === 'items.waves' && value) return waveViews(value as Wave[], opensAtMs);
-  return field in times && typeof value === 'number' ? isoTime(value) : (value ?? null);
-}
+const shown = ({ field }: FieldChange, value: unknown, sale: Sale): unknown =>
+  value === undefined || value === null ? null : allTerms[field].show(value, sale);

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { accept, refuse, type Actor, type Outcome, type Refusal } from '@floodgate/contracts';
 import { RequestClient, unlessSilent } from '@floodgate/platform';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 
 /**
  * The longest time for one request to remove codes. It is enough for half a million codes, and a little shorter than the gateway waits for

@@ -14,7 +14,7 @@ import { applied } from '../change/changed-fields.js';
 import { pictureWarnings } from '../pictures.js';
 import { unpayable } from '../preflight/payable-prices.js';
 import { PreflightFacts } from '../preflight/preflight.facts.js';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 import { SaleStore } from '../sale.store.js';
 import { saleView } from '../sale.view.js';
 import { DraftCodes } from './draft-codes.js';

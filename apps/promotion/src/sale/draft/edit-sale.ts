@@ -11,7 +11,7 @@ import {
   type SaleState,
 } from '@floodgate/contracts';
 import { changeSale } from '../change/change-sale.js';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 import { isOwner } from '../sale.transitions.js';
 import { numberItems } from './item-numbers.js';
 import { inputOf, readSalePatch } from './sale-input.js';
@@ -36,9 +36,6 @@ export function editSale(sale: Sale, patch: unknown, actor: Actor, nowMs: number
   if (!content.ok) return content;
   const { audience } = content.value;
   return accept({
-    // A text that the patch removes is absent from the content.
-    description: undefined,
-    imageUrls: undefined,
     ...content.value,
     ...numberItems(content.value.items, sale),
     audience: audience && { ...audience, byCode: sale.audience?.byCode ?? false },

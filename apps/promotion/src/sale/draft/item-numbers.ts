@@ -1,4 +1,4 @@
-import type { OfferedItem, Sale } from '../sale.entity.js';
+import type { OfferedItem, Sale } from '../sale.js';
 
 type Numbered = Pick<Sale, 'items' | 'formerItems'>;
 

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { SaleWarning } from '@floodgate/contracts';
 import { AudienceMembers } from '../../audience/audience.members.js';
 import { placeOf } from '../preflight/item-names.js';
-import { idOfItem, type Sale } from '../sale.entity.js';
+import { idOfItem, type Sale } from '../sale.js';
 import { DraftCodes } from './draft-codes.js';
 
 /**

@@ -1,7 +1,15 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { authorOf, type Actor, type CreatedSale, type Outcome } from '@floodgate/contracts';
+import {
+  authorOf,
+  itemTerms,
+  notCopied,
+  saleTerms,
+  type Actor,
+  type CreatedSale,
+  type Outcome,
+} from '@floodgate/contracts';
 import { pictureWarnings } from '../pictures.js';
-import type { Sale, SaleContent } from '../sale.entity.js';
+import type { Sale, SaleContent } from '../sale.js';
 import { newSaleId } from '../sale-id.js';
 import type { KeyedRequest } from '../sale.store.js';
 import { saleView } from '../sale.view.js';
@@ -41,9 +49,13 @@ export function copiedContent(
   // changed the quota since.
   const items = input.items.map((item, at) => {
     const { quota, received = 0, passedOn = 0 } = original.items[at]!;
-    return { ...item, quota: item.waves ? undefined : Math.max(0, quota - received + passedOn) };
+    return {
+      ...item,
+      ...notCopied(itemTerms),
+      quota: item.waves ? undefined : Math.max(0, quota - received + passedOn),
+    };
   });
-  return readSalePatch({ ...input, items }, times, original.merchantId);
+  return readSalePatch({ ...input, items }, { ...notCopied(saleTerms), ...times }, original.merchantId);
 }
 
 /** The answer to a request that makes a sale. */

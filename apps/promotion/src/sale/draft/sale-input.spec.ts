@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { inputOf, readSaleInput, readSalePatch } from './sale-input.js';
-import type { SaleContent } from '../sale.entity.js';
+import type { SaleContent } from '../sale.js';
 import { saleInputSchema } from './sale-input.schema.js';
 import { draftSale, saleInput } from '../../support/sale.samples.js';
 

@@ -1,10 +1,23 @@
-import { accept, refuse, refuseField, unitsOfWaves, type Outcome, type Refusal } from '@floodgate/contracts';
+import {
+  accept,
+  apiName,
+  itemTerms,
+  namesOf,
+  readTerms,
+  refuse,
+  refuseField,
+  saleTerms,
+  showTerms,
+  unitsOfWaves,
+  type Outcome,
+  type Refusal,
+} from '@floodgate/contracts';
 import { z } from 'zod';
 import { saleInputSchema, type Fault, type SaleInput } from './sale-input.schema.js';
-import type { OfferedItem, SaleContent } from '../sale.entity.js';
-import { offerOf, termsOf } from '../sale.view.js';
+import type { SaleContent } from '../sale.js';
+import { termsOf } from '../sale.view.js';
 import { saleFaults } from '../judge/sale-faults.js';
-import { movedTime, moveWaves, storedWaves } from '../waves.js';
+import { movedTime, moveWaves } from '../waves.js';
 
 /**
  * Checks the complete body of a sale. Refuses with `INVALID_REQUEST` and every fault in `errors: [{ path, message }]`.
@@ -34,10 +47,18 @@ export function readSalePatch(draft: SaleInput, patch: unknown, merchantId: stri
   // A malformed time is refused later.
   const movedByMs = Date.parse(String(others['opensAt'])) - Date.parse(draft.opensAt) || 0;
   const items = moveWaves(draft.items, movedByMs);
-  const { collectBy, ...stored } = draft;
   const isPickup = (others['payment'] ?? draft.payment) === 'at-pickup';
-  const kept = isPickup && collectBy ? { collectBy: movedTime(collectBy, movedByMs) } : {};
-  return readSaleInput({ ...stored, ...kept, items, ...others, ...given }, merchantId, draft);
+  const moved = { ...movedTimes(draft, movedByMs), ...(isPickup ? {} : { collectBy: undefined }) };
+  return readSaleInput({ ...draft, ...moved, items, ...others, ...given }, merchantId, draft);
+}
+
+function movedTimes(draft: Record<string, unknown>, byMs: number): object {
+  const moving = namesOf(saleTerms).filter((name) => saleTerms[name].copy === 'moves');
+  return Object.fromEntries(
+    moving
+      .map(apiName)
+      .flatMap((name) => (typeof draft[name] === 'string' ? [[name, movedTime(draft[name], byMs)]] : [])),
+  );
 }
 
 /** Whether the audience comes from a list of sales, which omits the accounts. Then the draft keeps its accounts. */
@@ -47,47 +68,16 @@ const isShortened = (audience: unknown): boolean =>
 /** The request body that would create this sale. */
 export const inputOf = (content: SaleContent): SaleInput => ({
   ...termsOf(content),
-  items: content.items.map((item) => offerOf(item, content)),
-  ...(content.audience ? { audience: { accounts: content.audience.accounts } } : {}),
+  items: content.items.map((item) => showTerms(itemTerms, item, content)),
 });
 
 function contentOf(input: SaleInput): SaleContent {
-  return {
-    title: input.title,
-    ...(input.description ? { description: input.description } : {}),
-    ...(input.imageUrls?.length ? { imageUrls: input.imageUrls } : {}),
-    merchantId: input.merchantId,
-    mode: 'race',
-    opensAtMs: Date.parse(input.opensAt),
-    closesAtMs: Date.parse(input.closesAt),
-    paymentWindowSeconds: input.paymentWindowSeconds,
-    collectByMs: input.collectBy === undefined ? null : Date.parse(input.collectBy),
-    latePayment: input.latePayment ?? 'refund',
-    afterDecline: input.afterDecline ?? 'release',
-    returns: input.returns ?? 'line',
-    recipient: input.recipient ?? 'none',
-    limits: input.limits,
-    challenge: input.challenge,
-    codes: input.codes ?? null,
-    audience: input.audience ? { accounts: input.audience.accounts, byCode: false } : null,
-    items: input.items.map((item) => itemOf(item, Date.parse(input.opensAt))),
-  };
+  const sale = { opensAtMs: Date.parse(input.opensAt) };
+  const items = input.items.map((item) =>
+    readTerms(itemTerms, { ...item, quota: item.quota ?? unitsOfWaves(item.waves ?? []) }, sale),
+  );
+  return { ...readTerms(saleTerms, input, sale), items };
 }
-
-const itemOf = (item: SaleInput['items'][number], opensAtMs: number): OfferedItem => ({
-  skuId: item.skuId,
-  title: item.title,
-  ...(item.description ? { description: item.description } : {}),
-  imageUrl: item.imageUrl ?? null,
-  ...(item.moreImageUrls?.length ? { moreImageUrls: item.moreImageUrls } : {}),
-  ...(item.deliveryNote ? { deliveryNote: item.deliveryNote } : {}),
-  kind: item.kind,
-  price: item.price,
-  listPrice: item.listPrice ?? null,
-  quota: item.quota ?? unitsOfWaves(item.waves ?? []),
-  ...(item.waves?.length ? { waves: storedWaves(item.waves, opensAtMs) } : {}),
-  perAccount: item.perAccount ?? null,
-});
 
 /**
  * The top-level fields that are valid by themselves. So rules that concern several fields can be checked even if another field is invalid.

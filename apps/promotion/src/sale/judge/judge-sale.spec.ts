@@ -4,7 +4,7 @@ import { draftSale } from '../../support/sale.samples.js';
 import { approveProposal } from '../change/change-sale.js';
 import { editSale } from '../draft/edit-sale.js';
 import { copiedContent } from '../draft/new-draft.js';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 import { saleView } from '../sale.view.js';
 import { judgeSale } from './judge-sale.js';
 

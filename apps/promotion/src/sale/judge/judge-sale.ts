@@ -1,13 +1,12 @@
-import { refuse, saleStateAt, type Refusal, type StoredSaleState } from '@floodgate/contracts';
-import { changeEffects } from '../change/change-effects.js';
+import { refuse, saleStateAt, saleTerms, type Refusal, type StoredSaleState } from '@floodgate/contracts';
 import { applied } from '../change/changed-fields.js';
 import { inputOf, invalid } from '../draft/sale-input.js';
 import type { Fault } from '../draft/sale-input.schema.js';
-import { currencyOf, type Sale } from '../sale.entity.js';
+import { currencyOf, type Sale } from '../sale.js';
 import { saleFaults } from './sale-faults.js';
 
 const drafts: readonly StoredSaleState[] = ['DRAFT', 'REJECTED'];
-const judgedFields = new Set([...Object.keys(changeEffects), 'items', 'proposal']);
+const judgedFields = new Set([...Object.keys(saleTerms), 'items', 'proposal']);
 
 /**
  * Judges the whole sale that a change leaves, and the one that its proposal would leave. Every change of a stored sale passes here. A

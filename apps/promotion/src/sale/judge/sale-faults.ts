@@ -1,6 +1,7 @@
+import { apiName, namesOf, saleTerms } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { Fault, SaleInput } from '../draft/sale-input.schema.js';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 import { waveFaults } from '../waves.js';
 
 /** What a sale must agree with, besides itself. */
@@ -82,10 +83,13 @@ const pauseMinMs = 60_000;
 
 function sessionFaults(sale: Partial<SaleInput>, others: readonly Sale[]): Fault[] {
   const because = 'because the activity allows each buyer one session';
-  const faults: Fault[] = [];
-  // Otherwise buyers get units after the session's end.
-  if (sale.latePayment === 'reacquire') faults.push({ path: '/latePayment', message: `must be "refund", ${because}` });
-  if (sale.returns === 'list') faults.push({ path: '/returns', message: `must be "line", ${because}` });
+  const given: Record<string, unknown> = sale;
+  const faults = namesOf(saleTerms).flatMap((term): Fault[] => {
+    const [{ sessions }, name] = [saleTerms[term], apiName(term)];
+    return sessions === 'any' || given[name] === undefined || given[name] === sessions.only
+      ? []
+      : [{ path: `/${name}`, message: `must be ${JSON.stringify(sessions.only)}, ${because}` }];
+  });
   const [opensAtMs, closesAtMs] = [Date.parse(sale.opensAt ?? ''), Date.parse(sale.closesAt ?? '')];
   for (const other of others) {
     const endsAtMs = Math.min(other.closesAtMs, other.endedAtMs ?? Infinity);

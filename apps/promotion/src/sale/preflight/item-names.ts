@@ -1,4 +1,4 @@
-import type { Sale, SaleItem } from '../sale.entity.js';
+import type { Sale, SaleItem } from '../sale.js';
 
 /** How many items a message names at most. A sale may have thousands. */
 const shownMax = 10;

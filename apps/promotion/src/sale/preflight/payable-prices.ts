@@ -1,5 +1,5 @@
 import { moneyText, type ProviderAmounts } from '@floodgate/contracts';
-import type { Sale, SaleItem } from '../sale.entity.js';
+import type { Sale, SaleItem } from '../sale.js';
 import { named } from './item-names.js';
 
 /**

@@ -2,7 +2,7 @@ import { laterWaves, moneyText, unitsOfWaves } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { ClockReading, Facts } from './preflight.facts.js';
 import { unbuiltFaults } from '../judge/sale-faults.js';
-import { idOfItem, type Sale, type SaleItem } from '../sale.entity.js';
+import { idOfItem, type Sale, type SaleItem } from '../sale.js';
 import { named, placeOf } from './item-names.js';
 import { partlyPayable, unpayable } from './payable-prices.js';
 import { providerResults, uncheckedProviders } from './provider-checks.js';
@@ -28,7 +28,7 @@ export interface Check {
  * The largest allowed difference between two clocks, in milliseconds. Redis's clock decides when a sale opens, Postgres's clock when an
  * unpaid order ends. Buyers would notice a larger difference.
  */
-export const skewMaxMs = 500;
+const skewMaxMs = 500;
 
 /** The checklist before arming, one check per row. Every failed check prevents the arming, without exception. */
 export const checks: readonly Check[] = [

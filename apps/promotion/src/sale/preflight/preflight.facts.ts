@@ -2,7 +2,7 @@ import { Injectable, Logger } from '@nestjs/common';
 import type { AlertDelivery, LaneRecord, RedisCheck, StockCheck } from '@floodgate/contracts';
 import { Database, errorText, QueueInspector, RequestClient, unlessSilent } from '@floodgate/platform';
 import { AudienceMembers } from '../../audience/audience.members.js';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 
 /** The time `atMs` that another server's clock showed, and when we sent the request and received the answer, by our own monotonic clock. */
 export interface ClockReading {

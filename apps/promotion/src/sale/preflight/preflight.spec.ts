@@ -3,7 +3,7 @@ import { soundFacts } from '../../support/sound-facts.js';
 import { checks } from './preflight.checks.js';
 import { preflight, warnings } from './preflight.js';
 import { faults } from '../../support/preflight.samples.js';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 import { draftSale } from '../../support/sale.samples.js';
 
 const beforeMs = Date.UTC(2026, 10, 26);

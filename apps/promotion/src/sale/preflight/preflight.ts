@@ -4,7 +4,7 @@ import { armLeadMs } from '../arming/arm-time.js';
 import { alertsRow } from './alerts-row.js';
 import { checks, type Check } from './preflight.checks.js';
 import type { Facts, SaleFacts } from './preflight.facts.js';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 
 /** The results of these checks, in their order. */
 function rowsOf(some: readonly Check[], sale: Sale, facts: Facts, nowMs: number): PreflightView['rows'] {

@@ -1,6 +1,6 @@
 import type { LastProviderCheck, StockCheck } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 import { isPaidOnline } from './payable-prices.js';
 
 /** The result of the last check of each provider at which buyers of this sale can pay. */

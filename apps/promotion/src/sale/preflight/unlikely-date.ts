@@ -1,5 +1,5 @@
 import { isoTime } from '@floodgate/platform';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 
 const dayMs = 86_400_000;
 /** Merchants plan a sale weeks ahead. If its date is more than half a year away, the year is probably wrong. */

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { foundMax, isRehearsalSql } from '@floodgate/contracts';
 import { Database, Job, searchQuery, searchWords, type Transaction } from '@floodgate/platform';
-import type { Sale } from '../sale.entity.js';
+import type { Sale } from '../sale.js';
 import { selectSales } from '../sale.rows.js';
 
 /** Postgres accepts less than a megabyte of words. In a sale with more, the last items are found only by the words of earlier ones. */

@@ -1,36 +1,17 @@
 import {
   itemId,
   type Activity,
-  type RecipientKind,
+  type itemTerms,
+  type saleTerms,
   type Shop,
   type StoredSaleState,
-  type Wave,
+  type StoredTerms,
+  type TermName,
 } from '@floodgate/contracts';
 
-export interface Price {
-  /** In minor units, such as cents. */
-  amount: number;
-  currency: string;
-}
-
 /** The fields of an item that the merchant sets. */
-export interface OfferedItem {
-  skuId: string;
-  title: string;
-  description?: string;
-  imageUrl: string | null;
-  /** Pictures beside `imageUrl`. */
-  moreImageUrls?: string[];
-  deliveryNote?: string;
-  kind: 'goods' | 'voucher';
-  price: Price;
-  listPrice: Price | null;
-  /** The units that this sale offers. */
-  quota: number;
-  /** When they are released. Absent: all at the opening. */
-  waves?: Wave[];
-  perAccount: number | null;
-}
+export type OfferedItem = StoredTerms<typeof itemTerms>;
+export type SaleTerms = StoredTerms<typeof saleTerms>;
 
 /** An item of a stored sale. Its id contains its number, which does not depend on its position in the list: see `numberItems`. */
 export interface SaleItem extends OfferedItem {
@@ -48,40 +29,13 @@ export interface SaleItem extends OfferedItem {
 }
 
 /** The fields that a merchant sets. */
-export interface SaleContent {
-  title: string;
-  description?: string;
-  imageUrls?: string[];
-  merchantId: string;
-  mode: 'race';
-  opensAtMs: number;
-  closesAtMs: number;
-  paymentWindowSeconds: number;
-  /** Until when the units are kept for buyers who pay when they collect them. Null: buyers pay online. */
-  collectByMs: number | null;
-  latePayment: 'refund' | 'reacquire';
-  afterDecline: 'release' | 'retry';
-  /** Who gets units that come back: the buyers on the page (`line`), or those who wished for them (`list`). */
-  returns: 'line' | 'list';
-  /** What the buyer is asked for after reserving: nothing, a person to contact, or an address. */
-  recipient: RecipientKind;
-  /**
-   * Null if everybody may buy. `accounts` is only a copy of the merchant's request. The tables `audience_member` and `audience_guest`
-   * decide who may buy.
-   */
-  audience: { accounts: string[]; byCode: boolean } | null;
-  /** Stored as the merchant sent them. Absent or null means no limit. */
-  limits: { perAccount?: number | null; perIp?: number | null; attemptsPerMinute?: number | null };
-  /** What a buyer has to solve before entering the sale. */
-  challenge: 'none' | 'proof-of-work';
-  /** `all`: the sale is armed only if there is a code for every unit of its vouchers. Null: one code per item is enough. */
-  codes: 'all' | null;
+export interface SaleContent extends SaleTerms {
   items: OfferedItem[];
 }
 
 /** A changed field of a sale, or of the item with this SKU. */
 export interface FieldChange {
-  field: Exclude<keyof SaleContent, 'items'> | `items.${keyof OfferedItem}`;
+  field: TermName;
   skuId?: string;
   from?: unknown;
   to?: unknown;

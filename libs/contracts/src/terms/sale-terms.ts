@@ -1,0 +1,88 @@
+import { z } from 'zod';
+import { accountSchema } from '../account.js';
+import { recipientKinds } from '../recipient.js';
+import { skuSchema } from '../sku.js';
+import { afterApproval, itemTerm, saleTerm, type ChangeRule, type Terms } from './term.js';
+import * as kind from './term-kinds.js';
+
+const always = afterApproval('now', 'now', 'now');
+const consented = afterApproval('consent', 'consent', 'consent');
+const beforeOpening = afterApproval('consent', 'consent', 'refused');
+/** The order service copies these terms when the arming is requested, and Redis has some of them. */
+const beforeArming = afterApproval('consent', 'refused', 'refused');
+const onlyInDraft = afterApproval('refused', 'refused', 'refused');
+const fixed: ChangeRule = { ...onlyInDraft, DRAFT: 'refused', REJECTED: 'refused' };
+
+const kept = { copy: 'same', rehearsal: <Value>(value: Value) => value, sessions: 'any' } as const;
+const renewed = { ...kept, copy: 'new' } as const;
+/** For what virtual buyers cannot do: they share one address, solve no puzzles, are in no audience, and get no goods or codes. */
+const rehearsedAs = <const Value>(value: Value) => ({ ...kept, rehearsal: () => value });
+/** For choices that give buyers units after the end of their session. */
+const inSessionsOnly = <const Value>(only: Value) => ({ ...kept, sessions: { only } });
+
+/**
+ * The terms of a sale: everything that its merchant sets, except the items. Each has its kind with its default, its rule for changes, its
+ * rule for copies, and the place where buyers see it. Changes of a sale are listed in this order.
+ */
+export const saleTerms = {
+  title: saleTerm(kind.text(500), always, kept, 'list'),
+  description: saleTerm(kind.optionalText(5_000), always, kept, 'page'),
+  imageUrls: saleTerm(kind.pictures(10), always, kept, 'page'),
+  closesAtMs: saleTerm(kind.time, always, renewed, 'list'),
+  /**
+   * Null if everybody may buy. After the approval it can only grow. `accounts` is only a copy of the merchant's request: the tables
+   * `audience_member` and `audience_guest` decide who may buy.
+   */
+  audience: saleTerm(kind.audience, always, rehearsedAs(null), 'hidden'),
+  /** What the buyer is asked for after reserving. After a change, buyers of earlier orders are asked, too. */
+  recipient: saleTerm(kind.choice(recipientKinds, 'none'), always, rehearsedAs('none'), 'list'),
+  opensAtMs: saleTerm(kind.time, beforeOpening, renewed, 'list'),
+  paymentWindowSeconds: saleTerm(kind.plain(z.int().min(1).max(86_400), z.int()), consented, kept, 'list'),
+  /** `attemptsPerMinute` is per account; the gateways enforce it. */
+  limits: saleTerm(kind.limits, beforeArming, { ...kept, rehearsal: (all) => ({ ...all, perIp: null }) }, 'list'),
+  /** What a buyer has to solve before entering the sale. */
+  challenge: saleTerm(kind.oneOf(['none', 'proof-of-work']), consented, rehearsedAs('none'), 'list'),
+  /** Until when the units are kept for buyers who pay when they collect them. Null: buyers pay online. */
+  collectByMs: saleTerm(kind.optionalTime, beforeArming, { ...rehearsedAs(null), copy: 'moves' }, 'list'),
+  /** What happens to money that comes after its order has ended. */
+  latePayment: saleTerm(
+    kind.choice(['refund', 'reacquire'], 'refund'),
+    beforeArming,
+    inSessionsOnly('refund'),
+    'hidden',
+  ),
+  /** What happens after a declined payment: the order is released, or the buyer can pay again. */
+  afterDecline: saleTerm(kind.choice(['release', 'retry'], 'release'), beforeArming, kept, 'hidden'),
+  /** Who gets units that come back: the buyers on the page (`line`), or those who wished for them (`list`). */
+  returns: saleTerm(kind.choice(['line', 'list'], 'line'), beforeArming, inSessionsOnly('line'), 'list'),
+  /** `all`: the sale is armed only if there is a code for every unit of its vouchers. Null: one code per item is enough. */
+  codes: saleTerm(kind.orNull(z.enum(['all']), z.enum(['all'])), beforeArming, rehearsedAs(null), 'hidden'),
+  /** Gateways name the merchant only beside its shop. */
+  merchantId: saleTerm(kind.plain(accountSchema, accountSchema), fixed, kept, 'hidden'),
+  /** The API also names a mode that does not exist yet, and refuses it. */
+  mode: saleTerm(
+    kind.readAs(z.enum(['race', 'lottery']), z.literal('race'), () => 'race' as const),
+    fixed,
+    kept,
+    'list',
+  ),
+} satisfies Terms;
+
+/** The terms of each item of a sale. */
+export const itemTerms = {
+  title: itemTerm(kind.text(500), always, kept),
+  description: itemTerm(kind.optionalText(5_000), always, kept),
+  imageUrl: itemTerm(kind.orNull(kind.urlSchema, z.string()), always, kept),
+  /** Pictures beside `imageUrl`. */
+  moreImageUrls: itemTerm(kind.pictures(9), always, kept),
+  deliveryNote: itemTerm(kind.optionalText(500), always, kept),
+  price: itemTerm(kind.price, consented, kept),
+  listPrice: itemTerm(kind.optionalPrice, consented, kept),
+  perAccount: itemTerm(kind.limit, beforeArming, kept),
+  /** The units that this sale offers. */
+  quota: itemTerm(kind.quota, beforeArming, kept),
+  /** When the units are released. Absent: all at the opening. They move with the opening, which is no change of this term. */
+  waves: itemTerm(kind.waves, beforeArming, { ...rehearsedAs(undefined), copy: 'moves' }),
+  kind: itemTerm(kind.oneOf(['goods', 'voucher']), onlyInDraft, rehearsedAs('goods')),
+  skuId: itemTerm(kind.plain(skuSchema, skuSchema), onlyInDraft, kept),
+} satisfies Terms;

@@ -1,0 +1,134 @@
+import { z } from 'zod';
+import { accountSchema } from '../account.js';
+import { currencyDecimals } from '../money.js';
+import { isShownPicture } from '../pictures.js';
+import { waveFields, type Wave } from '../waves.js';
+import type { Opening } from './term.js';
+
+/** A kind whose answers and messages have the stored value. */
+export const readAs = <Input extends z.ZodType, Message extends z.ZodType, Value>(
+  input: Input,
+  message: Message,
+  read: (given: z.output<Input>, sale: Opening) => Value,
+) => ({ input, message, read, show: (value: Value) => value, send: (value: Value) => value });
+
+/** A kind that is stored as it is given. */
+export const plain = <Input extends z.ZodType, Message extends z.ZodType>(input: Input, message: Message) =>
+  readAs(input, message, (given) => given);
+
+/** A kind whose default is null. */
+export const orNull = <Input extends z.ZodType, Message extends z.ZodType>(input: Input, message: Message) =>
+  readAs(input.nullish(), message.nullable(), (given) => given ?? null);
+
+export const oneOf = <const Word extends string>(words: readonly Word[]) => plain(z.enum(words), z.enum(words));
+
+/** A choice with a default. Messages of earlier releases lack it. */
+export const choice = <const Word extends string>(words: readonly Word[], fallback: NoInfer<Word>) =>
+  readAs(z.enum(words).optional(), z.enum(words).optional(), (given): Word => given ?? fallback);
+
+// Postgres cannot store U+0000 or half a surrogate pair. Without this check, such a text would cause an internal error instead of a
+// refusal.
+export const textSchema = (lengthMax: number) =>
+  z
+    .string()
+    .min(1)
+    .max(lengthMax)
+    .refine((value) => value.isWellFormed() && !value.includes('\u0000'), 'contains characters that are not text');
+
+export const text = (lengthMax: number) => plain(textSchema(lengthMax), z.string());
+
+export const optionalText = (lengthMax: number) =>
+  readAs(textSchema(lengthMax).nullish(), z.string().optional(), (given) => given ?? undefined);
+
+export const urlSchema = textSchema(2_048);
+/** A picture in a field that released versions did not have. They accept any text as `imageUrl`, so that one is only warned about. */
+export const pictureSchema = urlSchema.refine(
+  isShownPicture,
+  "must begin with https://, or be a path on the platform's host",
+);
+
+export const pictures = (countMax: number) =>
+  readAs(z.array(pictureSchema).max(countMax).nullish(), z.array(z.string()).optional(), (given) =>
+    given?.length ? given : undefined,
+  );
+
+const timestamp = z
+  .string()
+  .regex(/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/, {
+    error: 'must be RFC 3339, UTC, with milliseconds',
+    abort: true,
+  })
+  .refine(isDate, 'is no date since 1970');
+const timeText = (ms: number): string => new Date(ms).toISOString();
+
+/** The name of such a term ends in `Ms`. The API has it without this ending. */
+export const time = { ...readAs(timestamp, z.int().min(0), (given) => Date.parse(given)), show: timeText };
+
+export const optionalTime = {
+  ...readAs(timestamp.optional(), time.message.optional(), (given) => (given ? Date.parse(given) : null)),
+  show: (ms: number | null) => (ms === null ? undefined : timeText(ms)),
+  send: (ms: number | null) => ms ?? undefined,
+};
+
+// The limit is far above any real price. It is low enough that a price times 2,000 units, or a sum of 5,000 quotas, is still an exact
+// integer in JavaScript.
+const money = z.strictObject({
+  amount: z.int().min(0).max(1e12),
+  currency: z.string().refine((code) => currencyDecimals.has(code), 'must be a currency of ISO 4217, for example EUR'),
+});
+type Money = z.infer<typeof money>;
+
+/** In minor units, such as cents. Messages name the currency once for the sale. */
+export const price = { ...plain(money, z.int().min(0)), send: ({ amount }: Money) => amount };
+export const optionalPrice = { ...orNull(money, z.int().min(0)), send: (value: Money | null) => value?.amount ?? null };
+
+/** Null means no limit. */
+export const limit = orNull(z.int().min(1).max(1e9), z.int().min(1));
+
+const givenLimits = z.strictObject({ perAccount: limit.input, perIp: limit.input, attemptsPerMinute: limit.input });
+/** Stored as the merchant sent them. */
+export const limits = {
+  ...plain(
+    givenLimits,
+    z.object({ perAccount: limit.message, perIp: limit.message, attemptsPerMinute: limit.message.optional() }),
+  ),
+  send: ({ perAccount = null, perIp = null, attemptsPerMinute = null }: z.infer<typeof givenLimits>) => ({
+    perAccount,
+    perIp,
+    attemptsPerMinute,
+  }),
+};
+
+/** The largest quota. Operators can also raise a quota only to this number. */
+const units = z.int().max(2 ** 31 - 1);
+
+/** A request can leave it out if the item has waves. */
+export const quota = { ...plain(units.min(0), z.int().min(0)), input: units.min(0).optional() };
+
+const givenWaves = z.array(z.strictObject({ at: timestamp, units: units.min(1) })).max(100);
+/** Stored as times after the opening. */
+export const waves = {
+  ...readAs(givenWaves.nullish(), waveFields.waves, (given, { opensAtMs }): Wave[] | undefined =>
+    given?.length ? given.map((wave) => ({ afterMs: Date.parse(wave.at) - opensAtMs, units: wave.units })) : undefined,
+  ),
+  show: (stored: Wave[] | undefined, { opensAtMs }: Opening) =>
+    stored?.map((wave) => ({ at: timeText(opensAtMs + wave.afterMs), units: wave.units })),
+};
+
+/** `byCode`: accounts may join with a code. */
+type Audience = { accounts: string[]; byCode: boolean } | null;
+export const audience = {
+  ...readAs(
+    z.strictObject({ accounts: z.array(accountSchema), omitted: z.int().min(0).optional() }).nullish(),
+    z.object({ byCode: z.boolean() }).nullish(),
+    (given): Audience => (given ? { accounts: given.accounts, byCode: false } : null),
+  ),
+  show: (stored: Audience) => stored && { accounts: stored.accounts },
+  send: (stored: Audience) => stored && { byCode: stored.byCode },
+};
+
+/** Whether the date exists. `Date.parse` turns February 30 into March 2, so the result is converted back to text and compared. */
+function isDate(value: string): boolean {
+  const ms = Date.parse(value);
+  return ms >= 0 && timeText(ms) === value;
+}
