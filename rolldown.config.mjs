@@ -1,7 +1,7 @@
 import { cpSync, existsSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { isBuiltin, stripTypeScriptTypes } from 'node:module';
 import path from 'node:path';
-import { parse } from 'yaml';
+import { pathToFileURL } from 'node:url';
 import { fileOf, packages } from './rolldown.packages.config.mjs';
 
 const app = process.env.APP;
@@ -16,14 +16,13 @@ const bundled = /^(@floodgate\/|@oxc-project\/runtime|\0)/;
  */
 const copyAssets = {
   name: 'copy-assets',
-  writeBundle() {
+  async writeBundle() {
     mkdirSync(dir, { recursive: true });
     for (const file of globSync(`${root}/src/**/*.{lua,sql,html}`)) cpSync(file, path.join(dir, path.basename(file)));
-    for (const file of globSync(`${root}/src/**/*.yaml`))
-      writeFileSync(
-        path.join(dir, `${path.basename(file, '.yaml')}.json`),
-        JSON.stringify(parse(readFileSync(file, 'utf8'))),
-      );
+    if (app === 'gateway') {
+      const { joinDocument } = await import(pathToFileURL(`${root}/src/openapi/openapi.files.ts`).href);
+      writeFileSync(path.join(dir, 'openapi.json'), JSON.stringify(joinDocument()));
+    }
     for (const file of globSync(`${root}/src/**/*.worker.ts`)) {
       const source = readFileSync(file, 'utf8');
       if (source.includes('node:worker_threads'))

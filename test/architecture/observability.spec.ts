@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import path from 'node:path';
 import { parse } from 'yaml';
+import { document } from '../../apps/gateway/src/openapi/openapi.document.js';
 import { metricsOf, syntaxFault, withoutVariables, type Rule, type RuleFile } from '../support/promql.js';
 import { files } from './source.js';
 
@@ -108,11 +109,7 @@ describe.each(runbooks.map((page) => [path.basename(page.path), page.text] as co
 });
 
 /** The paths of the public API, with `{}` for each parameter. */
-const served = new Set(
-  Object.keys((parse(files('apps/gateway/src/openapi/openapi.yaml')[0]!.text) as { paths: object }).paths).map((one) =>
-    one.replaceAll(/\{\w+\}/g, '{}'),
-  ),
-);
+const served = new Set(Object.keys(document.paths).map((one) => one.replaceAll(/\{\w+\}/g, '{}')));
 
 describe.each(boards.map(({ name, board }) => [name, board] as const))('dashboard %s', (name, board) => {
   it('has unique ids, and works with any data source', () => {

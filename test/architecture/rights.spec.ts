@@ -7,6 +7,7 @@ const sources = [...files('apps/*/src/**/*.{ts,tsx}'), ...files('libs/*/src/**/*
 
 /** The only files that may touch a list of roles, each with its reason. */
 const mayTouchRoles: Record<string, string> = {
+  'libs/contracts/src/api/api.ts': 'compares them with the roles of an operation',
   'libs/contracts/src/requests/rights.ts': 'turns roles into rights',
   'apps/gateway/src/entry/admission.ts': 'names the missing roles in a refusal',
   'apps/gateway/src/openapi/openapi.document.ts': 'reads the roles of each operation',
@@ -32,7 +33,7 @@ describe('rights', () => {
   });
 
   it('are asked for in the console by operations that exist', () => {
-    const known = findAll(files('apps/gateway/src/openapi/openapi.yaml'), /operationId: (\w+)/g).map(
+    const known = findAll(files('apps/gateway/src/openapi/features/*.yaml'), /operationId: (\w+)/g).map(
       ({ found }) => found,
     );
     const pages = sources.filter(({ path }) => path.startsWith('apps/console/'));

@@ -1,15 +1,12 @@
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
-import { parse } from 'yaml';
 import { switchValues } from '@floodgate/contracts';
-import { apps, envOf, named, ofKind, root, type Manifest, type Workload } from './manifests.js';
+import { document } from '../../apps/gateway/src/openapi/openapi.document.js';
+import { apps, envOf, named, ofKind, type Manifest, type Workload } from './manifests.js';
 import type { Policy } from './policies.js';
 
 /** Postgres connections of each instance of a service: a pool of 10, 2 of TypeORM, and one for the migration lock at the start, later for the readiness probe. */
 const connectionsOfInstance = 13;
 /** Postgres connections for replication, the operator, metrics and psql, and those that the server reserves. */
 const connectionsOfOthers = 20;
-const document = parse(readFileSync(path.join(root, 'apps/gateway/src/openapi/openapi.yaml'), 'utf8'));
 /** All paths that the gateway serves, with parameters such as `{saleId}`: those of the API, and its pages. */
 const publicPaths = Object.keys({ ...document.paths, ...document['x-outside'] });
 /** Paths that buyers, payment providers and sales partners do not need: admin API, console, development log-in, the demo's pictures, probes, metrics. */

@@ -1,17 +1,14 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import formats from 'ajv-formats';
 import fc from 'fast-check';
-import { parse } from 'yaml';
+import { joinDocument } from '../../apps/gateway/src/openapi/openapi.files.js';
 import { fromSchema, hostile, spoil, type Schema } from './fuzz/from-schema.js';
 import { Api } from '../support/api.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { UntouchedRecords } from '../support/untouched-records.js';
 
-const document = parse(
-  readFileSync(new URL('../../apps/gateway/src/openapi/openapi.yaml', import.meta.url), 'utf8'),
-) as Schema;
+const document = joinDocument() as Schema;
 const resolve = (ref: string): Schema =>
   ref
     .slice(2)

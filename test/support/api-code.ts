@@ -22,8 +22,8 @@ export async function codeOf(document: OpenApiDocument): Promise<Record<string, 
 
 async function typesOf({ info, components: { schemas } }: OpenApiDocument, $defs?: object): Promise<string> {
   const source = { openapi: '3.1.0', info, paths: {}, components: { schemas }, $defs } as OpenAPI3;
-  // A caller may leave out a field that has a default.
-  return astToString(await openapiTypes(source, $defs && { defaultNonNullable: false }));
+  // A caller may leave out a field that has a default. An object without listed fields may have any.
+  return astToString(await openapiTypes(source, $defs && { defaultNonNullable: false, emptyObjectsUnknown: true }));
 }
 
 /** The generator's own types for paths are ten times as long, so each operation is given to it as a schema. */
@@ -32,10 +32,12 @@ async function contractTypes(document: OpenApiDocument, operations: readonly Ope
   const text = await typesOf(document, objectOf(members));
   const [, schemas = ''] = /^ {4}schemas: \{\n(.*?)^ {4}\};/ms.exec(text) ?? [];
   const [, calls = ''] = /^export interface \$defs \{\n(.*?)^\}/ms.exec(text) ?? [];
-  return `export interface Schemas {\n${schemas.replaceAll(/^ {4}/gm, '')}}\nexport interface Operations {\n${calls}}\n`.replaceAll(
-    'components["schemas"]',
-    'Schemas',
-  );
+  return [
+    `export interface Schemas {\n${schemas.replaceAll(/^ {4}/gm, '')}}\n`,
+    `export interface Operations {\n${calls.replaceAll('input: Record<string, unknown>', 'input: Record<string, never>')}}\n`,
+  ]
+    .join('')
+    .replaceAll('components["schemas"]', 'Schemas');
 }
 
 function schemaOf({ parameters, body, answer }: Operation): JsonSchema {

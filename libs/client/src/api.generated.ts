@@ -3,128 +3,8 @@ export type paths = Record<string, never>;
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
-        /** @description Opaque; URL-safe characters. */
-        Id: string;
-        /** @description The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. */
-        Account: string;
-        /** @description The shop's own name for a product: 1 to 100 characters, without control characters. Blanks at the ends are removed, and it is stored in Unicode NFC. */
-        Sku: string;
-        /** @description Set by the platform. Requests may contain it; it is ignored. */
-        SetByPlatform: unknown;
-        /**
-         * Format: date-time
-         * @description RFC 3339, UTC, with milliseconds.
-         */
-        Timestamp: string;
-        /**
-         * Format: date-time
-         * @description RFC 3339, with any offset. Answers give the same time in UTC.
-         */
-        TimestampInput: string;
-        /** @description Cursor of the next page; null on the last one. */
-        NextCursor: string | null;
-        /** @enum {string} */
-        Role: "buyer" | "merchant" | "approver" | "operator" | "auditor" | "support";
-        /** @enum {string} */
-        SaleState: "DRAFT" | "SUBMITTED" | "APPROVED" | "ARMED" | "OPEN" | "PAUSED" | "ENDED" | "REJECTED" | "WITHDRAWN";
-        /**
-         * @description Modes that do not exist yet are refused with `INVALID_REQUEST`.
-         * @enum {string}
-         */
-        SaleMode: "race" | "lottery";
-        /**
-         * @description `at-pickup`: buyers pay when they collect the goods, until `collectBy`. Those who reserve after that have `paymentWindowSeconds`. Absent: `online`.
-         * @enum {string}
-         */
-        SalePayment: "online" | "at-pickup";
-        /**
-         * @description What happens to money that comes after its order has ended: `refund` (the default) returns it; `reacquire` buys the units again in a new order, if they are still there.
-         * @enum {string}
-         */
-        LatePayment: "refund" | "reacquire";
-        /**
-         * @description What a declined payment does to its order: `release` (the default) ends it; with `retry` the buyer can pay again until `payBy`.
-         * @enum {string}
-         */
-        AfterDecline: "release" | "retry";
-        /**
-         * @description Who gets units that come back from orders that were not paid or were cancelled: `line` (the default) the buyers who are there, with `list` those who wished for them after the sale was sold out.
-         * @enum {string}
-         */
-        Returns: "line" | "list";
-        /**
-         * @description What the page asks a buyer for, between the reservation and the payment: `none` (the default), a `contact` (name, and mail address or phone number), or an `address` to deliver to.
-         * @enum {string}
-         */
-        RecipientKind: "none" | "contact" | "address";
-        WishRequest: {
-            /** @description Without repeated items. All of them must come back together. */
-            items: components["schemas"]["ReservationItemInput"][];
-        };
-        Wish: {
-            saleId: components["schemas"]["Id"];
-            items: components["schemas"]["ReservationItem"][];
-            /**
-             * @description `SERVED`: the buyer got the units, as an order.
-             * @enum {string}
-             */
-            state: "WAITING" | "SERVED";
-            /** @description The place on the list, from 1 to 1,000. Null behind that, and when served. */
-            place: number | null;
-            /** @description The reservation and order that the wish got. */
-            reservationId: string | null;
-            madeAt: components["schemas"]["Timestamp"];
-            /** @description A compact signed string, as for every reservation. Only when served. */
-            receipt?: string;
-        };
-        /** @enum {string} */
-        ChallengeKind: "none" | "proof-of-work";
-        /**
-         * @description `all`: the sale is armed only if there is a code for every unit of its vouchers. Otherwise one code per voucher item is enough, and buyers who get none are refunded.
-         * @enum {string|null}
-         */
-        CodesNeeded: "all" | null;
-        /** @enum {string} */
-        ItemKind: "goods" | "voucher";
-        PaymentWindowSeconds: number;
-        /**
-         * @description `FULFILLED` and `RELEASED` are terminal, and so is `PAID` if there is nothing to fulfil. Only if its money is given back does a sold order become `RELEASED`.
-         * @enum {string}
-         */
-        ReservationState: "QUEUED" | "ORDERED" | "PAID" | "FULFILLED" | "RELEASED";
-        /**
-         * @description Why an order has ended. A paid order ends only with a refund and a message to the buyer: if the sale is withdrawn, if the
-         *     delivery fails (`out-of-inventory`), or if staff or the payment provider gave the money back (`cancelled-by-buyer`). A free
-         *     order that is not collected ends with `payment-timeout`.
-         * @enum {string}
-         */
-        ReleaseReason: "payment-timeout" | "payment-declined" | "cancelled-by-buyer" | "out-of-inventory" | "order-rejected" | "sale-withdrawn";
-        /** @description An amount in minor units. A sale has one currency. */
-        Money: {
-            amount: number;
-            currency: components["schemas"]["Currency"];
-        };
-        /** @description An amount in minor units. A sale has one currency. */
-        MoneyInput: {
-            amount: number;
-            currency: components["schemas"]["Currency"];
-        };
-        /** @description A code of ISO 4217, which also sets the number of decimals. Prices of sales need a code that exists and has a smaller unit. */
-        Currency: string;
         Time: {
             now: components["schemas"]["Timestamp"];
-        };
-        /** @description Absent or null means no limit. Held and paid units count. */
-        Limits: {
-            perAccount?: number | null;
-            perIp?: number | null;
-            attemptsPerMinute?: number | null;
-        };
-        /** @description Absent or null means no limit. */
-        LimitsInput: {
-            perAccount?: number | null;
-            perIp?: number | null;
-            attemptsPerMinute?: number | null;
         };
         PublicSaleSummary: {
             id: components["schemas"]["Id"];
@@ -281,11 +161,33 @@ export interface components {
             unpaid?: number;
             nextUnitsAt?: components["schemas"]["NextUnitsAt"];
         };
-        /**
-         * Format: date-time
-         * @description When the next units are released. Absent if all have come.
-         */
-        NextUnitsAt: string;
+        Price: {
+            /** @description As in the request. */
+            skuId: string;
+            /** @description Null: no sale sells the product now, so your normal price counts. */
+            offer: {
+                saleId: components["schemas"]["Id"];
+                itemId: components["schemas"]["Id"];
+                price: components["schemas"]["Money"];
+                listPrice: components["schemas"]["Money"] | null;
+                /** @description The closing time of the sale. */
+                until: components["schemas"]["Timestamp"];
+            } | null;
+        };
+        PriceList: {
+            items: components["schemas"]["Price"][];
+        };
+        LoginOffer: {
+            /**
+             * @description `openid-connect`: authorization code with PKCE, at `issuer`. `name`: `POST /v1/dev/login`, in development. `none`: the shop makes the tokens.
+             * @enum {string}
+             */
+            kind: "openid-connect" | "name" | "none";
+            /** Format: uri */
+            issuer?: string;
+            clientId?: string;
+            scope?: string;
+        };
         Challenge: {
             /** @description The input of the solver. */
             puzzle?: unknown;
@@ -369,6 +271,29 @@ export interface components {
                 signature: string;
             } | null;
         };
+        AudienceCode: {
+            code: string;
+        };
+        WishRequest: {
+            /** @description Without repeated items. All of them must come back together. */
+            items: components["schemas"]["ReservationItemInput"][];
+        };
+        Wish: {
+            saleId: components["schemas"]["Id"];
+            items: components["schemas"]["ReservationItem"][];
+            /**
+             * @description `SERVED`: the buyer got the units, as an order.
+             * @enum {string}
+             */
+            state: "WAITING" | "SERVED";
+            /** @description The place on the list, from 1 to 1,000. Null behind that, and when served. */
+            place: number | null;
+            /** @description The reservation and order that the wish got. */
+            reservationId: string | null;
+            madeAt: components["schemas"]["Timestamp"];
+            /** @description A compact signed string, as for every reservation. Only when served. */
+            receipt?: string;
+        };
         ReservationRequest: {
             /** @description For a replay it may have expired. */
             entryToken: string;
@@ -417,45 +342,6 @@ export interface components {
             replaces?: components["schemas"]["Id"];
             refund?: components["schemas"]["OrderRefund"];
         };
-        /** @description A sale with `recipient: contact` also needs `mail` or `phone`, and one with `recipient: address` needs `lines`, `city` and `country`. */
-        RecipientInput: {
-            name: components["schemas"]["RecipientText"];
-            mail?: string;
-            phone?: components["schemas"]["RecipientText"];
-            /** @description The street, and whatever else stands between name and city. */
-            lines?: components["schemas"]["RecipientText"][];
-            city?: components["schemas"]["RecipientText"];
-            /** @description A state or province. */
-            region?: components["schemas"]["RecipientText"];
-            postalCode?: components["schemas"]["RecipientText"];
-            /** @description ISO 3166-1, two letters. */
-            country?: string;
-        };
-        RecipientText: string;
-        Recipient: {
-            name: string;
-            mail?: string;
-            phone?: string;
-            lines?: string[];
-            city?: string;
-            region?: string;
-            postalCode?: string;
-            country?: string;
-        };
-        OrderRecipient: {
-            orderId: components["schemas"]["Id"];
-            asked: components["schemas"]["RecipientKind"];
-            /** @description False once the order is packed or released. */
-            mayChange: boolean;
-            /** @description Null: not given yet. */
-            recipient: components["schemas"]["Recipient"] | null;
-        };
-        MessageSettings: {
-            /** @enum {string} */
-            language: "en" | "zh-CN";
-            /** @description An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set. */
-            timeZone?: string;
-        };
         ReferenceInput: {
             /** @description Any text, such as the number of the order in the shop. Null removes it. */
             reference: string | null;
@@ -492,31 +378,54 @@ export interface components {
             /** @description What happened, in words, oldest first. Only in answers to staff. */
             events?: components["schemas"]["StoryEvent"][];
         };
-        StoryEvent: {
-            at: components["schemas"]["Timestamp"] | null;
-            saleId: components["schemas"]["Id"];
-            orderId: components["schemas"]["Id"] | null;
-            text: string;
-            /** @description What happened without an order, for pages in other languages. */
-            about?: {
-                /** @enum {string} */
-                kind: "line" | "no-order" | "sold-out" | "never-sold-out";
-                /** @description The place in the waiting line. */
-                number?: number;
-                /** @description The item. */
-                title?: string;
+        MessageSettings: {
+            /** @enum {string} */
+            language: "en" | "zh-CN";
+            /** @description An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set. */
+            timeZone?: string;
+        };
+        Me: {
+            accountId: components["schemas"]["Account"];
+            roles: string[];
+            /** @description The merchant for whom the account acts, if it has the role `merchant`. Usually the account itself. */
+            merchantId: string;
+            /** @description The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant. */
+            operations: {
+                [key: string]: "own" | "all";
             };
         };
-        Story: {
-            accountId: string;
-            events: components["schemas"]["StoryEvent"][];
-            /**
-             * @description In which the buyer reads messages.
-             * @enum {string}
-             */
-            language?: "en" | "zh-CN";
-            /** @description The buyer's, such as `Europe/Berlin`. */
-            timeZone?: string;
+        /** @description A sale with `recipient: contact` also needs `mail` or `phone`, and one with `recipient: address` needs `lines`, `city` and `country`. */
+        RecipientInput: {
+            name: components["schemas"]["RecipientText"];
+            mail?: string;
+            phone?: components["schemas"]["RecipientText"];
+            /** @description The street, and whatever else stands between name and city. */
+            lines?: components["schemas"]["RecipientText"][];
+            city?: components["schemas"]["RecipientText"];
+            /** @description A state or province. */
+            region?: components["schemas"]["RecipientText"];
+            postalCode?: components["schemas"]["RecipientText"];
+            /** @description ISO 3166-1, two letters. */
+            country?: string;
+        };
+        RecipientText: string;
+        Recipient: {
+            name: string;
+            mail?: string;
+            phone?: string;
+            lines?: string[];
+            city?: string;
+            region?: string;
+            postalCode?: string;
+            country?: string;
+        };
+        OrderRecipient: {
+            orderId: components["schemas"]["Id"];
+            asked: components["schemas"]["RecipientKind"];
+            /** @description False once the order is packed or released. */
+            mayChange: boolean;
+            /** @description Null: not given yet. */
+            recipient: components["schemas"]["Recipient"] | null;
         };
         Order: {
             id: components["schemas"]["Id"];
@@ -580,120 +489,64 @@ export interface components {
             /** @description Only for vouchers. */
             redeemed?: number;
         };
-        /** @description Everything about an order, for staff and other systems. An order system can store it as it is. */
-        OrderDocument: components["schemas"]["Order"] & {
-            /** @description The buyer. */
-            accountId: string;
-            sale: {
-                id: components["schemas"]["Id"];
-                title: string;
-                merchantId: string;
-            };
-            /** @description The number of the reservation in its sale. */
-            number: number;
-            /** @description Rises with each change of the state. */
-            version: number;
-            reservedAt: components["schemas"]["Timestamp"];
-            /** @description Null if the order was never paid. */
-            paidAt: components["schemas"]["Timestamp"] | null;
-            /** @description The whole payment is on its way back, so the order must not be delivered. The buyer still sees `PAID`. */
-            refunding: boolean;
-            /** @description Who gets the order, and where. Null: not given yet. Absent while it cannot be read. */
-            recipient?: components["schemas"]["Recipient"] | null;
-            /** @description Oldest first. */
-            payments: components["schemas"]["OrderPayment"][];
-            money: components["schemas"]["OrderMoney"];
-            /** @description Oldest first. */
-            refunds: components["schemas"]["OrderRefundEntry"][];
-        };
-        OrderDocumentPage: {
-            items: components["schemas"]["OrderDocument"][];
-            nextCursor: components["schemas"]["NextCursor"];
-            /** @description All orders that match. 10,001 means that there are more than 10,000. */
-            total?: number;
-        };
-        Event: {
-            /** @description Counts the events of the merchant without gaps. */
-            number: number;
-            /** @description What has happened: `docs/build/shops.md` lists the types. Ignore those that you do not know, because more can come. */
-            type: string;
-            timestamp: components["schemas"]["Timestamp"];
-            /** @description The order, sale or item as it is now, not as it was then. Null: the records of the sale were deleted. */
-            data: components["schemas"]["OrderDocument"] | components["schemas"]["EventSale"] | components["schemas"]["EventItem"] | null;
-        };
-        /** @description A sale without its items, of which there can be thousands. */
-        EventSale: {
-            id: components["schemas"]["Id"];
-            state: components["schemas"]["SaleState"];
-            version: number;
-            title: string;
-            opensAt: components["schemas"]["Timestamp"];
-            closesAt: components["schemas"]["Timestamp"];
-        };
-        EventItem: {
-            id: components["schemas"]["Id"];
-            saleId: components["schemas"]["Id"];
+        OrderItem: {
+            itemId: components["schemas"]["Id"];
             skuId: components["schemas"]["Sku"];
             title: string;
+            quantity: number;
             price: components["schemas"]["Money"];
-            listPrice: components["schemas"]["Money"] | null;
-            /** @description The closing time of the sale. */
-            until: components["schemas"]["Timestamp"];
+            /** @description Those of the order's `codes` that belong to this item. */
+            codes?: string[];
         };
-        EventPage: {
-            items: components["schemas"]["Event"][];
-            /** @description Ask for the next events with this number. */
-            after: number;
+        OrderPage: {
+            items: components["schemas"]["Order"][];
+            nextCursor: components["schemas"]["NextCursor"];
         };
-        PartnerInput: {
-            /** @description The vouchers that the partner may sell, in all sales of the merchant. */
-            skuIds: components["schemas"]["Sku"][];
-            /** @description `floodgate` (the default) or `douyin`. */
-            dialect?: string;
-            /** @description An https URL with a public address. Null: no callbacks. For Douyin the address of its API. */
-            callbackUrl?: string | null;
-            /** @description Only for Douyin. */
-            clientKey?: string;
+        OrderCancelled: {
+            id: components["schemas"]["Id"];
+            state: components["schemas"]["ReservationState"];
+        };
+        PaymentRequest: {
+            /** @description Absent: the live payment, or the first configured provider. */
+            provider?: string;
+            /** @description A web page, or an address of a phone app whose scheme the operator allows (`myshop://paid`). A placeholder of the provider, such as `{CHECKOUT_SESSION_ID}`, is passed on unchanged. */
+            returnUrl?: string;
+        };
+        PaymentProgress: {
             /**
-             * @description Only for Douyin: the `poi_id` with which redeemed vouchers are reported. Left out: it stays as it is. Null removes it.
-             *     Saving it with a `callbackUrl` also reports all earlier redemptions, which reads all orders of the partner.
+             * @description `none`: the buyer can start one. `open`: the buyer has not paid yet. `confirming`: the buyer has paid, and the provider still confirms it. `declined`: the last one was declined.
+             * @enum {string}
              */
-            storeId?: string | null;
-            secret?: components["schemas"]["GivenPartnerSecret"];
+            state: "none" | "open" | "confirming" | "captured" | "declined";
         };
-        /** @description Only for Douyin, which makes the secret itself. */
-        GivenPartnerSecret: string;
-        Partner: {
-            merchantId: string;
-            name: string;
-            dialect: string;
-            skuIds: string[];
-            callbackUrl: string | null;
-            clientKey: string | null;
-            storeId?: string | null;
-            savedBy: string;
-            savedAt: components["schemas"]["Timestamp"];
-            /** @description Orders that could not be finished, or whose callback or settlement was refused. They are tried again. */
-            waiting: number;
-            /** @description What went wrong with the newest of these. */
-            lastError: string | null;
-            /** @description What the merchant must change, so that the partner pays. */
-            warning?: string | null;
-            /** @description Only in the answer that has made it. */
-            secret?: string;
+        /** @description Money that goes back to the buyer. Absent if there is none. */
+        OrderRefund: {
+            amount: components["schemas"]["Money"];
+            /** @description When the provider sent the money. Null until then. */
+            madeAt: components["schemas"]["Timestamp"] | null;
+            /** @description When the buyer's bank has it at the latest. */
+            arrivesBy: components["schemas"]["Timestamp"] | null;
+            /** @description True: the buyer keeps the order, and gets back only this part of the money. */
+            isPart?: boolean;
         };
-        PartnerList: {
-            items: components["schemas"]["Partner"][];
+        Payment: {
+            paymentId: components["schemas"]["Id"];
+            provider: string;
+            amount: components["schemas"]["Money"];
+            /** Format: uri */
+            redirectUrl: string;
+            expiresAt: components["schemas"]["Timestamp"];
         };
-        PartnerSecretInput: {
-            secret?: components["schemas"]["GivenPartnerSecret"];
+        SandboxPaymentNotice: {
+            id: components["schemas"]["Id"];
+            /** @description Known: `payment.captured`, `payment.declined`, `payment.expired`, `payment.refunded`, `payment.partly-refunded` (`amount` is then the sum of all refunds). All others are ignored and answered with 200. */
+            type: string;
+            paymentId: components["schemas"]["Id"];
+            orderId: components["schemas"]["Id"];
+            amount: components["schemas"]["MoneyInput"];
+            occurredAt: components["schemas"]["Timestamp"];
         };
-        PartnerSecret: {
-            /** @description Absent if the request has given it. */
-            secret?: string;
-            /** @description Until then the old secret is valid too. */
-            untilAt: components["schemas"]["Timestamp"];
-        };
+        CallbackHandled: Record<string, never>;
         /** @description The partner's own id of the order. */
         PartnerOrderId: string;
         /**
@@ -756,305 +609,6 @@ export interface components {
         PartnerOrderList: {
             items: components["schemas"]["PartnerOrder"][];
         };
-        /**
-         * @description Each operation lists the rights that permit it in `x-rights`.
-         * @enum {string}
-         */
-        KeyRight: "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales";
-        ApiKeyInput: {
-            /** @description The machine that gets the key. */
-            name: string;
-            rights: components["schemas"]["KeyRight"][];
-            /** @description Absent or null: the key is valid until it is revoked. */
-            expiresAt?: components["schemas"]["TimestampInput"] | null;
-        };
-        ApiKey: {
-            /** @description Also the account under which the key acts, for example in the audit log. */
-            id: string;
-            merchantId: string;
-            name: string;
-            rights: components["schemas"]["KeyRight"][];
-            /** @description The last four characters of the secret. */
-            ending: string;
-            /** @enum {string} */
-            state: "active" | "expired" | "revoked";
-            createdBy: string;
-            createdAt: components["schemas"]["Timestamp"];
-            expiresAt: components["schemas"]["Timestamp"] | null;
-            /** @description Up to a minute too early. Null: never. */
-            lastUsedAt: components["schemas"]["Timestamp"] | null;
-            revokedAt: components["schemas"]["Timestamp"] | null;
-        };
-        NewApiKey: components["schemas"]["ApiKey"] & {
-            /** @description The machine sends it as its bearer token. */
-            secret: string;
-        };
-        ApiKeyPage: {
-            items: components["schemas"]["ApiKey"][];
-            nextCursor: components["schemas"]["NextCursor"];
-        };
-        WebhookInput: {
-            /** @description An https URL without a user name. */
-            url: string;
-            /** @description Only these types of events. Null: all. */
-            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "refund.wanted" | "sale.opened" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
-        };
-        Webhook: {
-            merchantId: string;
-            name: string;
-            url: string;
-            types: string[] | null;
-            savedBy: string;
-            savedAt: components["schemas"]["Timestamp"];
-            /** @description The events up to this number were accepted, or are tried again by themselves. */
-            after: number;
-            /** @description How many events the server has accepted. */
-            accepted: number;
-            lastAcceptedAt: components["schemas"]["Timestamp"] | null;
-            /** @description Events that the server has refused, and that are tried again. */
-            refused: number;
-            /** @description Why the last of these was refused. */
-            lastError: string | null;
-            /** @description Signs the messages. Only in the answer that has created the webhook. */
-            secret?: string;
-            /** @description What may keep messages from arriving, such as a blocked port. Only in the answer to saving it. */
-            warnings?: string[];
-        };
-        WebhookList: {
-            items: components["schemas"]["Webhook"][];
-        };
-        WebhookTest: {
-            accepted: boolean;
-            /** @description Null: the server did not answer. */
-            status: number | null;
-            /** @description The first 200 characters, or what went wrong. */
-            answer: string;
-        };
-        WebhookSecret: {
-            secret: string;
-            /** @description Until then the old secret signs too. */
-            untilAt: components["schemas"]["Timestamp"];
-        };
-        WebhookFailureList: {
-            items: {
-                /** @description The number of the event. */
-                number: number;
-                /**
-                 * @description `WAITING`: it is tried again. `SKIPPED`: it was refused for three days, and is not tried any more.
-                 * @enum {string}
-                 */
-                state: "WAITING" | "ACCEPTED" | "SKIPPED";
-                attempts: number;
-                /** @description Of the last refusal. Null: the server did not answer. */
-                status: number | null;
-                answer: string;
-                failedAt: components["schemas"]["Timestamp"];
-                nextAttemptAt: components["schemas"]["Timestamp"] | null;
-            }[];
-        };
-        SendAgainRequest: {
-            /** @description The number before the first event. */
-            after?: number;
-            since?: components["schemas"]["TimestampInput"];
-        };
-        Price: {
-            /** @description As in the request. */
-            skuId: string;
-            /** @description Null: no sale sells the product now, so your normal price counts. */
-            offer: {
-                saleId: components["schemas"]["Id"];
-                itemId: components["schemas"]["Id"];
-                price: components["schemas"]["Money"];
-                listPrice: components["schemas"]["Money"] | null;
-                /** @description The closing time of the sale. */
-                until: components["schemas"]["Timestamp"];
-            } | null;
-        };
-        PriceList: {
-            items: components["schemas"]["Price"][];
-        };
-        ParcelInputs: {
-            parcels: {
-                orderId: components["schemas"]["Id"];
-                /** @description The number of the parcel in its order. The next number is a new parcel. Without it, the tracking number decides, or all parcels are meant. */
-                parcel?: number;
-                carrier?: string;
-                trackingNumber?: string;
-            }[];
-        };
-        ParcelsMoved: {
-            received: number;
-            /** @description Orders that made the step. */
-            added: number;
-            duplicates: number;
-            invalid: number;
-            errors: components["schemas"]["LineErrors"];
-            ignored?: components["schemas"]["IgnoredColumns"];
-            warnings?: components["schemas"]["UploadWarnings"];
-            rows?: {
-                line: number;
-                orderId: components["schemas"]["Id"];
-                trackingNumber: string | null;
-                /** @enum {string} */
-                result: "moved" | "unchanged" | "refused";
-                /** @description Why it was refused, as the end of a sentence about the order. */
-                message?: string;
-                /** @description What to check although it has moved, in the same form. */
-                warning?: string;
-            }[];
-        };
-        Parcel: {
-            /** @description Counts the parcels of the order, from 1. */
-            number: number;
-            /** @enum {string} */
-            state: "packed" | "shipped" | "delivered";
-            carrier: string | null;
-            trackingNumber: string | null;
-            packedAt: components["schemas"]["Timestamp"] | null;
-            shippedAt: components["schemas"]["Timestamp"] | null;
-            deliveredAt: components["schemas"]["Timestamp"] | null;
-        };
-        OrderExportRequest: {
-            /**
-             * @description `xlsx` has at most 1,048,575 rows, and numbers, texts and times have their types.
-             * @enum {string}
-             */
-            format: "csv" | "xlsx";
-            /** @description An earlier export. The file has only orders that are new or have changed since then. */
-            since?: components["schemas"]["Id"];
-            saleId?: components["schemas"]["Id"];
-            state?: components["schemas"]["ListedState"];
-            delivery?: components["schemas"]["DeliveryState"];
-            itemId?: components["schemas"]["Id"];
-            paidFrom?: components["schemas"]["TimestampInput"];
-            paidUntil?: components["schemas"]["TimestampInput"];
-            /** @enum {string} */
-            recipient?: "missing";
-            search?: string;
-        };
-        OrderExport: {
-            id: components["schemas"]["Id"];
-            /** @enum {string} */
-            format: "csv" | "xlsx";
-            /**
-             * @description `WAITING`: the file is being written. `DONE`: it can be downloaded. `EXPIRED`: it was deleted, but can still be the `since` of a later export.
-             * @enum {string}
-             */
-            state: "WAITING" | "DONE" | "FAILED" | "EXPIRED";
-            filters: {
-                saleId?: components["schemas"]["Id"];
-                state?: components["schemas"]["SoldState"];
-                /** @description True: the filter was `state: ORDERED`. */
-                waiting?: boolean;
-                delivery?: components["schemas"]["DeliveryState"];
-                itemId?: components["schemas"]["Id"];
-                paidFrom?: components["schemas"]["Timestamp"];
-                paidUntil?: components["schemas"]["Timestamp"];
-                /** @enum {string} */
-                recipient?: "missing";
-            };
-            since: components["schemas"]["Id"] | null;
-            /** @description The orders that are in the file already. */
-            orders: number;
-            /** @description The orders that matched when the export began. */
-            ordersExpected: number;
-            /** @description Rows below the header: one for each item of an order. */
-            rows: number;
-            /** @description Why there is no file. */
-            problem: string | null;
-            createdAt: components["schemas"]["Timestamp"];
-            finishedAt: components["schemas"]["Timestamp"] | null;
-            /** @description When the file is deleted. */
-            expiresAt: components["schemas"]["Timestamp"] | null;
-        };
-        OrderExportPage: {
-            items: components["schemas"]["OrderExport"][];
-            nextCursor: components["schemas"]["NextCursor"];
-        };
-        /** @enum {string} */
-        SoldState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED";
-        /** @enum {string} */
-        ListedState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED" | "ORDERED";
-        /** @enum {string} */
-        DeliveryState: "open" | "packed" | "shipped" | "delivered";
-        SoldItems: {
-            saleId: components["schemas"]["Id"];
-            items: {
-                itemId: components["schemas"]["Id"];
-                /** @description Units that were paid, without refunded ones. */
-                sold: number;
-                /** @description Of the sold units, the goods that are still to be shipped. */
-                open: number;
-                /** @description Units whose money was given back or is on its way back. */
-                refunded: number;
-            }[];
-        };
-        /** @description The money of the payment that pays the order. Other payments of the order go back whole, and do not count here. */
-        OrderMoney: {
-            /** @description What the buyer really paid. */
-            taken: components["schemas"]["Money"];
-            /** @description Refunds that are made. */
-            returned: components["schemas"]["Money"];
-            /** @description Refunds that are not made yet. */
-            waiting: components["schemas"]["Money"];
-            /** @description What can still be refunded. */
-            left: components["schemas"]["Money"];
-            /** @description `returned` and `waiting`, without the part of a late payment that was more than the price. */
-            refunded: components["schemas"]["Money"];
-        };
-        OrderPayment: {
-            /** @description The number that the payment provider has. */
-            id: string;
-            provider: string;
-            amount: components["schemas"]["Money"];
-            /** @description The shop's own number, if the shop took the payment itself. */
-            reference?: string;
-            /** @description What the buyer paid in the shop's own checkout, if it was not the price. */
-            paid?: components["schemas"]["Money"];
-            /** @enum {string} */
-            state: "STARTING" | "OPEN" | "CAPTURED" | "DECLINED" | "EXPIRED" | "CLOSED" | "REFUNDED";
-            /** @description This payment pays the order. */
-            pays: boolean;
-            createdAt: components["schemas"]["Timestamp"];
-            updatedAt: components["schemas"]["Timestamp"];
-        };
-        OrderRefundEntry: {
-            id: string;
-            paymentId: string;
-            amount: components["schemas"]["Money"];
-            /** @description The units for which it is returned. Null if it is the whole payment, or an amount that staff have named. */
-            items: {
-                itemId: components["schemas"]["Id"];
-                quantity: number;
-            }[] | null;
-            reason: string;
-            createdAt: components["schemas"]["Timestamp"];
-            /** @description Null until the provider has sent the money. */
-            madeAt: components["schemas"]["Timestamp"] | null;
-        };
-        OrderItem: {
-            itemId: components["schemas"]["Id"];
-            skuId: components["schemas"]["Sku"];
-            title: string;
-            quantity: number;
-            price: components["schemas"]["Money"];
-            /** @description Those of the order's `codes` that belong to this item. */
-            codes?: string[];
-        };
-        OrderPage: {
-            items: components["schemas"]["Order"][];
-            nextCursor: components["schemas"]["NextCursor"];
-        };
-        OrderCancelled: {
-            id: components["schemas"]["Id"];
-            state: components["schemas"]["ReservationState"];
-        };
-        PaymentRequest: {
-            /** @description Absent: the live payment, or the first configured provider. */
-            provider?: string;
-            /** @description A web page, or an address of a phone app whose scheme the operator allows (`myshop://paid`). A placeholder of the provider, such as `{CHECKOUT_SESSION_ID}`, is passed on unchanged. */
-            returnUrl?: string;
-        };
         PaymentPageRequest: {
             provider?: string;
             /**
@@ -1103,43 +657,6 @@ export interface components {
                 [key: string]: string;
             };
         };
-        PaymentProgress: {
-            /**
-             * @description `none`: the buyer can start one. `open`: the buyer has not paid yet. `confirming`: the buyer has paid, and the provider still confirms it. `declined`: the last one was declined.
-             * @enum {string}
-             */
-            state: "none" | "open" | "confirming" | "captured" | "declined";
-        };
-        /** @description Money that goes back to the buyer. Absent if there is none. */
-        OrderRefund: {
-            amount: components["schemas"]["Money"];
-            /** @description When the provider sent the money. Null until then. */
-            madeAt: components["schemas"]["Timestamp"] | null;
-            /** @description When the buyer's bank has it at the latest. */
-            arrivesBy: components["schemas"]["Timestamp"] | null;
-            /** @description True: the buyer keeps the order, and gets back only this part of the money. */
-            isPart?: boolean;
-        };
-        Payment: {
-            paymentId: components["schemas"]["Id"];
-            provider: string;
-            amount: components["schemas"]["Money"];
-            /** Format: uri */
-            redirectUrl: string;
-            expiresAt: components["schemas"]["Timestamp"];
-        };
-        SandboxPaymentNotice: {
-            id: components["schemas"]["Id"];
-            /** @description Known: `payment.captured`, `payment.declined`, `payment.expired`, `payment.refunded`, `payment.partly-refunded` (`amount` is then the sum of all refunds). All others are ignored and answered with 200. */
-            type: string;
-            paymentId: components["schemas"]["Id"];
-            orderId: components["schemas"]["Id"];
-            amount: components["schemas"]["MoneyInput"];
-            occurredAt: components["schemas"]["Timestamp"];
-        };
-        CallbackHandled: Record<string, never>;
-        /** @description The address of a picture. It begins with `https://`, or is a path on the gateway's host. */
-        PictureInput: string;
         ShopInput: {
             name: string;
             logoUrl?: components["schemas"]["PictureInput"] | null;
@@ -1160,6 +677,60 @@ export interface components {
             imprintUrl?: string;
             returnsUrl?: string;
             privacyUrl?: string;
+        };
+        /** @description Set by the platform. Requests may contain it; it is ignored. */
+        SetByPlatform: unknown;
+        /**
+         * @description Modes that do not exist yet are refused with `INVALID_REQUEST`.
+         * @enum {string}
+         */
+        SaleMode: "race" | "lottery";
+        /**
+         * @description `at-pickup`: buyers pay when they collect the goods, until `collectBy`. Those who reserve after that have `paymentWindowSeconds`. Absent: `online`.
+         * @enum {string}
+         */
+        SalePayment: "online" | "at-pickup";
+        /**
+         * @description What happens to money that comes after its order has ended: `refund` (the default) returns it; `reacquire` buys the units again in a new order, if they are still there.
+         * @enum {string}
+         */
+        LatePayment: "refund" | "reacquire";
+        /**
+         * @description What a declined payment does to its order: `release` (the default) ends it; with `retry` the buyer can pay again until `payBy`.
+         * @enum {string}
+         */
+        AfterDecline: "release" | "retry";
+        /**
+         * @description Who gets units that come back from orders that were not paid or were cancelled: `line` (the default) the buyers who are there, with `list` those who wished for them after the sale was sold out.
+         * @enum {string}
+         */
+        Returns: "line" | "list";
+        /**
+         * @description What the page asks a buyer for, between the reservation and the payment: `none` (the default), a `contact` (name, and mail address or phone number), or an `address` to deliver to.
+         * @enum {string}
+         */
+        RecipientKind: "none" | "contact" | "address";
+        /** @enum {string} */
+        ChallengeKind: "none" | "proof-of-work";
+        /**
+         * @description `all`: the sale is armed only if there is a code for every unit of its vouchers. Otherwise one code per voucher item is enough, and buyers who get none are refunded.
+         * @enum {string|null}
+         */
+        CodesNeeded: "all" | null;
+        /** @enum {string} */
+        ItemKind: "goods" | "voucher";
+        PaymentWindowSeconds: number;
+        /** @description Absent or null means no limit. Held and paid units count. */
+        Limits: {
+            perAccount?: number | null;
+            perIp?: number | null;
+            attemptsPerMinute?: number | null;
+        };
+        /** @description Absent or null means no limit. */
+        LimitsInput: {
+            perAccount?: number | null;
+            perIp?: number | null;
+            attemptsPerMinute?: number | null;
         };
         SaleInput: {
             title: string;
@@ -1205,44 +776,6 @@ export interface components {
             closesAt: components["schemas"]["TimestampInput"];
             /** @description Only for `payment: at-pickup`. Absent: it moves by as much as the opening. */
             collectBy?: components["schemas"]["TimestampInput"];
-        };
-        /** @description Buyers of one session of the activity cannot buy in another. Absent: false. */
-        OneSessionPerBuyer: boolean;
-        ActivityRequest: {
-            title: string;
-            oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
-            /** @description Drafts and rejected sales of the merchant that become sessions. */
-            saleIds?: components["schemas"]["Id"][];
-            /** @description The sale that is copied for each of the `sessions`, in any state. */
-            copyOf?: components["schemas"]["Id"];
-            sessions?: components["schemas"]["SaleCopyRequest"][];
-        };
-        Activity: {
-            id: components["schemas"]["Id"];
-            title: string;
-            merchantId: components["schemas"]["Account"];
-            oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
-            /** @description By opening time. */
-            sessions: components["schemas"]["Session"][];
-            /** @description Only in the answers to the creation and the submission. */
-            warnings?: {
-                /** @description The session or the copied sale that the warning is about. */
-                saleId: components["schemas"]["Id"];
-                /** @description A check of the preflight, `pictures` or `lost-data`. */
-                check: string;
-                detail: string;
-            }[];
-        };
-        Session: {
-            saleId: components["schemas"]["Id"];
-            title: string;
-            state: components["schemas"]["SaleState"];
-            opensAt: components["schemas"]["Timestamp"];
-            closesAt: components["schemas"]["Timestamp"];
-            itemCount: number;
-            /** @description The sum of all quotas. */
-            units: number;
-            rejectionReason: string | null;
         };
         /** @description Each given field replaces the old one completely. */
         SalePatch: {
@@ -1386,30 +919,6 @@ export interface components {
                 to?: unknown;
             }[];
         };
-        SaleChanges: {
-            /** @description The version or sale that the sale is compared with. Null if there is none. */
-            since: {
-                /** @enum {string} */
-                kind: "rejected" | "copied";
-                saleId: components["schemas"]["Id"];
-                title: string;
-                at: components["schemas"]["Timestamp"];
-                /** @description Why the version was rejected. */
-                reason?: string;
-            } | null;
-            /** @description At most 1,000. Texts have at most 300 characters. */
-            changes: {
-                /** @description A field of the sale, or of the item with this SKU. */
-                field: string;
-                skuId?: components["schemas"]["Sku"];
-                /** @description The earlier value. Absent or null if there was none. */
-                from?: unknown;
-                /** @description The present value. */
-                to?: unknown;
-            }[];
-            /** @description How many further changes there are. */
-            more: number;
-        };
         SaleWarning: {
             /** @description A check of the preflight, `pictures` or `lost-data`. */
             check: string;
@@ -1480,8 +989,67 @@ export interface components {
             items: components["schemas"]["SaleSummary"][];
             nextCursor: components["schemas"]["NextCursor"];
         };
-        ReasonRequest: {
-            reason: string;
+        /** @description Buyers of one session of the activity cannot buy in another. Absent: false. */
+        OneSessionPerBuyer: boolean;
+        ActivityRequest: {
+            title: string;
+            oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
+            /** @description Drafts and rejected sales of the merchant that become sessions. */
+            saleIds?: components["schemas"]["Id"][];
+            /** @description The sale that is copied for each of the `sessions`, in any state. */
+            copyOf?: components["schemas"]["Id"];
+            sessions?: components["schemas"]["SaleCopyRequest"][];
+        };
+        Activity: {
+            id: components["schemas"]["Id"];
+            title: string;
+            merchantId: components["schemas"]["Account"];
+            oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
+            /** @description By opening time. */
+            sessions: components["schemas"]["Session"][];
+            /** @description Only in the answers to the creation and the submission. */
+            warnings?: {
+                /** @description The session or the copied sale that the warning is about. */
+                saleId: components["schemas"]["Id"];
+                /** @description A check of the preflight, `pictures` or `lost-data`. */
+                check: string;
+                detail: string;
+            }[];
+        };
+        Session: {
+            saleId: components["schemas"]["Id"];
+            title: string;
+            state: components["schemas"]["SaleState"];
+            opensAt: components["schemas"]["Timestamp"];
+            closesAt: components["schemas"]["Timestamp"];
+            itemCount: number;
+            /** @description The sum of all quotas. */
+            units: number;
+            rejectionReason: string | null;
+        };
+        SaleChanges: {
+            /** @description The version or sale that the sale is compared with. Null if there is none. */
+            since: {
+                /** @enum {string} */
+                kind: "rejected" | "copied";
+                saleId: components["schemas"]["Id"];
+                title: string;
+                at: components["schemas"]["Timestamp"];
+                /** @description Why the version was rejected. */
+                reason?: string;
+            } | null;
+            /** @description At most 1,000. Texts have at most 300 characters. */
+            changes: {
+                /** @description A field of the sale, or of the item with this SKU. */
+                field: string;
+                skuId?: components["schemas"]["Sku"];
+                /** @description The earlier value. Absent or null if there was none. */
+                from?: unknown;
+                /** @description The present value. */
+                to?: unknown;
+            }[];
+            /** @description How many further changes there are. */
+            more: number;
         };
         Preflight: {
             ok: boolean;
@@ -1491,22 +1059,6 @@ export interface components {
                 detail: string;
                 /** @description A problem that does not prevent the arming. */
                 warning?: string;
-            }[];
-        };
-        ProviderCheck: {
-            provider: string;
-            /**
-             * @description The result of the worst finding.
-             * @enum {string}
-             */
-            result: "ok" | "warning" | "failed";
-            checkedAt: components["schemas"]["Timestamp"];
-            findings: {
-                check: string;
-                /** @enum {string} */
-                result: "ok" | "warning" | "failed";
-                /** @description What works, or which product or setting is missing. */
-                text: string;
             }[];
         };
         RehearsalRequest: {
@@ -1560,7 +1112,6 @@ export interface components {
             /** @enum {string} */
             onRefund: "burn" | "return";
         };
-        Codes: string[];
         CodesRemoved: {
             removed: number;
             /** @description False: there are more. Send the request again. */
@@ -1578,6 +1129,389 @@ export interface components {
             /** @description False: there are more. Send the request again. */
             isDone: boolean;
         };
+        CodeImport: {
+            received: number;
+            added: number;
+            duplicates: number;
+            invalid: number;
+            errors: components["schemas"]["LineErrors"];
+            ignored?: components["schemas"]["IgnoredColumns"];
+            warnings?: components["schemas"]["UploadWarnings"];
+            /** @description Where the duplicates are already. Absent if there are none. */
+            places?: {
+                saleId: components["schemas"]["Id"];
+                itemId: components["schemas"]["Id"];
+                /** @description Null until the sale is approved. */
+                skuId: string | null;
+                /** @description How many of the duplicates are there. */
+                codes: number;
+                /** @description The line of the first of them. */
+                line: number;
+            }[];
+        };
+        OrderDocumentPage: {
+            items: components["schemas"]["OrderDocument"][];
+            nextCursor: components["schemas"]["NextCursor"];
+            /** @description All orders that match. 10,001 means that there are more than 10,000. */
+            total?: number;
+        };
+        /** @enum {string} */
+        SoldState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED";
+        /** @enum {string} */
+        ListedState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED" | "ORDERED";
+        Event: {
+            /** @description Counts the events of the merchant without gaps. */
+            number: number;
+            /** @description What has happened: `docs/build/shops.md` lists the types. Ignore those that you do not know, because more can come. */
+            type: string;
+            timestamp: components["schemas"]["Timestamp"];
+            /** @description The order, sale or item as it is now, not as it was then. Null: the records of the sale were deleted. */
+            data: components["schemas"]["OrderDocument"] | components["schemas"]["EventSale"] | components["schemas"]["EventItem"] | null;
+        };
+        /** @description A sale without its items, of which there can be thousands. */
+        EventSale: {
+            id: components["schemas"]["Id"];
+            state: components["schemas"]["SaleState"];
+            version: number;
+            title: string;
+            opensAt: components["schemas"]["Timestamp"];
+            closesAt: components["schemas"]["Timestamp"];
+        };
+        EventItem: {
+            id: components["schemas"]["Id"];
+            saleId: components["schemas"]["Id"];
+            skuId: components["schemas"]["Sku"];
+            title: string;
+            price: components["schemas"]["Money"];
+            listPrice: components["schemas"]["Money"] | null;
+            /** @description The closing time of the sale. */
+            until: components["schemas"]["Timestamp"];
+        };
+        EventPage: {
+            items: components["schemas"]["Event"][];
+            /** @description Ask for the next events with this number. */
+            after: number;
+        };
+        /**
+         * @description Each operation lists the rights that permit it in `x-rights`.
+         * @enum {string}
+         */
+        KeyRight: "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales";
+        ApiKeyInput: {
+            /** @description The machine that gets the key. */
+            name: string;
+            rights: components["schemas"]["KeyRight"][];
+            /** @description Absent or null: the key is valid until it is revoked. */
+            expiresAt?: components["schemas"]["TimestampInput"] | null;
+        };
+        ApiKey: {
+            /** @description Also the account under which the key acts, for example in the audit log. */
+            id: string;
+            merchantId: string;
+            name: string;
+            rights: components["schemas"]["KeyRight"][];
+            /** @description The last four characters of the secret. */
+            ending: string;
+            /** @enum {string} */
+            state: "active" | "expired" | "revoked";
+            createdBy: string;
+            createdAt: components["schemas"]["Timestamp"];
+            expiresAt: components["schemas"]["Timestamp"] | null;
+            /** @description Up to a minute too early. Null: never. */
+            lastUsedAt: components["schemas"]["Timestamp"] | null;
+            revokedAt: components["schemas"]["Timestamp"] | null;
+        };
+        NewApiKey: components["schemas"]["ApiKey"] & {
+            /** @description The machine sends it as its bearer token. */
+            secret: string;
+        };
+        ApiKeyPage: {
+            items: components["schemas"]["ApiKey"][];
+            nextCursor: components["schemas"]["NextCursor"];
+        };
+        WebhookInput: {
+            /** @description An https URL without a user name. */
+            url: string;
+            /** @description Only these types of events. Null: all. */
+            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "refund.wanted" | "sale.opened" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
+        };
+        Webhook: {
+            merchantId: string;
+            name: string;
+            url: string;
+            types: string[] | null;
+            savedBy: string;
+            savedAt: components["schemas"]["Timestamp"];
+            /** @description The events up to this number were accepted, or are tried again by themselves. */
+            after: number;
+            /** @description How many events the server has accepted. */
+            accepted: number;
+            lastAcceptedAt: components["schemas"]["Timestamp"] | null;
+            /** @description Events that the server has refused, and that are tried again. */
+            refused: number;
+            /** @description Why the last of these was refused. */
+            lastError: string | null;
+            /** @description Signs the messages. Only in the answer that has created the webhook. */
+            secret?: string;
+            /** @description What may keep messages from arriving, such as a blocked port. Only in the answer to saving it. */
+            warnings?: string[];
+        };
+        WebhookList: {
+            items: components["schemas"]["Webhook"][];
+        };
+        WebhookTest: {
+            accepted: boolean;
+            /** @description Null: the server did not answer. */
+            status: number | null;
+            /** @description The first 200 characters, or what went wrong. */
+            answer: string;
+        };
+        WebhookSecret: {
+            secret: string;
+            /** @description Until then the old secret signs too. */
+            untilAt: components["schemas"]["Timestamp"];
+        };
+        WebhookFailureList: {
+            items: {
+                /** @description The number of the event. */
+                number: number;
+                /**
+                 * @description `WAITING`: it is tried again. `SKIPPED`: it was refused for three days, and is not tried any more.
+                 * @enum {string}
+                 */
+                state: "WAITING" | "ACCEPTED" | "SKIPPED";
+                attempts: number;
+                /** @description Of the last refusal. Null: the server did not answer. */
+                status: number | null;
+                answer: string;
+                failedAt: components["schemas"]["Timestamp"];
+                nextAttemptAt: components["schemas"]["Timestamp"] | null;
+            }[];
+        };
+        SendAgainRequest: {
+            /** @description The number before the first event. */
+            after?: number;
+            since?: components["schemas"]["TimestampInput"];
+        };
+        PartnerInput: {
+            /** @description The vouchers that the partner may sell, in all sales of the merchant. */
+            skuIds: components["schemas"]["Sku"][];
+            /** @description `floodgate` (the default) or `douyin`. */
+            dialect?: string;
+            /** @description An https URL with a public address. Null: no callbacks. For Douyin the address of its API. */
+            callbackUrl?: string | null;
+            /** @description Only for Douyin. */
+            clientKey?: string;
+            /**
+             * @description Only for Douyin: the `poi_id` with which redeemed vouchers are reported. Left out: it stays as it is. Null removes it.
+             *     Saving it with a `callbackUrl` also reports all earlier redemptions, which reads all orders of the partner.
+             */
+            storeId?: string | null;
+            secret?: components["schemas"]["GivenPartnerSecret"];
+        };
+        /** @description Only for Douyin, which makes the secret itself. */
+        GivenPartnerSecret: string;
+        Partner: {
+            merchantId: string;
+            name: string;
+            dialect: string;
+            skuIds: string[];
+            callbackUrl: string | null;
+            clientKey: string | null;
+            storeId?: string | null;
+            savedBy: string;
+            savedAt: components["schemas"]["Timestamp"];
+            /** @description Orders that could not be finished, or whose callback or settlement was refused. They are tried again. */
+            waiting: number;
+            /** @description What went wrong with the newest of these. */
+            lastError: string | null;
+            /** @description What the merchant must change, so that the partner pays. */
+            warning?: string | null;
+            /** @description Only in the answer that has made it. */
+            secret?: string;
+        };
+        PartnerList: {
+            items: components["schemas"]["Partner"][];
+        };
+        PartnerSecretInput: {
+            secret?: components["schemas"]["GivenPartnerSecret"];
+        };
+        PartnerSecret: {
+            /** @description Absent if the request has given it. */
+            secret?: string;
+            /** @description Until then the old secret is valid too. */
+            untilAt: components["schemas"]["Timestamp"];
+        };
+        ParcelInputs: {
+            parcels: {
+                orderId: components["schemas"]["Id"];
+                /** @description The number of the parcel in its order. The next number is a new parcel. Without it, the tracking number decides, or all parcels are meant. */
+                parcel?: number;
+                carrier?: string;
+                trackingNumber?: string;
+            }[];
+        };
+        ParcelsMoved: {
+            received: number;
+            /** @description Orders that made the step. */
+            added: number;
+            duplicates: number;
+            invalid: number;
+            errors: components["schemas"]["LineErrors"];
+            ignored?: components["schemas"]["IgnoredColumns"];
+            warnings?: components["schemas"]["UploadWarnings"];
+            rows?: {
+                line: number;
+                orderId: components["schemas"]["Id"];
+                trackingNumber: string | null;
+                /** @enum {string} */
+                result: "moved" | "unchanged" | "refused";
+                /** @description Why it was refused, as the end of a sentence about the order. */
+                message?: string;
+                /** @description What to check although it has moved, in the same form. */
+                warning?: string;
+            }[];
+        };
+        Parcel: {
+            /** @description Counts the parcels of the order, from 1. */
+            number: number;
+            /** @enum {string} */
+            state: "packed" | "shipped" | "delivered";
+            carrier: string | null;
+            trackingNumber: string | null;
+            packedAt: components["schemas"]["Timestamp"] | null;
+            shippedAt: components["schemas"]["Timestamp"] | null;
+            deliveredAt: components["schemas"]["Timestamp"] | null;
+        };
+        OrderExportRequest: {
+            /**
+             * @description `xlsx` has at most 1,048,575 rows, and numbers, texts and times have their types.
+             * @enum {string}
+             */
+            format: "csv" | "xlsx";
+            /** @description An earlier export. The file has only orders that are new or have changed since then. */
+            since?: components["schemas"]["Id"];
+            saleId?: components["schemas"]["Id"];
+            state?: components["schemas"]["ListedState"];
+            delivery?: components["schemas"]["DeliveryState"];
+            itemId?: components["schemas"]["Id"];
+            paidFrom?: components["schemas"]["TimestampInput"];
+            paidUntil?: components["schemas"]["TimestampInput"];
+            /** @enum {string} */
+            recipient?: "missing";
+            search?: string;
+        };
+        OrderExport: {
+            id: components["schemas"]["Id"];
+            /** @enum {string} */
+            format: "csv" | "xlsx";
+            /**
+             * @description `WAITING`: the file is being written. `DONE`: it can be downloaded. `EXPIRED`: it was deleted, but can still be the `since` of a later export.
+             * @enum {string}
+             */
+            state: "WAITING" | "DONE" | "FAILED" | "EXPIRED";
+            filters: {
+                saleId?: components["schemas"]["Id"];
+                state?: components["schemas"]["SoldState"];
+                /** @description True: the filter was `state: ORDERED`. */
+                waiting?: boolean;
+                delivery?: components["schemas"]["DeliveryState"];
+                itemId?: components["schemas"]["Id"];
+                paidFrom?: components["schemas"]["Timestamp"];
+                paidUntil?: components["schemas"]["Timestamp"];
+                /** @enum {string} */
+                recipient?: "missing";
+            };
+            since: components["schemas"]["Id"] | null;
+            /** @description The orders that are in the file already. */
+            orders: number;
+            /** @description The orders that matched when the export began. */
+            ordersExpected: number;
+            /** @description Rows below the header: one for each item of an order. */
+            rows: number;
+            /** @description Why there is no file. */
+            problem: string | null;
+            createdAt: components["schemas"]["Timestamp"];
+            finishedAt: components["schemas"]["Timestamp"] | null;
+            /** @description When the file is deleted. */
+            expiresAt: components["schemas"]["Timestamp"] | null;
+        };
+        OrderExportPage: {
+            items: components["schemas"]["OrderExport"][];
+            nextCursor: components["schemas"]["NextCursor"];
+        };
+        /** @enum {string} */
+        DeliveryState: "open" | "packed" | "shipped" | "delivered";
+        /** @description Everything about an order, for staff and other systems. An order system can store it as it is. */
+        OrderDocument: components["schemas"]["Order"] & {
+            /** @description The buyer. */
+            accountId: string;
+            sale: {
+                id: components["schemas"]["Id"];
+                title: string;
+                merchantId: string;
+            };
+            /** @description The number of the reservation in its sale. */
+            number: number;
+            /** @description Rises with each change of the state. */
+            version: number;
+            reservedAt: components["schemas"]["Timestamp"];
+            /** @description Null if the order was never paid. */
+            paidAt: components["schemas"]["Timestamp"] | null;
+            /** @description The whole payment is on its way back, so the order must not be delivered. The buyer still sees `PAID`. */
+            refunding: boolean;
+            /** @description Who gets the order, and where. Null: not given yet. Absent while it cannot be read. */
+            recipient?: components["schemas"]["Recipient"] | null;
+            /** @description Oldest first. */
+            payments: components["schemas"]["OrderPayment"][];
+            money: components["schemas"]["OrderMoney"];
+            /** @description Oldest first. */
+            refunds: components["schemas"]["OrderRefundEntry"][];
+        };
+        /** @description The money of the payment that pays the order. Other payments of the order go back whole, and do not count here. */
+        OrderMoney: {
+            /** @description What the buyer really paid. */
+            taken: components["schemas"]["Money"];
+            /** @description Refunds that are made. */
+            returned: components["schemas"]["Money"];
+            /** @description Refunds that are not made yet. */
+            waiting: components["schemas"]["Money"];
+            /** @description What can still be refunded. */
+            left: components["schemas"]["Money"];
+            /** @description `returned` and `waiting`, without the part of a late payment that was more than the price. */
+            refunded: components["schemas"]["Money"];
+        };
+        OrderPayment: {
+            /** @description The number that the payment provider has. */
+            id: string;
+            provider: string;
+            amount: components["schemas"]["Money"];
+            /** @description The shop's own number, if the shop took the payment itself. */
+            reference?: string;
+            /** @description What the buyer paid in the shop's own checkout, if it was not the price. */
+            paid?: components["schemas"]["Money"];
+            /** @enum {string} */
+            state: "STARTING" | "OPEN" | "CAPTURED" | "DECLINED" | "EXPIRED" | "CLOSED" | "REFUNDED";
+            /** @description This payment pays the order. */
+            pays: boolean;
+            createdAt: components["schemas"]["Timestamp"];
+            updatedAt: components["schemas"]["Timestamp"];
+        };
+        OrderRefundEntry: {
+            id: string;
+            paymentId: string;
+            amount: components["schemas"]["Money"];
+            /** @description The units for which it is returned. Null if it is the whole payment, or an amount that staff have named. */
+            items: {
+                itemId: components["schemas"]["Id"];
+                quantity: number;
+            }[] | null;
+            reason: string;
+            createdAt: components["schemas"]["Timestamp"];
+            /** @description Null until the provider has sent the money. */
+            madeAt: components["schemas"]["Timestamp"] | null;
+        };
+        Codes: string[];
         CodeRedemptionRequest: {
             codes: components["schemas"]["Codes"];
         };
@@ -1607,35 +1541,95 @@ export interface components {
             replaced: number;
             codes: string[];
         };
-        CodeImport: {
-            received: number;
-            added: number;
-            duplicates: number;
-            invalid: number;
-            errors: components["schemas"]["LineErrors"];
-            ignored?: components["schemas"]["IgnoredColumns"];
-            warnings?: components["schemas"]["UploadWarnings"];
-            /** @description Where the duplicates are already. Absent if there are none. */
-            places?: {
-                saleId: components["schemas"]["Id"];
-                itemId: components["schemas"]["Id"];
-                /** @description Null until the sale is approved. */
-                skuId: string | null;
-                /** @description How many of the duplicates are there. */
-                codes: number;
-                /** @description The line of the first of them. */
-                line: number;
+        /** @description A reason, and one of `units`, `amount` and `items`. */
+        OrderRefundRequest: {
+            /** @description For the audit log. */
+            reason: string;
+            /**
+             * @description Refunds the whole order. `sell`: its units are sold again. `missing`: they do not exist any more, and are written off.
+             * @enum {string}
+             */
+            units?: "sell" | "missing";
+            /** @description Returns this amount. */
+            amount?: components["schemas"]["MoneyInput"];
+            /** @description Returns what these units of the order cost. */
+            items?: components["schemas"]["ReservationItemInput"][];
+        };
+        RefundedOrder: {
+            orderId: components["schemas"]["Id"];
+            /** @description The money that this refund returns. */
+            amount: components["schemas"]["Money"];
+            /** @description What can still be refunded. */
+            left: components["schemas"]["Money"];
+            /**
+             * @description Present if the order ends.
+             * @enum {string}
+             */
+            units?: "sell" | "missing";
+            /** @description Vouchers of the order that were used before. Absent: none. */
+            redeemed?: number;
+        };
+        HandOver: {
+            /** @description The shop's own number of this hand-over, such as that of the receipt. It tells a repeated request from a second till. */
+            reference?: string;
+            /** @description For a payment at pickup: ordered units that do not exist. The buyer pays for the others, which become a new order. */
+            missing?: components["schemas"]["ReservationItemInput"][];
+        };
+        HandedOver: {
+            orderId: components["schemas"]["Id"];
+            state: components["schemas"]["ReservationState"];
+            amount: components["schemas"]["Money"];
+            /** @description Absent if the order has no goods. */
+            handedOverAt?: components["schemas"]["Timestamp"];
+            /** @description The order that this one has replaced, because units were missing. */
+            replaces?: components["schemas"]["Id"];
+        };
+        MoneyReport: {
+            /**
+             * @description `captured`: the buyer has paid. `refunded`: the shop has returned the money.
+             * @enum {string}
+             */
+            state: "captured" | "refunded";
+            /** @description The shop's own number of the payment. A second payment of the same order has another one. */
+            reference: string;
+            /** @description What the buyer really paid, if it was not the order's price. Refunds return this amount. An amount in another currency is only stored. */
+            paid?: components["schemas"]["MoneyInput"];
+            /** @description With `refunded`: the refund that was made, from `refunds`. Without it, all of the payment was returned. */
+            refundId?: components["schemas"]["Id"];
+        };
+        ReportedMoney: {
+            orderId: components["schemas"]["Id"];
+            paymentId: components["schemas"]["Id"];
+            state: components["schemas"]["ReservationState"];
+            /**
+             * @description The state of this payment.
+             * @enum {string}
+             */
+            money: "CAPTURED" | "REFUNDED";
+            /** @description The order of the report, if it had ended and its money pays the new order `orderId`. */
+            replaces?: components["schemas"]["Id"];
+            /** @description What the shop has to return to the buyer. Report each refund with its `id` when it is made. */
+            refunds: {
+                id: components["schemas"]["Id"];
+                amount: components["schemas"]["Money"];
             }[];
         };
-        /** @description The columns of the file that were not used. Absent if there are none. */
-        IgnoredColumns: string[];
-        /** @description What you should check, although the values were stored. Absent if there is nothing. */
-        UploadWarnings: string[];
-        /** @description The first 100 lines that could not be read. */
-        LineErrors: {
-            line: number;
-            message: string;
-        }[];
+        OrderCancelRequest: {
+            /** @description For the audit log. */
+            reason: string;
+        };
+        SoldItems: {
+            saleId: components["schemas"]["Id"];
+            items: {
+                itemId: components["schemas"]["Id"];
+                /** @description Units that were paid, without refunded ones. */
+                sold: number;
+                /** @description Of the sold units, the goods that are still to be shipped. */
+                open: number;
+                /** @description Units whose money was given back or is on its way back. */
+                refunded: number;
+            }[];
+        };
         Audit: {
             verdict: components["schemas"]["Verdict"];
             saleId: components["schemas"]["Id"];
@@ -1723,141 +1717,6 @@ export interface components {
                 head: string;
             };
         };
-        Settlement: {
-            id: components["schemas"]["Id"];
-            provider: string;
-            /**
-             * Format: date
-             * @description In UTC; null for all days.
-             */
-            day: string | null;
-            /**
-             * @description `unknown`: the provider did not return all records, or the comparison was interrupted.
-             * @enum {string}
-             */
-            state: "running" | "equal" | "different" | "unknown";
-            /** @description The reason for `unknown`. */
-            problem: string | null;
-            startedAt: components["schemas"]["Timestamp"];
-            finishedAt: components["schemas"]["Timestamp"] | null;
-            payments: {
-                /** @description In the provider's records. */
-                there: number;
-                /** @description In the platform's records. */
-                here: number;
-            };
-            counts: {
-                [key: string]: number;
-            };
-            differences: components["schemas"]["SettlementDifference"][];
-            nextCursor: string | null;
-        };
-        /** @enum {string} */
-        SettlementDifferenceKind: "not-here" | "not-there" | "other-order" | "state" | "amount" | "refund-missing" | "refund-double" | "refund-unasked" | "no-order" | "paid-and-refunded" | "paid-without-money";
-        SettlementDifference: {
-            kind: components["schemas"]["SettlementDifferenceKind"];
-            paymentId: components["schemas"]["Id"] | null;
-            orderId: components["schemas"]["Id"];
-            /** @description The platform's record. */
-            here: string;
-            /** @description The provider's record. */
-            there: string;
-        };
-        /** @description A reason, and one of `units`, `amount` and `items`. */
-        OrderRefundRequest: {
-            /** @description For the audit log. */
-            reason: string;
-            /**
-             * @description Refunds the whole order. `sell`: its units are sold again. `missing`: they do not exist any more, and are written off.
-             * @enum {string}
-             */
-            units?: "sell" | "missing";
-            /** @description Returns this amount. */
-            amount?: components["schemas"]["MoneyInput"];
-            /** @description Returns what these units of the order cost. */
-            items?: components["schemas"]["ReservationItemInput"][];
-        };
-        RefundedOrder: {
-            orderId: components["schemas"]["Id"];
-            /** @description The money that this refund returns. */
-            amount: components["schemas"]["Money"];
-            /** @description What can still be refunded. */
-            left: components["schemas"]["Money"];
-            /**
-             * @description Present if the order ends.
-             * @enum {string}
-             */
-            units?: "sell" | "missing";
-            /** @description Vouchers of the order that were used before. Absent: none. */
-            redeemed?: number;
-        };
-        /** @description With `order-open`: the first 100 paid orders that still owe goods, or have unused vouchers. */
-        UnfinishedOrders: components["schemas"]["Id"][];
-        HandOver: {
-            /** @description The shop's own number of this hand-over, such as that of the receipt. It tells a repeated request from a second till. */
-            reference?: string;
-            /** @description For a payment at pickup: ordered units that do not exist. The buyer pays for the others, which become a new order. */
-            missing?: components["schemas"]["ReservationItemInput"][];
-        };
-        HandedOver: {
-            orderId: components["schemas"]["Id"];
-            state: components["schemas"]["ReservationState"];
-            amount: components["schemas"]["Money"];
-            /** @description Absent if the order has no goods. */
-            handedOverAt?: components["schemas"]["Timestamp"];
-            /** @description The order that this one has replaced, because units were missing. */
-            replaces?: components["schemas"]["Id"];
-        };
-        MoneyReport: {
-            /**
-             * @description `captured`: the buyer has paid. `refunded`: the shop has returned the money.
-             * @enum {string}
-             */
-            state: "captured" | "refunded";
-            /** @description The shop's own number of the payment. A second payment of the same order has another one. */
-            reference: string;
-            /** @description What the buyer really paid, if it was not the order's price. Refunds return this amount. An amount in another currency is only stored. */
-            paid?: components["schemas"]["MoneyInput"];
-            /** @description With `refunded`: the refund that was made, from `refunds`. Without it, all of the payment was returned. */
-            refundId?: components["schemas"]["Id"];
-        };
-        ReportedMoney: {
-            orderId: components["schemas"]["Id"];
-            paymentId: components["schemas"]["Id"];
-            state: components["schemas"]["ReservationState"];
-            /**
-             * @description The state of this payment.
-             * @enum {string}
-             */
-            money: "CAPTURED" | "REFUNDED";
-            /** @description The order of the report, if it had ended and its money pays the new order `orderId`. */
-            replaces?: components["schemas"]["Id"];
-            /** @description What the shop has to return to the buyer. Report each refund with its `id` when it is made. */
-            refunds: {
-                id: components["schemas"]["Id"];
-                amount: components["schemas"]["Money"];
-            }[];
-        };
-        OrderCancelRequest: {
-            /** @description For the audit log. */
-            reason: string;
-        };
-        SettleRefundRequest: {
-            /** @enum {string} */
-            by: "provider" | "staff";
-            /** @description For the audit log. */
-            reason: string;
-        };
-        Refund: {
-            paymentId: components["schemas"]["Id"];
-            orderId: components["schemas"]["Id"];
-            amount: components["schemas"]["Money"];
-            /**
-             * @description `WAITING`: the provider still has to make it.
-             * @enum {string}
-             */
-            state: "WAITING" | "DONE";
-        };
         AuditItem: {
             itemId: components["schemas"]["Id"];
             quota: number;
@@ -1884,6 +1743,42 @@ export interface components {
                 waiting: components["schemas"]["Money"];
             };
             percentiles?: Record<string, never>;
+        };
+        Withdrawal: {
+            saleId: components["schemas"]["Id"];
+            /** @description Orders that wait, are being closed, or are paid and not being refunded. */
+            open: number;
+            refunding: number;
+            closed: number;
+            /** @description Orders that were handed over or shipped. Buyers keep what they have got. */
+            fulfilled?: number;
+            /** @description Of these, those with a parcel. The list of orders finds them by `delivery`. */
+            shipped?: number;
+            total: number;
+            /** @description True if no order is open or being refunded. */
+            done: boolean;
+        };
+        StuckSaga: {
+            /** @enum {string} */
+            kind: "closing" | "refunding" | "reacquiring" | "parked";
+            orderId: components["schemas"]["Id"];
+            saleId: components["schemas"]["Id"];
+            /** @description The payment to refund. */
+            paymentId: string | null;
+            /** @description The refund that waits, if there is one. */
+            refundId?: string;
+            /** @description The state of the order's row. */
+            orderState: string;
+            reason: string | null;
+            attempts: number;
+            /** @description The next attempt, or for a parked order the time at which it is given up. */
+            nextAttemptAt: components["schemas"]["Timestamp"] | null;
+            lastError: string | null;
+            since: components["schemas"]["Timestamp"];
+        };
+        StuckSagaPage: {
+            items: components["schemas"]["StuckSaga"][];
+            nextCursor: components["schemas"]["NextCursor"];
         };
         InventoryInput: {
             units: number;
@@ -1918,9 +1813,6 @@ export interface components {
             ignored?: components["schemas"]["IgnoredColumns"];
             warnings?: components["schemas"]["UploadWarnings"];
         };
-        AudienceCode: {
-            code: string;
-        };
         AudienceCodes: {
             codes: {
                 code: string;
@@ -1943,26 +1835,6 @@ export interface components {
             reason?: string;
             /** @description End of the block. Absent or null: until it is lifted. */
             until?: components["schemas"]["TimestampInput"] | null;
-        };
-        Person: {
-            accountId: components["schemas"]["Account"];
-            /** @description By place, such as `orders.orders`, the rows that concern the account. */
-            records: {
-                [key: string]: Record<string, never>[];
-            };
-        };
-        ErasedPerson: {
-            accountId: components["schemas"]["Account"];
-            /** @description The tables that may still name the person, and why. */
-            kept: {
-                place: string;
-                reason: string;
-            }[];
-            /** @description The tables whose records stay with a pseudonym instead of the account, and why. */
-            underPseudonym: {
-                place: string;
-                reason: string;
-            }[];
         };
         BlockedAccount: {
             accountId: components["schemas"]["Account"];
@@ -2159,57 +2031,6 @@ export interface components {
             /** @enum {string|null} */
             why: null | "late-orders" | "crowded" | "quiet" | "opening" | "paused" | "line-stopped" | "sold-out" | "not-armed" | "switched-off" | "no-news" | "redis" | "postgres" | "line" | "refused" | "ended" | "withdrawn";
         };
-        Withdrawal: {
-            saleId: components["schemas"]["Id"];
-            /** @description Orders that wait, are being closed, or are paid and not being refunded. */
-            open: number;
-            refunding: number;
-            closed: number;
-            /** @description Orders that were handed over or shipped. Buyers keep what they have got. */
-            fulfilled?: number;
-            /** @description Of these, those with a parcel. The list of orders finds them by `delivery`. */
-            shipped?: number;
-            total: number;
-            /** @description True if no order is open or being refunded. */
-            done: boolean;
-        };
-        StuckSaga: {
-            /** @enum {string} */
-            kind: "closing" | "refunding" | "reacquiring" | "parked";
-            orderId: components["schemas"]["Id"];
-            saleId: components["schemas"]["Id"];
-            /** @description The payment to refund. */
-            paymentId: string | null;
-            /** @description The refund that waits, if there is one. */
-            refundId?: string;
-            /** @description The state of the order's row. */
-            orderState: string;
-            reason: string | null;
-            attempts: number;
-            /** @description The next attempt, or for a parked order the time at which it is given up. */
-            nextAttemptAt: components["schemas"]["Timestamp"] | null;
-            lastError: string | null;
-            since: components["schemas"]["Timestamp"];
-        };
-        StuckSagaPage: {
-            items: components["schemas"]["StuckSaga"][];
-            nextCursor: components["schemas"]["NextCursor"];
-        };
-        DeadLetter: {
-            id: components["schemas"]["Id"];
-            reason?: string;
-            firstError?: string;
-            lastError?: string;
-        };
-        DeadLetterPage: {
-            items: components["schemas"]["DeadLetter"][];
-            nextCursor: components["schemas"]["NextCursor"];
-        };
-        DeadLetterReplay: {
-            id?: components["schemas"]["Id"];
-            dryRun?: boolean;
-            outcome?: string;
-        };
         Queues: {
             items: components["schemas"]["Queue"][];
         };
@@ -2227,6 +2048,21 @@ export interface components {
             deadLetters: number;
             /** @description Processes that take messages from the queue. */
             consumers: number;
+        };
+        DeadLetter: {
+            id: components["schemas"]["Id"];
+            reason?: string;
+            firstError?: string;
+            lastError?: string;
+        };
+        DeadLetterPage: {
+            items: components["schemas"]["DeadLetter"][];
+            nextCursor: components["schemas"]["NextCursor"];
+        };
+        DeadLetterReplay: {
+            id?: components["schemas"]["Id"];
+            dryRun?: boolean;
+            outcome?: string;
         };
         DeadLetterGroup: {
             queue: string;
@@ -2291,6 +2127,52 @@ export interface components {
             startedAt: components["schemas"]["Timestamp"];
             endedAt: components["schemas"]["Timestamp"] | null;
         };
+        StoryEvent: {
+            at: components["schemas"]["Timestamp"] | null;
+            saleId: components["schemas"]["Id"];
+            orderId: components["schemas"]["Id"] | null;
+            text: string;
+            /** @description What happened without an order, for pages in other languages. */
+            about?: {
+                /** @enum {string} */
+                kind: "line" | "no-order" | "sold-out" | "never-sold-out";
+                /** @description The place in the waiting line. */
+                number?: number;
+                /** @description The item. */
+                title?: string;
+            };
+        };
+        Story: {
+            accountId: string;
+            events: components["schemas"]["StoryEvent"][];
+            /**
+             * @description In which the buyer reads messages.
+             * @enum {string}
+             */
+            language?: "en" | "zh-CN";
+            /** @description The buyer's, such as `Europe/Berlin`. */
+            timeZone?: string;
+        };
+        Person: {
+            accountId: components["schemas"]["Account"];
+            /** @description By place, such as `orders.orders`, the rows that concern the account. */
+            records: {
+                [key: string]: Record<string, never>[];
+            };
+        };
+        ErasedPerson: {
+            accountId: components["schemas"]["Account"];
+            /** @description The tables that may still name the person, and why. */
+            kept: {
+                place: string;
+                reason: string;
+            }[];
+            /** @description The tables whose records stay with a pseudonym instead of the account, and why. */
+            underPseudonym: {
+                place: string;
+                reason: string;
+            }[];
+        };
         /** @description A change, with its actor and the values before and after. `refused`: forbidden attempts at the operation in `subject`. */
         AuditLogEntry: {
             at?: components["schemas"]["Timestamp"];
@@ -2313,26 +2195,77 @@ export interface components {
             items: components["schemas"]["AuditLogEntry"][];
             nextCursor: components["schemas"]["NextCursor"];
         };
-        Me: {
-            accountId: components["schemas"]["Account"];
-            roles: string[];
-            /** @description The merchant for whom the account acts, if it has the role `merchant`. Usually the account itself. */
-            merchantId: string;
-            /** @description The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant. */
-            operations: {
-                [key: string]: "own" | "all";
-            };
-        };
-        LoginOffer: {
+        ProviderCheck: {
+            provider: string;
             /**
-             * @description `openid-connect`: authorization code with PKCE, at `issuer`. `name`: `POST /v1/dev/login`, in development. `none`: the shop makes the tokens.
+             * @description The result of the worst finding.
              * @enum {string}
              */
-            kind: "openid-connect" | "name" | "none";
-            /** Format: uri */
-            issuer?: string;
-            clientId?: string;
-            scope?: string;
+            result: "ok" | "warning" | "failed";
+            checkedAt: components["schemas"]["Timestamp"];
+            findings: {
+                check: string;
+                /** @enum {string} */
+                result: "ok" | "warning" | "failed";
+                /** @description What works, or which product or setting is missing. */
+                text: string;
+            }[];
+        };
+        Settlement: {
+            id: components["schemas"]["Id"];
+            provider: string;
+            /**
+             * Format: date
+             * @description In UTC; null for all days.
+             */
+            day: string | null;
+            /**
+             * @description `unknown`: the provider did not return all records, or the comparison was interrupted.
+             * @enum {string}
+             */
+            state: "running" | "equal" | "different" | "unknown";
+            /** @description The reason for `unknown`. */
+            problem: string | null;
+            startedAt: components["schemas"]["Timestamp"];
+            finishedAt: components["schemas"]["Timestamp"] | null;
+            payments: {
+                /** @description In the provider's records. */
+                there: number;
+                /** @description In the platform's records. */
+                here: number;
+            };
+            counts: {
+                [key: string]: number;
+            };
+            differences: components["schemas"]["SettlementDifference"][];
+            nextCursor: string | null;
+        };
+        /** @enum {string} */
+        SettlementDifferenceKind: "not-here" | "not-there" | "other-order" | "state" | "amount" | "refund-missing" | "refund-double" | "refund-unasked" | "no-order" | "paid-and-refunded" | "paid-without-money";
+        SettlementDifference: {
+            kind: components["schemas"]["SettlementDifferenceKind"];
+            paymentId: components["schemas"]["Id"] | null;
+            orderId: components["schemas"]["Id"];
+            /** @description The platform's record. */
+            here: string;
+            /** @description The provider's record. */
+            there: string;
+        };
+        SettleRefundRequest: {
+            /** @enum {string} */
+            by: "provider" | "staff";
+            /** @description For the audit log. */
+            reason: string;
+        };
+        Refund: {
+            paymentId: components["schemas"]["Id"];
+            orderId: components["schemas"]["Id"];
+            amount: components["schemas"]["Money"];
+            /**
+             * @description `WAITING`: the provider still has to make it.
+             * @enum {string}
+             */
+            state: "WAITING" | "DONE";
         };
         LoginRequest: {
             accountId: components["schemas"]["Account"];
@@ -2347,6 +2280,73 @@ export interface components {
             /** @description The state of each dependency. */
             dependencies: unknown;
         };
+        /** @description Opaque; URL-safe characters. */
+        Id: string;
+        /** @description The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. */
+        Account: string;
+        /** @description The shop's own name for a product: 1 to 100 characters, without control characters. Blanks at the ends are removed, and it is stored in Unicode NFC. */
+        Sku: string;
+        /**
+         * Format: date-time
+         * @description RFC 3339, UTC, with milliseconds.
+         */
+        Timestamp: string;
+        /**
+         * Format: date-time
+         * @description RFC 3339, with any offset. Answers give the same time in UTC.
+         */
+        TimestampInput: string;
+        /** @description Cursor of the next page; null on the last one. */
+        NextCursor: string | null;
+        /** @enum {string} */
+        Role: "buyer" | "merchant" | "approver" | "operator" | "auditor" | "support";
+        /** @enum {string} */
+        SaleState: "DRAFT" | "SUBMITTED" | "APPROVED" | "ARMED" | "OPEN" | "PAUSED" | "ENDED" | "REJECTED" | "WITHDRAWN";
+        /**
+         * @description `FULFILLED` and `RELEASED` are terminal, and so is `PAID` if there is nothing to fulfil. Only if its money is given back does a sold order become `RELEASED`.
+         * @enum {string}
+         */
+        ReservationState: "QUEUED" | "ORDERED" | "PAID" | "FULFILLED" | "RELEASED";
+        /**
+         * @description Why an order has ended. A paid order ends only with a refund and a message to the buyer: if the sale is withdrawn, if the
+         *     delivery fails (`out-of-inventory`), or if staff or the payment provider gave the money back (`cancelled-by-buyer`). A free
+         *     order that is not collected ends with `payment-timeout`.
+         * @enum {string}
+         */
+        ReleaseReason: "payment-timeout" | "payment-declined" | "cancelled-by-buyer" | "out-of-inventory" | "order-rejected" | "sale-withdrawn";
+        /** @description An amount in minor units. A sale has one currency. */
+        Money: {
+            amount: number;
+            currency: components["schemas"]["Currency"];
+        };
+        /** @description An amount in minor units. A sale has one currency. */
+        MoneyInput: {
+            amount: number;
+            currency: components["schemas"]["Currency"];
+        };
+        /** @description A code of ISO 4217, which also sets the number of decimals. Prices of sales need a code that exists and has a smaller unit. */
+        Currency: string;
+        /**
+         * Format: date-time
+         * @description When the next units are released. Absent if all have come.
+         */
+        NextUnitsAt: string;
+        /** @description The address of a picture. It begins with `https://`, or is a path on the gateway's host. */
+        PictureInput: string;
+        ReasonRequest: {
+            reason: string;
+        };
+        /** @description The columns of the file that were not used. Absent if there are none. */
+        IgnoredColumns: string[];
+        /** @description What you should check, although the values were stored. Absent if there is nothing. */
+        UploadWarnings: string[];
+        /** @description The first 100 lines that could not be read. */
+        LineErrors: {
+            line: number;
+            message: string;
+        }[];
+        /** @description With `order-open`: the first 100 paid orders that still owe goods, or have unused vouchers. */
+        UnfinishedOrders: components["schemas"]["Id"][];
         /** @enum {string} */
         Code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "BAD_SIGNATURE" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "NOT_FOUND" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "METHOD_NOT_ALLOWED" | "SOLD_OUT" | "NOT_SOLD_OUT" | "NO_WISHES" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "INSUFFICIENT_STOCK" | "INVALID_TRANSITION" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
         /** @description RFC 9457. Programs should use `code`, which never changes. */

@@ -1,13 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from '@jest/globals';
 import { mends } from '@floodgate/contracts';
+import { document } from '../../../apps/gateway/src/openapi/openapi.document.js';
 import { driftKinds } from '../../../apps/order/src/records/reconcile/compare.js';
 
 const page = readFileSync(new URL('../../../docs/runbooks/procedures/repair-differences.md', import.meta.url), 'utf8');
-const document = readFileSync(
-  new URL('../../../apps/gateway/src/openapi/openapi.yaml', import.meta.url),
-  'utf8',
-).replaceAll(/\s+/g, ' ');
 
 it('the runbook describes every kind of difference and every repair', () => {
   const rows = [...page.matchAll(/^\| `([a-z-]+)` +\|/gm)].map(([, name]) => name);
@@ -16,6 +13,7 @@ it('the runbook describes every kind of difference and every repair', () => {
 });
 
 it('the OpenAPI document has the same kinds and repairs', () => {
-  expect(document).toContain(`kind: { type: string, enum: [${driftKinds.join(', ')}] }`);
-  expect(document).toContain(`mend: { type: string, enum: [${Object.keys(mends).join(', ')}] }`);
+  expect(document.components.schemas['Difference']).toMatchObject({
+    properties: { kind: { enum: driftKinds }, mend: { enum: Object.keys(mends) } },
+  });
 });

@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { parse } from 'yaml';
+import { joinDocument } from './openapi.files.js';
 
 export type JsonSchema = Record<string, unknown>;
 
@@ -84,7 +84,7 @@ export function operationOf(id: string): Operation {
 function readDocument(): OpenApiDocument {
   const built = new URL('./openapi.json', import.meta.url);
   if (existsSync(built)) return JSON.parse(readFileSync(built, 'utf8')) as OpenApiDocument;
-  return parse(readFileSync(new URL('./openapi.yaml', import.meta.url), 'utf8')) as OpenApiDocument;
+  return joinDocument() as OpenApiDocument;
 }
 
 function readOperation(path: string, method: string, node: OperationNode): Operation {

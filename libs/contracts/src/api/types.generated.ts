@@ -1,127 +1,7 @@
 // Generated from the OpenAPI document by `npm run docs`.
 export interface Schemas {
-    /** @description Opaque; URL-safe characters. */
-    Id: string;
-    /** @description The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. */
-    Account: string;
-    /** @description The shop's own name for a product: 1 to 100 characters, without control characters. Blanks at the ends are removed, and it is stored in Unicode NFC. */
-    Sku: string;
-    /** @description Set by the platform. Requests may contain it; it is ignored. */
-    SetByPlatform: unknown;
-    /**
-     * Format: date-time
-     * @description RFC 3339, UTC, with milliseconds.
-     */
-    Timestamp: string;
-    /**
-     * Format: date-time
-     * @description RFC 3339, with any offset. Answers give the same time in UTC.
-     */
-    TimestampInput: string;
-    /** @description Cursor of the next page; null on the last one. */
-    NextCursor: string | null;
-    /** @enum {string} */
-    Role: "buyer" | "merchant" | "approver" | "operator" | "auditor" | "support";
-    /** @enum {string} */
-    SaleState: "DRAFT" | "SUBMITTED" | "APPROVED" | "ARMED" | "OPEN" | "PAUSED" | "ENDED" | "REJECTED" | "WITHDRAWN";
-    /**
-     * @description Modes that do not exist yet are refused with `INVALID_REQUEST`.
-     * @enum {string}
-     */
-    SaleMode: "race" | "lottery";
-    /**
-     * @description `at-pickup`: buyers pay when they collect the goods, until `collectBy`. Those who reserve after that have `paymentWindowSeconds`. Absent: `online`.
-     * @enum {string}
-     */
-    SalePayment: "online" | "at-pickup";
-    /**
-     * @description What happens to money that comes after its order has ended: `refund` (the default) returns it; `reacquire` buys the units again in a new order, if they are still there.
-     * @enum {string}
-     */
-    LatePayment: "refund" | "reacquire";
-    /**
-     * @description What a declined payment does to its order: `release` (the default) ends it; with `retry` the buyer can pay again until `payBy`.
-     * @enum {string}
-     */
-    AfterDecline: "release" | "retry";
-    /**
-     * @description Who gets units that come back from orders that were not paid or were cancelled: `line` (the default) the buyers who are there, with `list` those who wished for them after the sale was sold out.
-     * @enum {string}
-     */
-    Returns: "line" | "list";
-    /**
-     * @description What the page asks a buyer for, between the reservation and the payment: `none` (the default), a `contact` (name, and mail address or phone number), or an `address` to deliver to.
-     * @enum {string}
-     */
-    RecipientKind: "none" | "contact" | "address";
-    WishRequest: {
-        /** @description Without repeated items. All of them must come back together. */
-        items: Schemas["ReservationItemInput"][];
-    };
-    Wish: {
-        saleId: Schemas["Id"];
-        items: Schemas["ReservationItem"][];
-        /**
-         * @description `SERVED`: the buyer got the units, as an order.
-         * @enum {string}
-         */
-        state: "WAITING" | "SERVED";
-        /** @description The place on the list, from 1 to 1,000. Null behind that, and when served. */
-        place: number | null;
-        /** @description The reservation and order that the wish got. */
-        reservationId: string | null;
-        madeAt: Schemas["Timestamp"];
-        /** @description A compact signed string, as for every reservation. Only when served. */
-        receipt?: string;
-    };
-    /** @enum {string} */
-    ChallengeKind: "none" | "proof-of-work";
-    /**
-     * @description `all`: the sale is armed only if there is a code for every unit of its vouchers. Otherwise one code per voucher item is enough, and buyers who get none are refunded.
-     * @enum {string|null}
-     */
-    CodesNeeded: "all" | null;
-    /** @enum {string} */
-    ItemKind: "goods" | "voucher";
-    PaymentWindowSeconds: number;
-    /**
-     * @description `FULFILLED` and `RELEASED` are terminal, and so is `PAID` if there is nothing to fulfil. Only if its money is given back does a sold order become `RELEASED`.
-     * @enum {string}
-     */
-    ReservationState: "QUEUED" | "ORDERED" | "PAID" | "FULFILLED" | "RELEASED";
-    /**
-     * @description Why an order has ended. A paid order ends only with a refund and a message to the buyer: if the sale is withdrawn, if the
-     *     delivery fails (`out-of-inventory`), or if staff or the payment provider gave the money back (`cancelled-by-buyer`). A free
-     *     order that is not collected ends with `payment-timeout`.
-     * @enum {string}
-     */
-    ReleaseReason: "payment-timeout" | "payment-declined" | "cancelled-by-buyer" | "out-of-inventory" | "order-rejected" | "sale-withdrawn";
-    /** @description An amount in minor units. A sale has one currency. */
-    Money: {
-        amount: number;
-        currency: Schemas["Currency"];
-    };
-    /** @description An amount in minor units. A sale has one currency. */
-    MoneyInput: {
-        amount: number;
-        currency: Schemas["Currency"];
-    };
-    /** @description A code of ISO 4217, which also sets the number of decimals. Prices of sales need a code that exists and has a smaller unit. */
-    Currency: string;
     Time: {
         now: Schemas["Timestamp"];
-    };
-    /** @description Absent or null means no limit. Held and paid units count. */
-    Limits: {
-        perAccount?: number | null;
-        perIp?: number | null;
-        attemptsPerMinute?: number | null;
-    };
-    /** @description Absent or null means no limit. */
-    LimitsInput: {
-        perAccount?: number | null;
-        perIp?: number | null;
-        attemptsPerMinute?: number | null;
     };
     PublicSaleSummary: {
         id: Schemas["Id"];
@@ -278,11 +158,33 @@ export interface Schemas {
         unpaid?: number;
         nextUnitsAt?: Schemas["NextUnitsAt"];
     };
-    /**
-     * Format: date-time
-     * @description When the next units are released. Absent if all have come.
-     */
-    NextUnitsAt: string;
+    Price: {
+        /** @description As in the request. */
+        skuId: string;
+        /** @description Null: no sale sells the product now, so your normal price counts. */
+        offer: {
+            saleId: Schemas["Id"];
+            itemId: Schemas["Id"];
+            price: Schemas["Money"];
+            listPrice: Schemas["Money"] | null;
+            /** @description The closing time of the sale. */
+            until: Schemas["Timestamp"];
+        } | null;
+    };
+    PriceList: {
+        items: Schemas["Price"][];
+    };
+    LoginOffer: {
+        /**
+         * @description `openid-connect`: authorization code with PKCE, at `issuer`. `name`: `POST /v1/dev/login`, in development. `none`: the shop makes the tokens.
+         * @enum {string}
+         */
+        kind: "openid-connect" | "name" | "none";
+        /** Format: uri */
+        issuer?: string;
+        clientId?: string;
+        scope?: string;
+    };
     Challenge: {
         /** @description The input of the solver. */
         puzzle?: unknown;
@@ -366,6 +268,29 @@ export interface Schemas {
             signature: string;
         } | null;
     };
+    AudienceCode: {
+        code: string;
+    };
+    WishRequest: {
+        /** @description Without repeated items. All of them must come back together. */
+        items: Schemas["ReservationItemInput"][];
+    };
+    Wish: {
+        saleId: Schemas["Id"];
+        items: Schemas["ReservationItem"][];
+        /**
+         * @description `SERVED`: the buyer got the units, as an order.
+         * @enum {string}
+         */
+        state: "WAITING" | "SERVED";
+        /** @description The place on the list, from 1 to 1,000. Null behind that, and when served. */
+        place: number | null;
+        /** @description The reservation and order that the wish got. */
+        reservationId: string | null;
+        madeAt: Schemas["Timestamp"];
+        /** @description A compact signed string, as for every reservation. Only when served. */
+        receipt?: string;
+    };
     ReservationRequest: {
         /** @description For a replay it may have expired. */
         entryToken: string;
@@ -414,45 +339,6 @@ export interface Schemas {
         replaces?: Schemas["Id"];
         refund?: Schemas["OrderRefund"];
     };
-    /** @description A sale with `recipient: contact` also needs `mail` or `phone`, and one with `recipient: address` needs `lines`, `city` and `country`. */
-    RecipientInput: {
-        name: Schemas["RecipientText"];
-        mail?: string;
-        phone?: Schemas["RecipientText"];
-        /** @description The street, and whatever else stands between name and city. */
-        lines?: Schemas["RecipientText"][];
-        city?: Schemas["RecipientText"];
-        /** @description A state or province. */
-        region?: Schemas["RecipientText"];
-        postalCode?: Schemas["RecipientText"];
-        /** @description ISO 3166-1, two letters. */
-        country?: string;
-    };
-    RecipientText: string;
-    Recipient: {
-        name: string;
-        mail?: string;
-        phone?: string;
-        lines?: string[];
-        city?: string;
-        region?: string;
-        postalCode?: string;
-        country?: string;
-    };
-    OrderRecipient: {
-        orderId: Schemas["Id"];
-        asked: Schemas["RecipientKind"];
-        /** @description False once the order is packed or released. */
-        mayChange: boolean;
-        /** @description Null: not given yet. */
-        recipient: Schemas["Recipient"] | null;
-    };
-    MessageSettings: {
-        /** @enum {string} */
-        language: "en" | "zh-CN";
-        /** @description An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set. */
-        timeZone?: string;
-    };
     ReferenceInput: {
         /** @description Any text, such as the number of the order in the shop. Null removes it. */
         reference: string | null;
@@ -489,31 +375,54 @@ export interface Schemas {
         /** @description What happened, in words, oldest first. Only in answers to staff. */
         events?: Schemas["StoryEvent"][];
     };
-    StoryEvent: {
-        at: Schemas["Timestamp"] | null;
-        saleId: Schemas["Id"];
-        orderId: Schemas["Id"] | null;
-        text: string;
-        /** @description What happened without an order, for pages in other languages. */
-        about?: {
-            /** @enum {string} */
-            kind: "line" | "no-order" | "sold-out" | "never-sold-out";
-            /** @description The place in the waiting line. */
-            number?: number;
-            /** @description The item. */
-            title?: string;
+    MessageSettings: {
+        /** @enum {string} */
+        language: "en" | "zh-CN";
+        /** @description An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set. */
+        timeZone?: string;
+    };
+    Me: {
+        accountId: Schemas["Account"];
+        roles: string[];
+        /** @description The merchant for whom the account acts, if it has the role `merchant`. Usually the account itself. */
+        merchantId: string;
+        /** @description The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant. */
+        operations: {
+            [key: string]: "own" | "all";
         };
     };
-    Story: {
-        accountId: string;
-        events: Schemas["StoryEvent"][];
-        /**
-         * @description In which the buyer reads messages.
-         * @enum {string}
-         */
-        language?: "en" | "zh-CN";
-        /** @description The buyer's, such as `Europe/Berlin`. */
-        timeZone?: string;
+    /** @description A sale with `recipient: contact` also needs `mail` or `phone`, and one with `recipient: address` needs `lines`, `city` and `country`. */
+    RecipientInput: {
+        name: Schemas["RecipientText"];
+        mail?: string;
+        phone?: Schemas["RecipientText"];
+        /** @description The street, and whatever else stands between name and city. */
+        lines?: Schemas["RecipientText"][];
+        city?: Schemas["RecipientText"];
+        /** @description A state or province. */
+        region?: Schemas["RecipientText"];
+        postalCode?: Schemas["RecipientText"];
+        /** @description ISO 3166-1, two letters. */
+        country?: string;
+    };
+    RecipientText: string;
+    Recipient: {
+        name: string;
+        mail?: string;
+        phone?: string;
+        lines?: string[];
+        city?: string;
+        region?: string;
+        postalCode?: string;
+        country?: string;
+    };
+    OrderRecipient: {
+        orderId: Schemas["Id"];
+        asked: Schemas["RecipientKind"];
+        /** @description False once the order is packed or released. */
+        mayChange: boolean;
+        /** @description Null: not given yet. */
+        recipient: Schemas["Recipient"] | null;
     };
     Order: {
         id: Schemas["Id"];
@@ -577,120 +486,64 @@ export interface Schemas {
         /** @description Only for vouchers. */
         redeemed?: number;
     };
-    /** @description Everything about an order, for staff and other systems. An order system can store it as it is. */
-    OrderDocument: Schemas["Order"] & {
-        /** @description The buyer. */
-        accountId: string;
-        sale: {
-            id: Schemas["Id"];
-            title: string;
-            merchantId: string;
-        };
-        /** @description The number of the reservation in its sale. */
-        number: number;
-        /** @description Rises with each change of the state. */
-        version: number;
-        reservedAt: Schemas["Timestamp"];
-        /** @description Null if the order was never paid. */
-        paidAt: Schemas["Timestamp"] | null;
-        /** @description The whole payment is on its way back, so the order must not be delivered. The buyer still sees `PAID`. */
-        refunding: boolean;
-        /** @description Who gets the order, and where. Null: not given yet. Absent while it cannot be read. */
-        recipient?: Schemas["Recipient"] | null;
-        /** @description Oldest first. */
-        payments: Schemas["OrderPayment"][];
-        money: Schemas["OrderMoney"];
-        /** @description Oldest first. */
-        refunds: Schemas["OrderRefundEntry"][];
-    };
-    OrderDocumentPage: {
-        items: Schemas["OrderDocument"][];
-        nextCursor: Schemas["NextCursor"];
-        /** @description All orders that match. 10,001 means that there are more than 10,000. */
-        total?: number;
-    };
-    Event: {
-        /** @description Counts the events of the merchant without gaps. */
-        number: number;
-        /** @description What has happened: `docs/build/shops.md` lists the types. Ignore those that you do not know, because more can come. */
-        type: string;
-        timestamp: Schemas["Timestamp"];
-        /** @description The order, sale or item as it is now, not as it was then. Null: the records of the sale were deleted. */
-        data: Schemas["OrderDocument"] | Schemas["EventSale"] | Schemas["EventItem"] | null;
-    };
-    /** @description A sale without its items, of which there can be thousands. */
-    EventSale: {
-        id: Schemas["Id"];
-        state: Schemas["SaleState"];
-        version: number;
-        title: string;
-        opensAt: Schemas["Timestamp"];
-        closesAt: Schemas["Timestamp"];
-    };
-    EventItem: {
-        id: Schemas["Id"];
-        saleId: Schemas["Id"];
+    OrderItem: {
+        itemId: Schemas["Id"];
         skuId: Schemas["Sku"];
         title: string;
+        quantity: number;
         price: Schemas["Money"];
-        listPrice: Schemas["Money"] | null;
-        /** @description The closing time of the sale. */
-        until: Schemas["Timestamp"];
+        /** @description Those of the order's `codes` that belong to this item. */
+        codes?: string[];
     };
-    EventPage: {
-        items: Schemas["Event"][];
-        /** @description Ask for the next events with this number. */
-        after: number;
+    OrderPage: {
+        items: Schemas["Order"][];
+        nextCursor: Schemas["NextCursor"];
     };
-    PartnerInput: {
-        /** @description The vouchers that the partner may sell, in all sales of the merchant. */
-        skuIds: Schemas["Sku"][];
-        /** @description `floodgate` (the default) or `douyin`. */
-        dialect?: string;
-        /** @description An https URL with a public address. Null: no callbacks. For Douyin the address of its API. */
-        callbackUrl?: string | null;
-        /** @description Only for Douyin. */
-        clientKey?: string;
+    OrderCancelled: {
+        id: Schemas["Id"];
+        state: Schemas["ReservationState"];
+    };
+    PaymentRequest: {
+        /** @description Absent: the live payment, or the first configured provider. */
+        provider?: string;
+        /** @description A web page, or an address of a phone app whose scheme the operator allows (`myshop://paid`). A placeholder of the provider, such as `{CHECKOUT_SESSION_ID}`, is passed on unchanged. */
+        returnUrl?: string;
+    };
+    PaymentProgress: {
         /**
-         * @description Only for Douyin: the `poi_id` with which redeemed vouchers are reported. Left out: it stays as it is. Null removes it.
-         *     Saving it with a `callbackUrl` also reports all earlier redemptions, which reads all orders of the partner.
+         * @description `none`: the buyer can start one. `open`: the buyer has not paid yet. `confirming`: the buyer has paid, and the provider still confirms it. `declined`: the last one was declined.
+         * @enum {string}
          */
-        storeId?: string | null;
-        secret?: Schemas["GivenPartnerSecret"];
+        state: "none" | "open" | "confirming" | "captured" | "declined";
     };
-    /** @description Only for Douyin, which makes the secret itself. */
-    GivenPartnerSecret: string;
-    Partner: {
-        merchantId: string;
-        name: string;
-        dialect: string;
-        skuIds: string[];
-        callbackUrl: string | null;
-        clientKey: string | null;
-        storeId?: string | null;
-        savedBy: string;
-        savedAt: Schemas["Timestamp"];
-        /** @description Orders that could not be finished, or whose callback or settlement was refused. They are tried again. */
-        waiting: number;
-        /** @description What went wrong with the newest of these. */
-        lastError: string | null;
-        /** @description What the merchant must change, so that the partner pays. */
-        warning?: string | null;
-        /** @description Only in the answer that has made it. */
-        secret?: string;
+    /** @description Money that goes back to the buyer. Absent if there is none. */
+    OrderRefund: {
+        amount: Schemas["Money"];
+        /** @description When the provider sent the money. Null until then. */
+        madeAt: Schemas["Timestamp"] | null;
+        /** @description When the buyer's bank has it at the latest. */
+        arrivesBy: Schemas["Timestamp"] | null;
+        /** @description True: the buyer keeps the order, and gets back only this part of the money. */
+        isPart?: boolean;
     };
-    PartnerList: {
-        items: Schemas["Partner"][];
+    Payment: {
+        paymentId: Schemas["Id"];
+        provider: string;
+        amount: Schemas["Money"];
+        /** Format: uri */
+        redirectUrl: string;
+        expiresAt: Schemas["Timestamp"];
     };
-    PartnerSecretInput: {
-        secret?: Schemas["GivenPartnerSecret"];
+    SandboxPaymentNotice: {
+        id: Schemas["Id"];
+        /** @description Known: `payment.captured`, `payment.declined`, `payment.expired`, `payment.refunded`, `payment.partly-refunded` (`amount` is then the sum of all refunds). All others are ignored and answered with 200. */
+        type: string;
+        paymentId: Schemas["Id"];
+        orderId: Schemas["Id"];
+        amount: Schemas["MoneyInput"];
+        occurredAt: Schemas["Timestamp"];
     };
-    PartnerSecret: {
-        /** @description Absent if the request has given it. */
-        secret?: string;
-        /** @description Until then the old secret is valid too. */
-        untilAt: Schemas["Timestamp"];
-    };
+    CallbackHandled: Record<string, unknown>;
     /** @description The partner's own id of the order. */
     PartnerOrderId: string;
     /**
@@ -753,305 +606,6 @@ export interface Schemas {
     PartnerOrderList: {
         items: Schemas["PartnerOrder"][];
     };
-    /**
-     * @description Each operation lists the rights that permit it in `x-rights`.
-     * @enum {string}
-     */
-    KeyRight: "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales";
-    ApiKeyInput: {
-        /** @description The machine that gets the key. */
-        name: string;
-        rights: Schemas["KeyRight"][];
-        /** @description Absent or null: the key is valid until it is revoked. */
-        expiresAt?: Schemas["TimestampInput"] | null;
-    };
-    ApiKey: {
-        /** @description Also the account under which the key acts, for example in the audit log. */
-        id: string;
-        merchantId: string;
-        name: string;
-        rights: Schemas["KeyRight"][];
-        /** @description The last four characters of the secret. */
-        ending: string;
-        /** @enum {string} */
-        state: "active" | "expired" | "revoked";
-        createdBy: string;
-        createdAt: Schemas["Timestamp"];
-        expiresAt: Schemas["Timestamp"] | null;
-        /** @description Up to a minute too early. Null: never. */
-        lastUsedAt: Schemas["Timestamp"] | null;
-        revokedAt: Schemas["Timestamp"] | null;
-    };
-    NewApiKey: Schemas["ApiKey"] & {
-        /** @description The machine sends it as its bearer token. */
-        secret: string;
-    };
-    ApiKeyPage: {
-        items: Schemas["ApiKey"][];
-        nextCursor: Schemas["NextCursor"];
-    };
-    WebhookInput: {
-        /** @description An https URL without a user name. */
-        url: string;
-        /** @description Only these types of events. Null: all. */
-        types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "refund.wanted" | "sale.opened" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
-    };
-    Webhook: {
-        merchantId: string;
-        name: string;
-        url: string;
-        types: string[] | null;
-        savedBy: string;
-        savedAt: Schemas["Timestamp"];
-        /** @description The events up to this number were accepted, or are tried again by themselves. */
-        after: number;
-        /** @description How many events the server has accepted. */
-        accepted: number;
-        lastAcceptedAt: Schemas["Timestamp"] | null;
-        /** @description Events that the server has refused, and that are tried again. */
-        refused: number;
-        /** @description Why the last of these was refused. */
-        lastError: string | null;
-        /** @description Signs the messages. Only in the answer that has created the webhook. */
-        secret?: string;
-        /** @description What may keep messages from arriving, such as a blocked port. Only in the answer to saving it. */
-        warnings?: string[];
-    };
-    WebhookList: {
-        items: Schemas["Webhook"][];
-    };
-    WebhookTest: {
-        accepted: boolean;
-        /** @description Null: the server did not answer. */
-        status: number | null;
-        /** @description The first 200 characters, or what went wrong. */
-        answer: string;
-    };
-    WebhookSecret: {
-        secret: string;
-        /** @description Until then the old secret signs too. */
-        untilAt: Schemas["Timestamp"];
-    };
-    WebhookFailureList: {
-        items: {
-            /** @description The number of the event. */
-            number: number;
-            /**
-             * @description `WAITING`: it is tried again. `SKIPPED`: it was refused for three days, and is not tried any more.
-             * @enum {string}
-             */
-            state: "WAITING" | "ACCEPTED" | "SKIPPED";
-            attempts: number;
-            /** @description Of the last refusal. Null: the server did not answer. */
-            status: number | null;
-            answer: string;
-            failedAt: Schemas["Timestamp"];
-            nextAttemptAt: Schemas["Timestamp"] | null;
-        }[];
-    };
-    SendAgainRequest: {
-        /** @description The number before the first event. */
-        after?: number;
-        since?: Schemas["TimestampInput"];
-    };
-    Price: {
-        /** @description As in the request. */
-        skuId: string;
-        /** @description Null: no sale sells the product now, so your normal price counts. */
-        offer: {
-            saleId: Schemas["Id"];
-            itemId: Schemas["Id"];
-            price: Schemas["Money"];
-            listPrice: Schemas["Money"] | null;
-            /** @description The closing time of the sale. */
-            until: Schemas["Timestamp"];
-        } | null;
-    };
-    PriceList: {
-        items: Schemas["Price"][];
-    };
-    ParcelInputs: {
-        parcels: {
-            orderId: Schemas["Id"];
-            /** @description The number of the parcel in its order. The next number is a new parcel. Without it, the tracking number decides, or all parcels are meant. */
-            parcel?: number;
-            carrier?: string;
-            trackingNumber?: string;
-        }[];
-    };
-    ParcelsMoved: {
-        received: number;
-        /** @description Orders that made the step. */
-        added: number;
-        duplicates: number;
-        invalid: number;
-        errors: Schemas["LineErrors"];
-        ignored?: Schemas["IgnoredColumns"];
-        warnings?: Schemas["UploadWarnings"];
-        rows?: {
-            line: number;
-            orderId: Schemas["Id"];
-            trackingNumber: string | null;
-            /** @enum {string} */
-            result: "moved" | "unchanged" | "refused";
-            /** @description Why it was refused, as the end of a sentence about the order. */
-            message?: string;
-            /** @description What to check although it has moved, in the same form. */
-            warning?: string;
-        }[];
-    };
-    Parcel: {
-        /** @description Counts the parcels of the order, from 1. */
-        number: number;
-        /** @enum {string} */
-        state: "packed" | "shipped" | "delivered";
-        carrier: string | null;
-        trackingNumber: string | null;
-        packedAt: Schemas["Timestamp"] | null;
-        shippedAt: Schemas["Timestamp"] | null;
-        deliveredAt: Schemas["Timestamp"] | null;
-    };
-    OrderExportRequest: {
-        /**
-         * @description `xlsx` has at most 1,048,575 rows, and numbers, texts and times have their types.
-         * @enum {string}
-         */
-        format: "csv" | "xlsx";
-        /** @description An earlier export. The file has only orders that are new or have changed since then. */
-        since?: Schemas["Id"];
-        saleId?: Schemas["Id"];
-        state?: Schemas["ListedState"];
-        delivery?: Schemas["DeliveryState"];
-        itemId?: Schemas["Id"];
-        paidFrom?: Schemas["TimestampInput"];
-        paidUntil?: Schemas["TimestampInput"];
-        /** @enum {string} */
-        recipient?: "missing";
-        search?: string;
-    };
-    OrderExport: {
-        id: Schemas["Id"];
-        /** @enum {string} */
-        format: "csv" | "xlsx";
-        /**
-         * @description `WAITING`: the file is being written. `DONE`: it can be downloaded. `EXPIRED`: it was deleted, but can still be the `since` of a later export.
-         * @enum {string}
-         */
-        state: "WAITING" | "DONE" | "FAILED" | "EXPIRED";
-        filters: {
-            saleId?: Schemas["Id"];
-            state?: Schemas["SoldState"];
-            /** @description True: the filter was `state: ORDERED`. */
-            waiting?: boolean;
-            delivery?: Schemas["DeliveryState"];
-            itemId?: Schemas["Id"];
-            paidFrom?: Schemas["Timestamp"];
-            paidUntil?: Schemas["Timestamp"];
-            /** @enum {string} */
-            recipient?: "missing";
-        };
-        since: Schemas["Id"] | null;
-        /** @description The orders that are in the file already. */
-        orders: number;
-        /** @description The orders that matched when the export began. */
-        ordersExpected: number;
-        /** @description Rows below the header: one for each item of an order. */
-        rows: number;
-        /** @description Why there is no file. */
-        problem: string | null;
-        createdAt: Schemas["Timestamp"];
-        finishedAt: Schemas["Timestamp"] | null;
-        /** @description When the file is deleted. */
-        expiresAt: Schemas["Timestamp"] | null;
-    };
-    OrderExportPage: {
-        items: Schemas["OrderExport"][];
-        nextCursor: Schemas["NextCursor"];
-    };
-    /** @enum {string} */
-    SoldState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED";
-    /** @enum {string} */
-    ListedState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED" | "ORDERED";
-    /** @enum {string} */
-    DeliveryState: "open" | "packed" | "shipped" | "delivered";
-    SoldItems: {
-        saleId: Schemas["Id"];
-        items: {
-            itemId: Schemas["Id"];
-            /** @description Units that were paid, without refunded ones. */
-            sold: number;
-            /** @description Of the sold units, the goods that are still to be shipped. */
-            open: number;
-            /** @description Units whose money was given back or is on its way back. */
-            refunded: number;
-        }[];
-    };
-    /** @description The money of the payment that pays the order. Other payments of the order go back whole, and do not count here. */
-    OrderMoney: {
-        /** @description What the buyer really paid. */
-        taken: Schemas["Money"];
-        /** @description Refunds that are made. */
-        returned: Schemas["Money"];
-        /** @description Refunds that are not made yet. */
-        waiting: Schemas["Money"];
-        /** @description What can still be refunded. */
-        left: Schemas["Money"];
-        /** @description `returned` and `waiting`, without the part of a late payment that was more than the price. */
-        refunded: Schemas["Money"];
-    };
-    OrderPayment: {
-        /** @description The number that the payment provider has. */
-        id: string;
-        provider: string;
-        amount: Schemas["Money"];
-        /** @description The shop's own number, if the shop took the payment itself. */
-        reference?: string;
-        /** @description What the buyer paid in the shop's own checkout, if it was not the price. */
-        paid?: Schemas["Money"];
-        /** @enum {string} */
-        state: "STARTING" | "OPEN" | "CAPTURED" | "DECLINED" | "EXPIRED" | "CLOSED" | "REFUNDED";
-        /** @description This payment pays the order. */
-        pays: boolean;
-        createdAt: Schemas["Timestamp"];
-        updatedAt: Schemas["Timestamp"];
-    };
-    OrderRefundEntry: {
-        id: string;
-        paymentId: string;
-        amount: Schemas["Money"];
-        /** @description The units for which it is returned. Null if it is the whole payment, or an amount that staff have named. */
-        items: {
-            itemId: Schemas["Id"];
-            quantity: number;
-        }[] | null;
-        reason: string;
-        createdAt: Schemas["Timestamp"];
-        /** @description Null until the provider has sent the money. */
-        madeAt: Schemas["Timestamp"] | null;
-    };
-    OrderItem: {
-        itemId: Schemas["Id"];
-        skuId: Schemas["Sku"];
-        title: string;
-        quantity: number;
-        price: Schemas["Money"];
-        /** @description Those of the order's `codes` that belong to this item. */
-        codes?: string[];
-    };
-    OrderPage: {
-        items: Schemas["Order"][];
-        nextCursor: Schemas["NextCursor"];
-    };
-    OrderCancelled: {
-        id: Schemas["Id"];
-        state: Schemas["ReservationState"];
-    };
-    PaymentRequest: {
-        /** @description Absent: the live payment, or the first configured provider. */
-        provider?: string;
-        /** @description A web page, or an address of a phone app whose scheme the operator allows (`myshop://paid`). A placeholder of the provider, such as `{CHECKOUT_SESSION_ID}`, is passed on unchanged. */
-        returnUrl?: string;
-    };
     PaymentPageRequest: {
         provider?: string;
         /**
@@ -1100,43 +654,6 @@ export interface Schemas {
             [key: string]: string;
         };
     };
-    PaymentProgress: {
-        /**
-         * @description `none`: the buyer can start one. `open`: the buyer has not paid yet. `confirming`: the buyer has paid, and the provider still confirms it. `declined`: the last one was declined.
-         * @enum {string}
-         */
-        state: "none" | "open" | "confirming" | "captured" | "declined";
-    };
-    /** @description Money that goes back to the buyer. Absent if there is none. */
-    OrderRefund: {
-        amount: Schemas["Money"];
-        /** @description When the provider sent the money. Null until then. */
-        madeAt: Schemas["Timestamp"] | null;
-        /** @description When the buyer's bank has it at the latest. */
-        arrivesBy: Schemas["Timestamp"] | null;
-        /** @description True: the buyer keeps the order, and gets back only this part of the money. */
-        isPart?: boolean;
-    };
-    Payment: {
-        paymentId: Schemas["Id"];
-        provider: string;
-        amount: Schemas["Money"];
-        /** Format: uri */
-        redirectUrl: string;
-        expiresAt: Schemas["Timestamp"];
-    };
-    SandboxPaymentNotice: {
-        id: Schemas["Id"];
-        /** @description Known: `payment.captured`, `payment.declined`, `payment.expired`, `payment.refunded`, `payment.partly-refunded` (`amount` is then the sum of all refunds). All others are ignored and answered with 200. */
-        type: string;
-        paymentId: Schemas["Id"];
-        orderId: Schemas["Id"];
-        amount: Schemas["MoneyInput"];
-        occurredAt: Schemas["Timestamp"];
-    };
-    CallbackHandled: Record<string, never>;
-    /** @description The address of a picture. It begins with `https://`, or is a path on the gateway's host. */
-    PictureInput: string;
     ShopInput: {
         name: string;
         logoUrl?: Schemas["PictureInput"] | null;
@@ -1157,6 +674,60 @@ export interface Schemas {
         imprintUrl?: string;
         returnsUrl?: string;
         privacyUrl?: string;
+    };
+    /** @description Set by the platform. Requests may contain it; it is ignored. */
+    SetByPlatform: unknown;
+    /**
+     * @description Modes that do not exist yet are refused with `INVALID_REQUEST`.
+     * @enum {string}
+     */
+    SaleMode: "race" | "lottery";
+    /**
+     * @description `at-pickup`: buyers pay when they collect the goods, until `collectBy`. Those who reserve after that have `paymentWindowSeconds`. Absent: `online`.
+     * @enum {string}
+     */
+    SalePayment: "online" | "at-pickup";
+    /**
+     * @description What happens to money that comes after its order has ended: `refund` (the default) returns it; `reacquire` buys the units again in a new order, if they are still there.
+     * @enum {string}
+     */
+    LatePayment: "refund" | "reacquire";
+    /**
+     * @description What a declined payment does to its order: `release` (the default) ends it; with `retry` the buyer can pay again until `payBy`.
+     * @enum {string}
+     */
+    AfterDecline: "release" | "retry";
+    /**
+     * @description Who gets units that come back from orders that were not paid or were cancelled: `line` (the default) the buyers who are there, with `list` those who wished for them after the sale was sold out.
+     * @enum {string}
+     */
+    Returns: "line" | "list";
+    /**
+     * @description What the page asks a buyer for, between the reservation and the payment: `none` (the default), a `contact` (name, and mail address or phone number), or an `address` to deliver to.
+     * @enum {string}
+     */
+    RecipientKind: "none" | "contact" | "address";
+    /** @enum {string} */
+    ChallengeKind: "none" | "proof-of-work";
+    /**
+     * @description `all`: the sale is armed only if there is a code for every unit of its vouchers. Otherwise one code per voucher item is enough, and buyers who get none are refunded.
+     * @enum {string|null}
+     */
+    CodesNeeded: "all" | null;
+    /** @enum {string} */
+    ItemKind: "goods" | "voucher";
+    PaymentWindowSeconds: number;
+    /** @description Absent or null means no limit. Held and paid units count. */
+    Limits: {
+        perAccount?: number | null;
+        perIp?: number | null;
+        attemptsPerMinute?: number | null;
+    };
+    /** @description Absent or null means no limit. */
+    LimitsInput: {
+        perAccount?: number | null;
+        perIp?: number | null;
+        attemptsPerMinute?: number | null;
     };
     SaleInput: {
         title: string;
@@ -1202,44 +773,6 @@ export interface Schemas {
         closesAt: Schemas["TimestampInput"];
         /** @description Only for `payment: at-pickup`. Absent: it moves by as much as the opening. */
         collectBy?: Schemas["TimestampInput"];
-    };
-    /** @description Buyers of one session of the activity cannot buy in another. Absent: false. */
-    OneSessionPerBuyer: boolean;
-    ActivityRequest: {
-        title: string;
-        oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
-        /** @description Drafts and rejected sales of the merchant that become sessions. */
-        saleIds?: Schemas["Id"][];
-        /** @description The sale that is copied for each of the `sessions`, in any state. */
-        copyOf?: Schemas["Id"];
-        sessions?: Schemas["SaleCopyRequest"][];
-    };
-    Activity: {
-        id: Schemas["Id"];
-        title: string;
-        merchantId: Schemas["Account"];
-        oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
-        /** @description By opening time. */
-        sessions: Schemas["Session"][];
-        /** @description Only in the answers to the creation and the submission. */
-        warnings?: {
-            /** @description The session or the copied sale that the warning is about. */
-            saleId: Schemas["Id"];
-            /** @description A check of the preflight, `pictures` or `lost-data`. */
-            check: string;
-            detail: string;
-        }[];
-    };
-    Session: {
-        saleId: Schemas["Id"];
-        title: string;
-        state: Schemas["SaleState"];
-        opensAt: Schemas["Timestamp"];
-        closesAt: Schemas["Timestamp"];
-        itemCount: number;
-        /** @description The sum of all quotas. */
-        units: number;
-        rejectionReason: string | null;
     };
     /** @description Each given field replaces the old one completely. */
     SalePatch: {
@@ -1383,30 +916,6 @@ export interface Schemas {
             to?: unknown;
         }[];
     };
-    SaleChanges: {
-        /** @description The version or sale that the sale is compared with. Null if there is none. */
-        since: {
-            /** @enum {string} */
-            kind: "rejected" | "copied";
-            saleId: Schemas["Id"];
-            title: string;
-            at: Schemas["Timestamp"];
-            /** @description Why the version was rejected. */
-            reason?: string;
-        } | null;
-        /** @description At most 1,000. Texts have at most 300 characters. */
-        changes: {
-            /** @description A field of the sale, or of the item with this SKU. */
-            field: string;
-            skuId?: Schemas["Sku"];
-            /** @description The earlier value. Absent or null if there was none. */
-            from?: unknown;
-            /** @description The present value. */
-            to?: unknown;
-        }[];
-        /** @description How many further changes there are. */
-        more: number;
-    };
     SaleWarning: {
         /** @description A check of the preflight, `pictures` or `lost-data`. */
         check: string;
@@ -1477,8 +986,67 @@ export interface Schemas {
         items: Schemas["SaleSummary"][];
         nextCursor: Schemas["NextCursor"];
     };
-    ReasonRequest: {
-        reason: string;
+    /** @description Buyers of one session of the activity cannot buy in another. Absent: false. */
+    OneSessionPerBuyer: boolean;
+    ActivityRequest: {
+        title: string;
+        oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
+        /** @description Drafts and rejected sales of the merchant that become sessions. */
+        saleIds?: Schemas["Id"][];
+        /** @description The sale that is copied for each of the `sessions`, in any state. */
+        copyOf?: Schemas["Id"];
+        sessions?: Schemas["SaleCopyRequest"][];
+    };
+    Activity: {
+        id: Schemas["Id"];
+        title: string;
+        merchantId: Schemas["Account"];
+        oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
+        /** @description By opening time. */
+        sessions: Schemas["Session"][];
+        /** @description Only in the answers to the creation and the submission. */
+        warnings?: {
+            /** @description The session or the copied sale that the warning is about. */
+            saleId: Schemas["Id"];
+            /** @description A check of the preflight, `pictures` or `lost-data`. */
+            check: string;
+            detail: string;
+        }[];
+    };
+    Session: {
+        saleId: Schemas["Id"];
+        title: string;
+        state: Schemas["SaleState"];
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+        itemCount: number;
+        /** @description The sum of all quotas. */
+        units: number;
+        rejectionReason: string | null;
+    };
+    SaleChanges: {
+        /** @description The version or sale that the sale is compared with. Null if there is none. */
+        since: {
+            /** @enum {string} */
+            kind: "rejected" | "copied";
+            saleId: Schemas["Id"];
+            title: string;
+            at: Schemas["Timestamp"];
+            /** @description Why the version was rejected. */
+            reason?: string;
+        } | null;
+        /** @description At most 1,000. Texts have at most 300 characters. */
+        changes: {
+            /** @description A field of the sale, or of the item with this SKU. */
+            field: string;
+            skuId?: Schemas["Sku"];
+            /** @description The earlier value. Absent or null if there was none. */
+            from?: unknown;
+            /** @description The present value. */
+            to?: unknown;
+        }[];
+        /** @description How many further changes there are. */
+        more: number;
     };
     Preflight: {
         ok: boolean;
@@ -1488,22 +1056,6 @@ export interface Schemas {
             detail: string;
             /** @description A problem that does not prevent the arming. */
             warning?: string;
-        }[];
-    };
-    ProviderCheck: {
-        provider: string;
-        /**
-         * @description The result of the worst finding.
-         * @enum {string}
-         */
-        result: "ok" | "warning" | "failed";
-        checkedAt: Schemas["Timestamp"];
-        findings: {
-            check: string;
-            /** @enum {string} */
-            result: "ok" | "warning" | "failed";
-            /** @description What works, or which product or setting is missing. */
-            text: string;
         }[];
     };
     RehearsalRequest: {
@@ -1557,7 +1109,6 @@ export interface Schemas {
         /** @enum {string} */
         onRefund: "burn" | "return";
     };
-    Codes: string[];
     CodesRemoved: {
         removed: number;
         /** @description False: there are more. Send the request again. */
@@ -1575,6 +1126,389 @@ export interface Schemas {
         /** @description False: there are more. Send the request again. */
         isDone: boolean;
     };
+    CodeImport: {
+        received: number;
+        added: number;
+        duplicates: number;
+        invalid: number;
+        errors: Schemas["LineErrors"];
+        ignored?: Schemas["IgnoredColumns"];
+        warnings?: Schemas["UploadWarnings"];
+        /** @description Where the duplicates are already. Absent if there are none. */
+        places?: {
+            saleId: Schemas["Id"];
+            itemId: Schemas["Id"];
+            /** @description Null until the sale is approved. */
+            skuId: string | null;
+            /** @description How many of the duplicates are there. */
+            codes: number;
+            /** @description The line of the first of them. */
+            line: number;
+        }[];
+    };
+    OrderDocumentPage: {
+        items: Schemas["OrderDocument"][];
+        nextCursor: Schemas["NextCursor"];
+        /** @description All orders that match. 10,001 means that there are more than 10,000. */
+        total?: number;
+    };
+    /** @enum {string} */
+    SoldState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED";
+    /** @enum {string} */
+    ListedState: "PAID" | "FULFILLED" | "REFUNDING" | "RELEASED" | "ORDERED";
+    Event: {
+        /** @description Counts the events of the merchant without gaps. */
+        number: number;
+        /** @description What has happened: `docs/build/shops.md` lists the types. Ignore those that you do not know, because more can come. */
+        type: string;
+        timestamp: Schemas["Timestamp"];
+        /** @description The order, sale or item as it is now, not as it was then. Null: the records of the sale were deleted. */
+        data: Schemas["OrderDocument"] | Schemas["EventSale"] | Schemas["EventItem"] | null;
+    };
+    /** @description A sale without its items, of which there can be thousands. */
+    EventSale: {
+        id: Schemas["Id"];
+        state: Schemas["SaleState"];
+        version: number;
+        title: string;
+        opensAt: Schemas["Timestamp"];
+        closesAt: Schemas["Timestamp"];
+    };
+    EventItem: {
+        id: Schemas["Id"];
+        saleId: Schemas["Id"];
+        skuId: Schemas["Sku"];
+        title: string;
+        price: Schemas["Money"];
+        listPrice: Schemas["Money"] | null;
+        /** @description The closing time of the sale. */
+        until: Schemas["Timestamp"];
+    };
+    EventPage: {
+        items: Schemas["Event"][];
+        /** @description Ask for the next events with this number. */
+        after: number;
+    };
+    /**
+     * @description Each operation lists the rights that permit it in `x-rights`.
+     * @enum {string}
+     */
+    KeyRight: "read-orders" | "report-money" | "hand-over" | "ship" | "manage-sales";
+    ApiKeyInput: {
+        /** @description The machine that gets the key. */
+        name: string;
+        rights: Schemas["KeyRight"][];
+        /** @description Absent or null: the key is valid until it is revoked. */
+        expiresAt?: Schemas["TimestampInput"] | null;
+    };
+    ApiKey: {
+        /** @description Also the account under which the key acts, for example in the audit log. */
+        id: string;
+        merchantId: string;
+        name: string;
+        rights: Schemas["KeyRight"][];
+        /** @description The last four characters of the secret. */
+        ending: string;
+        /** @enum {string} */
+        state: "active" | "expired" | "revoked";
+        createdBy: string;
+        createdAt: Schemas["Timestamp"];
+        expiresAt: Schemas["Timestamp"] | null;
+        /** @description Up to a minute too early. Null: never. */
+        lastUsedAt: Schemas["Timestamp"] | null;
+        revokedAt: Schemas["Timestamp"] | null;
+    };
+    NewApiKey: Schemas["ApiKey"] & {
+        /** @description The machine sends it as its bearer token. */
+        secret: string;
+    };
+    ApiKeyPage: {
+        items: Schemas["ApiKey"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    WebhookInput: {
+        /** @description An https URL without a user name. */
+        url: string;
+        /** @description Only these types of events. Null: all. */
+        types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "refund.wanted" | "sale.opened" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
+    };
+    Webhook: {
+        merchantId: string;
+        name: string;
+        url: string;
+        types: string[] | null;
+        savedBy: string;
+        savedAt: Schemas["Timestamp"];
+        /** @description The events up to this number were accepted, or are tried again by themselves. */
+        after: number;
+        /** @description How many events the server has accepted. */
+        accepted: number;
+        lastAcceptedAt: Schemas["Timestamp"] | null;
+        /** @description Events that the server has refused, and that are tried again. */
+        refused: number;
+        /** @description Why the last of these was refused. */
+        lastError: string | null;
+        /** @description Signs the messages. Only in the answer that has created the webhook. */
+        secret?: string;
+        /** @description What may keep messages from arriving, such as a blocked port. Only in the answer to saving it. */
+        warnings?: string[];
+    };
+    WebhookList: {
+        items: Schemas["Webhook"][];
+    };
+    WebhookTest: {
+        accepted: boolean;
+        /** @description Null: the server did not answer. */
+        status: number | null;
+        /** @description The first 200 characters, or what went wrong. */
+        answer: string;
+    };
+    WebhookSecret: {
+        secret: string;
+        /** @description Until then the old secret signs too. */
+        untilAt: Schemas["Timestamp"];
+    };
+    WebhookFailureList: {
+        items: {
+            /** @description The number of the event. */
+            number: number;
+            /**
+             * @description `WAITING`: it is tried again. `SKIPPED`: it was refused for three days, and is not tried any more.
+             * @enum {string}
+             */
+            state: "WAITING" | "ACCEPTED" | "SKIPPED";
+            attempts: number;
+            /** @description Of the last refusal. Null: the server did not answer. */
+            status: number | null;
+            answer: string;
+            failedAt: Schemas["Timestamp"];
+            nextAttemptAt: Schemas["Timestamp"] | null;
+        }[];
+    };
+    SendAgainRequest: {
+        /** @description The number before the first event. */
+        after?: number;
+        since?: Schemas["TimestampInput"];
+    };
+    PartnerInput: {
+        /** @description The vouchers that the partner may sell, in all sales of the merchant. */
+        skuIds: Schemas["Sku"][];
+        /** @description `floodgate` (the default) or `douyin`. */
+        dialect?: string;
+        /** @description An https URL with a public address. Null: no callbacks. For Douyin the address of its API. */
+        callbackUrl?: string | null;
+        /** @description Only for Douyin. */
+        clientKey?: string;
+        /**
+         * @description Only for Douyin: the `poi_id` with which redeemed vouchers are reported. Left out: it stays as it is. Null removes it.
+         *     Saving it with a `callbackUrl` also reports all earlier redemptions, which reads all orders of the partner.
+         */
+        storeId?: string | null;
+        secret?: Schemas["GivenPartnerSecret"];
+    };
+    /** @description Only for Douyin, which makes the secret itself. */
+    GivenPartnerSecret: string;
+    Partner: {
+        merchantId: string;
+        name: string;
+        dialect: string;
+        skuIds: string[];
+        callbackUrl: string | null;
+        clientKey: string | null;
+        storeId?: string | null;
+        savedBy: string;
+        savedAt: Schemas["Timestamp"];
+        /** @description Orders that could not be finished, or whose callback or settlement was refused. They are tried again. */
+        waiting: number;
+        /** @description What went wrong with the newest of these. */
+        lastError: string | null;
+        /** @description What the merchant must change, so that the partner pays. */
+        warning?: string | null;
+        /** @description Only in the answer that has made it. */
+        secret?: string;
+    };
+    PartnerList: {
+        items: Schemas["Partner"][];
+    };
+    PartnerSecretInput: {
+        secret?: Schemas["GivenPartnerSecret"];
+    };
+    PartnerSecret: {
+        /** @description Absent if the request has given it. */
+        secret?: string;
+        /** @description Until then the old secret is valid too. */
+        untilAt: Schemas["Timestamp"];
+    };
+    ParcelInputs: {
+        parcels: {
+            orderId: Schemas["Id"];
+            /** @description The number of the parcel in its order. The next number is a new parcel. Without it, the tracking number decides, or all parcels are meant. */
+            parcel?: number;
+            carrier?: string;
+            trackingNumber?: string;
+        }[];
+    };
+    ParcelsMoved: {
+        received: number;
+        /** @description Orders that made the step. */
+        added: number;
+        duplicates: number;
+        invalid: number;
+        errors: Schemas["LineErrors"];
+        ignored?: Schemas["IgnoredColumns"];
+        warnings?: Schemas["UploadWarnings"];
+        rows?: {
+            line: number;
+            orderId: Schemas["Id"];
+            trackingNumber: string | null;
+            /** @enum {string} */
+            result: "moved" | "unchanged" | "refused";
+            /** @description Why it was refused, as the end of a sentence about the order. */
+            message?: string;
+            /** @description What to check although it has moved, in the same form. */
+            warning?: string;
+        }[];
+    };
+    Parcel: {
+        /** @description Counts the parcels of the order, from 1. */
+        number: number;
+        /** @enum {string} */
+        state: "packed" | "shipped" | "delivered";
+        carrier: string | null;
+        trackingNumber: string | null;
+        packedAt: Schemas["Timestamp"] | null;
+        shippedAt: Schemas["Timestamp"] | null;
+        deliveredAt: Schemas["Timestamp"] | null;
+    };
+    OrderExportRequest: {
+        /**
+         * @description `xlsx` has at most 1,048,575 rows, and numbers, texts and times have their types.
+         * @enum {string}
+         */
+        format: "csv" | "xlsx";
+        /** @description An earlier export. The file has only orders that are new or have changed since then. */
+        since?: Schemas["Id"];
+        saleId?: Schemas["Id"];
+        state?: Schemas["ListedState"];
+        delivery?: Schemas["DeliveryState"];
+        itemId?: Schemas["Id"];
+        paidFrom?: Schemas["TimestampInput"];
+        paidUntil?: Schemas["TimestampInput"];
+        /** @enum {string} */
+        recipient?: "missing";
+        search?: string;
+    };
+    OrderExport: {
+        id: Schemas["Id"];
+        /** @enum {string} */
+        format: "csv" | "xlsx";
+        /**
+         * @description `WAITING`: the file is being written. `DONE`: it can be downloaded. `EXPIRED`: it was deleted, but can still be the `since` of a later export.
+         * @enum {string}
+         */
+        state: "WAITING" | "DONE" | "FAILED" | "EXPIRED";
+        filters: {
+            saleId?: Schemas["Id"];
+            state?: Schemas["SoldState"];
+            /** @description True: the filter was `state: ORDERED`. */
+            waiting?: boolean;
+            delivery?: Schemas["DeliveryState"];
+            itemId?: Schemas["Id"];
+            paidFrom?: Schemas["Timestamp"];
+            paidUntil?: Schemas["Timestamp"];
+            /** @enum {string} */
+            recipient?: "missing";
+        };
+        since: Schemas["Id"] | null;
+        /** @description The orders that are in the file already. */
+        orders: number;
+        /** @description The orders that matched when the export began. */
+        ordersExpected: number;
+        /** @description Rows below the header: one for each item of an order. */
+        rows: number;
+        /** @description Why there is no file. */
+        problem: string | null;
+        createdAt: Schemas["Timestamp"];
+        finishedAt: Schemas["Timestamp"] | null;
+        /** @description When the file is deleted. */
+        expiresAt: Schemas["Timestamp"] | null;
+    };
+    OrderExportPage: {
+        items: Schemas["OrderExport"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    /** @enum {string} */
+    DeliveryState: "open" | "packed" | "shipped" | "delivered";
+    /** @description Everything about an order, for staff and other systems. An order system can store it as it is. */
+    OrderDocument: Schemas["Order"] & {
+        /** @description The buyer. */
+        accountId: string;
+        sale: {
+            id: Schemas["Id"];
+            title: string;
+            merchantId: string;
+        };
+        /** @description The number of the reservation in its sale. */
+        number: number;
+        /** @description Rises with each change of the state. */
+        version: number;
+        reservedAt: Schemas["Timestamp"];
+        /** @description Null if the order was never paid. */
+        paidAt: Schemas["Timestamp"] | null;
+        /** @description The whole payment is on its way back, so the order must not be delivered. The buyer still sees `PAID`. */
+        refunding: boolean;
+        /** @description Who gets the order, and where. Null: not given yet. Absent while it cannot be read. */
+        recipient?: Schemas["Recipient"] | null;
+        /** @description Oldest first. */
+        payments: Schemas["OrderPayment"][];
+        money: Schemas["OrderMoney"];
+        /** @description Oldest first. */
+        refunds: Schemas["OrderRefundEntry"][];
+    };
+    /** @description The money of the payment that pays the order. Other payments of the order go back whole, and do not count here. */
+    OrderMoney: {
+        /** @description What the buyer really paid. */
+        taken: Schemas["Money"];
+        /** @description Refunds that are made. */
+        returned: Schemas["Money"];
+        /** @description Refunds that are not made yet. */
+        waiting: Schemas["Money"];
+        /** @description What can still be refunded. */
+        left: Schemas["Money"];
+        /** @description `returned` and `waiting`, without the part of a late payment that was more than the price. */
+        refunded: Schemas["Money"];
+    };
+    OrderPayment: {
+        /** @description The number that the payment provider has. */
+        id: string;
+        provider: string;
+        amount: Schemas["Money"];
+        /** @description The shop's own number, if the shop took the payment itself. */
+        reference?: string;
+        /** @description What the buyer paid in the shop's own checkout, if it was not the price. */
+        paid?: Schemas["Money"];
+        /** @enum {string} */
+        state: "STARTING" | "OPEN" | "CAPTURED" | "DECLINED" | "EXPIRED" | "CLOSED" | "REFUNDED";
+        /** @description This payment pays the order. */
+        pays: boolean;
+        createdAt: Schemas["Timestamp"];
+        updatedAt: Schemas["Timestamp"];
+    };
+    OrderRefundEntry: {
+        id: string;
+        paymentId: string;
+        amount: Schemas["Money"];
+        /** @description The units for which it is returned. Null if it is the whole payment, or an amount that staff have named. */
+        items: {
+            itemId: Schemas["Id"];
+            quantity: number;
+        }[] | null;
+        reason: string;
+        createdAt: Schemas["Timestamp"];
+        /** @description Null until the provider has sent the money. */
+        madeAt: Schemas["Timestamp"] | null;
+    };
+    Codes: string[];
     CodeRedemptionRequest: {
         codes: Schemas["Codes"];
     };
@@ -1604,35 +1538,95 @@ export interface Schemas {
         replaced: number;
         codes: string[];
     };
-    CodeImport: {
-        received: number;
-        added: number;
-        duplicates: number;
-        invalid: number;
-        errors: Schemas["LineErrors"];
-        ignored?: Schemas["IgnoredColumns"];
-        warnings?: Schemas["UploadWarnings"];
-        /** @description Where the duplicates are already. Absent if there are none. */
-        places?: {
-            saleId: Schemas["Id"];
-            itemId: Schemas["Id"];
-            /** @description Null until the sale is approved. */
-            skuId: string | null;
-            /** @description How many of the duplicates are there. */
-            codes: number;
-            /** @description The line of the first of them. */
-            line: number;
+    /** @description A reason, and one of `units`, `amount` and `items`. */
+    OrderRefundRequest: {
+        /** @description For the audit log. */
+        reason: string;
+        /**
+         * @description Refunds the whole order. `sell`: its units are sold again. `missing`: they do not exist any more, and are written off.
+         * @enum {string}
+         */
+        units?: "sell" | "missing";
+        /** @description Returns this amount. */
+        amount?: Schemas["MoneyInput"];
+        /** @description Returns what these units of the order cost. */
+        items?: Schemas["ReservationItemInput"][];
+    };
+    RefundedOrder: {
+        orderId: Schemas["Id"];
+        /** @description The money that this refund returns. */
+        amount: Schemas["Money"];
+        /** @description What can still be refunded. */
+        left: Schemas["Money"];
+        /**
+         * @description Present if the order ends.
+         * @enum {string}
+         */
+        units?: "sell" | "missing";
+        /** @description Vouchers of the order that were used before. Absent: none. */
+        redeemed?: number;
+    };
+    HandOver: {
+        /** @description The shop's own number of this hand-over, such as that of the receipt. It tells a repeated request from a second till. */
+        reference?: string;
+        /** @description For a payment at pickup: ordered units that do not exist. The buyer pays for the others, which become a new order. */
+        missing?: Schemas["ReservationItemInput"][];
+    };
+    HandedOver: {
+        orderId: Schemas["Id"];
+        state: Schemas["ReservationState"];
+        amount: Schemas["Money"];
+        /** @description Absent if the order has no goods. */
+        handedOverAt?: Schemas["Timestamp"];
+        /** @description The order that this one has replaced, because units were missing. */
+        replaces?: Schemas["Id"];
+    };
+    MoneyReport: {
+        /**
+         * @description `captured`: the buyer has paid. `refunded`: the shop has returned the money.
+         * @enum {string}
+         */
+        state: "captured" | "refunded";
+        /** @description The shop's own number of the payment. A second payment of the same order has another one. */
+        reference: string;
+        /** @description What the buyer really paid, if it was not the order's price. Refunds return this amount. An amount in another currency is only stored. */
+        paid?: Schemas["MoneyInput"];
+        /** @description With `refunded`: the refund that was made, from `refunds`. Without it, all of the payment was returned. */
+        refundId?: Schemas["Id"];
+    };
+    ReportedMoney: {
+        orderId: Schemas["Id"];
+        paymentId: Schemas["Id"];
+        state: Schemas["ReservationState"];
+        /**
+         * @description The state of this payment.
+         * @enum {string}
+         */
+        money: "CAPTURED" | "REFUNDED";
+        /** @description The order of the report, if it had ended and its money pays the new order `orderId`. */
+        replaces?: Schemas["Id"];
+        /** @description What the shop has to return to the buyer. Report each refund with its `id` when it is made. */
+        refunds: {
+            id: Schemas["Id"];
+            amount: Schemas["Money"];
         }[];
     };
-    /** @description The columns of the file that were not used. Absent if there are none. */
-    IgnoredColumns: string[];
-    /** @description What you should check, although the values were stored. Absent if there is nothing. */
-    UploadWarnings: string[];
-    /** @description The first 100 lines that could not be read. */
-    LineErrors: {
-        line: number;
-        message: string;
-    }[];
+    OrderCancelRequest: {
+        /** @description For the audit log. */
+        reason: string;
+    };
+    SoldItems: {
+        saleId: Schemas["Id"];
+        items: {
+            itemId: Schemas["Id"];
+            /** @description Units that were paid, without refunded ones. */
+            sold: number;
+            /** @description Of the sold units, the goods that are still to be shipped. */
+            open: number;
+            /** @description Units whose money was given back or is on its way back. */
+            refunded: number;
+        }[];
+    };
     Audit: {
         verdict: Schemas["Verdict"];
         saleId: Schemas["Id"];
@@ -1687,7 +1681,7 @@ export interface Schemas {
     };
     SaleExport: {
         /** @description Counts, units, policy, the head of the chain, and the size and SHA-256 of each file. The same on every page. */
-        certificate: Record<string, never>;
+        certificate: Record<string, unknown>;
         /** @description The file that contains the text. The pages of a file are consecutive. */
         file: string;
         /** @description Complete lines of the file. */
@@ -1720,141 +1714,6 @@ export interface Schemas {
             head: string;
         };
     };
-    Settlement: {
-        id: Schemas["Id"];
-        provider: string;
-        /**
-         * Format: date
-         * @description In UTC; null for all days.
-         */
-        day: string | null;
-        /**
-         * @description `unknown`: the provider did not return all records, or the comparison was interrupted.
-         * @enum {string}
-         */
-        state: "running" | "equal" | "different" | "unknown";
-        /** @description The reason for `unknown`. */
-        problem: string | null;
-        startedAt: Schemas["Timestamp"];
-        finishedAt: Schemas["Timestamp"] | null;
-        payments: {
-            /** @description In the provider's records. */
-            there: number;
-            /** @description In the platform's records. */
-            here: number;
-        };
-        counts: {
-            [key: string]: number;
-        };
-        differences: Schemas["SettlementDifference"][];
-        nextCursor: string | null;
-    };
-    /** @enum {string} */
-    SettlementDifferenceKind: "not-here" | "not-there" | "other-order" | "state" | "amount" | "refund-missing" | "refund-double" | "refund-unasked" | "no-order" | "paid-and-refunded" | "paid-without-money";
-    SettlementDifference: {
-        kind: Schemas["SettlementDifferenceKind"];
-        paymentId: Schemas["Id"] | null;
-        orderId: Schemas["Id"];
-        /** @description The platform's record. */
-        here: string;
-        /** @description The provider's record. */
-        there: string;
-    };
-    /** @description A reason, and one of `units`, `amount` and `items`. */
-    OrderRefundRequest: {
-        /** @description For the audit log. */
-        reason: string;
-        /**
-         * @description Refunds the whole order. `sell`: its units are sold again. `missing`: they do not exist any more, and are written off.
-         * @enum {string}
-         */
-        units?: "sell" | "missing";
-        /** @description Returns this amount. */
-        amount?: Schemas["MoneyInput"];
-        /** @description Returns what these units of the order cost. */
-        items?: Schemas["ReservationItemInput"][];
-    };
-    RefundedOrder: {
-        orderId: Schemas["Id"];
-        /** @description The money that this refund returns. */
-        amount: Schemas["Money"];
-        /** @description What can still be refunded. */
-        left: Schemas["Money"];
-        /**
-         * @description Present if the order ends.
-         * @enum {string}
-         */
-        units?: "sell" | "missing";
-        /** @description Vouchers of the order that were used before. Absent: none. */
-        redeemed?: number;
-    };
-    /** @description With `order-open`: the first 100 paid orders that still owe goods, or have unused vouchers. */
-    UnfinishedOrders: Schemas["Id"][];
-    HandOver: {
-        /** @description The shop's own number of this hand-over, such as that of the receipt. It tells a repeated request from a second till. */
-        reference?: string;
-        /** @description For a payment at pickup: ordered units that do not exist. The buyer pays for the others, which become a new order. */
-        missing?: Schemas["ReservationItemInput"][];
-    };
-    HandedOver: {
-        orderId: Schemas["Id"];
-        state: Schemas["ReservationState"];
-        amount: Schemas["Money"];
-        /** @description Absent if the order has no goods. */
-        handedOverAt?: Schemas["Timestamp"];
-        /** @description The order that this one has replaced, because units were missing. */
-        replaces?: Schemas["Id"];
-    };
-    MoneyReport: {
-        /**
-         * @description `captured`: the buyer has paid. `refunded`: the shop has returned the money.
-         * @enum {string}
-         */
-        state: "captured" | "refunded";
-        /** @description The shop's own number of the payment. A second payment of the same order has another one. */
-        reference: string;
-        /** @description What the buyer really paid, if it was not the order's price. Refunds return this amount. An amount in another currency is only stored. */
-        paid?: Schemas["MoneyInput"];
-        /** @description With `refunded`: the refund that was made, from `refunds`. Without it, all of the payment was returned. */
-        refundId?: Schemas["Id"];
-    };
-    ReportedMoney: {
-        orderId: Schemas["Id"];
-        paymentId: Schemas["Id"];
-        state: Schemas["ReservationState"];
-        /**
-         * @description The state of this payment.
-         * @enum {string}
-         */
-        money: "CAPTURED" | "REFUNDED";
-        /** @description The order of the report, if it had ended and its money pays the new order `orderId`. */
-        replaces?: Schemas["Id"];
-        /** @description What the shop has to return to the buyer. Report each refund with its `id` when it is made. */
-        refunds: {
-            id: Schemas["Id"];
-            amount: Schemas["Money"];
-        }[];
-    };
-    OrderCancelRequest: {
-        /** @description For the audit log. */
-        reason: string;
-    };
-    SettleRefundRequest: {
-        /** @enum {string} */
-        by: "provider" | "staff";
-        /** @description For the audit log. */
-        reason: string;
-    };
-    Refund: {
-        paymentId: Schemas["Id"];
-        orderId: Schemas["Id"];
-        amount: Schemas["Money"];
-        /**
-         * @description `WAITING`: the provider still has to make it.
-         * @enum {string}
-         */
-        state: "WAITING" | "DONE";
-    };
     AuditItem: {
         itemId: Schemas["Id"];
         quota: number;
@@ -1880,7 +1739,43 @@ export interface Schemas {
             returned: Schemas["Money"];
             waiting: Schemas["Money"];
         };
-        percentiles?: Record<string, never>;
+        percentiles?: Record<string, unknown>;
+    };
+    Withdrawal: {
+        saleId: Schemas["Id"];
+        /** @description Orders that wait, are being closed, or are paid and not being refunded. */
+        open: number;
+        refunding: number;
+        closed: number;
+        /** @description Orders that were handed over or shipped. Buyers keep what they have got. */
+        fulfilled?: number;
+        /** @description Of these, those with a parcel. The list of orders finds them by `delivery`. */
+        shipped?: number;
+        total: number;
+        /** @description True if no order is open or being refunded. */
+        done: boolean;
+    };
+    StuckSaga: {
+        /** @enum {string} */
+        kind: "closing" | "refunding" | "reacquiring" | "parked";
+        orderId: Schemas["Id"];
+        saleId: Schemas["Id"];
+        /** @description The payment to refund. */
+        paymentId: string | null;
+        /** @description The refund that waits, if there is one. */
+        refundId?: string;
+        /** @description The state of the order's row. */
+        orderState: string;
+        reason: string | null;
+        attempts: number;
+        /** @description The next attempt, or for a parked order the time at which it is given up. */
+        nextAttemptAt: Schemas["Timestamp"] | null;
+        lastError: string | null;
+        since: Schemas["Timestamp"];
+    };
+    StuckSagaPage: {
+        items: Schemas["StuckSaga"][];
+        nextCursor: Schemas["NextCursor"];
     };
     InventoryInput: {
         units: number;
@@ -1915,9 +1810,6 @@ export interface Schemas {
         ignored?: Schemas["IgnoredColumns"];
         warnings?: Schemas["UploadWarnings"];
     };
-    AudienceCode: {
-        code: string;
-    };
     AudienceCodes: {
         codes: {
             code: string;
@@ -1940,26 +1832,6 @@ export interface Schemas {
         reason?: string;
         /** @description End of the block. Absent or null: until it is lifted. */
         until?: Schemas["TimestampInput"] | null;
-    };
-    Person: {
-        accountId: Schemas["Account"];
-        /** @description By place, such as `orders.orders`, the rows that concern the account. */
-        records: {
-            [key: string]: Record<string, never>[];
-        };
-    };
-    ErasedPerson: {
-        accountId: Schemas["Account"];
-        /** @description The tables that may still name the person, and why. */
-        kept: {
-            place: string;
-            reason: string;
-        }[];
-        /** @description The tables whose records stay with a pseudonym instead of the account, and why. */
-        underPseudonym: {
-            place: string;
-            reason: string;
-        }[];
     };
     BlockedAccount: {
         accountId: Schemas["Account"];
@@ -2156,57 +2028,6 @@ export interface Schemas {
         /** @enum {string|null} */
         why: null | "late-orders" | "crowded" | "quiet" | "opening" | "paused" | "line-stopped" | "sold-out" | "not-armed" | "switched-off" | "no-news" | "redis" | "postgres" | "line" | "refused" | "ended" | "withdrawn";
     };
-    Withdrawal: {
-        saleId: Schemas["Id"];
-        /** @description Orders that wait, are being closed, or are paid and not being refunded. */
-        open: number;
-        refunding: number;
-        closed: number;
-        /** @description Orders that were handed over or shipped. Buyers keep what they have got. */
-        fulfilled?: number;
-        /** @description Of these, those with a parcel. The list of orders finds them by `delivery`. */
-        shipped?: number;
-        total: number;
-        /** @description True if no order is open or being refunded. */
-        done: boolean;
-    };
-    StuckSaga: {
-        /** @enum {string} */
-        kind: "closing" | "refunding" | "reacquiring" | "parked";
-        orderId: Schemas["Id"];
-        saleId: Schemas["Id"];
-        /** @description The payment to refund. */
-        paymentId: string | null;
-        /** @description The refund that waits, if there is one. */
-        refundId?: string;
-        /** @description The state of the order's row. */
-        orderState: string;
-        reason: string | null;
-        attempts: number;
-        /** @description The next attempt, or for a parked order the time at which it is given up. */
-        nextAttemptAt: Schemas["Timestamp"] | null;
-        lastError: string | null;
-        since: Schemas["Timestamp"];
-    };
-    StuckSagaPage: {
-        items: Schemas["StuckSaga"][];
-        nextCursor: Schemas["NextCursor"];
-    };
-    DeadLetter: {
-        id: Schemas["Id"];
-        reason?: string;
-        firstError?: string;
-        lastError?: string;
-    };
-    DeadLetterPage: {
-        items: Schemas["DeadLetter"][];
-        nextCursor: Schemas["NextCursor"];
-    };
-    DeadLetterReplay: {
-        id?: Schemas["Id"];
-        dryRun?: boolean;
-        outcome?: string;
-    };
     Queues: {
         items: Schemas["Queue"][];
     };
@@ -2224,6 +2045,21 @@ export interface Schemas {
         deadLetters: number;
         /** @description Processes that take messages from the queue. */
         consumers: number;
+    };
+    DeadLetter: {
+        id: Schemas["Id"];
+        reason?: string;
+        firstError?: string;
+        lastError?: string;
+    };
+    DeadLetterPage: {
+        items: Schemas["DeadLetter"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    DeadLetterReplay: {
+        id?: Schemas["Id"];
+        dryRun?: boolean;
+        outcome?: string;
     };
     DeadLetterGroup: {
         queue: string;
@@ -2288,6 +2124,52 @@ export interface Schemas {
         startedAt: Schemas["Timestamp"];
         endedAt: Schemas["Timestamp"] | null;
     };
+    StoryEvent: {
+        at: Schemas["Timestamp"] | null;
+        saleId: Schemas["Id"];
+        orderId: Schemas["Id"] | null;
+        text: string;
+        /** @description What happened without an order, for pages in other languages. */
+        about?: {
+            /** @enum {string} */
+            kind: "line" | "no-order" | "sold-out" | "never-sold-out";
+            /** @description The place in the waiting line. */
+            number?: number;
+            /** @description The item. */
+            title?: string;
+        };
+    };
+    Story: {
+        accountId: string;
+        events: Schemas["StoryEvent"][];
+        /**
+         * @description In which the buyer reads messages.
+         * @enum {string}
+         */
+        language?: "en" | "zh-CN";
+        /** @description The buyer's, such as `Europe/Berlin`. */
+        timeZone?: string;
+    };
+    Person: {
+        accountId: Schemas["Account"];
+        /** @description By place, such as `orders.orders`, the rows that concern the account. */
+        records: {
+            [key: string]: Record<string, unknown>[];
+        };
+    };
+    ErasedPerson: {
+        accountId: Schemas["Account"];
+        /** @description The tables that may still name the person, and why. */
+        kept: {
+            place: string;
+            reason: string;
+        }[];
+        /** @description The tables whose records stay with a pseudonym instead of the account, and why. */
+        underPseudonym: {
+            place: string;
+            reason: string;
+        }[];
+    };
     /** @description A change, with its actor and the values before and after. `refused`: forbidden attempts at the operation in `subject`. */
     AuditLogEntry: {
         at?: Schemas["Timestamp"];
@@ -2310,26 +2192,77 @@ export interface Schemas {
         items: Schemas["AuditLogEntry"][];
         nextCursor: Schemas["NextCursor"];
     };
-    Me: {
-        accountId: Schemas["Account"];
-        roles: string[];
-        /** @description The merchant for whom the account acts, if it has the role `merchant`. Usually the account itself. */
-        merchantId: string;
-        /** @description The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant. */
-        operations: {
-            [key: string]: "own" | "all";
-        };
-    };
-    LoginOffer: {
+    ProviderCheck: {
+        provider: string;
         /**
-         * @description `openid-connect`: authorization code with PKCE, at `issuer`. `name`: `POST /v1/dev/login`, in development. `none`: the shop makes the tokens.
+         * @description The result of the worst finding.
          * @enum {string}
          */
-        kind: "openid-connect" | "name" | "none";
-        /** Format: uri */
-        issuer?: string;
-        clientId?: string;
-        scope?: string;
+        result: "ok" | "warning" | "failed";
+        checkedAt: Schemas["Timestamp"];
+        findings: {
+            check: string;
+            /** @enum {string} */
+            result: "ok" | "warning" | "failed";
+            /** @description What works, or which product or setting is missing. */
+            text: string;
+        }[];
+    };
+    Settlement: {
+        id: Schemas["Id"];
+        provider: string;
+        /**
+         * Format: date
+         * @description In UTC; null for all days.
+         */
+        day: string | null;
+        /**
+         * @description `unknown`: the provider did not return all records, or the comparison was interrupted.
+         * @enum {string}
+         */
+        state: "running" | "equal" | "different" | "unknown";
+        /** @description The reason for `unknown`. */
+        problem: string | null;
+        startedAt: Schemas["Timestamp"];
+        finishedAt: Schemas["Timestamp"] | null;
+        payments: {
+            /** @description In the provider's records. */
+            there: number;
+            /** @description In the platform's records. */
+            here: number;
+        };
+        counts: {
+            [key: string]: number;
+        };
+        differences: Schemas["SettlementDifference"][];
+        nextCursor: string | null;
+    };
+    /** @enum {string} */
+    SettlementDifferenceKind: "not-here" | "not-there" | "other-order" | "state" | "amount" | "refund-missing" | "refund-double" | "refund-unasked" | "no-order" | "paid-and-refunded" | "paid-without-money";
+    SettlementDifference: {
+        kind: Schemas["SettlementDifferenceKind"];
+        paymentId: Schemas["Id"] | null;
+        orderId: Schemas["Id"];
+        /** @description The platform's record. */
+        here: string;
+        /** @description The provider's record. */
+        there: string;
+    };
+    SettleRefundRequest: {
+        /** @enum {string} */
+        by: "provider" | "staff";
+        /** @description For the audit log. */
+        reason: string;
+    };
+    Refund: {
+        paymentId: Schemas["Id"];
+        orderId: Schemas["Id"];
+        amount: Schemas["Money"];
+        /**
+         * @description `WAITING`: the provider still has to make it.
+         * @enum {string}
+         */
+        state: "WAITING" | "DONE";
     };
     LoginRequest: {
         accountId: Schemas["Account"];
@@ -2339,11 +2272,78 @@ export interface Schemas {
         token: string;
         expiresAt: Schemas["Timestamp"];
     };
-    Liveness: Record<string, never>;
+    Liveness: Record<string, unknown>;
     Readiness: {
         /** @description The state of each dependency. */
         dependencies: unknown;
     };
+    /** @description Opaque; URL-safe characters. */
+    Id: string;
+    /** @description The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. */
+    Account: string;
+    /** @description The shop's own name for a product: 1 to 100 characters, without control characters. Blanks at the ends are removed, and it is stored in Unicode NFC. */
+    Sku: string;
+    /**
+     * Format: date-time
+     * @description RFC 3339, UTC, with milliseconds.
+     */
+    Timestamp: string;
+    /**
+     * Format: date-time
+     * @description RFC 3339, with any offset. Answers give the same time in UTC.
+     */
+    TimestampInput: string;
+    /** @description Cursor of the next page; null on the last one. */
+    NextCursor: string | null;
+    /** @enum {string} */
+    Role: "buyer" | "merchant" | "approver" | "operator" | "auditor" | "support";
+    /** @enum {string} */
+    SaleState: "DRAFT" | "SUBMITTED" | "APPROVED" | "ARMED" | "OPEN" | "PAUSED" | "ENDED" | "REJECTED" | "WITHDRAWN";
+    /**
+     * @description `FULFILLED` and `RELEASED` are terminal, and so is `PAID` if there is nothing to fulfil. Only if its money is given back does a sold order become `RELEASED`.
+     * @enum {string}
+     */
+    ReservationState: "QUEUED" | "ORDERED" | "PAID" | "FULFILLED" | "RELEASED";
+    /**
+     * @description Why an order has ended. A paid order ends only with a refund and a message to the buyer: if the sale is withdrawn, if the
+     *     delivery fails (`out-of-inventory`), or if staff or the payment provider gave the money back (`cancelled-by-buyer`). A free
+     *     order that is not collected ends with `payment-timeout`.
+     * @enum {string}
+     */
+    ReleaseReason: "payment-timeout" | "payment-declined" | "cancelled-by-buyer" | "out-of-inventory" | "order-rejected" | "sale-withdrawn";
+    /** @description An amount in minor units. A sale has one currency. */
+    Money: {
+        amount: number;
+        currency: Schemas["Currency"];
+    };
+    /** @description An amount in minor units. A sale has one currency. */
+    MoneyInput: {
+        amount: number;
+        currency: Schemas["Currency"];
+    };
+    /** @description A code of ISO 4217, which also sets the number of decimals. Prices of sales need a code that exists and has a smaller unit. */
+    Currency: string;
+    /**
+     * Format: date-time
+     * @description When the next units are released. Absent if all have come.
+     */
+    NextUnitsAt: string;
+    /** @description The address of a picture. It begins with `https://`, or is a path on the gateway's host. */
+    PictureInput: string;
+    ReasonRequest: {
+        reason: string;
+    };
+    /** @description The columns of the file that were not used. Absent if there are none. */
+    IgnoredColumns: string[];
+    /** @description What you should check, although the values were stored. Absent if there is nothing. */
+    UploadWarnings: string[];
+    /** @description The first 100 lines that could not be read. */
+    LineErrors: {
+        line: number;
+        message: string;
+    }[];
+    /** @description With `order-open`: the first 100 paid orders that still owe goods, or have unused vouchers. */
+    UnfinishedOrders: Schemas["Id"][];
     /** @enum {string} */
     Code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "BAD_SIGNATURE" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "NOT_FOUND" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "METHOD_NOT_ALLOWED" | "SOLD_OUT" | "NOT_SOLD_OUT" | "NO_WISHES" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "INSUFFICIENT_STOCK" | "INVALID_TRANSITION" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
     /** @description RFC 9457. Programs should use `code`, which never changes. */
@@ -2757,9 +2757,9 @@ export interface Operations {
                 name: string;
                 call: string;
             };
-            body: Record<string, never>;
+            body: Record<string, unknown>;
         };
-        answer: Record<string, never>;
+        answer: Record<string, unknown>;
     };
     usePaymentPage: {
         input: {

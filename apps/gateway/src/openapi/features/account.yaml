@@ -1,0 +1,89 @@
+openapi: 3.1.0
+info: { title: "The caller's account", version: 1.0.0 }
+tags: [{ name: Buyer }]
+
+paths:
+  /v1/me:
+    get:
+      operationId: getMe
+      summary: Whose token this is
+      description: For every role. Pages learn from it what they can offer.
+      x-roles: [buyer, merchant, approver, operator, auditor, support]
+      x-rights: [read-orders, report-money, hand-over, ship, manage-sales]
+      responses:
+        '200':
+          description: The caller.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Me' } } }
+
+  /v1/me/reservations:
+    get:
+      operationId: listMyReservations
+      summary: The caller's reservations, newest first
+      x-roles: [buyer]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/SaleIdFilter' }
+        - { $ref: 'common.yaml#/components/parameters/Limit' }
+        - { $ref: 'common.yaml#/components/parameters/Cursor' }
+      responses:
+        '200':
+          description: One page of reservations.
+          content: { application/json: { schema: { $ref: 'reservations.yaml#/components/schemas/ReservationPage' } } }
+
+  /v1/me/orders:
+    get:
+      operationId: listMyOrders
+      summary: The caller's orders, newest first
+      x-roles: [buyer]
+      parameters:
+        [{ $ref: 'common.yaml#/components/parameters/Limit' }, { $ref: 'common.yaml#/components/parameters/Cursor' }]
+      responses:
+        '200':
+          description: One page of orders.
+          content: { application/json: { schema: { $ref: 'orders.yaml#/components/schemas/OrderPage' } } }
+
+  /v1/me/messages:
+    get:
+      operationId: getMessageSettings
+      summary: The language and the time zone of the messages about the caller's orders
+      x-roles: [buyer]
+      responses:
+        '200':
+          description: The settings.
+          content: { application/json: { schema: { $ref: '#/components/schemas/MessageSettings' } } }
+    put:
+      operationId: setMessageSettings
+      summary: Choose the language and the time zone of messages about orders
+      x-roles: [buyer]
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: '#/components/schemas/MessageSettings' } } }
+      responses:
+        '200':
+          description: The settings.
+          content: { application/json: { schema: { $ref: '#/components/schemas/MessageSettings' } } }
+
+components:
+  schemas:
+    MessageSettings:
+      type: object
+      required: [language]
+      properties:
+        language: { type: string, enum: [en, zh-CN] }
+        timeZone:
+          type: string
+          maxLength: 64
+          description: 'An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set.'
+      additionalProperties: false
+    Me:
+      type: object
+      required: [accountId, roles, merchantId, operations]
+      properties:
+        accountId: { $ref: 'common.yaml#/components/schemas/Account' }
+        roles: { type: array, items: { type: string } }
+        merchantId:
+          type: string
+          description: 'The merchant for whom the account acts, if it has the role `merchant`. Usually the account itself.'
+        operations:
+          type: object
+          description: The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant.
+          additionalProperties: { type: string, enum: [own, all] }

@@ -1,0 +1,165 @@
+openapi: 3.1.0
+info: { title: Activities, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/activities:
+    post:
+      operationId: createActivity
+      summary: Make several sales with one request, or group drafts
+      description: |-
+        Copies the sale `copyOf` for each of the `sessions`, like `copySale`, and adds the drafts in `saleIds`. `copyOf` itself does
+        not join the activity. An activity has up to 100 sessions, with 20,000 items and accounts in audiences together. If one sale
+        is refused, nothing is made, and `errors` names each fault. `warnings` names what is not copied. An activity ends with its
+        last sale: there is no other way to delete it.
+
+        With `oneSessionPerBuyer`, an account that has bought in one session gets `LIMIT_REACHED` with `otherSession: true` in every
+        later one, unless its order was closed, or that session was purged. This also holds for the buyers of a partner. The
+        sessions must be at least a minute apart, with `latePayment: "refund"` and `returns: "line"`. A change, submission or
+        approval that breaks these rules is refused.
+
+        Unsold units move to the next session (`docs/build/sales.md#activities`), also those that unpaid orders give back later. The
+        old session's quota shrinks, so not even a partner can sell them there. Its ledger has `STOCK_OUT` and the next one's
+        `STOCK_IN`, with the same operation id, and the audit log of each names the other. Vouchers without a code stay. A copy of a
+        session has the quota that was planned.
+      x-roles: [merchant]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/CreationKey' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/ActivityRequest' } } }
+      responses:
+        '201':
+          description: The activity with its sessions.
+          headers:
+            idempotency-replayed: { $ref: 'common.yaml#/components/headers/IdempotencyReplayed' }
+          content: { application/json: { schema: { $ref: '#/components/schemas/Activity' } } }
+        '422': { $ref: 'problems.yaml#/components/responses/IdempotencyKeyReused' }
+
+  /v1/admin/activities/{id}:
+    get:
+      operationId: getActivity
+      summary: One activity with its sessions
+      x-roles: [merchant, approver, operator, auditor]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: '#/components/parameters/ActivityId' }]
+      responses:
+        '200':
+          description: The activity with its sessions.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Activity' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/activities/{id}/submit:
+    post:
+      operationId: submitActivity
+      summary: Submit all drafts of an activity for approval
+      description: Rejected sessions are submitted again, changed or not. `warnings` are those of `submitSale`, with the session that each is about.
+      x-roles: [merchant]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: '#/components/parameters/ActivityId' }]
+      responses:
+        '200':
+          description: The activity with its sessions.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Activity' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/activities/{id}/approve:
+    post:
+      operationId: approveActivity
+      summary: Approve all submitted sessions of an activity, or none
+      description: |-
+        If one session cannot be approved, nothing changes, and `detail` names it. The account that submitted or last edited a
+        session gets 403. It is also refused while a session is a draft or rejected.
+      x-roles: [approver]
+      parameters: [{ $ref: '#/components/parameters/ActivityId' }]
+      responses:
+        '200':
+          description: The activity with its sessions.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Activity' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/activities/{id}/reject:
+    post:
+      operationId: rejectActivity
+      summary: Reject all submitted sessions of an activity
+      x-roles: [approver]
+      parameters: [{ $ref: '#/components/parameters/ActivityId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: 'common.yaml#/components/schemas/ReasonRequest' } } }
+      responses:
+        '200':
+          description: The activity with its sessions.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Activity' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+components:
+  parameters:
+    ActivityId:
+      name: id
+      in: path
+      required: true
+      description: The activity.
+      schema: { $ref: 'common.yaml#/components/schemas/Id' }
+
+  schemas:
+    OneSessionPerBuyer:
+      type: boolean
+      description: 'Buyers of one session of the activity cannot buy in another. Absent: false.'
+    ActivityRequest:
+      type: object
+      required: [title]
+      properties:
+        title: { type: string, minLength: 1 }
+        oneSessionPerBuyer: { $ref: '#/components/schemas/OneSessionPerBuyer' }
+        saleIds:
+          type: array
+          maxItems: 100
+          items: { $ref: 'common.yaml#/components/schemas/Id' }
+          description: Drafts and rejected sales of the merchant that become sessions.
+        copyOf:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: 'The sale that is copied for each of the `sessions`, in any state.'
+        sessions: { type: array, maxItems: 100, items: { $ref: 'sales.yaml#/components/schemas/SaleCopyRequest' } }
+      additionalProperties: false
+    Activity:
+      type: object
+      required: [id, title, merchantId, sessions]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        title: { type: string }
+        merchantId: { $ref: 'common.yaml#/components/schemas/Account' }
+        oneSessionPerBuyer: { $ref: '#/components/schemas/OneSessionPerBuyer' }
+        sessions:
+          type: array
+          items: { $ref: '#/components/schemas/Session' }
+          description: By opening time.
+        warnings:
+          type: array
+          items:
+            type: object
+            required: [saleId, check, detail]
+            properties:
+              saleId:
+                $ref: 'common.yaml#/components/schemas/Id'
+                description: The session or the copied sale that the warning is about.
+              check: { type: string, description: 'A check of the preflight, `pictures` or `lost-data`.' }
+              detail: { type: string }
+          description: Only in the answers to the creation and the submission.
+    Session:
+      type: object
+      required: [saleId, title, state, opensAt, closesAt, itemCount, units, rejectionReason]
+      properties:
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        title: { type: string }
+        state: { $ref: 'common.yaml#/components/schemas/SaleState' }
+        opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        itemCount: { type: integer }
+        units: { type: integer, description: The sum of all quotas. }
+        rejectionReason: { type: [string, 'null'] }

@@ -1,0 +1,106 @@
+openapi: 3.1.0
+info: { title: Keys for machines, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/keys:
+    get:
+      operationId: listApiKeys
+      summary: The keys of the merchant's machines, newest first
+      description: Also the revoked and the expired ones. No answer of this operation has a secret.
+      x-roles: [merchant, operator]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/OfMerchant' }
+        - { $ref: 'common.yaml#/components/parameters/Limit' }
+        - { $ref: 'common.yaml#/components/parameters/Cursor' }
+      responses:
+        '200':
+          description: One page of keys.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ApiKeyPage' } } }
+    post:
+      operationId: createApiKey
+      summary: Make a key for a till or a server
+      description: |-
+        The `secret` is only in this answer. A merchant can have 1,000 active keys, each with a name of its own. If the answer gets
+        lost, revoke the key with this name, and make it again. Rights and expiry cannot be changed later. The audit log names the
+        key. In a sale, `submittedBy` and `proposedBy` name the person who made the key.
+      x-roles: [merchant]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/ApiKeyInput' } } }
+      responses:
+        '201':
+          description: The key, with its secret.
+          content: { application/json: { schema: { $ref: '#/components/schemas/NewApiKey' } } }
+
+  /v1/admin/keys/{id}:
+    delete:
+      operationId: revokeApiKey
+      summary: Revoke a key
+      description: |-
+        Every gateway refuses the key within two seconds. A repeated request gets the same answer. Requests that have begun, such as
+        an upload, still finish.
+      x-roles: [merchant, operator]
+      parameters:
+        [{ $ref: '#/components/parameters/ApiKeyId' }, { $ref: 'common.yaml#/components/parameters/OfMerchant' }]
+      responses:
+        '200':
+          description: The revoked key.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ApiKey' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+components:
+  parameters:
+    ApiKeyId:
+      name: id
+      in: path
+      required: true
+      description: The `id` of the key, not its secret.
+      schema: { $ref: 'common.yaml#/components/schemas/Id' }
+
+  schemas:
+    KeyRight:
+      type: string
+      enum: [read-orders, report-money, hand-over, ship, manage-sales]
+      description: Each operation lists the rights that permit it in `x-rights`.
+    ApiKeyInput:
+      type: object
+      required: [name, rights]
+      properties:
+        name: { type: string, minLength: 1, maxLength: 100, x-text: line, description: The machine that gets the key. }
+        rights: { type: array, minItems: 1, maxItems: 5, items: { $ref: '#/components/schemas/KeyRight' } }
+        expiresAt:
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/TimestampInput' }, { type: 'null' }]
+          description: 'Absent or null: the key is valid until it is revoked.'
+      additionalProperties: false
+    ApiKey:
+      type: object
+      required: [id, merchantId, name, rights, ending, state, createdBy, createdAt, expiresAt, lastUsedAt, revokedAt]
+      properties:
+        id: { type: string, description: 'Also the account under which the key acts, for example in the audit log.' }
+        merchantId: { type: string }
+        name: { type: string }
+        rights: { type: array, items: { $ref: '#/components/schemas/KeyRight' } }
+        ending: { type: string, description: The last four characters of the secret. }
+        state: { type: string, enum: [active, expired, revoked] }
+        createdBy: { type: string }
+        createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        expiresAt: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }
+        lastUsedAt:
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
+          description: 'Up to a minute too early. Null: never.'
+        revokedAt: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }
+    NewApiKey:
+      allOf:
+        - { $ref: '#/components/schemas/ApiKey' }
+        - type: object
+          required: [secret]
+          properties:
+            secret: { type: string, pattern: '^fgk_', description: The machine sends it as its bearer token. }
+    ApiKeyPage:
+      type: object
+      required: [items, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: '#/components/schemas/ApiKey' } }
+        nextCursor: { $ref: 'common.yaml#/components/schemas/NextCursor' }

@@ -1,0 +1,134 @@
+openapi: 3.1.0
+info: { title: Submitting and approving sales, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/sales/{id}/submit:
+    post:
+      operationId: submitSale
+      summary: Submit a draft for approval
+      description: |-
+        `warnings` lists what would prevent the sale from being armed, such as missing codes or stock, and pictures that buyers will
+        not see. It also names dates that are probably wrong: an opening more than 180 days ahead or more than a day ago, and a sale
+        that stays open for more than 180 days. Warnings do not prevent the submission.
+      x-roles: [merchant]
+      x-rights: [manage-sales]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: 'common.yaml#/components/parameters/SeenVersion' }
+      responses:
+        '200':
+          description: The sale with all fields.
+          content: { application/json: { schema: { $ref: 'sales.yaml#/components/schemas/Sale' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/sales/{id}/approve:
+    post:
+      operationId: approveSale
+      summary: Approve a sale
+      description: |-
+        The account that submitted or last edited it gets 403. After `closesAt`: 409. A sale that is approved after `opensAt` opens
+        as soon as it is armed.
+      x-roles: [approver]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: 'common.yaml#/components/parameters/SeenVersion' }
+      responses:
+        '200':
+          description: The sale with all fields.
+          content: { application/json: { schema: { $ref: 'sales.yaml#/components/schemas/Sale' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/sales/{id}/reject:
+    post:
+      operationId: rejectSale
+      summary: Reject a sale
+      description: 'The account that submitted it gets 403.'
+      x-roles: [approver]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: 'common.yaml#/components/parameters/SeenVersion' }
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: 'common.yaml#/components/schemas/ReasonRequest' } } }
+      responses:
+        '200':
+          description: The sale with all fields.
+          content: { application/json: { schema: { $ref: 'sales.yaml#/components/schemas/Sale' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/sales/{id}/preflight:
+    get:
+      operationId: getPreflight
+      summary: The checks before a sale is armed
+      description: Runs all checks now. They are explained in `docs/operate/staff.md#preflight`.
+      x-roles: [merchant, approver, operator, auditor]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The checks.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Preflight' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/sales/{id}/changes:
+    get:
+      operationId: getSaleChanges
+      summary: What an approver has not seen yet
+      description: What differs from the version that was rejected last. If none was, what differs from the sale that was copied.
+      x-roles: [merchant, approver, operator, auditor]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The differences.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SaleChanges' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+components:
+  schemas:
+    SaleChanges:
+      type: object
+      required: [since, changes, more]
+      properties:
+        since:
+          type: [object, 'null']
+          required: [kind, saleId, title, at]
+          properties:
+            kind: { type: string, enum: [rejected, copied] }
+            saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+            title: { type: string }
+            at: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+            reason: { type: string, description: Why the version was rejected. }
+          description: The version or sale that the sale is compared with. Null if there is none.
+        changes:
+          type: array
+          items:
+            type: object
+            required: [field]
+            properties:
+              field: { type: string, description: 'A field of the sale, or of the item with this SKU.' }
+              skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
+              from: { description: The earlier value. Absent or null if there was none. }
+              to: { description: The present value. }
+          description: At most 1,000. Texts have at most 300 characters.
+        more: { type: integer, description: How many further changes there are. }
+    Preflight:
+      type: object
+      required: [ok, rows]
+      properties:
+        ok: { type: boolean }
+        rows:
+          type: array
+          items:
+            type: object
+            required: [check, ok, detail]
+            properties:
+              check: { type: string }
+              ok: { type: boolean }
+              detail: { type: string }
+              warning: { type: string, description: A problem that does not prevent the arming. }

@@ -1,0 +1,162 @@
+openapi: 3.1.0
+info: { title: Audiences and the block list, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/sales/{id}/audience:
+    post:
+      operationId: importAudience
+      summary: Add accounts to the audience of a sale
+      description: |-
+        A file with the column `account` may have any length, in the formats of `importCodes`. Send a long JSON list in several
+        calls. Repeating a call changes nothing. A draft without an audience gets one. An approved sale must have an audience
+        already.
+      x-roles: [merchant]
+      x-rights: [manage-sales]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: 'common.yaml#/components/parameters/FileColumn' }
+      requestBody:
+        required: true
+        x-max-bytes: 2097152
+        content:
+          application/json: { schema: { $ref: '#/components/schemas/AudienceImport' } }
+          text/csv: { schema: { type: string } }
+          application/x-ndjson: { schema: { type: string } }
+      responses:
+        '200':
+          description: The numbers of added and known accounts.
+          content: { application/json: { schema: { $ref: '#/components/schemas/AudienceImported' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/sales/{id}/audience-codes:
+    post:
+      operationId: addAudienceCodes
+      summary: Add codes with which accounts can join the audience of a sale
+      description: >-
+        As JSON, or as a file with the columns `code` and, if wanted, `uses`. Only hashes are stored. A code that exists already keeps its number of uses.
+      x-roles: [merchant]
+      x-rights: [manage-sales]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: 'common.yaml#/components/parameters/FileColumn' }
+      requestBody:
+        required: true
+        x-max-bytes: 2097152
+        content:
+          application/json: { schema: { $ref: '#/components/schemas/AudienceCodes' } }
+          text/csv: { schema: { type: string } }
+          application/x-ndjson: { schema: { type: string } }
+      responses:
+        '200':
+          description: The numbers of added and known codes.
+          content: { application/json: { schema: { $ref: '#/components/schemas/AudienceCodesAdded' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/block-list/{accountId}:
+    get:
+      operationId: getBlockedAccount
+      summary: Whether an account is blocked
+      x-roles: [operator, support]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AccountId' }]
+      responses:
+        '200':
+          description: The block.
+          content: { application/json: { schema: { $ref: '#/components/schemas/BlockedAccount' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+    put:
+      operationId: blockAccount
+      summary: Block an account
+      description: |-
+        Takes effect at all gateways within about a second. The account still gets entry tokens, and can pay for the units that it
+        holds.
+      x-roles: [operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AccountId' }]
+      requestBody:
+        required: false
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/BlockRequest' } } }
+      responses:
+        '200':
+          description: The block.
+          x-open: true
+          content: { application/json: { schema: { $ref: '#/components/schemas/BlockedAccount' } } }
+    delete:
+      operationId: unblockAccount
+      summary: Unblock an account
+      x-roles: [operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AccountId' }]
+      responses:
+        '204':
+          description: The account is not blocked.
+          x-open: true
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+components:
+  schemas:
+    AudienceImport:
+      type: object
+      required: [accounts]
+      properties:
+        accounts:
+          { type: array, minItems: 1, maxItems: 200000, items: { $ref: 'common.yaml#/components/schemas/Account' } }
+      additionalProperties: false
+    AudienceImported:
+      type: object
+      required: [received, added, duplicates]
+      properties:
+        received: { type: integer }
+        added: { type: integer }
+        duplicates: { type: integer }
+        invalid: { type: integer, description: Only for files. }
+        errors: { $ref: 'common.yaml#/components/schemas/LineErrors' }
+        ignored: { $ref: 'common.yaml#/components/schemas/IgnoredColumns' }
+        warnings: { $ref: 'common.yaml#/components/schemas/UploadWarnings' }
+    AudienceCodes:
+      type: object
+      required: [codes]
+      properties:
+        codes:
+          type: array
+          minItems: 1
+          maxItems: 1000
+          items:
+            type: object
+            required: [code]
+            properties:
+              code: { type: string, minLength: 8, maxLength: 100 }
+              uses: { type: integer, minimum: 1, maximum: 1000000000, default: 1 }
+            additionalProperties: false
+      additionalProperties: false
+    AudienceCodesAdded:
+      type: object
+      required: [added, duplicates]
+      properties:
+        received: { type: integer, description: Only for files. }
+        added: { type: integer }
+        duplicates: { type: integer }
+        invalid: { type: integer, description: Only for files. }
+        errors: { $ref: 'common.yaml#/components/schemas/LineErrors' }
+        ignored: { $ref: 'common.yaml#/components/schemas/IgnoredColumns' }
+        warnings: { $ref: 'common.yaml#/components/schemas/UploadWarnings' }
+    BlockRequest:
+      type: object
+      properties:
+        reason: { type: string, minLength: 1, maxLength: 1000 }
+        until:
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/TimestampInput' }, { type: 'null' }]
+          description: 'End of the block. Absent or null: until it is lifted.'
+      additionalProperties: false
+      x-open: true
+    BlockedAccount:
+      type: object
+      required: [accountId, reason, until, actor, blockedAt]
+      properties:
+        accountId: { $ref: 'common.yaml#/components/schemas/Account' }
+        reason: { type: [string, 'null'] }
+        until: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }
+        actor: { type: string, description: 'The account that set the block, or `system` after repeated abuse.' }
+        blockedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+      x-open: true

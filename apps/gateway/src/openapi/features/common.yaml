@@ -1,0 +1,185 @@
+openapi: 3.1.0
+info: { title: Parts that several features use, version: 1.0.0 }
+
+components:
+  parameters:
+    SaleId: { name: saleId, in: path, required: true, schema: { $ref: '#/components/schemas/Id' } }
+    AdminSaleId:
+      { name: id, in: path, required: true, description: The sale., schema: { $ref: '#/components/schemas/Id' } }
+    OrderId:
+      name: id
+      in: path
+      required: true
+      description: 'The order, or its reservation: the ids are equal.'
+      schema: { $ref: '#/components/schemas/Id' }
+    ItemId: { name: itemId, in: path, required: true, schema: { $ref: '#/components/schemas/Id' } }
+    AccountId: { name: accountId, in: path, required: true, schema: { $ref: '#/components/schemas/Account' } }
+    Provider:
+      name: provider
+      in: path
+      required: true
+      description: '`sandbox`, or another configured provider.'
+      schema: { type: string, minLength: 1 }
+    Limit: { name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 100, default: 20 } }
+    Cursor: { name: cursor, in: query, description: '`nextCursor` of the previous page.', schema: { type: string } }
+    MerchantIdFilter:
+      name: merchantId
+      in: query
+      description: Only sales of this merchant.
+      schema: { $ref: '#/components/schemas/Account' }
+    Unfinished:
+      name: unfinished
+      in: query
+      description: '`wait`: refuse while orders owe goods or have unused vouchers. `abandon`: go on, without a refund.'
+      schema: { type: string, enum: [wait, abandon], default: wait }
+    OfMerchant:
+      name: merchantId
+      in: query
+      description: Whose. Operators must name the merchant; merchants get only their own.
+      schema: { $ref: '#/components/schemas/Account' }
+    PartnerName:
+      { name: name, in: path, required: true, schema: { type: string, pattern: '^[a-z0-9][a-z0-9-]{0,39}$' } }
+    SeenVersion:
+      name: version
+      in: query
+      description: 'The `version` of the sale that you have seen. If it has changed since: 409.'
+      schema: { type: integer, minimum: 1 }
+    AccountFilter:
+      name: accountId
+      in: query
+      description: Only rows of this account.
+      schema: { $ref: '#/components/schemas/Account' }
+    SaleIdFilter:
+      name: saleId
+      in: query
+      description: Only reservations of this sale.
+      schema: { $ref: '#/components/schemas/Id' }
+    FileColumn:
+      name: column
+      in: query
+      description: The name of the column with the accounts or codes, if the file uses another name, or has several that may be meant.
+      schema: { type: string, minLength: 1, maxLength: 200 }
+    DryRun:
+      name: dryRun
+      in: query
+      description: Only return what would happen.
+      schema: { type: boolean, default: false }
+    CreationKey:
+      name: Idempotency-Key
+      in: header
+      description: 'Unique per account and route. A repeated request with the same key makes no second sale or activity. Its answer is the first one, as it is now.'
+      schema: { type: string, minLength: 1, maxLength: 64, pattern: '^[ -~]+$' }
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      required: true
+      description: 'Unique per account, route, and sale or order. A success or `OUTCOME_UNKNOWN` binds the key to the request; a refusal does not.'
+      schema: { type: string, minLength: 1, maxLength: 64, pattern: '^[ -~]+$' }
+    IfNoneMatch:
+      name: If-None-Match
+      in: header
+      description: An ETag from an earlier answer.
+      x-open: true
+      schema: { type: string }
+
+  headers:
+    RequestId:
+      description: The client's `x-request-id` if it is valid, otherwise a new one.
+      required: true
+      schema: { type: string }
+    RetryAfter:
+      { description: 'Seconds to wait, with random jitter.', required: true, schema: { type: integer, minimum: 0 } }
+    IdempotencyReplayed:
+      description: Present if this repeats the first answer to this idempotency key.
+      schema: { type: string, const: 'true' }
+    WeakETag: { schema: { type: string, pattern: '^W/"[^"]*"$' } }
+    CacheControl: { schema: { type: string } }
+
+  schemas:
+    Id:
+      type: string
+      minLength: 1
+      maxLength: 64
+      pattern: '^[A-Za-z0-9._~-]+$'
+      description: Opaque; URL-safe characters.
+    Account:
+      type: string
+      minLength: 1
+      maxLength: 255
+      pattern: '^[ -~]+$'
+      description: "The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`."
+    Sku:
+      type: string
+      minLength: 1
+      x-sku: true
+      description: >-
+        The shop's own name for a product: 1 to 100 characters, without control characters. Blanks at the ends are removed, and it is stored in Unicode NFC.
+    Timestamp:
+      type: string
+      format: date-time
+      pattern: ^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$
+      description: RFC 3339, UTC, with milliseconds.
+    TimestampInput:
+      type: string
+      format: date-time
+      x-utc: true
+      description: RFC 3339, with any offset. Answers give the same time in UTC.
+    NextCursor: { type: [string, 'null'], description: Cursor of the next page; null on the last one. }
+    Role: { type: string, enum: [buyer, merchant, approver, operator, auditor, support] }
+    SaleState: { type: string, enum: [DRAFT, SUBMITTED, APPROVED, ARMED, OPEN, PAUSED, ENDED, REJECTED, WITHDRAWN] }
+    ReservationState:
+      type: string
+      enum: [QUEUED, ORDERED, PAID, FULFILLED, RELEASED]
+      description: '`FULFILLED` and `RELEASED` are terminal, and so is `PAID` if there is nothing to fulfil. Only if its money is given back does a sold order become `RELEASED`.'
+    ReleaseReason:
+      type: string
+      enum: [payment-timeout, payment-declined, cancelled-by-buyer, out-of-inventory, order-rejected, sale-withdrawn]
+      description: |-
+        Why an order has ended. A paid order ends only with a refund and a message to the buyer: if the sale is withdrawn, if the
+        delivery fails (`out-of-inventory`), or if staff or the payment provider gave the money back (`cancelled-by-buyer`). A free
+        order that is not collected ends with `payment-timeout`.
+    Money:
+      type: object
+      required: [amount, currency]
+      properties: { amount: { type: integer }, currency: { $ref: '#/components/schemas/Currency' } }
+      description: An amount in minor units. A sale has one currency.
+    MoneyInput:
+      type: object
+      required: [amount, currency]
+      properties: { amount: { type: integer, minimum: 0 }, currency: { $ref: '#/components/schemas/Currency' } }
+      additionalProperties: false
+      description: An amount in minor units. A sale has one currency.
+    Currency:
+      type: string
+      pattern: '^[A-Z]{3}$'
+      description: A code of ISO 4217, which also sets the number of decimals. Prices of sales need a code that exists and has a smaller unit.
+    NextUnitsAt:
+      type: string
+      format: date-time
+      description: When the next units are released. Absent if all have come.
+    PictureInput:
+      type: string
+      minLength: 1
+      description: The address of a picture. It begins with `https://`, or is a path on the gateway's host.
+    ReasonRequest:
+      type: object
+      required: [reason]
+      properties: { reason: { type: string, minLength: 1 } }
+      additionalProperties: false
+    IgnoredColumns:
+      type: array
+      maxItems: 100
+      items: { type: string }
+      description: The columns of the file that were not used. Absent if there are none.
+    UploadWarnings:
+      type: array
+      items: { type: string }
+      description: What you should check, although the values were stored. Absent if there is nothing.
+    LineErrors:
+      type: array
+      maxItems: 100
+      description: The first 100 lines that could not be read.
+      items:
+        type: object
+        required: [line, message]
+        properties: { line: { type: integer }, message: { type: string } }

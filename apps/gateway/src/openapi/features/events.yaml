@@ -1,0 +1,76 @@
+openapi: 3.1.0
+info: { title: Events for shops, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/events:
+    get:
+      operationId: listEvents
+      summary: What has happened since an earlier event
+      description: >-
+        The events of a merchant's orders, sales and items, in sequence, for 30 days. Ask again with `after` of the answer. Without `after`, the answer has no events, but the number of the newest one. 404 `NOT_FOUND` if the events that follow were deleted, or if there is no such number: read the orders again. `docs/build/shops.md` describes it.
+      x-roles: [merchant, operator]
+      x-rights: [read-orders]
+      parameters:
+        - { $ref: '#/components/parameters/AfterEvent' }
+        - { $ref: 'common.yaml#/components/parameters/OfMerchant' }
+        - { $ref: 'common.yaml#/components/parameters/Limit' }
+      responses:
+        '200':
+          description: The next events.
+          content: { application/json: { schema: { $ref: '#/components/schemas/EventPage' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+components:
+  parameters:
+    AfterEvent:
+      name: after
+      in: query
+      description: The number of the last event that you have.
+      schema: { type: integer, minimum: 0, maximum: 9007199254740991 }
+
+  schemas:
+    Event:
+      type: object
+      required: [number, type, timestamp, data]
+      properties:
+        number: { type: integer, minimum: 1, description: Counts the events of the merchant without gaps. }
+        type:
+          type: string
+          description: 'What has happened: `docs/build/shops.md` lists the types. Ignore those that you do not know, because more can come.'
+        timestamp: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        data:
+          description: 'The order, sale or item as it is now, not as it was then. Null: the records of the sale were deleted.'
+          anyOf:
+            - { $ref: 'staff-orders.yaml#/components/schemas/OrderDocument' }
+            - { $ref: '#/components/schemas/EventSale' }
+            - { $ref: '#/components/schemas/EventItem' }
+            - { type: 'null' }
+    EventSale:
+      description: A sale without its items, of which there can be thousands.
+      type: object
+      required: [id, state, version, title, opensAt, closesAt]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        state: { $ref: 'common.yaml#/components/schemas/SaleState' }
+        version: { type: integer }
+        title: { type: string }
+        opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+    EventItem:
+      type: object
+      required: [id, saleId, skuId, title, price, listPrice, until]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
+        title: { type: string }
+        price: { $ref: 'common.yaml#/components/schemas/Money' }
+        listPrice: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }] }
+        until: { $ref: 'common.yaml#/components/schemas/Timestamp', description: The closing time of the sale. }
+    EventPage:
+      type: object
+      required: [items, after]
+      properties:
+        items: { type: array, items: { $ref: '#/components/schemas/Event' } }
+        after: { type: integer, minimum: 0, description: Ask for the next events with this number. }

@@ -1,0 +1,68 @@
+openapi: 3.1.0
+info: { title: Inventory, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/inventory/{skuId}:
+    get:
+      operationId: getInventory
+      summary: The inventory of a SKU
+      x-roles: [operator]
+      parameters: [{ $ref: '#/components/parameters/SkuId' }, { $ref: '#/components/parameters/SkuMerchant' }]
+      responses:
+        '200':
+          description: The inventory.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Inventory' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+    put:
+      operationId: setInventory
+      summary: Set the number of units that are on the shelf now
+      description: |-
+        If a SKU is counted before any merchant has offered it, the count belongs to the first merchant who does. See
+        `docs/build/sales.md#stock-and-inventory`.
+      x-roles: [operator]
+      parameters: [{ $ref: '#/components/parameters/SkuId' }, { $ref: '#/components/parameters/SkuMerchant' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/InventoryInput' } } }
+      responses:
+        '200':
+          description: The inventory.
+          x-open: true
+          content: { application/json: { schema: { $ref: '#/components/schemas/Inventory' } } }
+
+components:
+  parameters:
+    SkuId:
+      name: skuId
+      in: path
+      required: true
+      description: 'Percent-encoded: `T%C3%BCr%2F80` for `Tür/80`.'
+      schema: { $ref: 'common.yaml#/components/schemas/Sku' }
+    SkuMerchant:
+      name: merchantId
+      in: query
+      description: Whose SKU. Required only if several merchants have it; then the refusal names them.
+      schema: { $ref: 'common.yaml#/components/schemas/Account' }
+
+  schemas:
+    InventoryInput:
+      type: object
+      required: [units]
+      properties: { units: { type: integer, minimum: 0 } }
+      additionalProperties: false
+    Inventory:
+      type: object
+      required: [units]
+      properties:
+        skuId: { type: string }
+        merchantId: { type: [string, 'null'], description: 'Null if no merchant has offered the SKU yet.' }
+        units:
+          type: integer
+          description: 'The last count. For a SKU that was never counted, the units that its sales offer.'
+        taken: { type: integer, description: 'Units of orders since the count.' }
+        short: { type: integer, description: 'Units of orders that are missing.' }
+        onShelf: { type: integer, description: 'What should be on the shelf now. Paid units have left it.' }
+        setAside: { type: integer, description: 'Of these, the units that sales have set aside.' }
+        free: { type: integer, description: 'Units that a new sale can offer.' }

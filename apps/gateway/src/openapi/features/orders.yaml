@@ -1,0 +1,343 @@
+openapi: 3.1.0
+info: { title: "A buyer's orders and payments", version: 1.0.0 }
+tags: [{ name: Buyer }]
+
+paths:
+  /v1/orders/{id}:
+    get:
+      operationId: getOrder
+      summary: One order
+      x-roles: [buyer]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      responses:
+        '200':
+          description: The order.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Order' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/orders/{id}/recipient:
+    get:
+      operationId: getRecipient
+      summary: Who gets the order, and where
+      description: 'For the buyer, or for the merchant of the sale: others get 404.'
+      x-roles: [buyer, merchant]
+      x-rights: [read-orders, ship]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      responses:
+        '200':
+          description: The recipient.
+          content: { application/json: { schema: { $ref: '#/components/schemas/OrderRecipient' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+    put:
+      operationId: setRecipient
+      summary: Say who gets the order, and where
+      description: |-
+        For the buyer, or for the merchant of the sale: others get 404. Possible from the reservation on, before or after the
+        payment, until the order is packed or released: then 409 with the `state`. Texts stay as they are sent. Payments do not wait
+        for the recipient.
+      x-roles: [buyer, merchant]
+      x-rights: [ship]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/RecipientInput' } } }
+      responses:
+        '200':
+          description: The recipient.
+          content: { application/json: { schema: { $ref: '#/components/schemas/OrderRecipient' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/orders/{id}/payment:
+    get:
+      operationId: checkPayment
+      summary: How far the payment of an order is
+      description: |-
+        Asks the payment provider. Use it when the buyer comes back from the provider's page, because its notice may come later. If
+        the payment is settled, the order changes at once. 503 `UNAVAILABLE` if the provider does not answer.
+      x-roles: [buyer]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      responses:
+        '200':
+          description: The progress of the payment.
+          content: { application/json: { schema: { $ref: '#/components/schemas/PaymentProgress' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/orders/{id}/payments:
+    post:
+      operationId: startPayment
+      summary: Start paying an order
+      description: |-
+        Send the buyer to `redirectUrl`. For Alipay and WeChat Pay, it is a page with all providers. Without `provider`, the first
+        configured one that takes the amount is used.
+
+        An order has one open payment at a time. The same provider again returns that payment with 200. Another provider closes it
+        and opens a new one (201), also while the first provider is down. 400 with the reason at `/provider` if the provider never
+        accepts such an amount, 409 if the order is not `ORDERED`, 503 `UNAVAILABLE` if the provider's rate limit is reached.
+        `Retry-After` is then the time until the limit allows the payment, at most until `payBy`.
+
+        The provider `sandbox` is a fake for development. A browser gets a page with two buttons at `redirectUrl`. A test sends
+        `POST {redirectUrl}` with `{ "outcome": "capture" | "decline", "delayMs"?, "repeat"? }` and gets 202; `repeat` is the number
+        of additional callbacks. To refund as a merchant would in a provider's dashboard, send
+        `POST /v1/payments/{paymentId}/refund` with `{ refundId, amount? }` to the sandbox, with its API key.
+      x-roles: [buyer]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/OrderId' }
+        - { $ref: 'common.yaml#/components/parameters/IdempotencyKey' }
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/PaymentRequest' } } }
+      responses:
+        '200':
+          description: The payment that is already open.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Payment' } } }
+        '201':
+          description: A new payment.
+          headers:
+            idempotency-replayed: { $ref: 'common.yaml#/components/headers/IdempotencyReplayed' }
+          content: { application/json: { schema: { $ref: '#/components/schemas/Payment' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+        '422': { $ref: 'problems.yaml#/components/responses/IdempotencyKeyReused' }
+
+  /v1/orders/{id}/cancel:
+    post:
+      operationId: cancelOrder
+      summary: Cancel an unpaid order
+      description: |-
+        Also possible while `QUEUED`. The order ends as `RELEASED` with `cancelled-by-buyer`, and its units are returned exactly
+        once. 409 if the order is paid, if its payment is being confirmed, or if it was released for another reason.
+      x-roles: [buyer]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/OrderId' }
+        - { $ref: 'common.yaml#/components/parameters/IdempotencyKey' }
+      responses:
+        '202':
+          description: The cancellation is accepted.
+          headers:
+            idempotency-replayed: { $ref: 'common.yaml#/components/headers/IdempotencyReplayed' }
+          content: { application/json: { schema: { $ref: '#/components/schemas/OrderCancelled' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/payments/callbacks/{provider}:
+    post:
+      operationId: receivePaymentCallback
+      tags: [Payments]
+      summary: Receive a callback of a payment provider
+      description: |-
+        200 once it is processed, and for each repetition. A wrong amount, an unknown order or an unknown type changes nothing and
+        is also 200. The path may end with a slash.
+      security: [{ providerSignature: [] }]
+      x-roles: []
+      parameters: [{ $ref: 'common.yaml#/components/parameters/Provider' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        description: The callback of the sandbox. Other providers use their own form, and get the answer that they expect.
+        x-open: true
+        content:
+          application/json: { schema: { $ref: '#/components/schemas/SandboxPaymentNotice' } }
+          application/x-www-form-urlencoded: { schema: { type: object } }
+          text/xml: { schema: { type: object } }
+      responses:
+        '200':
+          description: Processed, now or earlier.
+          content: { application/json: { schema: { $ref: '#/components/schemas/CallbackHandled' } } }
+        '401': { $ref: 'problems.yaml#/components/responses/BadSignature' }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+components:
+  schemas:
+    RecipientInput:
+      type: object
+      required: [name]
+      properties:
+        name: { $ref: '#/components/schemas/RecipientText' }
+        mail: { type: string, maxLength: 320, x-text: mail }
+        phone: { $ref: '#/components/schemas/RecipientText' }
+        lines:
+          type: array
+          minItems: 1
+          maxItems: 6
+          items: { $ref: '#/components/schemas/RecipientText' }
+          description: The street, and whatever else stands between name and city.
+        city: { $ref: '#/components/schemas/RecipientText' }
+        region: { $ref: '#/components/schemas/RecipientText', description: A state or province. }
+        postalCode: { $ref: '#/components/schemas/RecipientText' }
+        country: { type: string, x-text: country, description: 'ISO 3166-1, two letters.' }
+      additionalProperties: false
+      description: >-
+        A sale with `recipient: contact` also needs `mail` or `phone`, and one with `recipient: address` needs `lines`, `city` and `country`.
+    RecipientText: { type: string, minLength: 1, maxLength: 200, x-text: line }
+    Recipient:
+      type: object
+      required: [name]
+      properties:
+        name: { type: string }
+        mail: { type: string }
+        phone: { type: string }
+        lines: { type: array, items: { type: string } }
+        city: { type: string }
+        region: { type: string }
+        postalCode: { type: string }
+        country: { type: string }
+    OrderRecipient:
+      type: object
+      required: [orderId, asked, mayChange, recipient]
+      properties:
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        asked: { $ref: 'sales.yaml#/components/schemas/RecipientKind' }
+        mayChange: { type: boolean, description: False once the order is packed or released. }
+        recipient:
+          oneOf: [{ $ref: '#/components/schemas/Recipient' }, { type: 'null' }]
+          description: 'Null: not given yet.'
+    Order:
+      type: object
+      required: [id, reservationId, saleId, items, amount, state, reason, payBy, createdAt, updatedAt]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        reservationId: { $ref: 'common.yaml#/components/schemas/Id', description: Equals `id`. }
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        items: { type: array, items: { $ref: '#/components/schemas/OrderItem' } }
+        amount: { $ref: 'common.yaml#/components/schemas/Money' }
+        state: { $ref: 'common.yaml#/components/schemas/ReservationState' }
+        reason: { oneOf: [{ $ref: 'common.yaml#/components/schemas/ReleaseReason' }, { type: 'null' }] }
+        payBy: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }
+        createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        updatedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        codes: { type: array, items: { type: string }, description: 'Voucher codes, once issued.', x-open: true }
+        reference: { type: [string, 'null'], description: The shop's own reference. }
+        lines:
+          type: array
+          items: { $ref: '#/components/schemas/OrderLine' }
+          description: What became of each item, in the sequence of `items`.
+        cause:
+          type: string
+          description: |-
+            Why the order has ended, or is being refunded. It equals `reason`, or is more exact. For `cancelled-by-buyer`:
+            `cancelled-by-staff`, `cancelled-by-partner`, `refunded-by-staff`, `refunded-by-shop`, `refunded-by-partner`,
+            `refunded-at-provider`, and in old orders `refunded`. For `out-of-inventory`: `codes-missing`, `units-missing`. For
+            `payment-timeout`: `not-collected`. More can come.
+        atPickup: { type: boolean, description: 'True: the buyer pays when collecting the goods.' }
+        handedOverAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: When staff have handed the goods over.
+        saleWithdrawn:
+          type: boolean
+          description: 'True: the sale was withdrawn. The buyer keeps goods that have left and codes that were issued, without a refund.'
+        replacedBy:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: The new order that a late payment has bought.
+        replaces:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: The released order whose late payment has bought this one.
+        refund: { $ref: '#/components/schemas/OrderRefund' }
+        accountId: { type: string, description: The buyer. Only in answers to staff. }
+        parcels:
+          type: array
+          items: { $ref: 'fulfilment.yaml#/components/schemas/Parcel' }
+          description: Absent before the order is packed.
+        parcel: { $ref: 'fulfilment.yaml#/components/schemas/Parcel', description: The parcel that is least far. }
+    OrderLine:
+      description: 'Once the order was paid, `ordered = out + dropped + owed`. An order that is not paid, is being refunded or has ended owes nothing.'
+      type: object
+      required: [itemId, kind, ordered, out, dropped, owed]
+      properties:
+        itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+        kind: { type: string, enum: [goods, voucher] }
+        ordered: { type: integer }
+        out: { type: integer, description: 'Units that were shipped or handed over, or whose codes were redeemed.' }
+        dropped: { type: integer, description: 'Units that the buyer no longer gets: refunded, or missing.' }
+        owed: { type: integer, description: 'Goods that must still leave, or vouchers that can still be used.' }
+        refunded:
+          type: integer
+          description: 'Units whose price was refunded by item. They may have left before. Absent: none.'
+        issued:
+          type: integer
+          description: 'Only for vouchers: the codes that the buyer has, including the redeemed ones.'
+        redeemed: { type: integer, description: Only for vouchers. }
+    OrderItem:
+      type: object
+      required: [itemId, skuId, title, quantity, price]
+      properties:
+        itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+        skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
+        title: { type: string }
+        quantity: { type: integer }
+        price: { $ref: 'common.yaml#/components/schemas/Money' }
+        codes:
+          type: array
+          items: { type: string }
+          description: "Those of the order's `codes` that belong to this item."
+    OrderPage:
+      type: object
+      required: [items, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: '#/components/schemas/Order' } }
+        nextCursor: { $ref: 'common.yaml#/components/schemas/NextCursor' }
+    OrderCancelled:
+      type: object
+      required: [id, state]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        state: { $ref: 'common.yaml#/components/schemas/ReservationState' }
+    PaymentRequest:
+      type: object
+      properties:
+        provider:
+          { type: string, minLength: 1, description: 'Absent: the live payment, or the first configured provider.' }
+        returnUrl:
+          type: string
+          description: 'A web page, or an address of a phone app whose scheme the operator allows (`myshop://paid`). A placeholder of the provider, such as `{CHECKOUT_SESSION_ID}`, is passed on unchanged.'
+      additionalProperties: false
+    PaymentProgress:
+      type: object
+      required: [state]
+      properties:
+        state:
+          type: string
+          enum: [none, open, confirming, captured, declined]
+          description: '`none`: the buyer can start one. `open`: the buyer has not paid yet. `confirming`: the buyer has paid, and the provider still confirms it. `declined`: the last one was declined.'
+    OrderRefund:
+      type: object
+      description: Money that goes back to the buyer. Absent if there is none.
+      required: [amount, madeAt, arrivesBy]
+      properties:
+        amount: { $ref: 'common.yaml#/components/schemas/Money' }
+        madeAt:
+          description: When the provider sent the money. Null until then.
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
+        arrivesBy:
+          description: When the buyer's bank has it at the latest.
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
+        isPart:
+          type: boolean
+          description: 'True: the buyer keeps the order, and gets back only this part of the money.'
+    Payment:
+      type: object
+      required: [paymentId, provider, amount, redirectUrl, expiresAt]
+      properties:
+        paymentId: { $ref: 'common.yaml#/components/schemas/Id' }
+        provider: { type: string }
+        amount: { $ref: 'common.yaml#/components/schemas/Money' }
+        redirectUrl: { type: string, format: uri }
+        expiresAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+    SandboxPaymentNotice:
+      type: object
+      required: [id, type, paymentId, orderId, amount, occurredAt]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        type:
+          type: string
+          minLength: 1
+          description: 'Known: `payment.captured`, `payment.declined`, `payment.expired`, `payment.refunded`, `payment.partly-refunded` (`amount` is then the sum of all refunds). All others are ignored and answered with 200.'
+        paymentId: { $ref: 'common.yaml#/components/schemas/Id' }
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        amount: { $ref: 'common.yaml#/components/schemas/MoneyInput' }
+        occurredAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+      additionalProperties: false
+    CallbackHandled: { type: object, properties: {}, x-open: true }

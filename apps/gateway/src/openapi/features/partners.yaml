@@ -1,0 +1,134 @@
+openapi: 3.1.0
+info: { title: Sales partners, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/partners:
+    get:
+      operationId: listPartners
+      summary: The sales platforms that sell the merchant's vouchers
+      description: >-
+        At most ten.
+      x-roles: [merchant, operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OfMerchant' }]
+      responses:
+        '200':
+          description: The partners.
+          content: { application/json: { schema: { $ref: '#/components/schemas/PartnerList' } } }
+
+  /v1/admin/partners/{name}:
+    put:
+      operationId: savePartner
+      summary: Let a sales platform sell vouchers
+      description: >-
+        Creates or changes a partner. The `secret` of a new one is only in this answer. The name is a part of public URLs, so no other merchant can have it. `docs/build/partners.md` describes the calls.
+      x-roles: [merchant, operator]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/PartnerName' }
+        - { $ref: 'common.yaml#/components/parameters/OfMerchant' }
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/PartnerInput' } } }
+      responses:
+        '200':
+          description: The partner.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Partner' } } }
+    delete:
+      operationId: removePartner
+      summary: Refuse all calls of a partner
+      description: >-
+        Its vouchers stay valid. If it is saved again, it has a new secret and finds its orders.
+      x-roles: [merchant, operator]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/PartnerName' }
+        - { $ref: 'common.yaml#/components/parameters/OfMerchant' }
+      responses:
+        '204':
+          description: The partner is removed.
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/partners/{name}/secret:
+    post:
+      operationId: changePartnerSecret
+      summary: Change the secret of a partner
+      description: >-
+        The old secret is valid for another day, so that the partner can change at any time until then.
+      x-roles: [merchant, operator]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/PartnerName' }
+        - { $ref: 'common.yaml#/components/parameters/OfMerchant' }
+      requestBody:
+        required: false
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/PartnerSecretInput' } } }
+      responses:
+        '200':
+          description: The new secret. It is not returned again.
+          content: { application/json: { schema: { $ref: '#/components/schemas/PartnerSecret' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+components:
+  schemas:
+    PartnerInput:
+      type: object
+      required: [skuIds]
+      properties:
+        skuIds:
+          type: array
+          minItems: 1
+          maxItems: 200
+          items: { $ref: 'common.yaml#/components/schemas/Sku' }
+          description: The vouchers that the partner may sell, in all sales of the merchant.
+        dialect: { type: string, maxLength: 40, description: '`floodgate` (the default) or `douyin`.' }
+        callbackUrl:
+          type: [string, 'null']
+          maxLength: 1000
+          pattern: '^[!-~]+$'
+          description: 'An https URL with a public address. Null: no callbacks. For Douyin the address of its API.'
+        clientKey: { type: string, pattern: '^[!-~]{1,200}$', description: Only for Douyin. }
+        storeId:
+          type: [string, 'null']
+          pattern: '^[!-~]{1,64}$'
+          description: |-
+            Only for Douyin: the `poi_id` with which redeemed vouchers are reported. Left out: it stays as it is. Null removes it.
+            Saving it with a `callbackUrl` also reports all earlier redemptions, which reads all orders of the partner.
+        secret: { $ref: '#/components/schemas/GivenPartnerSecret' }
+      additionalProperties: false
+    GivenPartnerSecret:
+      { type: string, pattern: '^[!-~]{16,200}$', description: 'Only for Douyin, which makes the secret itself.' }
+    Partner:
+      type: object
+      required: [merchantId, name, dialect, skuIds, callbackUrl, clientKey, savedBy, savedAt, waiting, lastError]
+      properties:
+        merchantId: { type: string }
+        name: { type: string }
+        dialect: { type: string }
+        skuIds: { type: array, items: { type: string } }
+        callbackUrl: { type: [string, 'null'] }
+        clientKey: { type: [string, 'null'] }
+        storeId: { type: [string, 'null'] }
+        savedBy: { type: string }
+        savedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        waiting:
+          type: integer
+          description: 'Orders that could not be finished, or whose callback or settlement was refused. They are tried again.'
+        lastError: { type: [string, 'null'], description: What went wrong with the newest of these. }
+        warning: { type: [string, 'null'], description: 'What the merchant must change, so that the partner pays.' }
+        secret: { type: string, description: Only in the answer that has made it. }
+    PartnerList:
+      type: object
+      required: [items]
+      properties: { items: { type: array, items: { $ref: '#/components/schemas/Partner' } } }
+    PartnerSecretInput:
+      type: object
+      properties: { secret: { $ref: '#/components/schemas/GivenPartnerSecret' } }
+      additionalProperties: false
+    PartnerSecret:
+      type: object
+      required: [untilAt]
+      properties:
+        secret: { type: string, description: Absent if the request has given it. }
+        untilAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: Until then the old secret is valid too.

@@ -1,0 +1,170 @@
+openapi: 3.1.0
+info: { title: The audit log and personal data, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/audit-log:
+    get:
+      operationId: listAuditLog
+      summary: The audit log, newest first
+      description: |-
+        Repeated refusals within a minute are counted in one entry. Stored entries have pseudonyms instead of accounts, and salted
+        hashes instead of reasons and references. The tables `promotion.pseudonym` and `promotion.audit_text` resolve them for this
+        answer, until the person is erased.
+      x-roles: [auditor]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AccountFilter' }
+        - { $ref: '#/components/parameters/SubjectFilter' }
+        - { $ref: 'common.yaml#/components/parameters/Limit' }
+        - { $ref: 'common.yaml#/components/parameters/Cursor' }
+      responses:
+        '200':
+          description: One page of entries.
+          content: { application/json: { schema: { $ref: '#/components/schemas/AuditLogPage' } } }
+
+  /v1/admin/persons/{accountId}/story:
+    get:
+      operationId: tellPerson
+      summary: What happened to a person, in words
+      description: 'The newest 20 orders. With `saleId` only those of one sale, the place in its waiting line, and for a person without an order the times at which its items were sold out, because refused attempts leave no record.'
+      x-roles: [operator, support]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AccountId' }
+        - { $ref: 'common.yaml#/components/parameters/SaleIdFilter' }
+      responses:
+        '200':
+          description: The events of each order, oldest first. The newest order comes first.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Story' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/persons/{accountId}:
+    get:
+      operationId: exportPerson
+      summary: Everything that is stored about an account
+      description: For a person who asks for it. The audit log records each export.
+      x-roles: [operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AccountId' }]
+      responses:
+        '200':
+          description: The stored records, by place.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Person' } } }
+    delete:
+      operationId: erasePerson
+      summary: Erase an account from everything that is stored
+      description: |-
+        Removes:
+
+        - the account, also in Redis, with recipients, messages, wishes, places in audiences and the contents of dead letters
+        - references of orders and payments, receipt numbers, carriers and tracking numbers. A payment that the shop took gets its
+          id as the reference; the shop can report a refund with either
+        - what staff wrote about the person's orders or block, and other reasons that contain the person's mail address. Such a text
+          then reads `[erased]`
+        - files with orders that may contain the person. They can be made again
+
+        `underPseudonym` lists what bookkeeping and proofs need: orders with their money, counts for limits, wishes that got an
+        order, places in waiting lines, stored proofs and the audit log. The orders can still be refunded and shipped. They send no
+        mail, and store no new reason, reference, tracking number or recipient.
+
+        `kept` lists what may still name the person: an active block, the account of a merchant or of staff, idempotency keys of
+        staff's refunds (for 30 days), a partner's order numbers, a message that waits for the broker, a proposed change, a change
+        of stock or an audit entry that names the account, and texts that an earlier release wrote into the audit log. Texts about
+        something else are not searched for the person's name, or for an account that is no mail address.
+
+        409 while the data is needed. The values of `state` are in `docs/operate/staff.md#a-persons-data`. After 503, send the
+        request again.
+
+        If an erasure by an earlier release left data behind, erase the pseudonym (`person-…`) that the order shows, or the account
+        again.
+      x-roles: [operator]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AccountId' }
+        - { $ref: 'common.yaml#/components/parameters/Unfinished' }
+      responses:
+        '200':
+          description: Erased, except for what `kept` names.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ErasedPerson' } } }
+        '409': { $ref: 'problems.yaml#/components/responses/PersonNeeded' }
+
+components:
+  parameters:
+    SubjectFilter:
+      name: subject
+      in: query
+      description: 'Only changes of this sale, item, SKU or account.'
+      schema: { type: string, minLength: 1, maxLength: 300 }
+
+  schemas:
+    StoryEvent:
+      type: object
+      required: [at, saleId, orderId, text]
+      properties:
+        at: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        orderId: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Id' }, { type: 'null' }] }
+        text: { type: string }
+        about:
+          type: object
+          required: [kind]
+          description: What happened without an order, for pages in other languages.
+          properties:
+            kind: { type: string, enum: [line, no-order, sold-out, never-sold-out] }
+            number: { type: integer, description: The place in the waiting line. }
+            title: { type: string, description: The item. }
+    Story:
+      type: object
+      required: [accountId, events]
+      properties:
+        accountId: { type: string }
+        events: { type: array, items: { $ref: '#/components/schemas/StoryEvent' } }
+        language: { type: string, enum: [en, zh-CN], description: In which the buyer reads messages. }
+        timeZone: { type: string, description: "The buyer's, such as `Europe/Berlin`." }
+    Person:
+      type: object
+      required: [accountId, records]
+      properties:
+        accountId: { $ref: 'common.yaml#/components/schemas/Account' }
+        records:
+          type: object
+          description: By place, such as `orders.orders`, the rows that concern the account.
+          additionalProperties: { type: array, items: { type: object } }
+    ErasedPerson:
+      type: object
+      required: [accountId, kept, underPseudonym]
+      properties:
+        accountId: { $ref: 'common.yaml#/components/schemas/Account' }
+        kept:
+          type: array
+          description: The tables that may still name the person, and why.
+          items:
+            type: object
+            required: [place, reason]
+            properties: { place: { type: string }, reason: { type: string } }
+        underPseudonym:
+          type: array
+          description: The tables whose records stay with a pseudonym instead of the account, and why.
+          items:
+            type: object
+            required: [place, reason]
+            properties: { place: { type: string }, reason: { type: string } }
+    AuditLogEntry:
+      type: object
+      properties:
+        at: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        accountId: { $ref: 'common.yaml#/components/schemas/Account' }
+        action: { type: string }
+        before: {}
+        after: {}
+        id: { type: string }
+        subject: { type: string, description: 'The id of the changed sale, item, SKU, account or dead letter.' }
+        reason: { type: [string, 'null'] }
+        keyName: { type: string, description: 'The name of the key that has acted, or that is the subject.' }
+        hash: { type: string, description: Hash of this entry and all earlier ones. }
+        intact: { type: boolean, description: 'Whether the hash matches the entry and the hash before it.' }
+      description: 'A change, with its actor and the values before and after. `refused`: forbidden attempts at the operation in `subject`.'
+      x-open: true
+    AuditLogPage:
+      type: object
+      required: [items, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: '#/components/schemas/AuditLogEntry' } }
+        nextCursor: { $ref: 'common.yaml#/components/schemas/NextCursor' }

@@ -1,0 +1,372 @@
+openapi: 3.1.0
+info: { title: 'Audits, reports and records of a sale', version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/sales/{id}/audit:
+    get:
+      operationId: auditSale
+      summary: Check that each unit of a sale is accounted for
+      description: |-
+        Compares Redis, the relay and the orders. Unpaid orders do not count as `settling`. A captured payment that is missing in
+        the provider's book counts as `unexplained`. The audit does not have the answers that buyers got. See
+        `docs/operate/audit.md`.
+      x-roles: [auditor]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The verdict.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Audit' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/sales/{id}/reconciliation:
+    get:
+      operationId: getReconciliation
+      summary: The differences between Redis and Postgres, and how to repair them
+      description: The comparison of the audit, with the records of both sides. Changes nothing.
+      x-roles: [operator, auditor]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The differences.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Reconciliation' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+    post:
+      operationId: reconcileSale
+      summary: Repair differences by sending messages again
+      description: Publishes overdue reservations again, and sends the state in Postgres to Redis again with its version. Never writes a counter. Safe to repeat.
+      x-roles: [operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: '#/components/schemas/ReconcileInput' } } }
+      x-without: [413, 415]
+      responses:
+        '200':
+          description: The repaired differences, and the remaining ones.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Reconciliation' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/sales/{id}/export:
+    get:
+      operationId: exportSale
+      summary: Export ledger, orders and payments of a sale with a certificate, for verification elsewhere
+      description: Without `cursor`, creates a new export and returns its first page. The other pages can be read for a day. Account names are replaced by pseudonyms.
+      x-roles: [auditor]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: 'common.yaml#/components/parameters/Cursor' }
+      responses:
+        '200':
+          description: One page of one file.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SaleExport' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/sales/{id}/purge:
+    post:
+      operationId: purgeSale
+      summary: Delete the records of a sale that an export proves
+      description: For a sale that has left Redis and has nothing under way. Deletes its orders, payments, ledger and codes for good. The body is the certificate of an export that still has all of them. Repeat the request to see whether everything is deleted.
+      x-roles: [operator]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: 'common.yaml#/components/parameters/Unfinished' }
+      requestBody:
+        required: false
+        content: { application/json: { schema: { $ref: '#/components/schemas/SaleProof' } } }
+      x-without: [413, 415]
+      responses:
+        '200':
+          description: The deletion has begun or is complete.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SalePurge' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/SaleNeeded' }
+
+  /v1/admin/sales/{id}/report:
+    get:
+      operationId: getSaleReport
+      summary: The report of a sale
+      x-roles: [merchant, approver, operator, auditor]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The report.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SaleReport' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/sales/{id}/orders:
+    get:
+      operationId: listSaleOrders
+      summary: The orders of a sale
+      x-roles: [merchant, approver, operator, auditor, support]
+      x-rights: [read-orders, hand-over]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: '#/components/parameters/OrderStateFilter' }
+        - { $ref: 'common.yaml#/components/parameters/AccountFilter' }
+        - { $ref: '#/components/parameters/OrderFilter' }
+        - { $ref: '#/components/parameters/ReferenceFilter' }
+        - { $ref: 'common.yaml#/components/parameters/Limit' }
+        - { $ref: 'common.yaml#/components/parameters/Cursor' }
+      responses:
+        '200':
+          description: One page of orders.
+          content: { application/json: { schema: { $ref: 'orders.yaml#/components/schemas/OrderPage' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/sales/{id}/sold-items:
+    get:
+      operationId: countSoldItems
+      summary: The sold units of each item
+      x-roles: [merchant, approver, operator, auditor, support]
+      x-rights: [read-orders, ship, manage-sales]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The units of paid orders. Items without any are left out.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SoldItems' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/sales/{id}/withdrawal:
+    get:
+      operationId: getWithdrawal
+      summary: The progress of a sale's withdrawal
+      description: 409 `INVALID_TRANSITION` if the sale is not withdrawn.
+      x-roles: [merchant, approver, operator, auditor]
+      x-rights: [read-orders]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The sale's orders, counted by state.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Withdrawal' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/sagas:
+    get:
+      operationId: listSagas
+      summary: Orders whose saga is stuck, oldest first
+      description: |-
+        Orders that are being closed or refunded, or are parked by a dead letter, and late payments that wait for units. Each is
+        retried until it succeeds. The list shows the number of attempts, the last error and the next attempt.
+      x-roles: [operator]
+      parameters:
+        - { $ref: '#/components/parameters/SagaState' }
+        - { $ref: 'common.yaml#/components/parameters/Limit' }
+        - { $ref: 'common.yaml#/components/parameters/Cursor' }
+      responses:
+        '200':
+          description: One page of sagas.
+          content: { application/json: { schema: { $ref: '#/components/schemas/StuckSagaPage' } } }
+
+components:
+  parameters:
+    SagaState:
+      name: state
+      in: query
+      description: Only `stuck` is supported.
+      schema: { type: string, enum: [stuck], default: stuck }
+    OrderStateFilter:
+      name: state
+      in: query
+      description: Only orders in this state.
+      schema: { $ref: 'common.yaml#/components/schemas/ReservationState' }
+    OrderFilter:
+      name: id
+      in: query
+      description: Only the order with this id.
+      schema: { $ref: 'common.yaml#/components/schemas/Id' }
+    ReferenceFilter:
+      name: reference
+      in: query
+      description: Only orders with this reference of the shop.
+      schema: { type: string, minLength: 1, maxLength: 500 }
+
+  schemas:
+    SoldItems:
+      type: object
+      required: [saleId, items]
+      properties:
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        items:
+          type: array
+          items:
+            type: object
+            required: [itemId, sold, open, refunded]
+            properties:
+              itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+              sold: { type: integer, description: 'Units that were paid, without refunded ones.' }
+              open: { type: integer, description: 'Of the sold units, the goods that are still to be shipped.' }
+              refunded: { type: integer, description: Units whose money was given back or is on its way back. }
+    Audit:
+      type: object
+      required:
+        [verdict, saleId, asOf, settling, oversold, lost, duplicated, unexplained, redisEqualsPostgres, items, payments]
+      properties:
+        verdict: { $ref: '#/components/schemas/Verdict' }
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        asOf: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        settling:
+          type: integer
+          minimum: 0
+          description: Messages, relay entries and outbox entries in transit. Above 0 the verdict is `unknown`.
+        oversold: { type: integer, minimum: 0, description: Units. }
+        lost: { type: integer, minimum: 0, description: Reservations. }
+        duplicated: { type: integer, minimum: 0, description: Reservations. }
+        unexplained: { type: integer, minimum: 0, description: Reservations. }
+        redisEqualsPostgres: { type: boolean }
+        items: { type: array, items: { $ref: '#/components/schemas/AuditItem' } }
+        payments:
+          { type: object, required: [captured, refunded], properties: { captured: {}, refunded: {} }, x-open: true }
+    Verdict: { type: string, enum: [clean, broken, unknown] }
+    Reconciliation:
+      type: object
+      x-open: true
+      required: [saleId, asOf, settling, mended, differences, more]
+      properties:
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        asOf: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        settling: { type: integer, minimum: 0, description: 'Messages in transit, which may resolve a difference.' }
+        mended:
+          type: array
+          items: { $ref: '#/components/schemas/Difference' }
+          description: The messages that were sent; empty if nothing needed repair.
+        differences:
+          type: array
+          items: { $ref: '#/components/schemas/Difference' }
+          description: 'The differences, after a repair the remaining ones. At most 500.'
+        more: { type: integer, minimum: 0, description: Differences that are not shown. }
+    ReconcileInput:
+      type: object
+      required: [reason]
+      properties: { reason: { type: string, minLength: 1, maxLength: 500 } }
+      additionalProperties: false
+    Difference:
+      type: object
+      x-open: true
+      required: [kind, lane, subject, redis, postgres, mend, advice]
+      properties:
+        kind: { type: string, enum: [in-two-lanes, no-order, held-in-redis, held-in-postgres, not-in-redis, available] }
+        lane: { type: [integer, 'null'], minimum: 0 }
+        subject: { type: string, description: 'A reservation, or an item if `kind` is `available`.' }
+        redis: { type: string, description: The record in Redis. }
+        postgres: { type: string, description: The record in Postgres. }
+        mend: { type: string, enum: [republish, resend, with-others, wait, recount, reload, operator] }
+        advice: { type: string }
+    SaleExport:
+      type: object
+      required: [certificate, file, text, nextCursor]
+      properties:
+        certificate:
+          type: object
+          description: 'Counts, units, policy, the head of the chain, and the size and SHA-256 of each file. The same on every page.'
+        file: { type: string, description: The file that contains the text. The pages of a file are consecutive. }
+        text: { type: string, description: Complete lines of the file. }
+        nextCursor: { type: [string, 'null'] }
+    SaleProof:
+      type: object
+      description: The certificate of an export. Only these members are read.
+      required: [chain, files]
+      properties:
+        chain:
+          type: object
+          required: [entries, head]
+          properties:
+            entries: { type: integer, minimum: 0, maximum: 2147483647 }
+            head: { type: string, pattern: '^[0-9a-f]{64}$' }
+        files:
+          type: object
+          maxProperties: 16
+          additionalProperties:
+            type: object
+            required: [sha256]
+            properties: { sha256: { type: string, pattern: '^[0-9a-f]{64}$' } }
+    SalePurge:
+      type: object
+      required: [saleId, state, purgedAt, chain]
+      properties:
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        state: { type: string, enum: [purging, purged], description: '`purged`: every row is deleted.' }
+        purgedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        chain:
+          type: object
+          description: The end of the hash chain in the export that proves the sale.
+          required: [entries, head]
+          properties: { entries: { type: integer, minimum: 0 }, head: { type: string } }
+    AuditItem:
+      type: object
+      required: [itemId, quota, available, held, sold, burned, redisAvailable]
+      properties:
+        itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+        quota: { type: integer }
+        available: { type: integer }
+        held: { type: integer }
+        sold: { type: integer }
+        burned: { type: integer }
+        redisAvailable: { type: integer }
+    SaleReport:
+      type: object
+      properties:
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        funnel: { type: object, additionalProperties: { type: integer } }
+        soldOutAt: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }
+        amount: { $ref: 'common.yaml#/components/schemas/Money' }
+        refunded:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: Partial refunds of paid orders. They are a part of `amount`.
+        money:
+          type: object
+          description: The sums of `money` of all orders that were ever paid. They equal the sums of these columns in the file of orders.
+          required: [taken, returned, waiting]
+          properties:
+            taken: { $ref: 'common.yaml#/components/schemas/Money' }
+            returned: { $ref: 'common.yaml#/components/schemas/Money' }
+            waiting: { $ref: 'common.yaml#/components/schemas/Money' }
+        percentiles: { type: object }
+      description: Funnel, sell-out time, amount and percentiles.
+      x-open: true
+    Withdrawal:
+      type: object
+      required: [saleId, open, refunding, closed, total, done]
+      properties:
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        open:
+          type: integer
+          minimum: 0
+          description: 'Orders that wait, are being closed, or are paid and not being refunded.'
+        refunding: { type: integer, minimum: 0 }
+        closed: { type: integer, minimum: 0 }
+        fulfilled:
+          type: integer
+          minimum: 0
+          description: Orders that were handed over or shipped. Buyers keep what they have got.
+        shipped:
+          type: integer
+          minimum: 0
+          description: 'Of these, those with a parcel. The list of orders finds them by `delivery`.'
+        total: { type: integer, minimum: 0 }
+        done: { type: boolean, description: True if no order is open or being refunded. }
+    StuckSaga:
+      type: object
+      required: [kind, orderId, saleId, paymentId, orderState, reason, attempts, nextAttemptAt, lastError, since]
+      properties:
+        kind: { type: string, enum: [closing, refunding, reacquiring, parked] }
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        paymentId: { type: [string, 'null'], description: The payment to refund. }
+        refundId: { type: string, description: 'The refund that waits, if there is one.' }
+        orderState: { type: string, description: The state of the order's row. }
+        reason: { type: [string, 'null'] }
+        attempts: { type: integer, minimum: 0 }
+        nextAttemptAt:
+          anyOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
+          description: 'The next attempt, or for a parked order the time at which it is given up.'
+        lastError: { type: [string, 'null'] }
+        since: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+    StuckSagaPage:
+      type: object
+      required: [items, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: '#/components/schemas/StuckSaga' } }
+        nextCursor: { $ref: 'common.yaml#/components/schemas/NextCursor' }

@@ -1,0 +1,411 @@
+openapi: 3.1.0
+info: { title: Reservations and the waitlist, version: 1.0.0 }
+tags: [{ name: Buyer }]
+
+paths:
+  /v1/sales/{saleId}/reservations:
+    get:
+      operationId: listSaleReservations
+      summary: The caller's reservations in this sale, newest first
+      description: A page of another origin should call it when it opens. Then the browser has already asked for the permission (CORS preflight) to reserve under the same URL.
+      x-roles: [buyer]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/SaleId' }
+        - { $ref: 'common.yaml#/components/parameters/Limit' }
+        - { $ref: 'common.yaml#/components/parameters/Cursor' }
+      responses:
+        '200':
+          description: One page of reservations.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ReservationPage' } } }
+    post:
+      operationId: createReservation
+      summary: 'Reserve items: all of them or none'
+      description: |-
+        A refused request holds no units, except with `OUTCOME_UNKNOWN`. The order of the checks is in
+        `docs/build/api.md#refusals-of-a-reservation`.
+
+        - `INVALID_REQUEST`: a malformed body or key, repeated items, or too many.
+        - `ENTRY_TOKEN_INVALID`: forged, expired, or of another account or sale.
+        - `BUYER_BLOCKED`: on the block list. `NOT_ELIGIBLE`: not in the audience.
+        - `SALE_NOT_FOUND`: also for drafts, submitted and rejected sales.
+        - `SALE_NOT_OPEN`: before `opensAt` by the platform's clock, to the millisecond.
+        - `SALE_PAUSED`, `SALE_ENDED`: a withdrawn sale has ended. Open orders of a paused or ended sale can still be paid.
+        - `SOLD_OUT`: fewer units are left than requested. `mayReturn` says whether there may be more later.
+        - `LIMIT_REACHED`: limits count units that are held or paid.
+        - `RATE_LIMITED`: with `counter`, the account waits in line and is not called yet. This answer may come late
+          (`docs/build/waiting-room.md#machines`).
+        - `OVERLOADED`: `Retry-After` is the time in which the waiting buyers are served, 1 to 10 s and a random part.
+        - `UNAVAILABLE`: a required part is down, or the sale should be open but is not armed. Like `OVERLOADED`, it comes within a
+          second.
+        - `OUTCOME_UNKNOWN`: units may be held. A request with the same key returns the final answer, and never takes a second unit.
+
+        `SALE_NOT_FOUND`, `SALE_NOT_OPEN`, `SALE_ENDED`, `SALE_PAUSED`, `SOLD_OUT`, and `RATE_LIMITED` for a number that is not
+        called yet, may be sent before token and body are checked, but only to accounts that hold nothing in the sale.
+      x-roles: [buyer]
+      x-refusal-order:
+        - UNAUTHENTICATED
+        - FORBIDDEN
+        - INVALID_REQUEST
+        - SALE_NOT_FOUND
+        - IDEMPOTENCY_KEY_REUSED
+        - SALE_NOT_OPEN
+        - SALE_PAUSED
+        - SALE_ENDED
+        - ENTRY_TOKEN_INVALID
+        - BUYER_BLOCKED
+        - NOT_ELIGIBLE
+        - ITEM_NOT_FOUND
+        - RATE_LIMITED
+        - LIMIT_REACHED
+        - SOLD_OUT
+      x-early-refusals:
+        onlyFor: accounts that hold nothing in the sale
+        codes: [SALE_NOT_FOUND, SALE_NOT_OPEN, SALE_ENDED, SALE_PAUSED, SOLD_OUT, RATE_LIMITED]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/SaleId' }
+        - { $ref: 'common.yaml#/components/parameters/IdempotencyKey' }
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/ReservationRequest' }
+            examples: { oneItem: { $ref: '#/components/examples/ReservationRequest' } }
+      responses:
+        '202':
+          description: The units are held, and the order is being created.
+          headers:
+            idempotency-replayed: { $ref: 'common.yaml#/components/headers/IdempotencyReplayed' }
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/ReservationAccepted' }
+              examples: { accepted: { $ref: '#/components/examples/ReservationAccepted' } }
+        '403': { $ref: 'problems.yaml#/components/responses/ReservationForbidden' }
+        '404': { $ref: 'problems.yaml#/components/responses/SaleOrItemNotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/ReservationConflict' }
+        '422': { $ref: 'problems.yaml#/components/responses/IdempotencyKeyReused' }
+        '425': { $ref: 'problems.yaml#/components/responses/SaleNotOpen' }
+        '503': { $ref: 'problems.yaml#/components/responses/ReservationUnavailable' }
+
+  /v1/sales/{saleId}/wishes:
+    get:
+      operationId: getWish
+      summary: The caller's wish in this sale, and its place on the waitlist
+      description: Ask again after half a minute. When the wish got units, `reservationId` is their order. It waits for payment like any other, and the buyer gets a message about it.
+      x-roles: [buyer]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
+      responses:
+        '200':
+          description: The newest wish.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Wish' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+    post:
+      operationId: createWish
+      summary: Join the waitlist for units that come back
+      description: |-
+        Only in sales with `returns: list`, while fewer units are left than wished for. An account has one wish in a sale. The same
+        request again changes nothing; a wish for other items replaces the first one, and begins at the end of the list.
+
+        If a buyer reserves something else at the moment when the wish is served, and both together break a limit, the wish's order
+        stays, and the reservation is released as `order-rejected`. `NO_WISHES`: the sale has no waitlist. `NOT_SOLD_OUT`: there are
+        enough units, so reserve them. See `docs/build/sales.md#waitlist`.
+      x-roles: [buyer]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/WishRequest' } } }
+      responses:
+        '200':
+          description: The wish.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Wish' } } }
+        '403': { $ref: 'problems.yaml#/components/responses/WishForbidden' }
+        '404': { $ref: 'problems.yaml#/components/responses/SaleOrItemNotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/WishConflict' }
+        '425': { $ref: 'problems.yaml#/components/responses/SaleNotOpen' }
+    delete:
+      operationId: deleteWish
+      summary: Leave the waitlist
+      description: An order that the wish got already stays, and can be cancelled like any other.
+      x-roles: [buyer]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
+      responses:
+        '204':
+          description: The account has no waiting wish in this sale.
+
+  /v1/reservations/{id}:
+    get:
+      operationId: getReservation
+      summary: The state of a reservation
+      description: Only for its owner; other accounts get 404. While the state is unknown, as during a rebuild, the answer is 503.
+      x-roles: [buyer]
+      parameters: [{ $ref: '#/components/parameters/ReservationId' }]
+      responses:
+        '200':
+          description: The reservation.
+          content:
+            application/json:
+              schema: { $ref: '#/components/schemas/Reservation' }
+              examples: { ordered: { $ref: '#/components/examples/Reservation' } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/reservations/{id}/events:
+    get:
+      operationId: streamReservation
+      summary: Follow a reservation by server-sent events
+      description: |-
+        Sends the reservation at once and again with each higher version, as `event: reservation` with the version as `id`. A
+        comment comes every 15 s. The server closes the stream after a terminal state, and if the reservation is lost
+        (`docs/operate/servers.md#what-is-at-risk`). If a late payment has bought the units again in a new order, one more event has
+        `replacedBy`.
+      x-roles: [buyer]
+      parameters: [{ $ref: '#/components/parameters/ReservationId' }, { $ref: '#/components/parameters/LastEventId' }]
+      responses:
+        '200':
+          description: Events. The schema is the JSON in the `data:` field of each.
+          content: { text/event-stream: { schema: { $ref: '#/components/schemas/Reservation' } } }
+          x-sse:
+            id: version
+            event: reservation
+            data: { $ref: '#/components/schemas/Reservation' }
+            heartbeat: comment
+            heartbeatSeconds: 15
+        '204':
+          description: The client has the last version already. Nothing more will come.
+          x-without: [x-request-id]
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/reservations/{id}/reference:
+    put:
+      operationId: setReservationReference
+      summary: Put the shop's own reference on a reservation
+      description: 'For the buyer, or for the merchant of the sale: others get 404. Possible once it is an order and until it is released, otherwise 409 with the `state`. Reservations, orders and events contain it from then on.'
+      x-roles: [buyer, merchant]
+      x-rights: [report-money]
+      parameters: [{ $ref: '#/components/parameters/ReservationId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/ReferenceInput' } } }
+      responses:
+        '200':
+          description: The reservation.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Reservation' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/reservations/{id}/explain:
+    get:
+      operationId: explainReservation
+      summary: Explain the result of a reservation
+      description: Staff also read in words what happened, from the waiting line to the refund. Merchants see reservations of their own sales.
+      x-roles: [buyer, merchant, operator, support]
+      x-rights: [read-orders]
+      parameters: [{ $ref: '#/components/parameters/ReservationId' }]
+      responses:
+        '200':
+          description: The ledger entries.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Explanation' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+components:
+  parameters:
+    ReservationId:
+      name: id
+      in: path
+      required: true
+      description: The reservation.
+      schema: { $ref: 'common.yaml#/components/schemas/Id' }
+    LastEventId:
+      name: Last-Event-ID
+      in: header
+      description: The last `id` that the client received. If it is current, nothing is sent until the next change.
+      schema: { type: string }
+
+  schemas:
+    WishRequest:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          minItems: 1
+          maxItems: 20
+          items: { $ref: '#/components/schemas/ReservationItemInput' }
+          description: Without repeated items. All of them must come back together.
+      additionalProperties: false
+    Wish:
+      type: object
+      required: [saleId, items, state, place, reservationId, madeAt]
+      properties:
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        items: { type: array, items: { $ref: '#/components/schemas/ReservationItem' } }
+        state:
+          type: string
+          enum: [WAITING, SERVED]
+          description: '`SERVED`: the buyer got the units, as an order.'
+        place:
+          type: [integer, 'null']
+          description: 'The place on the list, from 1 to 1,000. Null behind that, and when served.'
+        reservationId: { type: [string, 'null'], description: The reservation and order that the wish got. }
+        madeAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        receipt: { type: string, description: 'A compact signed string, as for every reservation. Only when served.' }
+    ReservationRequest:
+      type: object
+      required: [entryToken, items]
+      properties:
+        entryToken: { type: string, minLength: 1, description: For a replay it may have expired. }
+        items:
+          type: array
+          minItems: 1
+          maxItems: 20
+          items: { $ref: '#/components/schemas/ReservationItemInput' }
+          description: Without repeated items. An idempotency key is bound to the items in any order, not to the token.
+      additionalProperties: false
+    ReservationItemInput:
+      type: object
+      required: [itemId, quantity]
+      properties:
+        itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+        quantity: { type: integer, minimum: 1, maximum: 100 }
+      additionalProperties: false
+    ReservationAccepted:
+      type: object
+      required: [reservationId, state, number, statusUrl, pollAfterMs, receipt, judgedAt]
+      properties:
+        reservationId: { $ref: 'common.yaml#/components/schemas/Id' }
+        state: { type: string, const: QUEUED }
+        number: { type: integer, description: Increases with each admission in the sale. }
+        statusUrl: { type: string, format: uri-reference }
+        pollAfterMs: { type: integer, minimum: 0 }
+        receipt: { type: string, description: A compact signed string. }
+        judgedAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: The time of the decision by Redis's clock.
+    Reservation:
+      type: object
+      required:
+        - id
+        - saleId
+        - items
+        - state
+        - terminal
+        - reason
+        - orderId
+        - amount
+        - payBy
+        - number
+        - ahead
+        - version
+        - updatedAt
+        - pollAfterMs
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        items: { type: array, items: { $ref: '#/components/schemas/ReservationItem' } }
+        state: { $ref: 'common.yaml#/components/schemas/ReservationState' }
+        terminal: { type: boolean }
+        reason: { oneOf: [{ $ref: 'common.yaml#/components/schemas/ReleaseReason' }, { type: 'null' }] }
+        orderId: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Id' }, { type: 'null' }] }
+        amount: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }] }
+        payBy: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }
+        number: { type: integer }
+        ahead:
+          type: [integer, 'null']
+          minimum: 0
+          description: Estimated number of reservations that become orders before this one. 0 once it is an order, null if unknown.
+        version: { type: integer }
+        updatedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        pollAfterMs: { type: integer, minimum: 0 }
+        reference: { type: [string, 'null'], description: The shop's own reference. }
+        replacedBy:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: The new order that a late payment has bought.
+        replaces:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: The released order whose late payment has bought this one.
+        refund: { $ref: 'orders.yaml#/components/schemas/OrderRefund' }
+    ReferenceInput:
+      type: object
+      required: [reference]
+      properties:
+        reference:
+          type: [string, 'null']
+          minLength: 1
+          maxLength: 500
+          description: 'Any text, such as the number of the order in the shop. Null removes it.'
+      additionalProperties: false
+    ReservationItem:
+      type: object
+      required: [itemId, quantity]
+      properties: { itemId: { $ref: 'common.yaml#/components/schemas/Id' }, quantity: { type: integer } }
+    ReservationPage:
+      type: object
+      required: [items, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: '#/components/schemas/Reservation' } }
+        nextCursor: { $ref: 'common.yaml#/components/schemas/NextCursor' }
+    Explanation:
+      type: object
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        state: { $ref: 'common.yaml#/components/schemas/ReservationState' }
+        reason: { oneOf: [{ $ref: 'common.yaml#/components/schemas/ReleaseReason' }, { type: 'null' }] }
+        number: { type: integer }
+        entries:
+          type: array
+          items:
+            type: object
+            properties:
+              at: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+              itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+              entry: { type: string }
+              quantity: { type: integer }
+              remainingBefore: { type: integer }
+              remainingAfter: { type: integer }
+        line:
+          type: object
+          required: [number, pseudonym, draw]
+          properties:
+            number: { type: integer }
+            pseudonym: { type: string }
+            draw: { oneOf: [{ $ref: 'entry.yaml#/components/schemas/LineDraw' }, { type: 'null' }] }
+          description: "The buyer's number in the waiting line, and the draw from which it follows (null: it came after the draw). Absent without a line."
+        accountId: { type: string, description: The buyer. Only in answers to staff. }
+        events:
+          type: array
+          items: { $ref: 'persons.yaml#/components/schemas/StoryEvent' }
+          description: 'What happened, in words, oldest first. Only in answers to staff.'
+      x-open: true
+
+  examples:
+    ReservationRequest:
+      summary: One T-light holder
+      value: { entryToken: et1.b3BlbiBzZXNhbWU.Zm9yIHNob3c, items: [{ itemId: 5Fq-1, quantity: 1 }] }
+    ReservationAccepted:
+      summary: Held
+      value:
+        reservationId: 5Fq.dM3kT8vRzYw1LhQ0c2bXoA
+        state: QUEUED
+        number: 317
+        statusUrl: /v1/reservations/5Fq.dM3kT8vRzYw1LhQ0c2bXoA
+        pollAfterMs: 800
+        receipt: rc1.bnVtYmVyIDMxNw.c2lnbmVk
+        judgedAt: '2026-11-27T10:00:00.412Z'
+    Reservation:
+      summary: Payable within ten minutes
+      value:
+        id: 5Fq.dM3kT8vRzYw1LhQ0c2bXoA
+        saleId: 5Fq
+        items: [{ itemId: 5Fq-1, quantity: 1 }]
+        state: ORDERED
+        terminal: false
+        reason: null
+        orderId: 5Fq.dM3kT8vRzYw1LhQ0c2bXoA
+        amount: { amount: 199, currency: GBP }
+        payBy: '2026-11-27T10:10:00.655Z'
+        number: 317
+        ahead: 0
+        version: 2
+        updatedAt: '2026-11-27T10:00:00.655Z'
+        pollAfterMs: 5000

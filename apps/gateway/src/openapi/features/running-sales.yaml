@@ -1,0 +1,182 @@
+openapi: 3.1.0
+info: { title: Rehearsing and steering a sale, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/sales/{id}/rehearsal:
+    post:
+      operationId: startRehearsal
+      summary: Make a copy of a sale for virtual buyers
+      description: |-
+        The copy has stock of its own, is not listed, and sends no messages. It opens by itself, and is removed after its end.
+        Refused if another sale is open meanwhile, unless `besideSales` is true. Also refused during another rehearsal.
+      x-roles: [operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/RehearsalRequest' } } }
+      responses:
+        '201':
+          description: The copy.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Rehearsal' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/rehearsals/{id}/end:
+    post:
+      operationId: endRehearsal
+      summary: End a rehearsal, and remove it
+      x-roles: [operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/RehearsalEnd' } } }
+      responses:
+        '204':
+          description: It has ended, and is removed within a few minutes.
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/sales/{id}/pause:
+    post:
+      operationId: pauseSale
+      summary: Pause a sale
+      description: Takes effect at all gateways within a second.
+      x-roles: [operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The sale with all fields.
+          content: { application/json: { schema: { $ref: 'sales.yaml#/components/schemas/Sale' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/sales/{id}/resume:
+    post:
+      operationId: resumeSale
+      summary: Resume a paused sale
+      description: Takes effect at all gateways within a second.
+      x-roles: [operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The sale with all fields.
+          content: { application/json: { schema: { $ref: 'sales.yaml#/components/schemas/Sale' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/sales/{id}/close:
+    post:
+      operationId: closeSale
+      summary: End a sale early
+      description: Takes effect at all gateways within a second.
+      x-roles: [operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The sale with all fields.
+          content: { application/json: { schema: { $ref: 'sales.yaml#/components/schemas/Sale' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/sales/{id}/withdraw:
+    post:
+      operationId: withdrawSale
+      summary: Withdraw a sale
+      description: Takes effect at all gateways within a second.
+      x-roles: [operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The sale with all fields.
+          content: { application/json: { schema: { $ref: 'sales.yaml#/components/schemas/Sale' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/sales/{id}/items/{itemId}/stock:
+    post:
+      operationId: changeStock
+      summary: Add units to an item, or remove unsold ones, during a sale
+      description: |-
+        Removing more units than are free, or adding more than the inventory has free, gets `INSUFFICIENT_STOCK` and changes
+        nothing. Before the sale is armed and after its end: `INVALID_TRANSITION`. After 503 `UNAVAILABLE` with
+        `outcome: "unknown"`, the stock may have changed; a request with the same key returns the result.
+      x-roles: [operator]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: 'common.yaml#/components/parameters/ItemId' }
+        - { $ref: 'common.yaml#/components/parameters/IdempotencyKey' }
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/StockChangeRequest' } } }
+      responses:
+        '200':
+          description: The change is made.
+          x-open: true
+          headers:
+            idempotency-replayed: { $ref: 'common.yaml#/components/headers/IdempotencyReplayed' }
+          content: { application/json: { schema: { $ref: '#/components/schemas/StockChange' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/StockConflict' }
+        '422': { $ref: 'problems.yaml#/components/responses/IdempotencyKeyReused' }
+
+components:
+  schemas:
+    RehearsalRequest:
+      type: object
+      required: [buyers, seconds]
+      properties:
+        buyers: { type: integer, minimum: 1, maximum: 200000, description: How many virtual buyers will come. }
+        seconds: { type: integer, minimum: 1, maximum: 3600, description: For how long the copy is open. }
+        besideSales:
+          type: boolean
+          description: 'True: also while another sale is open, which then has less capacity.'
+      additionalProperties: false
+    Rehearsal:
+      type: object
+      required: [id, drawAt, opensAt, closesAt, items, buyerKey]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        drawAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        items:
+          type: array
+          items:
+            type: object
+            required: [id, quota]
+            properties: { id: { $ref: 'common.yaml#/components/schemas/Id' }, quota: { type: integer, minimum: 0 } }
+        buyerKey:
+          type: string
+          description: >-
+            Signs the bearer tokens of virtual buyers, hex. A token is `vb1.ID.N.SIGNATURE`: the id of the rehearsal, the number of the buyer from 0, and the HMAC-SHA256 of all before the last dot in base64url. It is valid in this rehearsal only.
+    RehearsalEnd:
+      type: object
+      properties:
+        reservationsPerSecond:
+          type: [integer, 'null']
+          minimum: 1
+          maximum: 1000000
+          description: The pace with which waiting lines begin from now on. Absent or null leaves it as it is.
+      additionalProperties: false
+    StockChangeRequest:
+      type: object
+      required: [delta, reason]
+      properties:
+        delta: { type: integer, description: 'Positive to add units, negative to remove them.' }
+        reason: { type: string, minLength: 1 }
+      additionalProperties: false
+    StockChange:
+      type: object
+      properties:
+        itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+        delta: { type: integer }
+        quota: { type: integer }
+        codesMissing:
+          type: integer
+          minimum: 0
+          description: Only for vouchers. Units for which there is no code yet; their buyers would be refunded.
+      x-open: true

@@ -1,0 +1,168 @@
+openapi: 3.1.0
+info: { title: Payment providers and settlements, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/payment-providers/{provider}/check:
+    post:
+      operationId: checkPaymentProvider
+      summary: Try a payment provider's credentials
+      description: |-
+        Calls the provider without moving money. The checks before a sale use the result until the provider's settings change. A
+        provider that refuses or does not answer is a `failed` finding. The sandbox needs no check.
+      x-roles: [operator]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/Provider' }]
+      responses:
+        '200':
+          description: What works, and which product or setting is missing.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ProviderCheck' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/settlements/{provider}:
+    get:
+      operationId: compareSettlement
+      summary: Compare a payment provider's records with the platform's
+      description: Each call starts a new comparison, which is stored. If it takes more than a few seconds, the answer is `running`; request it again by its id.
+      x-roles: [auditor]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/Provider' }, { $ref: '#/components/parameters/Day' }]
+      responses:
+        '200':
+          description: The comparison, with the first page of its differences.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Settlement' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/settlements/{provider}/{id}:
+    get:
+      operationId: getSettlement
+      summary: An earlier comparison, in pages
+      x-roles: [auditor]
+      parameters:
+        - $ref: 'common.yaml#/components/parameters/Provider'
+        - $ref: '#/components/parameters/SettlementId'
+        - $ref: 'common.yaml#/components/parameters/Limit'
+        - $ref: 'common.yaml#/components/parameters/Cursor'
+      responses:
+        '200':
+          description: The comparison, with one page of its differences.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Settlement' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/refunds/{id}/settle:
+    post:
+      operationId: settleRefund
+      summary: Settle a refund that did not reach the buyer
+      description: "The buyer's bank can send a refund back weeks later. It then waits for staff: `provider` refunds the payment again in the same way, `staff` records that the money went back in another way. 409 `INVALID_TRANSITION` if the refund does not wait for staff."
+      x-roles: [operator]
+      parameters: [{ $ref: '#/components/parameters/PaymentId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/SettleRefundRequest' } } }
+      responses:
+        '200':
+          description: The refund.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Refund' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+components:
+  parameters:
+    PaymentId:
+      name: id
+      in: path
+      required: true
+      description: 'The refund, as `refundId` in the list of sagas.'
+      schema: { $ref: 'common.yaml#/components/schemas/Id' }
+    SettlementId:
+      name: id
+      in: path
+      required: true
+      description: The comparison.
+      schema: { $ref: 'common.yaml#/components/schemas/Id' }
+    Day:
+      name: day
+      in: query
+      description: 'Only payments and refunds of this day (UTC). All days if absent.'
+      schema: { type: string, format: date }
+
+  schemas:
+    ProviderCheck:
+      type: object
+      required: [provider, result, checkedAt, findings]
+      properties:
+        provider: { type: string }
+        result: { type: string, enum: [ok, warning, failed], description: The result of the worst finding. }
+        checkedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        findings:
+          type: array
+          items:
+            type: object
+            required: [check, result, text]
+            properties:
+              check: { type: string }
+              result: { type: string, enum: [ok, warning, failed] }
+              text: { type: string, description: 'What works, or which product or setting is missing.' }
+    Settlement:
+      type: object
+      required: [id, provider, day, state, problem, startedAt, finishedAt, payments, counts, differences, nextCursor]
+      properties:
+        id: { $ref: 'common.yaml#/components/schemas/Id' }
+        provider: { type: string }
+        day: { type: [string, 'null'], format: date, description: 'In UTC; null for all days.' }
+        state:
+          type: string
+          enum: [running, equal, different, unknown]
+          description: '`unknown`: the provider did not return all records, or the comparison was interrupted.'
+        problem: { type: [string, 'null'], description: The reason for `unknown`. }
+        startedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        finishedAt: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }
+        payments:
+          type: object
+          required: [there, here]
+          properties:
+            there: { type: integer, minimum: 0, description: In the provider's records. }
+            here: { type: integer, minimum: 0, description: In the platform's records. }
+        counts:
+          type: object
+          propertyNames: { $ref: '#/components/schemas/SettlementDifferenceKind' }
+          additionalProperties: { type: integer, minimum: 1 }
+        differences: { type: array, items: { $ref: '#/components/schemas/SettlementDifference' } }
+        nextCursor: { type: [string, 'null'] }
+    SettlementDifferenceKind:
+      type: string
+      enum:
+        - not-here
+        - not-there
+        - other-order
+        - state
+        - amount
+        - refund-missing
+        - refund-double
+        - refund-unasked
+        - no-order
+        - paid-and-refunded
+        - paid-without-money
+    SettlementDifference:
+      type: object
+      required: [kind, paymentId, orderId, here, there]
+      properties:
+        kind: { $ref: '#/components/schemas/SettlementDifferenceKind' }
+        paymentId: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Id' }, { type: 'null' }] }
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        here: { type: string, description: The platform's record. }
+        there: { type: string, description: The provider's record. }
+    SettleRefundRequest:
+      type: object
+      required: [by, reason]
+      properties:
+        by: { type: string, enum: [provider, staff] }
+        reason: { type: string, minLength: 1, description: For the audit log. }
+      additionalProperties: false
+    Refund:
+      type: object
+      required: [paymentId, orderId, amount, state]
+      properties:
+        paymentId: { $ref: 'common.yaml#/components/schemas/Id' }
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        amount: { $ref: 'common.yaml#/components/schemas/Money' }
+        state: { type: string, enum: [WAITING, DONE], description: '`WAITING`: the provider still has to make it.' }

@@ -1,0 +1,55 @@
+openapi: 3.1.0
+info: { title: "A merchant's shop", version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/shop:
+    get:
+      operationId: getShop
+      summary: The profile of the caller's shop
+      x-roles: [merchant]
+      responses:
+        '200':
+          description: The profile.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Shop' } } }
+        '400': { $ref: 'problems.yaml#/components/responses/InvalidRequest' }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+    put:
+      operationId: saveShop
+      summary: Set the profile of the caller's shop
+      description: Replaces the whole profile. The pages of the merchant's sales show it within ten seconds, or a minute later behind a cache.
+      x-roles: [merchant]
+      requestBody:
+        required: true
+        content: { application/json: { schema: { $ref: '#/components/schemas/ShopInput' } } }
+      responses:
+        '200':
+          description: The profile.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Shop' } } }
+
+components:
+  schemas:
+    ShopInput:
+      type: object
+      required: [name]
+      properties:
+        name: { type: string, minLength: 1 }
+        logoUrl: { oneOf: [{ $ref: 'common.yaml#/components/schemas/PictureInput' }, { type: 'null' }] }
+        accentColor: { type: [string, 'null'], description: 'Such as `#0a7d4f`.' }
+        backgroundColor: { type: [string, 'null'] }
+        imprintUrl: { type: [string, 'null'], description: Pages begin with `https://`. }
+        returnsUrl: { type: [string, 'null'] }
+        privacyUrl: { type: [string, 'null'] }
+      additionalProperties: false
+    Shop:
+      type: object
+      required: [name]
+      properties:
+        name: { type: string }
+        logoUrl: { type: string }
+        accentColor: { type: string }
+        backgroundColor: { type: string }
+        imprintUrl: { type: string }
+        returnsUrl: { type: string }
+        privacyUrl: { type: string }
+      description: How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent.

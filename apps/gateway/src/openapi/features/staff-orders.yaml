@@ -1,0 +1,413 @@
+openapi: 3.1.0
+info: { title: 'Single orders, for staff', version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/orders/{id}:
+    get:
+      operationId: getStaffOrder
+      summary: An order, by its number
+      description: Takes the number that the buyer sees. If the records of its sale were deleted, 404 says so.
+      x-roles: [merchant, approver, operator, auditor, support]
+      x-rights: [read-orders, report-money, hand-over, ship]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      responses:
+        '200':
+          description: The order. Merchants see those of their own sales. Approvers and auditors do not get its `recipient`.
+          content: { application/json: { schema: { $ref: '#/components/schemas/OrderDocument' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/orders/{id}/refund:
+    post:
+      operationId: refundOrder
+      summary: Refund a paid order, or a part of its money
+      description: |-
+        With `units`, returns all money that is left, and then closes the order (`RELEASED` with `cancelled-by-buyer`); its codes
+        are no longer valid. With `amount` or `items`, returns a part. The named items are no longer packed, and their codes are no
+        longer valid. If no money is left, the order ends as with `units`, unless `items` leave other units. 409
+        `INVALID_TRANSITION` if less is left (`rest`), or if the order is not paid, is being refunded (`state` is `REFUNDING`), or
+        is closed.
+
+        The order ends when the provider has confirmed the refund, as `sale-withdrawn` if the sale is withdrawn. An order can be
+        refunded after its codes were redeemed; their units are written off.
+      x-roles: [merchant, operator, support]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/OrderId' }
+        - { $ref: 'common.yaml#/components/parameters/IdempotencyKey' }
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/OrderRefundRequest' } } }
+      responses:
+        '202':
+          description: The refund has started.
+          headers:
+            idempotency-replayed: { $ref: 'common.yaml#/components/headers/IdempotencyReplayed' }
+          content: { application/json: { schema: { $ref: '#/components/schemas/RefundedOrder' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+        '422': { $ref: 'problems.yaml#/components/responses/IdempotencyKeyReused' }
+
+  /v1/admin/orders/{id}/money:
+    post:
+      operationId: reportMoney
+      summary: Report that the shop took or returned the money itself
+      description: |-
+        For payments in the shop's own checkout, at a till, or through a sales partner. `captured` pays the order. If it cannot be
+        paid any more, `refunds` has what the shop must return. A repeated report changes nothing. 404 also before the reservation
+        has become an order. 409 `INVALID_TRANSITION` if the order costs nothing.
+
+        With `paid`, the order still counts with its price, and a refund by item returns the item's share of `paid`. If the answer
+        has `replaces`, later reports may name either order, with the same `reference`.
+      x-roles: [merchant]
+      x-rights: [report-money]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/MoneyReport' } } }
+      responses:
+        '200':
+          description: The order and its money.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ReportedMoney' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/orders/{id}/cancel:
+    post:
+      operationId: cancelBuyersOrder
+      summary: Cancel an unpaid order for its buyer
+      description: The rules are those of the buyer's own cancellation. 409 `INVALID_TRANSITION` if the order is paid, or if its payment is being confirmed.
+      x-roles: [merchant, operator, support]
+      x-rights: [report-money]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/OrderCancelRequest' } } }
+      responses:
+        '202':
+          description: The order is cancelled.
+          content: { application/json: { schema: { $ref: 'orders.yaml#/components/schemas/OrderCancelled' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/orders/{id}/handed-over:
+    post:
+      operationId: handOverOrder
+      summary: Hand the goods of an order over
+      description: |-
+        The order becomes `FULFILLED`. In a sale with `payment: "at-pickup"` this also confirms that the buyer has paid at this
+        moment. A repeated request with the same `reference` gets the same answer. 409 `INVALID_TRANSITION` if the order is not
+        paid, has ended, or waits for its codes; with `handedOverAt` if it was handed over with another `reference`.
+
+        Requests without a `reference` cannot be told apart: compare `handedOverAt` in the answer. With `missing`, the new order
+        keeps recipient and reference, and the missing units are written off.
+      x-roles: [merchant]
+      x-rights: [hand-over]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/HandOver' } } }
+      responses:
+        '200':
+          description: The order that was handed over.
+          content: { application/json: { schema: { $ref: '#/components/schemas/HandedOver' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/StockConflict' }
+
+  /v1/admin/codes/redeem:
+    post:
+      operationId: redeemAtTill
+      summary: Redeem codes without their orders
+      description: |-
+        For a till that has only the codes. All of them or none; if one cannot be redeemed, `errors` names it. A code with a PIN can
+        be sent alone, or as the buyer sees it. 404 if no buyer of the merchant has a code. 409 with the `state` `REDEEMED` if it
+        was used, or `BURNED` if it was refunded by item.
+      x-roles: [merchant]
+      x-rights: [hand-over]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/CodeRedemptionRequest' } } }
+      responses:
+        '200':
+          description: What each code was for.
+          content: { application/json: { schema: { $ref: '#/components/schemas/TillRedemption' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+  /v1/admin/orders/{id}/codes/redeem:
+    post:
+      operationId: redeemCodes
+      summary: Redeem codes of an order
+      description: All of them or none. Concurrent requests for the same order run one after another.
+      x-roles: [merchant]
+      x-rights: [hand-over]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/CodeRedemptionRequest' } } }
+      responses:
+        '200':
+          description: All are redeemed.
+          content: { application/json: { schema: { $ref: '#/components/schemas/CodeRedemption' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/StockConflict' }
+
+  /v1/admin/orders/{id}/codes/reissue:
+    post:
+      operationId: reissueCodes
+      summary: Replace codes of an order
+      description: Burns the given codes and issues as many new ones, all or none. The caller and the reason are recorded.
+      x-roles: [operator]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/OrderId' }
+        - { $ref: 'common.yaml#/components/parameters/IdempotencyKey' }
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/CodeReissueRequest' } } }
+      responses:
+        '200':
+          description: The order's present codes.
+          headers:
+            idempotency-replayed: { $ref: 'common.yaml#/components/headers/IdempotencyReplayed' }
+          content: { application/json: { schema: { $ref: '#/components/schemas/CodeReissue' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/StockConflict' }
+        '422': { $ref: 'problems.yaml#/components/responses/IdempotencyKeyReused' }
+
+components:
+  schemas:
+    OrderDocument:
+      description: Everything about an order, for staff and other systems. An order system can store it as it is.
+      allOf:
+        - { $ref: 'orders.yaml#/components/schemas/Order' }
+        - type: object
+          required: [accountId, sale, number, version, reservedAt, paidAt, refunding, payments, money, refunds]
+          properties:
+            accountId: { type: string, description: The buyer. }
+            sale:
+              type: object
+              required: [id, title, merchantId]
+              properties:
+                id: { $ref: 'common.yaml#/components/schemas/Id' }
+                title: { type: string }
+                merchantId: { type: string }
+            number: { type: integer, description: The number of the reservation in its sale. }
+            version: { type: integer, description: Rises with each change of the state. }
+            reservedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+            paidAt:
+              oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
+              description: Null if the order was never paid.
+            refunding:
+              type: boolean
+              description: 'The whole payment is on its way back, so the order must not be delivered. The buyer still sees `PAID`.'
+            recipient:
+              oneOf: [{ $ref: 'orders.yaml#/components/schemas/Recipient' }, { type: 'null' }]
+              description: 'Who gets the order, and where. Null: not given yet. Absent while it cannot be read.'
+            payments: { type: array, items: { $ref: '#/components/schemas/OrderPayment' }, description: Oldest first. }
+            money: { $ref: '#/components/schemas/OrderMoney' }
+            refunds:
+              { type: array, items: { $ref: '#/components/schemas/OrderRefundEntry' }, description: Oldest first. }
+    OrderMoney:
+      type: object
+      description: The money of the payment that pays the order. Other payments of the order go back whole, and do not count here.
+      required: [taken, returned, waiting, left, refunded]
+      properties:
+        taken: { $ref: 'common.yaml#/components/schemas/Money', description: What the buyer really paid. }
+        returned: { $ref: 'common.yaml#/components/schemas/Money', description: Refunds that are made. }
+        waiting: { $ref: 'common.yaml#/components/schemas/Money', description: Refunds that are not made yet. }
+        left: { $ref: 'common.yaml#/components/schemas/Money', description: What can still be refunded. }
+        refunded:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: '`returned` and `waiting`, without the part of a late payment that was more than the price.'
+    OrderPayment:
+      type: object
+      required: [id, provider, amount, state, pays, createdAt, updatedAt]
+      properties:
+        id: { type: string, description: The number that the payment provider has. }
+        provider: { type: string }
+        amount: { $ref: 'common.yaml#/components/schemas/Money' }
+        reference: { type: string, description: "The shop's own number, if the shop took the payment itself." }
+        paid:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: "What the buyer paid in the shop's own checkout, if it was not the price."
+        state: { type: string, enum: [STARTING, OPEN, CAPTURED, DECLINED, EXPIRED, CLOSED, REFUNDED], x-open: true }
+        pays: { type: boolean, description: This payment pays the order. }
+        createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        updatedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+    OrderRefundEntry:
+      type: object
+      required: [id, paymentId, amount, items, reason, createdAt, madeAt]
+      properties:
+        id: { type: string }
+        paymentId: { type: string }
+        amount: { $ref: 'common.yaml#/components/schemas/Money' }
+        items:
+          type: [array, 'null']
+          items:
+            type: object
+            required: [itemId, quantity]
+            properties: { itemId: { $ref: 'common.yaml#/components/schemas/Id' }, quantity: { type: integer } }
+          description: The units for which it is returned. Null if it is the whole payment, or an amount that staff have named.
+        reason: { type: string }
+        createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        madeAt:
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
+          description: Null until the provider has sent the money.
+    Codes:
+      type: array
+      minItems: 1
+      maxItems: 100
+      items:
+        type: string
+        minLength: 1
+        maxLength: 250
+        description: 1 to 200 printable characters. Blanks around them and their Unicode form do not matter.
+    CodeRedemptionRequest:
+      type: object
+      required: [codes]
+      additionalProperties: false
+      properties: { codes: { $ref: '#/components/schemas/Codes' } }
+    TillRedemption:
+      type: object
+      required: [redeemedAt, codes]
+      properties:
+        redeemedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        codes:
+          type: array
+          description: In the sequence of the request.
+          items:
+            type: object
+            required: [orderId, itemId, skuId, title]
+            properties:
+              orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+              itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+              skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
+              title: { type: string }
+    CodeRedemption:
+      type: object
+      required: [orderId, redeemed, left, redeemedAt]
+      properties:
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        redeemed: { type: integer, minimum: 1 }
+        left: { type: integer, minimum: 0, description: 'Codes of the order that are not redeemed yet.' }
+        redeemedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+    CodeReissueRequest:
+      type: object
+      required: [codes, reason]
+      additionalProperties: false
+      properties:
+        codes: { $ref: '#/components/schemas/Codes' }
+        reason: { type: string, minLength: 1, maxLength: 500 }
+    CodeReissue:
+      type: object
+      required: [orderId, replaced, codes]
+      properties:
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        replaced: { type: integer, minimum: 1 }
+        codes: { type: array, items: { type: string } }
+    OrderRefundRequest:
+      type: object
+      description: A reason, and one of `units`, `amount` and `items`.
+      required: [reason]
+      properties:
+        reason: { type: string, minLength: 1, maxLength: 500, description: For the audit log. }
+        units:
+          type: string
+          enum: [sell, missing]
+          description: 'Refunds the whole order. `sell`: its units are sold again. `missing`: they do not exist any more, and are written off.'
+        amount: { $ref: 'common.yaml#/components/schemas/MoneyInput', description: Returns this amount. }
+        items:
+          type: array
+          minItems: 1
+          maxItems: 20
+          items: { $ref: 'reservations.yaml#/components/schemas/ReservationItemInput' }
+          description: Returns what these units of the order cost.
+      additionalProperties: false
+    RefundedOrder:
+      type: object
+      required: [orderId, amount, left]
+      properties:
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        amount: { $ref: 'common.yaml#/components/schemas/Money', description: The money that this refund returns. }
+        left: { $ref: 'common.yaml#/components/schemas/Money', description: What can still be refunded. }
+        units: { type: string, enum: [sell, missing], description: 'Present if the order ends.' }
+        redeemed: { type: integer, description: 'Vouchers of the order that were used before. Absent: none.' }
+    HandOver:
+      type: object
+      properties:
+        reference:
+          type: string
+          minLength: 1
+          maxLength: 200
+          description: "The shop's own number of this hand-over, such as that of the receipt. It tells a repeated request from a second till."
+        missing:
+          type: array
+          minItems: 1
+          maxItems: 20
+          items: { $ref: 'reservations.yaml#/components/schemas/ReservationItemInput' }
+          description: 'For a payment at pickup: ordered units that do not exist. The buyer pays for the others, which become a new order.'
+      additionalProperties: false
+    HandedOver:
+      type: object
+      required: [orderId, state, amount]
+      properties:
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        state: { $ref: 'common.yaml#/components/schemas/ReservationState' }
+        amount: { $ref: 'common.yaml#/components/schemas/Money' }
+        handedOverAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: Absent if the order has no goods.
+        replaces:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: 'The order that this one has replaced, because units were missing.'
+    MoneyReport:
+      type: object
+      required: [state, reference]
+      properties:
+        state:
+          type: string
+          enum: [captured, refunded]
+          description: '`captured`: the buyer has paid. `refunded`: the shop has returned the money.'
+        reference:
+          type: string
+          minLength: 1
+          maxLength: 200
+          description: "The shop's own number of the payment. A second payment of the same order has another one."
+        paid:
+          $ref: 'common.yaml#/components/schemas/MoneyInput'
+          description: "What the buyer really paid, if it was not the order's price. Refunds return this amount. An amount in another currency is only stored."
+        refundId:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: 'With `refunded`: the refund that was made, from `refunds`. Without it, all of the payment was returned.'
+      additionalProperties: false
+    ReportedMoney:
+      type: object
+      required: [orderId, paymentId, state, money, refunds]
+      properties:
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        paymentId: { $ref: 'common.yaml#/components/schemas/Id' }
+        state: { $ref: 'common.yaml#/components/schemas/ReservationState' }
+        money: { type: string, enum: [CAPTURED, REFUNDED], description: The state of this payment. }
+        replaces:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: 'The order of the report, if it had ended and its money pays the new order `orderId`.'
+        refunds:
+          type: array
+          description: What the shop has to return to the buyer. Report each refund with its `id` when it is made.
+          items:
+            type: object
+            required: [id, amount]
+            properties:
+              id: { $ref: 'common.yaml#/components/schemas/Id' }
+              amount: { $ref: 'common.yaml#/components/schemas/Money' }
+    OrderCancelRequest:
+      type: object
+      required: [reason]
+      properties: { reason: { type: string, minLength: 1, maxLength: 500, description: For the audit log. } }
+      additionalProperties: false
