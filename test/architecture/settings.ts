@@ -25,7 +25,7 @@ interface Comment {
 
 /** Every setting of every service, in the order of the schemas. */
 export function readSettings(): Setting[] {
-  const shared = files('libs/platform/src/**/{*config,migrate-only}.ts').flatMap(commentsIn);
+  const shared = files('libs/*/src/**/{*config,migrate-only}.ts').flatMap(commentsIn);
   return appNames.flatMap((app) => {
     const comments = new Map([...shared, ...files(`apps/${app}/src/**/*config.ts`).flatMap(commentsIn)]);
     const shape: Record<string, z.ZodType> = schemas[app].shape ?? schemas[app].in.shape;

@@ -1,6 +1,7 @@
-import { describe, expect, it } from '@jest/globals';
+import { providerSettings } from '@floodgate/payment-providers';
 import { newFakeKeys, walletSettingsFor } from '@floodgate/platform';
-import { configSchema, providerSettings } from './config.js';
+import { describe, expect, it } from '@jest/globals';
+import { configSchema } from './config.js';
 
 const base = {
   INTERNAL_PORT: '1',

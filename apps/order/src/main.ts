@@ -9,7 +9,7 @@ import {
 } from '@floodgate/platform';
 import { AppModule, postgres } from './app.module.js';
 import { readConfig } from './config.js';
-import { placeOrderSample, warmUpOrder } from './warm-up/warm-up-order.js';
+import { placeOrderSample, warmUpOrder } from './purchase/warm-up/warm-up-order.js';
 
 if (isMigration()) await migrateOnly(postgres);
 const config = configOrExit(readConfig);

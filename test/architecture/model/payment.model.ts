@@ -1,9 +1,5 @@
-import {
-  nextPaymentState,
-  paymentRace,
-  type PaymentState,
-  type RaceState,
-} from '../../../apps/order/src/payment/race/payment-race.js';
+import { nextPaymentState, paymentRace, type RaceState } from '../../../apps/order/src/payment/race/payment-race.js';
+import type { PaymentState } from '../../../apps/order/src/purchase/money/payment-states.js';
 import type { Model, Step } from './explore.js';
 
 export type PaymentGuard =

@@ -1,7 +1,7 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-const folder = 'apps/order/src/payment/provider/alipay';
-const wallet = 'apps/order/src/payment/provider/wallet';
+const folder = 'libs/payment-providers/src/alipay';
+const wallet = 'libs/payment-providers/src/wallet';
 const ofClient = (name: string) => ({ path: `${folder}/alipay.client.spec.ts`, name });
 const ofNotices = (name: string) => ({ path: `${folder}/alipay.notices.spec.ts`, name });
 const ofProvider = (name: string) => ({ path: `${folder}/alipay.provider.int-spec.ts`, name });

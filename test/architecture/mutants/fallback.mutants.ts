@@ -4,7 +4,7 @@ const folder = 'libs/platform/src/messaging/fallback';
 const messaging = `${folder}/fallback.int-spec.ts`;
 const calls = `${folder}/fallback.call.spec.ts`;
 const selling = 'apps/seckill/src/reserve/without-broker.int-spec.ts';
-const sweeping = 'apps/order/src/closing/sweeper/sweeper.int-spec.ts';
+const sweeping = 'apps/order/src/payment/closing/sweeper/sweeper.int-spec.ts';
 
 /** Mutants of the way by HTTP, which the services use while the broker is away. */
 export const fallbackMutants: readonly Mutant[] = [
@@ -126,7 +126,7 @@ export const fallbackMutants: readonly Mutant[] = [
   {
     name: 'time-to-pay-runs-in-outage',
     guard: 'orders get back the time in which buyers could not pay',
-    file: 'apps/order/src/closing/sweeper/payment.pauses.ts',
+    file: 'apps/order/src/payment/closing/sweeper/payment.pauses.ts',
     find: 'const pauseMinSeconds = 5;',
     replace: 'const pauseMinSeconds = Infinity;',
     test: { path: sweeping, name: 'no order is closed, and each gets the time back once' },

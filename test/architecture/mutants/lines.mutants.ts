@@ -1,7 +1,7 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-const lines = 'apps/order/src/lines/lines.int-spec.ts';
-const pickup = 'apps/order/src/closing/hand-over/hand-over.int-spec.ts';
+const lines = 'apps/order/src/purchase/ending/lines.int-spec.ts';
+const pickup = 'apps/order/src/delivery/hand-over/hand-over.int-spec.ts';
 const purge = 'apps/order/src/records/purge/purge.int-spec.ts';
 
 /** Mutants of the code that gives each unit one fate after the payment. */
@@ -9,7 +9,7 @@ export const linesMutants: readonly Mutant[] = [
   {
     name: 'left-unit-sold-again',
     guard: 'units that have left are written off when their order ends',
-    file: 'apps/order/src/lines/order-ending.ts',
+    file: 'apps/order/src/purchase/ending/order-ending.ts',
     find: 'Math.min(ordered, out + unitsOf(',
     replace: 'Math.min(ordered, unitsOf(',
     test: { path: lines, name: 'are not sold again after a chargeback, and nothing more is shipped' },
@@ -25,7 +25,7 @@ export const linesMutants: readonly Mutant[] = [
   {
     name: 'undo-takes-back-hand-over',
     guard: 'undoing a parcel leaves a hand-over alone',
-    file: 'apps/order/src/lines/lines.store.ts',
+    file: 'apps/order/src/purchase/order/lines.store.ts',
     find: "cause === 'parcel');",
     replace: "cause !== 'code');",
     test: { path: lines, name: 'stay out after a hand-over when their parcel is undone, and get no further parcel' },
@@ -33,7 +33,7 @@ export const linesMutants: readonly Mutant[] = [
   {
     name: 'refunded-ticket-keeps-code',
     guard: 'a refund by item takes the code from the buyer',
-    file: 'apps/order/src/lines/drop-units.ts',
+    file: 'apps/order/src/purchase/ending/drop-units.ts',
     find: 'await this.codes.burn(tx, codeIds);',
     replace: '',
     test: { path: lines, name: 'ends a ticket, and tells staff of tickets that were used' },
@@ -41,7 +41,7 @@ export const linesMutants: readonly Mutant[] = [
   {
     name: 'till-ignores-lines',
     guard: 'a till redeems no more codes than an order owes',
-    file: 'apps/order/src/codes/till/code-redeemer.ts',
+    file: 'apps/order/src/delivery/codes/code-redeemer.ts',
     find: 'if (spare) return',
     replace: 'if (spare && orders.length < 0) return',
     test: { path: lines, name: 'limits the tickets of an order that still has all of its codes' },
@@ -57,7 +57,7 @@ export const linesMutants: readonly Mutant[] = [
   {
     name: 'withdrawal-forgets-goods',
     guard: 'a withdrawal refunds the goods beside a voucher',
-    file: 'apps/order/src/closing/withdrawal/withdrawal.store.ts',
+    file: 'apps/order/src/payment/closing/withdrawal/withdrawal.store.ts',
     find: 'k.keeps AND NOT k.owes',
     replace: 'k.keeps',
     test: { path: lines, name: 'refunds the goods of an order whose buyer keeps a voucher' },
@@ -65,7 +65,7 @@ export const linesMutants: readonly Mutant[] = [
   {
     name: 'withdrawal-looks-once',
     guard: 'a withdrawal looks again at an order whose parcel is undone',
-    file: 'apps/order/src/closing/shipment/shipment.controller.ts',
+    file: 'apps/order/src/delivery/shipment/shipment.controller.ts',
     find: 'await this.withdrawals.reopen(tx, saleId);',
     replace: ';',
     test: { path: lines, name: 'refunds an order whose shipping is undone later' },
@@ -73,7 +73,7 @@ export const linesMutants: readonly Mutant[] = [
   {
     name: 'collected-twice',
     guard: 'a second till is refused',
-    file: 'apps/order/src/closing/hand-over/hand-over-order.ts',
+    file: 'apps/order/src/delivery/hand-over/hand-over-order.ts',
     find: 'move.causeId === receipt',
     replace: 'move.number > 0',
     test: { path: pickup, name: 'is given to one of two tills' },
@@ -89,7 +89,7 @@ export const linesMutants: readonly Mutant[] = [
   {
     name: 'refund-takes-back-hand-over-answer',
     guard: 'a till is not refused after its goods were recorded as gone',
-    file: 'apps/order/src/closing/hand-over/hand-over.controller.ts',
+    file: 'apps/order/src/delivery/hand-over/hand-over.controller.ts',
     find: 'isRefunded(found.order)',
     replace: 'found.order.state === "FULFILLED"',
     test: { path: pickup, name: 'keep their answer if a refund follows' },
@@ -97,11 +97,11 @@ export const linesMutants: readonly Mutant[] = [
   {
     name: 'refunded-goods-handed-over',
     guard: 'a till does not hand over goods that were refunded',
-    file: 'apps/order/src/closing/hand-over/hand-over-order.ts',
+    file: 'apps/order/src/delivery/hand-over/hand-over-order.ts',
     find: 'Math.max(dropped, refunded) >= ordered',
     replace: 'Math.max(dropped, refunded) > ordered',
     test: {
-      path: 'apps/order/src/closing/hand-over/hand-over.int-spec.ts',
+      path: 'apps/order/src/delivery/hand-over/hand-over.int-spec.ts',
       name: 'are refused if all of them were refunded by item',
     },
   },

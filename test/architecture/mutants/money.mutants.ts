@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-const stripeMoney = 'apps/order/src/payment/provider/stripe/stripe.money.int-spec.ts';
+const stripeMoney = 'apps/order/src/payment/provider/stripe.money.int-spec.ts';
 
 /** Mutants of refunds, and of calls to payment providers. */
 export const moneyMutants: readonly Mutant[] = [
@@ -15,7 +15,7 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'refund-job-reads-all-payments',
     guard: 'no job reads the payments of all paid orders',
-    file: 'apps/order/src/payment/refund/refund.store.ts',
+    file: 'apps/order/src/payment/books/refund.store.ts',
     find: 'AND p.payment_id = ANY (ARRAY(',
     replace: 'AND lower(p.payment_id) = ANY (ARRAY(',
     test: { path: 'apps/order/src/rush.int-spec.ts', name: 'in a new database' },
@@ -23,11 +23,11 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'a-connection-for-each-cancellation',
     guard: 'cancellations that wait for their lane leave connections for other buyers',
-    file: 'apps/order/src/closing/order.closer.ts',
+    file: 'apps/order/src/payment/closing/close/order.closer.ts',
     find: 'sizeMax: 256, batchesInFlightMax: 1,',
     replace: 'sizeMax: 1, batchesInFlightMax: 256,',
     test: {
-      path: 'apps/order/src/closing/cancel/cancel-order.int-spec.ts',
+      path: 'apps/order/src/payment/closing/cancel/cancel-order.int-spec.ts',
       name: 'leaves connections for other buyers',
     },
   },
@@ -45,88 +45,88 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'money-of-another-shop',
     guard: 'a merchant reports payments only for own orders',
-    file: 'apps/order/src/payment/provider/outside/report-money.controller.ts',
+    file: 'apps/order/src/payment/outside/report-money.controller.ts',
     find: 'if (found.sale.merchantId !== merchantOf(actor))',
     replace: 'if (merchantOf(actor) === null)',
     test: {
-      path: 'apps/order/src/payment/provider/outside/outside.provider.int-spec.ts',
+      path: 'apps/order/src/payment/outside/outside.provider.int-spec.ts',
       name: 'of another merchant, of an unknown order or of a free one is refused',
     },
   },
   {
     name: 'refund-without-the-shop',
     guard: 'a refund that only the shop can make is not done before the shop reports it',
-    file: 'apps/order/src/payment/provider/outside/outside.provider.ts',
+    file: 'apps/order/src/payment/provider/outside.provider.ts',
     find: 'found.refunds.includes(refundId))) return paymentOf(found);',
     replace: "refundId !== '')) return { ...paymentOf(found), state: 'refunded' };",
     test: {
-      path: 'apps/order/src/payment/provider/outside/outside.provider.int-spec.ts',
+      path: 'apps/order/src/payment/outside/outside.provider.int-spec.ts',
       name: 'waits until the shop reports it, without an alarm, and then ends the order',
     },
   },
   {
     name: 'handed-over-and-sold-again',
     guard: 'goods that were handed over are not sold again',
-    file: 'apps/order/src/closing/hand-over/hand-over-order.ts',
+    file: 'apps/order/src/delivery/hand-over/hand-over-order.ts',
     find: "await addMoves(tx, saleId, [{ rid, kind: 'out', cause: 'receipt', causeId: receipt, items }]);",
     replace: '',
     test: {
-      path: 'apps/order/src/closing/hand-over/hand-over.int-spec.ts',
+      path: 'apps/order/src/delivery/hand-over/hand-over.int-spec.ts',
       name: 'fulfil their order once, and its units are not sold again',
     },
   },
   {
     name: 'missing-units-in-between',
     guard: 'nobody can take the units of an order that is replaced because some are missing',
-    file: 'apps/order/src/purchase/place-order/write-off.ts',
+    file: 'apps/order/src/purchase/steps/write-off.ts',
     find: 'if (work.together && work.allotments) {',
     replace: 'if (work.together && work.nowMs < 0) {',
     test: {
-      path: 'apps/order/src/closing/hand-over/hand-over.int-spec.ts',
+      path: 'apps/order/src/delivery/hand-over/hand-over.int-spec.ts',
       name: 'is replaced if some units are missing',
     },
   },
   {
     name: 'refund-of-refunding-order',
     guard: 'staff refund an order once',
-    file: 'apps/order/src/closing/refund/start-refund.ts',
+    file: 'apps/order/src/payment/closing/refund/start-refund.ts',
     find: "if (state !== 'PAID' && state !== 'FULFILLED') return notPaid(order);",
     replace: '',
     test: {
-      path: 'apps/order/src/closing/refund/refund-order.int-spec.ts',
+      path: 'apps/order/src/payment/closing/refund/refund-order.int-spec.ts',
       name: 'gives the money back once and the units to the sale, tells the buyer, and records who did it and why',
     },
   },
   {
     name: 'refund-beyond-the-rest',
     guard: 'partial refunds never return more than was paid',
-    file: 'apps/order/src/closing/refund/start-refund.ts',
+    file: 'apps/order/src/payment/closing/refund/start-refund.ts',
     find: 'if (amount > rest) {',
     replace: 'if (amount < 0) {',
     test: {
-      path: 'apps/order/src/closing/refund/partial-refund.int-spec.ts',
+      path: 'apps/order/src/payment/closing/refund/partial-refund.int-spec.ts',
       name: 'never returns more than is left, whatever the number of requests at the same time',
     },
   },
   {
     name: 'refunded-unit-sold-twice',
     guard: 'a unit whose price staff have refunded is not sold again at the end of its order',
-    file: 'apps/order/src/lines/order-ending.ts',
+    file: 'apps/order/src/purchase/ending/order-ending.ts',
     find: "out + unitsOf(own, { kind: 'dropped' })",
     replace: 'out',
     test: {
-      path: 'apps/order/src/closing/refund/partial-refund.int-spec.ts',
+      path: 'apps/order/src/payment/closing/refund/partial-refund.int-spec.ts',
       name: 'is followed by a whole refund of the rest. Units for which money was returned before are not sold again',
     },
   },
   {
     name: 'closing-without-reserve',
     guard: 'a part of the calls to a payment provider is kept for closing payments',
-    file: 'apps/order/src/payment/provider/call.budget.ts',
+    file: 'libs/payment-providers/src/call.budget.ts',
     find: "(purpose === 'close' ? [] : [this.unreserved])",
     replace: '[]',
     test: {
-      path: 'apps/order/src/payment/provider/call.budget.spec.ts',
+      path: 'libs/payment-providers/src/call.budget.spec.ts',
       name: 'keeps a part for closing, however many buyers start to pay',
     },
   },
@@ -144,11 +144,11 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'replaced-payment-stays-open',
     guard: 'the provider closes a payment that the buyer has replaced',
-    file: 'apps/order/src/payment/replace/replaced-payment.closer.ts',
+    file: 'apps/order/src/payment/check/replaced-payment.closer.ts',
     find: 'await this.providers.of(payment).close(paymentOrderOf(payment));',
     replace: "{ ...paymentOrderOf(payment), state: 'closed' } as const;",
     test: {
-      path: 'apps/order/src/payment/replace/replace-payment.int-spec.ts',
+      path: 'apps/order/src/payment/start/replace-payment.int-spec.ts',
       name: 'closes the first payment and begins a new one; the same provider again returns the live one',
     },
   },
@@ -159,7 +159,7 @@ export const moneyMutants: readonly Mutant[] = [
     find: 'await this.replaced.replaceLive(tx, paid);',
     replace: '',
     test: {
-      path: 'apps/order/src/payment/replace/replace-payment.int-spec.ts',
+      path: 'apps/order/src/payment/start/replace-payment.int-spec.ts',
       name: 'lets a late capture of the first payment pay, and closes the second one',
     },
   },
@@ -177,7 +177,7 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'order-reads-all-open-payments',
     guard: 'the open payment of an order is looked up, instead of reading all open payments',
-    file: 'apps/order/src/payment/payment.store.ts',
+    file: 'apps/order/src/payment/books/payment.store.ts',
     find: "export const liveSql = stateIs('p.state', ...livePaymentStates);",
     replace: "export const liveSql = \"p.state IN ('STARTING', 'OPEN')\";",
     test: {
@@ -199,81 +199,84 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'cancels-confirming-payment',
     guard: 'an order whose payment is being confirmed cannot be cancelled',
-    file: 'apps/order/src/closing/cancel/cancel.controller.ts',
+    file: 'apps/order/src/payment/closing/cancel/cancel.controller.ts',
     find: "=== 'confirming'",
     replace: "=== 'none'",
     test: {
-      path: 'apps/order/src/closing/cancel/cancel-order.int-spec.ts',
+      path: 'apps/order/src/payment/closing/cancel/cancel-order.int-spec.ts',
       name: 'is refused while the payment is being confirmed, so that a paid unit is not lost',
     },
   },
   {
     name: 'alipay-notice-without-signature',
     guard: 'only Alipay itself can say that a buyer has paid there',
-    file: 'apps/order/src/payment/provider/alipay/alipay.notices.ts',
+    file: 'libs/payment-providers/src/alipay/alipay.notices.ts',
     find: "if (sign === '' || !isSigned(signedText(content), sign)) return 'bad-signature';",
     replace: '',
     test: {
-      path: 'apps/order/src/payment/provider/alipay/alipay.notices.spec.ts',
+      path: 'libs/payment-providers/src/alipay/alipay.notices.spec.ts',
       name: 'are refused if another key has signed them, or if a field was changed afterwards',
     },
   },
   {
     name: 'alipay-money-of-others',
     guard: "a payment to another merchant's account at Alipay pays no order",
-    file: 'apps/order/src/payment/provider/alipay/alipay.notices.ts',
+    file: 'libs/payment-providers/src/alipay/alipay.notices.ts',
     find: "content['app_id'] === appId && content['seller_id'] === sellerId",
     replace: 'appId !== sellerId',
     test: {
-      path: 'apps/order/src/payment/provider/alipay/alipay.notices.spec.ts',
+      path: 'libs/payment-providers/src/alipay/alipay.notices.spec.ts',
       name: 'belong to no payment if they are for another app or merchant',
     },
   },
   {
     name: 'wechat-pay-notice-without-signature',
     guard: 'only WeChat Pay itself can say that a buyer has paid there',
-    file: 'apps/order/src/payment/provider/wechat-pay/wechat-pay.notices.ts',
+    file: 'libs/payment-providers/src/wechat-pay/wechat-pay.notices.ts',
     find: "if (!this.client.isSigned(headers, text)) return 'bad-signature';",
     replace: '',
     test: {
-      path: 'apps/order/src/payment/provider/wechat-pay/wechat-pay.notices.spec.ts',
+      path: 'libs/payment-providers/src/wechat-pay/wechat-pay.notices.spec.ts',
       name: 'are refused as the false ones that WeChat Pay sends on purpose',
     },
   },
   {
     name: 'wechat-pay-money-of-others',
     guard: "a payment to another merchant's account at WeChat Pay pays no order",
-    file: 'apps/order/src/payment/provider/wechat-pay/wechat-pay.notices.ts',
+    file: 'libs/payment-providers/src/wechat-pay/wechat-pay.notices.ts',
     find: 'resource.mchid === merchantId && (resource.appid ?? appId) === appId',
     replace: 'merchantId !== appId',
     test: {
-      path: 'apps/order/src/payment/provider/wechat-pay/wechat-pay.notices.spec.ts',
+      path: 'libs/payment-providers/src/wechat-pay/wechat-pay.notices.spec.ts',
       name: 'belong to no payment if they are for another merchant or app',
     },
   },
   {
     name: 'close-forgets-its-session',
     guard: 'a session that a close has made is expired, also if the start of the payment gives up meanwhile',
-    file: 'apps/order/src/payment/provider/stripe/stripe-session.store.ts',
+    file: 'apps/order/src/payment/provider/stripe-session.store.ts',
     find: 'asks = asks - 1 WHERE payment_id = $1 AND NOT closed',
     replace: 'asks = asks - 1 WHERE payment_id = $1',
     test: {
-      path: 'apps/order/src/payment/provider/stripe/stripe.provider.int-spec.ts',
+      path: 'apps/order/src/payment/provider/stripe.provider.int-spec.ts',
       name: 'expires the session that it has made itself',
     },
   },
   {
     name: 'failed-refund-reopens-another',
     guard: 'the notice of a failed refund reopens only that refund',
-    file: 'apps/order/src/payment/refund/note-refunds.ts',
+    file: 'apps/order/src/payment/books/note-refunds.ts',
     find: 'THEN number = $3 AND failures = $5',
     replace: 'THEN $5::int >= 0',
-    test: { path: 'apps/order/src/closing/refund/partial-refund.int-spec.ts', name: 'bank sends back waits for staff' },
+    test: {
+      path: 'apps/order/src/payment/closing/refund/partial-refund.int-spec.ts',
+      name: 'bank sends back waits for staff',
+    },
   },
   {
     name: 'stripe-pending-refund-is-made',
     guard: 'our refund counts only when Stripe says that it has succeeded',
-    file: 'apps/order/src/payment/provider/stripe/stripe.refunds.ts',
+    file: 'libs/payment-providers/src/stripe/stripe.refunds.ts',
     find: "if (status !== 'succeeded')",
     replace: "if (status !== 'succeeded' && status !== 'pending')",
     test: { path: stripeMoney, name: 'ends the order and tells the buyer only when it has succeeded' },
@@ -281,7 +284,7 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'stripe-pending-refund-is-in-the-book',
     guard: "Stripe's records and events count only refunds that have succeeded",
-    file: 'apps/order/src/payment/provider/stripe/stripe.charges.ts',
+    file: 'libs/payment-providers/src/stripe/stripe.charges.ts',
     find: "status === 'succeeded'",
     replace: "status !== 'failed'",
     test: { path: stripeMoney, name: 'counts when its event says that it has succeeded' },
@@ -289,7 +292,7 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'stripe-pending-refund-is-repeated',
     guard: 'a part that is pending at Stripe is not refunded a second time',
-    file: 'apps/order/src/payment/provider/stripe/stripe.refunds.ts',
+    file: 'libs/payment-providers/src/stripe/stripe.refunds.ts',
     find: 'if (own) return',
     replace: "if (own && own.status !== 'pending') return",
     test: { path: stripeMoney, name: 'is not made again, also when Stripe has forgotten its key' },
@@ -297,11 +300,11 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'refund-returns-the-price',
     guard: 'no refund is larger than what the buyer paid',
-    file: 'apps/order/src/payment/money/payment-money.ts',
+    file: 'apps/order/src/purchase/money/payment-money.ts',
     find: "WHEN p.provider <> 'outside' THEN p.amount",
     replace: 'WHEN true THEN p.amount',
     test: {
-      path: 'apps/order/src/payment/provider/outside/outside.provider.int-spec.ts',
+      path: 'apps/order/src/payment/outside/outside.provider.int-spec.ts',
       name: 'returns what the buyer really paid',
     },
   },
@@ -312,7 +315,7 @@ export const moneyMutants: readonly Mutant[] = [
     find: "by === 'staff' ? await this.shopMoney.settle(tx, refund) : null",
     replace: 'null',
     test: {
-      path: 'apps/order/src/payment/provider/outside/outside.provider.int-spec.ts',
+      path: 'apps/order/src/payment/outside/outside.provider.int-spec.ts',
       name: 'counts once if staff settle it and the shop reports it later',
     },
   },
@@ -323,7 +326,7 @@ export const moneyMutants: readonly Mutant[] = [
     find: 'own.find(({ pays }) => pays)',
     replace: 'own.at(-1)',
     test: {
-      path: 'apps/order/src/payment/provider/outside/outside.provider.int-spec.ts',
+      path: 'apps/order/src/payment/outside/outside.provider.int-spec.ts',
       name: 'of a second payment is no refund of the order',
     },
   },

@@ -51,22 +51,22 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'arbiter-ignores-stock',
     guard: 'an order gets only free units',
-    file: 'apps/order/src/purchase/place-order/hold-stock.ts',
+    file: 'apps/order/src/purchase/steps/hold-stock.ts',
     find: 'free(itemId) - (taken.get(itemId) ?? 0) >= quantity',
     replace: 'free(itemId) >= 0',
     test: {
-      path: 'apps/order/src/purchase/place-order/hold-stock.spec.ts',
+      path: 'apps/order/src/purchase/steps/hold-stock.spec.ts',
       name: 'gives units in message order while there are any',
     },
   },
   {
     name: 'arbiter-ignores-limits',
     guard: 'Postgres enforces the limits per account, even if Redis accepted more',
-    file: 'apps/order/src/purchase/place-order/hold-stock.ts',
+    file: 'apps/order/src/purchase/steps/hold-stock.ts',
     find: "|| !isWithin(limits.perSale, '', total)) return false;",
     replace: ') return false;',
     test: {
-      path: 'apps/order/src/purchase/place-order/hold-stock.spec.ts',
+      path: 'apps/order/src/purchase/steps/hold-stock.spec.ts',
       name: 'counts the units that the account has already, and those of its earlier attempts',
     },
   },
@@ -117,7 +117,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'withdrawn-sale-sells',
     guard: 'reservations that arrive after a withdrawal are refused',
-    file: 'apps/order/src/purchase/place-order/hold-stock.ts',
+    file: 'apps/order/src/purchase/steps/hold-stock.ts',
     find: "if (work.sale.state === 'WITHDRAWN') return",
     replace: "if (work.sale.state === 'DRAFT') return",
     test: {
@@ -174,11 +174,11 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'close-without-asking',
     guard: 'the provider closes the payment before the units are given back',
-    file: 'apps/order/src/closing/order.closer.ts',
+    file: 'apps/order/src/payment/closing/close/order.closer.ts',
     find: 'const live = await this.payments.liveOf(this.database, orders);',
     replace: 'const live: PaymentRow[] = [];',
     test: {
-      path: 'apps/order/src/closing/sweeper/sweeper.int-spec.ts',
+      path: 'apps/order/src/payment/closing/sweeper/sweeper.int-spec.ts',
       name: 'has its payment closed at the provider first',
     },
   },
@@ -289,7 +289,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'one-poison-stops-the-sweep',
     guard: 'an order that cannot be closed does not block the others',
-    file: 'apps/order/src/closing/order.closer.ts',
+    file: 'apps/order/src/payment/closing/close/order.closer.ts',
     find: "else this.log.error({ paymentId, err: error }, 'the answer of the provider about a payment could not be handled');",
     replace: 'else throw error;',
     test: {
@@ -300,11 +300,11 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'withdrawal-forgets-fulfilled',
     guard: 'a withdrawal also refunds fulfilled orders without vouchers',
-    file: 'apps/order/src/lines/order-ending.ts',
+    file: 'apps/order/src/purchase/ending/order-ending.ts',
     find: "['PAID', 'FULFILLED'], cause",
     replace: "['PAID'], cause",
     test: {
-      path: 'apps/order/src/closing/withdrawal/withdraw-sale.int-spec.ts',
+      path: 'apps/order/src/payment/closing/withdrawal/withdraw-sale.int-spec.ts',
       name: 'closes unpaid orders, also with an open payment, refunds paid ones, and refuses later ones',
     },
   },

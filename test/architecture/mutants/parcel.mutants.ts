@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-const path = 'apps/order/src/closing/shipment/shipment.int-spec.ts';
+const path = 'apps/order/src/delivery/shipment/shipment.int-spec.ts';
 
 const lists = 'test/integration/fulfilment/sold-orders.int-spec.ts';
 const toShip = 'test/integration/fulfilment/goods-to-ship.int-spec.ts';
@@ -10,7 +10,7 @@ export const parcelMutants: readonly Mutant[] = [
   {
     name: 'withdrawal-refunds-shipped-order',
     guard: 'a withdrawal looks again which orders are shipped, after it has locked them',
-    file: 'apps/order/src/closing/withdrawal/withdraw-orders.ts',
+    file: 'apps/order/src/payment/closing/withdrawal/withdraw-orders.ts',
     find: 'rids.filter((rid) => !keeping.has(rid))',
     replace: 'rids',
     test: { path, name: 'a withdrawal refunds no order that is shipped while it runs' },
@@ -18,7 +18,7 @@ export const parcelMutants: readonly Mutant[] = [
   {
     name: 'refunded-order-is-shipped',
     guard: 'an order whose money goes back is not shipped',
-    file: 'apps/order/src/closing/shipment/shipment.controller.ts',
+    file: 'apps/order/src/delivery/shipment/shipment.controller.ts',
     find: 'if (!isLive(order))',
     replace: 'if (order.version < 0)',
     test: { path, name: 'an order whose money goes back is not shipped' },

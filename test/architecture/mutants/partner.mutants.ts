@@ -185,7 +185,7 @@ export const partnerMutants: readonly Mutant[] = [
   {
     name: 'partner-buyer-wins-twice',
     guard: "one session for each buyer holds for partners' buyers",
-    file: 'apps/order/src/partner/call/partner.desk.ts',
+    file: 'apps/order/src/delivery/partner/call/partner.desk.ts',
     find: 'accounts.length > 0 ?',
     replace: 'accounts.length < 0 ?',
     test: { path: 'test/integration/partner/orders.int-spec.ts', name: 'have none of another session' },

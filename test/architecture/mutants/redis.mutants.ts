@@ -360,11 +360,11 @@ export const redisMutants: readonly Mutant[] = [
   {
     name: 'restored-lane-never-loaded',
     guard: 'after a restored backup, a lane gets an epoch that seckill does not know yet',
-    file: 'apps/order/src/sale/sale.store.ts',
+    file: 'apps/order/src/stock/sale/sale.store.ts',
     find: 'seen.epoch >= l.epoch',
     replace: 'seen.epoch = l.epoch',
     test: {
-      path: 'apps/order/src/sale/arming.int-spec.ts',
+      path: 'apps/order/src/stock/arming/arming.int-spec.ts',
       name: 'after a restored backup gives a lane an epoch that is new to seckill',
     },
   },

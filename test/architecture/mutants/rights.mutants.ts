@@ -50,7 +50,7 @@ export const rightsMutants: readonly Mutant[] = [
     find: "'refund-freely': { merchant: 'own',",
     replace: "'refund-freely': { merchant: 'all',",
     test: {
-      path: 'apps/order/src/closing/refund/refund-order.int-spec.ts',
+      path: 'apps/order/src/payment/closing/refund/refund-order.int-spec.ts',
       name: 'limits a merchant who is also of the support only in the sales of other merchants',
     },
   },

@@ -75,7 +75,7 @@ export const saleMutants: readonly Mutant[] = [
   {
     name: 'freed-though-prolonged',
     guard: 'the units of a prolonged sale stay set aside',
-    file: 'apps/order/src/stock/inventory/free-stock.job.ts',
+    file: 'apps/order/src/records/reconcile/free-stock.job.ts',
     find: 'AND NOT stock_freed AND ${isOver}',
     replace: 'AND NOT stock_freed',
     test: { path: 'apps/order/src/stock/inventory/inventory.int-spec.ts', name: 'is prolonged while the job' },
@@ -126,10 +126,10 @@ export const saleMutants: readonly Mutant[] = [
   {
     name: 'new-price-for-old-reservation',
     guard: 'an order costs what the sale cost at the reservation',
-    file: 'apps/order/src/sale/sale-versions.ts',
+    file: 'apps/order/src/stock/sale/sale-versions.ts',
     find: '<= order.reservedAtMs',
     replace: '< Infinity',
-    test: { path: 'apps/order/src/sale/sale-versions.int-spec.ts', name: 'is the one at the reservation' },
+    test: { path: 'apps/order/src/stock/sale/sale-versions.int-spec.ts', name: 'is the one at the reservation' },
   },
   {
     name: 'page-keeps-old-time',

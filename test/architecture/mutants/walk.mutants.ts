@@ -7,7 +7,7 @@ export const walkMutants: readonly Mutant[] = [
   {
     name: 'walk-left-unit-is-freed',
     guard: 'the end of an order frees no unit that has left',
-    file: 'apps/order/src/lines/order-ending.ts',
+    file: 'apps/order/src/purchase/ending/order-ending.ts',
     find: 'Math.min(ordered, out + unitsOf(',
     replace: 'Math.min(ordered, unitsOf(',
     test,
@@ -23,7 +23,7 @@ export const walkMutants: readonly Mutant[] = [
   {
     name: 'walk-refunded-ticket-stays-valid',
     guard: 'a refund by item takes the code from the buyer',
-    file: 'apps/order/src/lines/drop-units.ts',
+    file: 'apps/order/src/purchase/ending/drop-units.ts',
     find: 'await this.burnSpareCodes(tx, order);',
     replace: '',
     test,
@@ -31,7 +31,7 @@ export const walkMutants: readonly Mutant[] = [
   {
     name: 'walk-withdrawal-keeps-money',
     guard: 'a withdrawal refunds the goods that an order with vouchers still owes',
-    file: 'apps/order/src/closing/refund/start-refund.ts',
+    file: 'apps/order/src/payment/closing/refund/start-refund.ts',
     find: '!payment || part.amount === 0 || rest === 0',
     replace: 'items.length > 0',
     test,
@@ -39,7 +39,7 @@ export const walkMutants: readonly Mutant[] = [
   {
     name: 'walk-collected-twice',
     guard: 'a second till learns that the goods are gone',
-    file: 'apps/order/src/closing/hand-over/hand-over-order.ts',
+    file: 'apps/order/src/delivery/hand-over/hand-over-order.ts',
     find: 'move.causeId === receipt ||',
     replace: 'move.causeId !== null ||',
     test,

@@ -6,7 +6,9 @@ import type { Secret } from './rendered-secrets.js';
 
 // Imported by a variable name, so that the compiler does not include this file in this project.
 const load = (file: string): Promise<any> => import(file);
-const { FakeStripe, stripeKey, stripeWebhookSecret } = await load('../../../apps/order/src/support/fake.stripe.ts');
+const { FakeStripe, stripeKey, stripeWebhookSecret } = await load(
+  '../../../libs/payment-providers/src/support/fake.stripe.ts',
+);
 
 interface LoginKey {
   readonly kid: string;

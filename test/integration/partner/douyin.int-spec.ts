@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { metrics } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
-import { TokenStore } from '../../../apps/order/src/partner/account/token.store.js';
+import { TokenStore } from '../../../apps/order/src/delivery/partner/account/token.store.js';
 import { DouyinStage, type Sold } from './douyin-stage.js';
 import type { FakeDouyin } from './fake-douyin.js';
 import { merchant, type PartnerStage } from './partner-stage.js';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import { eventually } from '@floodgate/platform/testing';
-import { issueMaxSeconds } from '../../../apps/order/src/partner/order/next-step.js';
+import { issueMaxSeconds } from '../../../apps/order/src/delivery/partner/order/next-step.js';
 import { PassOnUnitsJob } from '../../../apps/order/src/stock/stock-change/pass-on-units.job.js';
 import { isSignedBy } from '../../../tools/scenario/src/partner/partner-client.js';
 import { codesOf, merchant, PartnerStage, statesOf } from './partner-stage.js';

@@ -1,22 +1,21 @@
 import { randomBytes } from 'node:crypto';
-import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { laneAccount, stockAccount, type MessageBody, type Reservation, type TakeBack } from '@floodgate/contracts';
 import { Outbox } from '@floodgate/platform';
 import { testUrl } from '@floodgate/platform/testing';
-import * as fc from 'fast-check';
+import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import type { Redis } from 'ioredis';
-import { SyncRowStore } from '../../../apps/order/src/records/reconcile/sync-row.store.js';
+import { MissingCodesStore } from '../../../apps/order/src/stock/codes/pool/missing-codes.store.js';
 import { PostgresRecordsStore } from '../../../apps/order/src/records/reconcile/postgres-records.store.js';
-import { changeId, StockChangeStore } from '../../../apps/order/src/stock/stock-change/stock-change.store.js';
-import { MissingCodesStore } from '../../../apps/order/src/codes/issue/missing-codes.store.js';
-import { WishStore } from '../../../apps/order/src/purchase/wish/wish.store.js';
+import { SyncRowStore } from '../../../apps/order/src/records/reconcile/sync-row.store.js';
 import { QuotaBooking } from '../../../apps/order/src/stock/stock-change/quota.booking.js';
+import { changeId, StockChangeStore } from '../../../apps/order/src/stock/stock-change/stock-change.store.js';
 import { StockBooking } from '../../../apps/order/src/stock/stock-change/stock.booking.js';
 import { isTransfer, TransferBooking } from '../../../apps/order/src/stock/stock-change/transfer.booking.js';
 import { PurchaseFixture } from '../../../apps/order/src/support/purchase.fixture.js';
+import type { ReserveAttempt } from '../../../apps/seckill/src/stock/stock.store.js';
 import { LaneFixture } from '../../../apps/seckill/src/support/lane.fixture.js';
 import { connectRedis } from '../../../apps/seckill/src/support/private.redis.js';
-import type { ReserveAttempt } from '../../../apps/seckill/src/stock/stock.store.js';
+import * as fc from 'fast-check';
 
 jest.setTimeout(180_000);
 
@@ -34,7 +33,7 @@ beforeAll(async () => {
   redis = await connectRedis(testUrl('TEST_REDIS_URL'));
   changes = new StockChangeStore(at.database);
   const quota = new QuotaBooking(changes, at.ledger, at.inventory, at.sales, new Outbox());
-  booking = new StockBooking(changes, quota, new WishStore(), new MissingCodesStore(), new Outbox());
+  booking = new StockBooking(changes, quota, new MissingCodesStore(), new Outbox());
   transfers = new TransferBooking(changes, at.ledger, at.sales, new Outbox());
 });
 afterAll(async () => {

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { eventually } from '@floodgate/platform/testing';
 import { sqlState } from '@floodgate/platform';
-import { RefundStore } from '../payment/refund/refund.store.js';
+import { eventually } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { RefundStore } from '../payment/books/refund.store.js';
 import { PurchaseFixture } from '../support/purchase.fixture.js';
 
 let at: PurchaseFixture;

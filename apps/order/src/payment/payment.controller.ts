@@ -1,10 +1,10 @@
 import { accept, refuse, refuseField, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
+import { ProviderUnavailableError, type NoticeReading, type PaymentProvider } from '@floodgate/payment-providers';
 import { Answers, createLogger, errorText, metrics } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Counter } from 'prom-client';
-import { NoticeHandler } from './race/notice.handler.js';
-import { ProviderUnavailableError, type NoticeReading, type PaymentProvider } from './provider/payment-provider.js';
 import { PaymentProviders } from './provider/payment-providers.js';
+import { NoticeHandler } from './race/notice.handler.js';
 import { StartPayment } from './start/start-payment.js';
 
 const noticesCounter = new Counter({

@@ -1,6 +1,6 @@
 import { refuse, type Refusal } from '@floodgate/contracts';
 import type { Database, Transaction } from '@floodgate/platform';
-import { isFinishedSql } from '../lines/lines.sql.js';
+import { isFinishedSql } from '../purchase/order/lines.sql.js';
 
 /** The most orders that a refusal names. */
 const namedMax = 100;

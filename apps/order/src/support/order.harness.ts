@@ -1,5 +1,4 @@
 import { randomBytes, randomUUID } from 'node:crypto';
-import { expect } from '@jest/globals';
 import {
   itemId,
   reservationId,
@@ -9,17 +8,18 @@ import {
   type SaleDocument,
   type View,
 } from '@floodgate/contracts';
+import type { PaymentProvider } from '@floodgate/payment-providers';
+import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { Database, setLogLevel } from '@floodgate/platform';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { expect } from '@jest/globals';
 import { AppModule } from '../app.module.js';
 import type { WarehouseConfig } from '../config.js';
+import { PaymentProviders } from '../payment/provider/payment-providers.js';
 import type { OrderRow } from '../purchase/order/order.row.js';
 import { OrderStore } from '../purchase/order/order.store.js';
 import { isSold, type OrderState } from '../purchase/order/order.transitions.js';
-import type { PaymentProvider } from '../payment/provider/payment-provider.js';
-import { PaymentProviders } from '../payment/provider/payment-providers.js';
 import { Arbiter } from '../purchase/place-order/arbiter.js';
-import { FakeProvider } from './fake.provider.js';
 
 export const price = 250;
 export const currency = 'GBP';

@@ -1,5 +1,5 @@
 import { createHmac, randomUUID } from 'node:crypto';
-import type { ProviderNotice } from '../payment/provider/payment-provider.js';
+import type { ProviderNotice } from '@floodgate/payment-providers';
 import { currency, price, type Placed } from './order.harness.js';
 
 /** The notice that a provider would send about a payment of this order. `type` without `payment.`. */

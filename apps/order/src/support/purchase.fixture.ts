@@ -1,36 +1,36 @@
-import { createDatabase } from '@floodgate/platform/testing';
-import { Database, Outbox, Shutdown, type Transaction } from '@floodgate/platform';
 import type { MessageBody, MessageName, Reservation, SaleDocument } from '@floodgate/contracts';
-import { AdminActs } from '../audit-log/admin-acts.js';
+import { Database, Outbox, Shutdown, type Transaction } from '@floodgate/platform';
+import { createDatabase } from '@floodgate/platform/testing';
+import { AdminActs } from '../common/admin-acts.js';
+import { migrations } from '../migrations/migrations.js';
+import { CodeOwnerStore } from '../purchase/codes/code-owner.store.js';
+import { OrderEnding } from '../purchase/ending/order-ending.js';
+import { OrderAnnouncer } from '../purchase/order/order.announcer.js';
+import type { OrderRow } from '../purchase/order/order.row.js';
+import { OrderStore } from '../purchase/order/order.store.js';
+import { Arbiter } from '../purchase/place-order/arbiter.js';
+import { PurchaseSaga } from '../purchase/place-order/purchase.saga.js';
+import { AccountUsageStore } from '../purchase/steps/account-usage.store.js';
+import { AwaitPayment } from '../purchase/steps/await-payment.js';
+import { CheckInventory } from '../purchase/steps/check-inventory.js';
+import { ClaimCodes } from '../purchase/steps/claim-codes.js';
+import { CreateOrder } from '../purchase/steps/create-order.js';
+import { HoldStock } from '../purchase/steps/hold-stock.js';
+import { WriteOff } from '../purchase/steps/write-off.js';
+import { ServeWishes } from '../purchase/wish/serve-wishes.js';
+import { WishStore } from '../purchase/wish/wish.store.js';
+import { OldCodeStore } from '../stock/codes/import/old-code.store.js';
+import { CodeClaimStore } from '../stock/codes/pool/code-claim.store.js';
+import { MissingCodesStore } from '../stock/codes/pool/missing-codes.store.js';
+import { VoucherItems } from '../stock/codes/pool/voucher-items.js';
 import { InventoryStore } from '../stock/inventory/inventory.store.js';
 import { PreviousRelease } from '../stock/inventory/previous-release.js';
 import { StockPositionStore } from '../stock/inventory/stock-position.store.js';
 import type { LedgerEntry } from '../stock/ledger/entries.js';
 import { lockStock } from '../stock/ledger/lane-stock.js';
 import { LedgerStore } from '../stock/ledger/ledger.store.js';
-import { ClaimCodes } from '../codes/issue/claim-codes.js';
-import { MissingCodesStore } from '../codes/issue/missing-codes.store.js';
-import { CodeClaimStore } from '../codes/issue/code-claim.store.js';
-import { CodeOwnerStore } from '../codes/code-owner.store.js';
-import { OldCodeStore } from '../codes/merchant/old-code.store.js';
-import { VoucherItems } from '../codes/voucher-items.js';
-import { migrations } from '../migrations/migrations.js';
-import { OrderAnnouncer } from '../purchase/order/order.announcer.js';
-import { OrderEnding } from '../lines/order-ending.js';
-import { OrderStore } from '../purchase/order/order.store.js';
-import type { OrderRow } from '../purchase/order/order.row.js';
-import { PaymentStore } from '../payment/payment.store.js';
-import { AccountUsageStore } from '../purchase/place-order/account-usage.store.js';
-import { CheckInventory } from '../purchase/place-order/check-inventory.js';
-import { CreateOrder } from '../purchase/place-order/create-order.js';
-import { HoldStock } from '../purchase/place-order/hold-stock.js';
-import { Arbiter } from '../purchase/place-order/arbiter.js';
-import { PurchaseSaga } from '../purchase/place-order/purchase.saga.js';
-import { WriteOff } from '../purchase/place-order/write-off.js';
-import { ServeWishes } from '../purchase/wish/serve-wishes.js';
-import { WishStore } from '../purchase/wish/wish.store.js';
+import { SaleStore } from '../stock/sale/sale.store.js';
 import { PostgresWarehouse } from '../stock/warehouse/postgres.warehouse.js';
-import { SaleStore } from '../sale/sale.store.js';
 
 interface SaleOptions {
   /**
@@ -82,7 +82,7 @@ export class PurchaseFixture {
       new HoldStock(ledger, usage, new WriteOff(announcer)),
       check,
       new CreateOrder(orders, announcer),
-      new PaymentStore(database),
+      new AwaitPayment(),
       new ClaimCodes(
         new CodeClaimStore(database),
         new CodeOwnerStore(new OldCodeStore()),

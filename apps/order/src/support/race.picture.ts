@@ -1,4 +1,4 @@
-import type { PaymentProvider } from '../payment/provider/payment-provider.js';
+import type { PaymentProvider } from '@floodgate/payment-providers';
 import type { OrderHarness, Placed } from './order.harness.js';
 
 /** Everything that a notice could change, in our rows and at the provider. */

@@ -3,24 +3,29 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Answer, Money } from '@floodgate/contracts';
+import {
+  AlipayProvider,
+  providerConfig,
+  providerSettings,
+  refundNoOf,
+  toAlipayId,
+  WechatPayProvider,
+  type PaymentOrder,
+  type PaymentProvider,
+  type ProviderNotice,
+  type WalletProvider,
+} from '@floodgate/payment-providers';
 import { newFakeKeys, walletSettingsFor, walletsOfSandbox } from '@floodgate/platform';
 import { AppProcess, freePort } from '@floodgate/platform/testing';
 import { z } from 'zod';
-import { AlipayProvider } from '../payment/provider/alipay/alipay.provider.js';
-import { toAlipayId } from '../payment/provider/alipay/alipay.ids.js';
-import type { PaymentOrder, PaymentProvider, ProviderNotice } from '../payment/provider/payment-provider.js';
 import { PaymentProviders } from '../payment/provider/payment-providers.js';
-import { walletConfig, walletSettings } from '../payment/provider/wallet/wallet.config.js';
-import { WalletTradeStore } from '../payment/provider/wallet/wallet-trade.store.js';
-import type { WalletProvider } from '../payment/provider/wallet/wallet.provider.js';
-import { refundNoOf } from '../payment/provider/wechat-pay/wechat-pay.ids.js';
-import { WechatPayProvider } from '../payment/provider/wechat-pay/wechat-pay.provider.js';
+import { WalletTradeStore } from '../payment/provider/wallet-trade.store.js';
 import { OrderHarness, price } from './order.harness.js';
 import { signatureOf } from './payment-notice.js';
 import { SandboxProviderHarness, statusOf, webhookSecret } from './sandbox-provider.harness.js';
+import path from 'node:path';
 
 /** A provider with everything that a test of the payment race does there. */
 export interface RaceWorld {
@@ -169,7 +174,7 @@ export class WalletWorld implements RaceWorld {
     const publicUrl = `http://127.0.0.1:${(this.gateway.address() as AddressInfo).port}`;
     this.sandboxUrl = `http://127.0.0.1:${port}`;
     this.env = walletSettingsFor(this.keys, { sandboxUrl: this.sandboxUrl, publicUrl });
-    const { alipay, wechatPay } = walletSettings(z.object(walletConfig).parse(this.env));
+    const { alipay, wechatPay } = providerSettings(z.object(providerConfig).parse(this.env));
     this.sandbox = await AppProcess.start('sandbox-payment', {
       PORT: String(port),
       BOOK_FILE: path.join(this.folder, 'book.db'),

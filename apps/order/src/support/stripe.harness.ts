@@ -1,11 +1,9 @@
 import { setTimeout } from 'node:timers/promises';
+import { StripeProvider, type CallLimits, type PaymentOrder, type StripeSettings } from '@floodgate/payment-providers';
+import { FakeStripe, stripeKey, stripeWebhookSecret, type SignedEvent } from '@floodgate/payment-providers/testing';
 import { RequestError } from '@floodgate/platform';
-import type { PaymentOrder } from '../payment/provider/payment-provider.js';
-import type { CallLimits } from '../payment/provider/call.budget.js';
-import { StripeProvider, type StripeSettings } from '../payment/provider/stripe/stripe.provider.js';
-import { StripeSessionStore } from '../payment/provider/stripe/stripe-session.store.js';
+import { StripeSessionStore } from '../payment/provider/stripe-session.store.js';
 import { OrderHarness, type Placed } from './order.harness.js';
-import { FakeStripe, stripeKey, stripeWebhookSecret, type SignedEvent } from './fake.stripe.js';
 
 export const returnUrl = 'https://shop.example/paid';
 type Event = Pick<SignedEvent, 'body' | 'headers'>;

@@ -1,5 +1,4 @@
 import { randomBytes, randomUUID } from 'node:crypto';
-import { expect } from '@jest/globals';
 import {
   itemId,
   type Actor,
@@ -10,9 +9,10 @@ import {
 } from '@floodgate/contracts';
 import { Broker } from '@floodgate/platform';
 import { eventually, MessagingHarness } from '@floodgate/platform/testing';
-import { CodeCipher } from '../codes/code-cipher.js';
-import { OrderHarness, price, type Placed } from './order.harness.js';
+import { expect } from '@jest/globals';
+import { CodeCipher } from '../stock/codes/pool/code-cipher.js';
 import { FakePools } from './fake.pools.js';
+import { OrderHarness, price, type Placed } from './order.harness.js';
 
 /** The parts of a sale that its codes need; a draft has no more. */
 export type CodeSale = Pick<SaleDocument, 'saleId' | 'merchantId' | 'items'>;

@@ -1,10 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { expect } from '@jest/globals';
 import type { Actor, SaleDocument } from '@floodgate/contracts';
+import { WechatPayProvider, type PaymentOrder, type WechatPaySettings } from '@floodgate/payment-providers';
 import { Jobs, neverSql } from '@floodgate/platform';
-import type { PaymentOrder } from '../payment/provider/payment-provider.js';
-import { WalletTradeStore } from '../payment/provider/wallet/wallet-trade.store.js';
-import { WechatPayProvider, type WechatPaySettings } from '../payment/provider/wechat-pay/wechat-pay.provider.js';
+import { expect } from '@jest/globals';
+import { WalletTradeStore } from '../payment/provider/wallet-trade.store.js';
 import { NoticeHandler } from '../payment/race/notice.handler.js';
 import { RefundWorker } from '../payment/refund/refund.worker.js';
 import type { OrderHarness, Placed } from './order.harness.js';

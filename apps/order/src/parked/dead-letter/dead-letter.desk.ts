@@ -1,7 +1,7 @@
 import { accept, refuse, refuseCursor, type Answer, type Outcome, type View } from '@floodgate/contracts';
 import { createLogger, Database, hashForLog, isoTime, PublishError, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { AdminActs } from '../../audit-log/admin-acts.js';
+import { AdminActs } from '../../common/admin-acts.js';
 import { readableBody } from './affected-orders.js';
 import { DeadLetterStore, type LetterFilter, type LetterRow } from './dead-letter.store.js';
 import { ParkedOrders } from './parked-orders.js';

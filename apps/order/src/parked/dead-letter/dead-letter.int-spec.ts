@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { DeadLetterView } from '@floodgate/contracts';
 import { Broker, Jobs, Publisher, RetryQueues, type DeadLetter } from '@floodgate/platform';
 import { eventually, withChannel } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { ArchiveStore } from '../../records/reconcile/archive.store.js';
 import { deadLetter, DeadLetterHarness, placeOrderBody } from '../../support/dead-letter.harness.js';
 import type { OrderHarness } from '../../support/order.harness.js';
-import { ArchiveStore } from '../../records/archive/archive.store.js';
 
 let desk: DeadLetterHarness;
 let harness: OrderHarness;

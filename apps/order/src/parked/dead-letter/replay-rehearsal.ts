@@ -12,7 +12,7 @@ import {
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
-import { SaleMissingError } from '../../sale/sale.store.js';
+import { SaleMissingError } from '../../stock/sale/sale.store.js';
 
 type Letter = Omit<DeadLetter, 'reason'>;
 type PlaceOrder = DeliveryOf<'order.place-order'>['body'];

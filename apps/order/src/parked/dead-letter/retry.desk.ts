@@ -11,7 +11,7 @@ import {
   type DeadLetter,
 } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { AdminActs } from '../../audit-log/admin-acts.js';
+import { AdminActs } from '../../common/admin-acts.js';
 import { affectedOrders, readableBody } from './affected-orders.js';
 import { letterKey } from './dead-letter.store.js';
 import { ReplayRehearsal } from './replay-rehearsal.js';

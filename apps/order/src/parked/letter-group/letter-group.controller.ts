@@ -10,7 +10,7 @@ import {
 } from '@floodgate/contracts';
 import { Answers, causeOf, Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { AdminActs } from '../../audit-log/admin-acts.js';
+import { AdminActs } from '../../common/admin-acts.js';
 import { replayable } from '../dead-letter/dead-letter.desk.js';
 import { parkedMaxMinutes } from '../dead-letter/dead-letter.timer.js';
 import { ReplayRehearsal } from '../dead-letter/replay-rehearsal.js';

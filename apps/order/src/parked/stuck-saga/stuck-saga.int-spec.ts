@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { StuckSagaView } from '@floodgate/contracts';
 import { Jobs, metrics } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
-import { ReacquisitionStore } from '../../payment/late-money/reacquisition.store.js';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { ReacquisitionStore } from '../../payment/books/reacquisition.store.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
 import { stuckKinds } from './stuck-saga.store.js';
 

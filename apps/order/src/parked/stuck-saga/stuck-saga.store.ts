@@ -1,7 +1,7 @@
 import type { View } from '@floodgate/contracts';
 import { Database, isoTime, neverSql, packCursor, unpackCursor } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { refundIdSql } from '../../payment/refund/refund-id.js';
+import { refundIdSql } from '../../purchase/money/payment-money.js';
 
 export const stuckKinds = [
   'closing',

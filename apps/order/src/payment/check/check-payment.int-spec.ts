@@ -1,7 +1,7 @@
-import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import type { PaymentProgress } from '@floodgate/contracts';
+import type { ProviderPayment } from '@floodgate/payment-providers';
+import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
-import type { ProviderPayment } from '../provider/payment-provider.js';
 
 let at: OrderHarness;
 beforeAll(async () => {

@@ -1,12 +1,12 @@
 import { accept, refuse, type Answer, type Ask, type PaymentProgress } from '@floodgate/contracts';
+import { ProviderUnavailableError } from '@floodgate/payment-providers';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import QuickLRU from 'quick-lru';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { isLive, PaymentStore, type PaymentRow } from '../payment.store.js';
-import { ProviderUnavailableError } from '../provider/payment-provider.js';
+import { isLive, PaymentStore, type PaymentRow } from '../books/payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { NoticeHandler } from '../race/notice.handler.js';
+import QuickLRU from 'quick-lru';
 
 /** For this time, repeated questions of a buyer get the same answer, so that reloading a page does not cost calls to the provider. */
 const answerReusedMs = 1_000;

@@ -1,12 +1,12 @@
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { IdempotencyKeyStore } from '../../purchase/idempotency/idempotency-key.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
-import { IdempotencyKeyStore } from '../../idempotency/idempotency-key.store.js';
-import { RequestRefund } from '../refund/request-refund.js';
-import { PaymentStore, type PaymentStanding } from '../payment.store.js';
-import { ReplacedPaymentStore } from '../replace/replaced-payment.store.js';
+import { PaymentStore, type PaymentStanding } from '../books/payment.store.js';
+import { ReacquisitionStore, type Reacquisition } from '../books/reacquisition.store.js';
+import { ReplacedPaymentStore } from '../books/replaced-payment.store.js';
+import { RequestRefund } from '../books/request-refund.js';
 import { startAnswer } from '../start/start-answer.js';
-import { ReacquisitionStore, type Reacquisition } from './reacquisition.store.js';
 
 /**
  * Records what happens to late money (money captured after its order was closed): it pays the new order, or it is

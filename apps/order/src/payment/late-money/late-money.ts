@@ -1,12 +1,12 @@
 import { crashPoint, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import type { PaymentStanding } from '../payment.store.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
+import { lockStock } from '../../stock/ledger/lane-stock.js';
+import type { PaymentStanding } from '../books/payment.store.js';
+import type { Reacquisition } from '../books/reacquisition.store.js';
 import { LateMoneyBooks } from './late-money.books.js';
-import type { Reacquisition } from './reacquisition.store.js';
 
 /** `waiting`: the new order is stuck or was created just now; try again later. `ended`: another instance has finished it. */
 export type Settled = 'reacquired' | 'refunded' | 'waiting' | 'ended';

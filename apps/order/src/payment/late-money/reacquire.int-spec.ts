@@ -1,12 +1,12 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { eventually } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { LatePaymentHarness, reserveAnswers, reserveAttempts, reserved } from '../../support/late-payment.harness.js';
 import { currency, price, type OrderHarness } from '../../support/order.harness.js';
+import { ReacquisitionStore } from '../books/reacquisition.store.js';
 import { LateMoney } from './late-money.js';
 import { ReacquireJob } from './reacquire.job.js';
-import { ReacquisitionStore } from './reacquisition.store.js';
 import { ReserveClient } from './reserve.client.js';
 
 let harness: LatePaymentHarness;

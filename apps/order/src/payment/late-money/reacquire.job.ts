@@ -2,8 +2,8 @@ import { crashPoint, createLogger, Job, metrics } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Counter } from 'prom-client';
 import { OrderStore } from '../../purchase/order/order.store.js';
+import { ReacquisitionStore, type Reacquisition } from '../books/reacquisition.store.js';
 import { LateMoney, type Settled } from './late-money.js';
-import { ReacquisitionStore, type Reacquisition } from './reacquisition.store.js';
 import { ReserveClient } from './reserve.client.js';
 
 /** The wait for the order of a successful reservation. Usually the order exists within moments. */

@@ -1,6 +1,6 @@
-import { expect, it } from '@jest/globals';
 import type { RequestClient } from '@floodgate/platform';
-import type { Reacquisition } from './reacquisition.store.js';
+import { expect, it } from '@jest/globals';
+import type { Reacquisition } from '../books/reacquisition.store.js';
 import { ReserveClient } from './reserve.client.js';
 
 it.each([

@@ -1,8 +1,8 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { itemId, type SaleDocument, type View } from '@floodgate/contracts';
+import { FakeProvider } from '@floodgate/payment-providers/testing';
+import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
 import { paymentNotice } from '../../support/payment-notice.js';
-import { FakeProvider } from '../../support/fake.provider.js';
 import { NoticeHandler } from '../race/notice.handler.js';
 
 const second = new FakeProvider('second');

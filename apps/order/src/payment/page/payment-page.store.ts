@@ -1,9 +1,10 @@
 import type { View } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { liveSql } from '../../purchase/money/payment-states.js';
 import type { OrderState } from '../../purchase/order/order.transitions.js';
-import { liveSql, paymentColumns, type PaymentRow } from '../payment.store.js';
-import { goodsSql, shopNameSql } from '../start/payment-description.js';
+import { goodsSql, shopNameSql } from '../books/payment-description.js';
+import { paymentColumns, type PaymentRow } from '../books/payment.store.js';
 
 /** A payment with its order. */
 export interface PagePayment extends PaymentRow {

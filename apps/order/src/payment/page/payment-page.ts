@@ -1,17 +1,21 @@
 import { randomUUID } from 'node:crypto';
 import { accept, refuse, type Answer, type Ask, type Outcome, type Refusal, type View } from '@floodgate/contracts';
+import {
+  PaymentRefusedError,
+  ProviderBusyError,
+  ProviderUnavailableError,
+  WalletProvider,
+} from '@floodgate/payment-providers';
 import { Answers, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import QuickLRU from 'quick-lru';
 import { isSold } from '../../purchase/order/order.transitions.js';
+import { moneyOf, paymentOrderOf } from '../books/payment.store.js';
 import { CheckPayment } from '../check/check-payment.js';
-import { moneyOf, paymentOrderOf } from '../payment.store.js';
-import { PaymentRefusedError, ProviderBusyError, ProviderUnavailableError } from '../provider/payment-provider.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { WalletProvider } from '../provider/wallet/wallet.provider.js';
 import { takersOf } from '../start/amount-fault.js';
 import { StartPayment } from '../start/start-payment.js';
 import { PaymentPageStore, type PagePayment } from './payment-page.store.js';
+import QuickLRU from 'quick-lru';
 
 /** Open pages look every few seconds. The provider is asked only this often, for the case that its notice was lost. */
 const askEveryMs = 10_000;

@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { SandboxProvider } from '@floodgate/payment-providers';
 import { eventually } from '@floodgate/platform/testing';
-import { PaymentBook } from '../payment.book.js';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { price, type OrderHarness } from '../../support/order.harness.js';
 import { signatureOf } from '../../support/payment-notice.js';
 import { decide, SandboxProviderHarness, statusOf, webhookSecret } from '../../support/sandbox-provider.harness.js';
-import { SandboxProvider } from './sandbox.provider.js';
+import { PaymentBook } from './payment.book.js';
 
 describe('with the sandbox provider', () => {
   let all: SandboxProviderHarness;

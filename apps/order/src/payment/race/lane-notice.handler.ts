@@ -1,8 +1,9 @@
 import { crashPoint, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
+import { NoteRefunds, type RefundNews } from '../books/note-refunds.js';
+import { PaymentStore, type KnownPayment, type PaymentMove, type PaymentStanding } from '../books/payment.store.js';
 import { PaymentEventStore, type ReceivedNotice } from './payment-event.store.js';
-import { PaymentEffects, type Decision } from './payment.effects.js';
 import {
   eventOfType,
   nextPaymentState,
@@ -13,8 +14,7 @@ import {
   type PaymentEvent,
   type RaceAction,
 } from './payment-race.js';
-import { PaymentStore, type KnownPayment, type PaymentMove, type PaymentStanding } from '../payment.store.js';
-import { NoteRefunds, type RefundNews } from '../refund/note-refunds.js';
+import { PaymentEffects, type Decision } from './payment.effects.js';
 
 /** The outcome of a notice: one that was found without reading the order, or an action of the table in payment-race.ts. */
 export type NoticeOutcome = EarlyOutcome | RaceAction;

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { ProviderNotice } from '@floodgate/payment-providers';
 import { eventually } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { PaymentState } from '../../purchase/money/payment-states.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
 import { paymentNotice } from '../../support/payment-notice.js';
 import { NoticeHandler } from './notice.handler.js';
-import type { ProviderNotice } from '../provider/payment-provider.js';
-import type { PaymentState } from './payment-race.js';
 
 let harness: OrderHarness;
 beforeAll(async () => {

@@ -1,3 +1,4 @@
+import type { ProviderNotice, ProviderPayment } from '@floodgate/payment-providers';
 import {
   Batcher,
   Batchers,
@@ -8,11 +9,10 @@ import {
   type LaneKey,
 } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { PaymentStore } from '../books/payment.store.js';
 import { LaneNoticeHandler, type NoticeOutcome, type PaymentNotice } from './lane-notice.handler.js';
 import { PaymentEventStore } from './payment-event.store.js';
-import type { ProviderNotice, ProviderPayment } from '../provider/payment-provider.js';
 import { earlyOutcomes, type EarlyOutcome } from './payment-race.js';
-import { PaymentStore } from '../payment.store.js';
 import { PurgedPayments } from './purged-payments.js';
 
 /**

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
+import type { ProviderNotice } from '@floodgate/payment-providers';
 import { numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { columnsOf } from '../columns-of.js';
-import type { ProviderNotice } from '../provider/payment-provider.js';
+import { columnsOf } from '../../common/columns-of.js';
 
 /** A notice and the provider that sent it. */
 export interface ReceivedNotice {

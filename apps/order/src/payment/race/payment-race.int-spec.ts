@@ -1,27 +1,27 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { ReleaseReason, SaleDocument } from '@floodgate/contracts';
+import type { PaymentProvider, ProviderNotice } from '@floodgate/payment-providers';
 import { Jobs } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { PaymentState } from '../../purchase/money/payment-states.js';
 import { isSold, type OrderState } from '../../purchase/order/order.transitions.js';
-import type { PaymentProvider, ProviderNotice } from '../provider/payment-provider.js';
 import { price, type OrderHarness, type Placed } from '../../support/order.harness.js';
 import { paymentNotice as noticeIn } from '../../support/payment-notice.js';
 import { about, pictureOf, type Picture } from '../../support/race.picture.js';
 import { newPaymentId, type RaceWorld } from '../../support/race.world.js';
 import { worlds } from '../../support/race.worlds.js';
 import { decide } from '../../support/sandbox-provider.harness.js';
+import { RefundWorker } from '../refund/refund.worker.js';
 import {
-  type EarlyOutcome,
   earlyOutcomes,
-  type OrderEvent,
-  type PaymentState,
   paymentSteps,
+  raceCells,
+  type EarlyOutcome,
+  type OrderEvent,
   type RaceAction,
   type RaceCell,
-  raceCells,
 } from './payment-race.js';
-import { RefundWorker } from '../refund/refund.worker.js';
 
 /** What a sale can decide about its payments. */
 const policies = {

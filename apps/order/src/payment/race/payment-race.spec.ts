@@ -1,14 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
+import { livePaymentStates, paymentStates } from '../../purchase/money/payment-states.js';
 import { orderStates } from '../../purchase/order/order.transitions.js';
 import {
-  eventOfType,
   earlyOutcomes,
-  livePaymentStates,
+  eventOfType,
   nextPaymentState,
   orderEvents,
   paymentEvents,
   paymentRace,
-  paymentStates,
   raceActions,
   raceCells,
   raceStateOf,

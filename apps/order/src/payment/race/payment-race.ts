@@ -1,10 +1,6 @@
 import { releaseReasons, type ReleaseReason } from '@floodgate/contracts';
+import type { PaymentState } from '../../purchase/money/payment-states.js';
 import { orderStates, type OrderState } from '../../purchase/order/order.transitions.js';
-
-/** States of a payment row. STARTING: the provider may not know it yet. */
-export const paymentStates = ['STARTING', 'OPEN', 'CAPTURED', 'DECLINED', 'EXPIRED', 'CLOSED', 'REFUNDED'] as const;
-export type PaymentState = (typeof paymentStates)[number];
-export const livePaymentStates = ['STARTING', 'OPEN'] as const satisfies readonly PaymentState[];
 
 /** What a provider reports of a payment. `authorised`: the money is reserved for us but not yet ours. */
 export const paymentEvents = ['captured', 'authorised', 'declined', 'expired', 'refunded'] as const;

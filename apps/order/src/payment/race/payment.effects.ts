@@ -1,13 +1,13 @@
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { refundedByItem } from '../../lines/lines.store.js';
+import { refundedByItem } from '../../purchase/order/lines.store.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
-import { ReacquisitionStore } from '../late-money/reacquisition.store.js';
+import type { PaymentStanding } from '../books/payment.store.js';
+import { ReacquisitionStore } from '../books/reacquisition.store.js';
+import { ReplacedPaymentStore } from '../books/replaced-payment.store.js';
+import { RequestRefund } from '../books/request-refund.js';
+import { outsideName } from '../provider/outside.provider.js';
 import { raceActions, raceStateOf, type RaceAction } from './payment-race.js';
-import type { PaymentStanding } from '../payment.store.js';
-import { outsideName } from '../provider/outside/outside.provider.js';
-import { ReplacedPaymentStore } from '../replace/replaced-payment.store.js';
-import { RequestRefund } from '../refund/request-refund.js';
 
 /** One payment's action and the state by which it was decided. */
 export interface Decision {

@@ -1,6 +1,6 @@
+import { ProviderUnavailableError, type ProviderNotice } from '@floodgate/payment-providers';
 import { createLogger, Database, errorText, InfrastructureError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { ProviderUnavailableError, type ProviderNotice } from '../provider/payment-provider.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { eventOfType } from './payment-race.js';
 

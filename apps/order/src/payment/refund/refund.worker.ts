@@ -1,15 +1,20 @@
+import {
+  moneyOf,
+  ProviderBusyError,
+  providerRefundId,
+  RefundElsewhereError,
+  RefundFailedError,
+  StripeRefusal,
+  WalletRefusal,
+} from '@floodgate/payment-providers';
 import { crashPoint, errorText, Job, metrics } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Gauge } from 'prom-client';
-import { RefundedOrdersCloser } from './refunded-orders.closer.js';
-import { NoticeHandler } from '../race/notice.handler.js';
+import { RefundStore, type WaitingRefund } from '../books/refund.store.js';
+import { RequestRefund } from '../books/request-refund.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { moneyOf, ProviderBusyError, RefundElsewhereError, RefundFailedError } from '../provider/payment-provider.js';
-import { StripeRefusal } from '../provider/stripe/stripe.clients.js';
-import { WalletRefusal } from '../provider/wallet/wallet.http.js';
-import { providerRefundId } from './refund-id.js';
-import { RequestRefund } from './request-refund.js';
-import { RefundStore, type WaitingRefund } from './refund.store.js';
+import { NoticeHandler } from '../race/notice.handler.js';
+import { RefundedOrdersCloser } from './refunded-orders.closer.js';
 
 const failedGauge = new Gauge({
   name: 'floodgate_refunds_failed',

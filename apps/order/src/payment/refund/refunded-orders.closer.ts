@@ -1,7 +1,7 @@
 import { createLogger, Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
-import { RefundStore } from './refund.store.js';
+import { RefundStore } from '../books/refund.store.js';
 
 const ordersMax = 100;
 

@@ -1,12 +1,12 @@
 import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { refundKeyOf } from '@floodgate/payment-providers';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { AdminActs } from '../../audit-log/admin-acts.js';
-import { moneyOf } from '../payment.store.js';
-import { refundKeyOf } from './refund-id.js';
-import { RefundStore } from './refund.store.js';
-import { outsideName } from '../provider/outside/outside.provider.js';
-import { ShopMoney } from '../provider/outside/shop-money.js';
+import { AdminActs } from '../../common/admin-acts.js';
+import { moneyOf } from '../books/payment.store.js';
+import { RefundStore } from '../books/refund.store.js';
+import { ShopMoney } from '../outside/shop-money.js';
+import { outsideName } from '../provider/outside.provider.js';
 import { NoticeHandler } from '../race/notice.handler.js';
 
 /** Staff settle refunds that the provider refused, that the buyer's bank sent back, or that a shop has made but cannot report. */

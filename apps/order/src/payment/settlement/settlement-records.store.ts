@@ -1,10 +1,10 @@
+import type { MovedMoney, Span } from '@floodgate/payment-providers';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { isRefundedByItemSql } from '../../lines/lines.sql.js';
+import { moneySql, returnedInBookSql } from '../../purchase/money/payment-money.js';
+import { isRefundedByItemSql } from '../../purchase/order/lines.sql.js';
 import { soldStatesSql, type OrderState } from '../../purchase/order/order.transitions.js';
-import type { MovedMoney, Span } from '../provider/payment-provider.js';
 import type { OurPayment } from './settlement.differences.js';
-import { moneySql, returnedInBookSql } from '../money/payment-money.js';
 
 /** A payment in our rows and in the provider's records; null where one side has none. */
 export interface Pair {

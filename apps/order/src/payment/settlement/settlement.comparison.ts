@@ -1,10 +1,9 @@
 import type { SettlementDifferenceKind, SettlementDifferenceView } from '@floodgate/contracts';
+import { inTurn, type MovedMoney, type PaymentProvider, type Span } from '@floodgate/payment-providers';
 import { Injectable } from '@nestjs/common';
 import { NoticeHandler } from '../race/notice.handler.js';
-import { inTurn } from '../provider/in-turn.js';
-import type { MovedMoney, PaymentProvider, Span } from '../provider/payment-provider.js';
-import { differencesOf, type OurPayment } from './settlement.differences.js';
 import { SettlementRecordsStore, type OrderWithoutMoney, type Pair } from './settlement-records.store.js';
+import { differencesOf, type OurPayment } from './settlement.differences.js';
 import { SettlementStore } from './settlement.store.js';
 
 const pageSize = 500;

@@ -1,8 +1,8 @@
 import { accept, refuse, refuseField, type Answer, type Ask } from '@floodgate/contracts';
+import { parseJson } from '@floodgate/payment-providers';
 import { Answers, packCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { z } from 'zod';
-import { parseJson } from '../provider/parse-json.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { SettlementDesk } from './settlement.desk.js';
 import { SettlementStore, type DifferencePlace } from './settlement.store.js';

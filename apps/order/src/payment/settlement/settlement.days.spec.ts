@@ -1,5 +1,5 @@
+import { lastBillDay } from '@floodgate/payment-providers';
 import { expect, it } from '@jest/globals';
-import { lastBillDay } from '../provider/wechat-pay/wechat-pay.bills.js';
 import { daysToCompare } from './settlement.days.js';
 
 it("compares a day only when WeChat Pay's bill of it is due", () => {

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import { View } from '@floodgate/contracts';
+import { ProviderUnavailableError, type PaymentProvider, type Span } from '@floodgate/payment-providers';
 import { createLogger, errorText, Job, metrics, Shutdown } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Counter, Gauge } from 'prom-client';
-import { ProviderUnavailableError, type PaymentProvider, type Span } from '../provider/payment-provider.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { SettlementComparison } from './settlement.comparison.js';
 import { daysToCompare } from './settlement.days.js';

@@ -1,5 +1,5 @@
+import type { MovedMoney } from '@floodgate/payment-providers';
 import { describe, expect, it } from '@jest/globals';
-import type { MovedMoney } from '../provider/payment-provider.js';
 import { differencesOf, type OurPayment } from './settlement.differences.js';
 
 const ours = (changes: Partial<OurPayment> = {}): OurPayment => ({

@@ -1,7 +1,7 @@
 import type { SettlementDifferenceKind } from '@floodgate/contracts';
+import type { MovedMoney } from '@floodgate/payment-providers';
+import type { PaymentState } from '../../purchase/money/payment-states.js';
 import { isSold, type OrderState } from '../../purchase/order/order.transitions.js';
-import type { PaymentState } from '../race/payment-race.js';
-import type { MovedMoney } from '../provider/payment-provider.js';
 
 /** One payment in our own rows. `amount` in minor units of `currency`. */
 export interface OurPayment {

@@ -1,8 +1,8 @@
 import type { SettlementDifferenceKind, SettlementDifferenceView, SettlementView } from '@floodgate/contracts';
+import type { MovedMoney } from '@floodgate/payment-providers';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { columnsOf } from '../columns-of.js';
-import type { MovedMoney } from '../provider/payment-provider.js';
+import { columnsOf } from '../../common/columns-of.js';
 
 /** `state` is also `unknown` if the row says `running`, but its process has not updated it for too long. */
 type Settlement = Omit<SettlementView, 'counts' | 'differences' | 'nextCursor'>;

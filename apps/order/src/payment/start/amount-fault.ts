@@ -1,5 +1,5 @@
 import { moneyText, type Money } from '@floodgate/contracts';
-import type { PaymentProvider } from '../provider/payment-provider.js';
+import type { PaymentProvider } from '@floodgate/payment-providers';
 
 /** Why this provider never takes this amount, or null if it does. */
 export function amountFault(provider: PaymentProvider, { amount, currency }: Money): string | null {

@@ -5,8 +5,8 @@ import {
   type Binding,
   type BoundAnswer,
   type KeyScope,
-} from '../../idempotency/idempotency-key.store.js';
-import { PaymentStore, type PaymentRow } from '../payment.store.js';
+} from '../../purchase/idempotency/idempotency-key.store.js';
+import { PaymentStore, type PaymentRow } from '../books/payment.store.js';
 import { together } from './payment.claims.js';
 import { fingerprintOf, startAnswer } from './start-answer.js';
 

@@ -1,15 +1,19 @@
 import { randomBytes } from 'node:crypto';
 import { refuse, refuseField, saleOfReservation, type Ask, type Refusal } from '@floodgate/contracts';
+import type { PaymentProvider } from '@floodgate/payment-providers';
 import { Batcher, Database, pauseBetweenBatchesMs, type BatcherOptions, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { IdempotencyKeyStore, type BoundAnswer, type KeyScope } from '../../idempotency/idempotency-key.store.js';
+import {
+  IdempotencyKeyStore,
+  type BoundAnswer,
+  type KeyScope,
+} from '../../purchase/idempotency/idempotency-key.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
-import { isLive, moneyOf, PaymentStore, type NewPayment, type PaymentRow } from '../payment.store.js';
-import type { PaymentProvider } from '../provider/payment-provider.js';
-import { ReplacedPaymentStore } from '../replace/replaced-payment.store.js';
+import { isLive, moneyOf, PaymentStore, type NewPayment, type PaymentRow } from '../books/payment.store.js';
+import { ReplacedPaymentStore } from '../books/replaced-payment.store.js';
 import { amountFault } from './amount-fault.js';
 import { startAnswer } from './start-answer.js';
 

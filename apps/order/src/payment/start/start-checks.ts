@@ -1,10 +1,10 @@
 import { refuse, refuseField, saleOfReservation, type Ask, type Refusal } from '@floodgate/contracts';
+import { WalletProvider } from '@floodgate/payment-providers';
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { PickupSales } from '../../sale/pickup-sales.js';
-import { moneyOf } from '../payment.store.js';
+import { PickupSales } from '../../stock/sale/pickup-sales.js';
+import { moneyOf } from '../books/payment.store.js';
 import { PaymentProviders } from '../provider/payment-providers.js';
-import { WalletProvider } from '../provider/wallet/wallet.provider.js';
 import { takersOf } from './amount-fault.js';
 import type { PaymentStart } from './payment.claims.js';
 import { ReturnAddresses } from './return-addresses.js';

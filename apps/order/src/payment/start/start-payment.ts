@@ -1,15 +1,15 @@
 import { accept, refuse, refuseField, type Ask, type Outcome, type Refusal, type View } from '@floodgate/contracts';
+import { PaymentRefusedError, ProviderBusyError, ProviderUnavailableError } from '@floodgate/payment-providers';
 import { crashPoint, createLogger, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import type { BoundAnswer } from '../../idempotency/idempotency-key.store.js';
+import type { BoundAnswer } from '../../purchase/idempotency/idempotency-key.store.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
+import { paymentOrderOf, type PaymentRow } from '../books/payment.store.js';
+import { PaymentProviders } from '../provider/payment-providers.js';
 import { OpenedPayments } from './opened-payments.js';
 import { PaymentClaims, scopeOf } from './payment.claims.js';
 import { fingerprintOf } from './start-answer.js';
-import { PaymentRefusedError, ProviderBusyError, ProviderUnavailableError } from '../provider/payment-provider.js';
-import { PaymentProviders } from '../provider/payment-providers.js';
-import { paymentOrderOf, type PaymentRow } from '../payment.store.js';
 import { StartChecks } from './start-checks.js';
 
 export type StartedPayment = { status: 200 | 201; replayed: boolean; payment: View.PaymentView };

@@ -6,13 +6,15 @@ import {
   type OrderNotice,
   type SyncRow,
 } from '@floodgate/contracts';
+import { refundIdOf, type RefundKey } from '@floodgate/payment-providers';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { chunks } from '../../chunks.js';
-import { VoucherItems } from '../../codes/voucher-items.js';
-import { linesOf } from '../../lines/lines.js';
-import { readLines } from '../../lines/lines.store.js';
-import { refundIdOf, type RefundKey } from '../../payment/refund/refund-id.js';
+import { chunks } from '../../common/chunks.js';
+import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
+import { moneyOfOrders } from '../money/order-money.js';
+import type { PaymentMoney } from '../money/payment-money.js';
+import { linesOf } from './lines.js';
+import { readLines } from './lines.store.js';
 import { countOrders } from './order.metrics.js';
 import type { OrderRow } from './order.row.js';
 import {
@@ -24,8 +26,6 @@ import {
   publicState,
   type OrderState,
 } from './order.transitions.js';
-import { moneyOfOrders } from '../../payment/money/order-money.js';
-import type { PaymentMoney } from '../../payment/money/payment-money.js';
 
 /**
  * The most orders in one message. A full batch of the arbiter still needs only a few messages, and no message comes

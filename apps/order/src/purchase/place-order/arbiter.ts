@@ -1,15 +1,15 @@
 import type { Allotment, EndCause, ItemQuantity, ReleaseReason, Reservation } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { OrderEnding } from '../../lines/order-ending.js';
-import { SaleMissingError, SaleStore } from '../../sale/sale.store.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
+import { SaleMissingError, SaleStore } from '../../stock/sale/sale.store.js';
+import { OrderEnding } from '../ending/order-ending.js';
 import type { OrderRow } from '../order/order.row.js';
 import { OrderStore } from '../order/order.store.js';
 import type { OrderState } from '../order/order.transitions.js';
 import { SagaRunner } from '../saga/saga.runner.js';
-import { keepsForWishes, ServeWishes, servesWishes } from '../wish/serve-wishes.js';
-import { newPurchase, ordersOf, purchaseOf, type Purchase, type PurchaseWork } from './purchase.js';
+import { newPurchase, ordersOf, purchaseOf, type Purchase, type PurchaseWork } from '../steps/purchase.js';
+import { keepsForWishes, servesWishes, ServeWishes } from '../wish/serve-wishes.js';
 import { PurchaseSaga } from './purchase.saga.js';
 
 /**

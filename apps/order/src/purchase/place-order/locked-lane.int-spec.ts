@@ -1,8 +1,8 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { queues, type SaleDocument } from '@floodgate/contracts';
 import { BusyError, Jobs } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
-import { ClosingStore } from '../../closing/sweeper/closing.store.js';
+import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { ClosingStore } from '../../payment/closing/sweeper/closing.store.js';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { handledCount, holdLock, lockLaneOf, stallPlacing, type HeldLock } from '../../support/locked-lane.js';
 import { OrderHarness } from '../../support/order.harness.js';

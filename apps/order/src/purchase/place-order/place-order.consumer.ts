@@ -13,7 +13,7 @@ import {
   type Verdict,
 } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { SaleMissingError } from '../../sale/sale.store.js';
+import { SaleMissingError } from '../../stock/sale/sale.store.js';
 import { Arbiter } from './arbiter.js';
 
 /**

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { isWaiting } from '../saga/saga.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
-import type { PurchaseWork } from './purchase.js';
+import { isWaiting } from '../saga/saga.js';
+import type { PurchaseWork } from '../steps/purchase.js';
 
 let at: PurchaseFixture;
 let sale: string;

@@ -1,12 +1,12 @@
 import type { ReleaseReason } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
-import { ClaimCodes } from '../../codes/issue/claim-codes.js';
-import { PaymentStore } from '../../payment/payment.store.js';
 import type { Step } from '../saga/saga.js';
-import { CheckInventory } from './check-inventory.js';
-import { CreateOrder } from './create-order.js';
-import { HoldStock } from './hold-stock.js';
-import { ordersOf, type Purchase, type PurchaseWork } from './purchase.js';
+import { AwaitPayment } from '../steps/await-payment.js';
+import { CheckInventory } from '../steps/check-inventory.js';
+import { ClaimCodes } from '../steps/claim-codes.js';
+import { CreateOrder } from '../steps/create-order.js';
+import { HoldStock } from '../steps/hold-stock.js';
+import { ordersOf, type Purchase, type PurchaseWork } from '../steps/purchase.js';
 
 /**
  * What happens to a purchase, step by step, and how each step is undone. saga.ts states the contract of `run` and
@@ -20,7 +20,7 @@ export class PurchaseSaga {
     readonly stock: HoldStock,
     readonly inventory: CheckInventory,
     readonly order: CreateOrder,
-    readonly payments: PaymentStore,
+    readonly payments: AwaitPayment,
     readonly codes: ClaimCodes,
   ) {
     // prettier-ignore

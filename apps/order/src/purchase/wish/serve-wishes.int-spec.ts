@@ -1,15 +1,15 @@
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { Reservation, SaleDocument } from '@floodgate/contracts';
 import { Outbox } from '@floodgate/platform';
-import { PurchaseFixture } from '../../support/purchase.fixture.js';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { PersonStore } from '../../records/person/person.store.js';
-import { VoucherItems } from '../../codes/voucher-items.js';
-import { OrderAnnouncer } from '../order/order.announcer.js';
-import { MissingCodesStore } from '../../codes/issue/missing-codes.store.js';
+import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
+import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
 import { QuotaBooking } from '../../stock/stock-change/quota.booking.js';
 import { StockChangeStore } from '../../stock/stock-change/stock-change.store.js';
 import { StockBooking } from '../../stock/stock-change/stock.booking.js';
-import { ServeKeptUnitsJob } from './serve-kept-units.job.js';
+import { PurchaseFixture } from '../../support/purchase.fixture.js';
+import { OrderAnnouncer } from '../order/order.announcer.js';
+import { ServeKeptUnitsJob } from '../place-order/serve-kept-units.job.js';
 import { servedAfterEndMs } from './serve-wishes.js';
 import { WishStore } from './wish.store.js';
 
@@ -58,7 +58,7 @@ describe('wishes for units that come back', () => {
     await wish(sale, 'ann', quantity);
     const changes = new StockChangeStore(at.database);
     const quota = new QuotaBooking(changes, at.ledger, at.inventory, at.sales, new Outbox());
-    const booking = new StockBooking(changes, quota, wishes, new MissingCodesStore(), new Outbox());
+    const booking = new StockBooking(changes, quota, new MissingCodesStore(), new Outbox());
     const change = {
       saleId: sale,
       rid: `${sale}.more`,

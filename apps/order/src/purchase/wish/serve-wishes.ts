@@ -1,12 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import type { ItemQuantity, Reservation } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
+import { keepForWishes, releaseKept } from '../../stock/ledger/kept-units.js';
 import { freeUnits } from '../../stock/ledger/lane-stock.js';
 import { isBurned } from '../order/order.transitions.js';
-import { AccountUsageStore } from '../place-order/account-usage.store.js';
-import { CheckInventory } from '../place-order/check-inventory.js';
-import { grantUnits, limitsOf } from '../place-order/hold-stock.js';
-import type { Purchase, PurchaseWork } from '../place-order/purchase.js';
+import { AccountUsageStore } from '../steps/account-usage.store.js';
+import { CheckInventory } from '../steps/check-inventory.js';
+import { grantUnits, limitsOf } from '../steps/hold-stock.js';
+import type { Purchase, PurchaseWork } from '../steps/purchase.js';
 import { WishStore, type Wish } from './wish.store.js';
 
 /** Wishes that are read at once. Most closings return a few units. */
@@ -50,13 +51,13 @@ export class ServeWishes {
 
   /** Keeps the units of these closed orders for the wishes. */
   async keep(work: PurchaseWork, closed: readonly Purchase[]): Promise<void> {
-    work.allotments?.push(...(await this.wishes.keep(work.tx, work.sale.saleId, returnedUnits(closed))));
+    work.allotments?.push(...(await keepForWishes(work.tx, work.sale.saleId, returnedUnits(closed))));
   }
 
   /** Frees the kept units of these items, and returns the next wishes that fit into them, as reservations. */
   async nextForKept(work: PurchaseWork, itemIds: readonly string[]): Promise<Reservation[]> {
     const { tx, sale, stock } = work;
-    const kept = await this.wishes.release(tx, sale.saleId, itemIds);
+    const kept = await releaseKept(tx, sale.saleId, itemIds);
     work.allotments?.push(...kept.map(({ units: _, ...allotment }) => allotment));
     if (!servesWishes(work)) return [];
     const number = await this.wishes.givenNumber(tx, sale.saleId);

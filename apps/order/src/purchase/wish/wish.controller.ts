@@ -9,9 +9,9 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Consume, Database, isoTime, type DeliveryOf, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { SaleStore, type SaleCopy } from '../../sale/sale.store.js';
+import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
 import { OrderStore } from '../order/order.store.js';
-import { AccountUsageStore, type Limits } from '../place-order/account-usage.store.js';
+import { AccountUsageStore, type Limits } from '../steps/account-usage.store.js';
 import { WishStore, type StoredWish } from './wish.store.js';
 
 type NewWish = Omit<Ask<'make-wish'>, 'saleId'>;

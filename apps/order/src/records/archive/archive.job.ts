@@ -13,8 +13,8 @@ import {
 } from '@floodgate/platform';
 import { Inject, Injectable } from '@nestjs/common';
 import { Counter } from 'prom-client';
+import { ArchiveStore, type EndedSale, type LastReading } from '../reconcile/archive.store.js';
 import { AuditSale } from '../reconcile/audit-sale.js';
-import { ArchiveStore, type EndedSale, type LastReading } from './archive.store.js';
 
 const everyMs = 10_000;
 /** A comparison reads every reservation of the sale, so the job rests nine times as long as it worked. */

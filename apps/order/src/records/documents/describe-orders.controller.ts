@@ -1,9 +1,9 @@
 import { maySeeSale, saleOfReservation, type Answer, type Ask, type OrderDocumentView } from '@floodgate/contracts';
 import { Answers, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { OrderListStore } from '../../purchase/order/order-list.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
+import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { Standby } from '../standby/standby.js';
 import { OrderDocumentStore, type SaleOfOrder } from './order-document.store.js';
 

@@ -1,20 +1,15 @@
-import {
-  type Money,
-  type OrderDocumentView,
-  type OrderPaymentView,
-  type OrderRefundDocumentView,
-} from '@floodgate/contracts';
+import type { Money, OrderDocumentView, OrderPaymentView, OrderRefundDocumentView } from '@floodgate/contracts';
 import { Database, isoTime, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { refundIdSql } from '../../payment/refund/refund-id.js';
-import type { OrderRow } from '../../purchase/order/order.row.js';
 import {
   moneyColumns,
   moneyLeft,
   moneySql,
   refundedSql,
+  refundIdSql,
   type PaymentMoney,
-} from '../../payment/money/payment-money.js';
+} from '../../purchase/money/payment-money.js';
+import type { OrderRow } from '../../purchase/order/order.row.js';
 
 export type SaleOfOrder = OrderDocumentView['sale'];
 

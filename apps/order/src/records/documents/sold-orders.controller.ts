@@ -13,9 +13,9 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { CodeSearch } from '../../codes/search/code-search.js';
-import { readLines } from '../../lines/lines.store.js';
+import { readLines } from '../../purchase/order/lines.store.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
+import { CodeSearch } from './code-search.js';
 import { OrderDocumentStore } from './order-document.store.js';
 
 const salesMax = 500;

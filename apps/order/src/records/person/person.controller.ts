@@ -12,9 +12,9 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Database, RequestClient, RequestError } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { AdminActs } from '../../audit-log/admin-acts.js';
-import { chunks } from '../../chunks.js';
-import { DropUnits } from '../../lines/drop-units.js';
+import { AdminActs } from '../../common/admin-acts.js';
+import { chunks } from '../../common/chunks.js';
+import { DropUnits } from '../../purchase/ending/drop-units.js';
 import { refuseUnfinished, unfinishedOrders } from '../unfinished-orders.js';
 import { PersonStore, type Buyer, type Hindrance, type PersonOrder } from './person.store.js';
 

@@ -1,8 +1,8 @@
-import { pseudonymOf, personOf, type PersonalRecords, type Remainders } from '@floodgate/contracts';
+import { personOf, pseudonymOf, type PersonalRecords, type Remainders } from '@floodgate/contracts';
 import { bindPerson, Database, PersonalData, texts, type Person, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { moneyWaitsSql } from '../../lines/lines.sql.js';
-import { refundIdSql } from '../../payment/refund/refund-id.js';
+import { refundIdSql } from '../../purchase/money/payment-money.js';
+import { moneyWaitsSql } from '../../purchase/order/lines.sql.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { isBurnedSql } from '../../purchase/order/order.transitions.js';

@@ -1,16 +1,16 @@
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { SaleDocument } from '@floodgate/contracts';
-import { addMoves, type NewMove } from '../../lines/lines.store.js';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { addMoves, type NewMove } from '../../purchase/order/lines.store.js';
 import { PassOnUnitsJob } from '../../stock/stock-change/pass-on-units.job.js';
 import { StockBooking } from '../../stock/stock-change/stock.booking.js';
 import type { OrderHarness, Placed } from '../../support/order.harness.js';
 import { exportableSale, payOrder, SaleExportHarness } from '../../support/sale-export.harness.js';
 import { compare } from '../reconcile/compare.js';
 import { PostgresRecordsStore } from '../reconcile/postgres-records.store.js';
+import path from 'node:path';
 
 let harness: SaleExportHarness;
 let at: OrderHarness;

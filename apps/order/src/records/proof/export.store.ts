@@ -1,8 +1,8 @@
 import type { View } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { saleColumns, type SaleCopy } from '../../sale/sale.store.js';
-import { moneySql, takenSql } from '../../payment/money/payment-money.js';
+import { moneySql, takenSql } from '../../purchase/money/payment-money.js';
+import { saleColumns, type SaleCopy } from '../../stock/sale/sale.store.js';
 import { passesSql } from '../../stock/stock-change/passes.sql.js';
 
 /** The counters of one item, summed over all lanes. `price` in minor units. */

@@ -1,7 +1,7 @@
 import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { noSuchSale } from '../../sale/sale.store.js';
+import { noSuchSale } from '../../stock/sale/sale.store.js';
 import { SaleExporter } from './sale.exporter.js';
 
 /** Requests of the gateway for auditors; the gateway has checked their role. */

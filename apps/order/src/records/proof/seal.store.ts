@@ -1,6 +1,6 @@
-import { Database, type Transaction, numbers, texts } from '@floodgate/platform';
+import { Database, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { chunks } from '../../chunks.js';
+import { chunks } from '../../common/chunks.js';
 import { togetherMax, unpackEntries } from '../../stock/ledger/packed-entries.js';
 import { entryHash, genesisHash, type NumberedEntry } from './entry-hash.js';
 

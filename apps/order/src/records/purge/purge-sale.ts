@@ -9,10 +9,11 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { AdminActs } from '../../audit-log/admin-acts.js';
-import { unsettledOfSale } from '../../partner/settlement/unsettled.js';
-import { SaleStore } from '../../sale/sale.store.js';
+import { AdminActs } from '../../common/admin-acts.js';
+import { unsettledOfSale } from '../../delivery/partner/account/unsettled.js';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
+import { findPurge } from '../../stock/sale/sale-purge.js';
+import { SaleStore } from '../../stock/sale/sale.store.js';
 import { SaleExporter, type Certificate } from '../proof/sale.exporter.js';
 import { refuseUnfinished, unfinishedOrders } from '../unfinished-orders.js';
 import { PurgeStore } from './purge.store.js';
@@ -45,7 +46,7 @@ export class PurgeSale {
       const sale = await this.sales.read(tx, saleId);
       // Every decision about an order or a payment holds its lane's lock, so the records stay as they are checked here.
       if (sale) await lockAllLanes(tx, sale);
-      const begun = await this.purges.find(tx, saleId);
+      const begun = await findPurge(tx, saleId);
       if (begun) return proof && !hasChain(proof, begun.chain) ? refused('other-export') : accept(begun);
       if (!sale) return refuse('NOT_FOUND', 'There is no such sale, or it was never approved.');
       const underWay = await this.purges.underWay(tx, saleId);

@@ -1,21 +1,13 @@
 import { isRehearsalSql, type PurgeHindrance, type SalePurgeView } from '@floodgate/contracts';
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { purgeColumns, purgeViewOf, type PurgeRow } from '../../stock/sale/sale-purge.js';
 
 /** What still changes the records of a sale. Null: nothing. */
 type UnderWay = Exclude<PurgeHindrance, 'other-export'> | null;
 
-interface Row {
-  saleId: string;
-  entries: number;
-  head: string;
-  purgedAt: Date;
-  isDone: boolean;
-}
-
 /** After this time another instance may continue, or a purge that had to wait is tried again. */
 const leaseSeconds = 15;
-const columns = `sale_id AS "saleId", entries, head, purged_at AS "purgedAt", done_at IS NOT NULL AS "isDone"`;
 
 /** Records which sales were purged. These rows are kept, except those of rehearsals. */
 @Injectable()
@@ -24,11 +16,6 @@ export class PurgeStore {
     private readonly database: Database,
     private readonly outbox: Outbox,
   ) {}
-
-  async find(tx: Transaction, saleId: string): Promise<SalePurgeView | null> {
-    const [row] = await tx.query<Row>(`SELECT ${columns} FROM sale_purge WHERE sale_id = $1`, [saleId]);
-    return row ? viewOf(row) : null;
-  }
 
   async underWay(tx: Transaction, saleId: string): Promise<UnderWay> {
     const [row] = await tx.query<{ underWay: UnderWay }>(
@@ -48,12 +35,12 @@ export class PurgeStore {
 
   /** Records that the rows of the sale are to be deleted, and notifies the other services that have rows of it. */
   async add(tx: Transaction, saleId: string, { entries, head }: SalePurgeView['chain']): Promise<SalePurgeView> {
-    const [row] = await tx.query<Row>(
-      `INSERT INTO sale_purge (sale_id, entries, head) VALUES ($1, $2, $3) RETURNING ${columns}`,
+    const [row] = await tx.query<PurgeRow>(
+      `INSERT INTO sale_purge (sale_id, entries, head) VALUES ($1, $2, $3) RETURNING ${purgeColumns}`,
       [saleId, entries, head],
     );
     await this.outbox.add(tx, 'sale.purged', [{ saleId, atMs: row!.purgedAt.getTime() }]);
-    return viewOf(row!);
+    return purgeViewOf(row!);
   }
 
   /**
@@ -86,10 +73,3 @@ export class PurgeStore {
     await this.database.query('UPDATE sale_purge SET done_at = clock_timestamp() WHERE sale_id = $1', [saleId]);
   }
 }
-
-const viewOf = ({ saleId, entries, head, purgedAt, isDone }: Row): SalePurgeView => ({
-  saleId,
-  state: isDone ? 'purged' : 'purging',
-  purgedAt: purgedAt.toISOString(),
-  chain: { entries, head },
-});

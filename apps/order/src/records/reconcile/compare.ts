@@ -1,6 +1,6 @@
 import type { AuditView } from '@floodgate/contracts';
-import type { BookedPayment } from '../../payment/payment.book.js';
-import type { LastReading } from '../archive/archive.store.js';
+import type { BookedPayment } from '../../payment/provider/payment.book.js';
+import type { LastReading } from './archive.store.js';
 import type { ItemRecord, PostgresRecords } from './postgres-records.store.js';
 import type { RedisLane } from './redis-records.client.js';
 

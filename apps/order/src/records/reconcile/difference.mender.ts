@@ -1,7 +1,7 @@
 import type { MessageBody } from '@floodgate/contracts';
 import { createLogger, Database, hashForLog, Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { AdminActs } from '../../audit-log/admin-acts.js';
+import { AdminActs } from '../../common/admin-acts.js';
 import type { Difference } from './plan-mends.js';
 import { RedisRecordsClient } from './redis-records.client.js';
 import { SyncRowStore } from './sync-row.store.js';

@@ -1,8 +1,8 @@
 import { personSql } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { moneySql, payingPaymentSql, returnedInBookSql } from '../../purchase/money/payment-money.js';
 import { isBurnedSql, isSettled, soldStatesSql, type OrderState } from '../../purchase/order/order.transitions.js';
-import { moneySql, payingPaymentSql, returnedInBookSql } from '../../payment/money/payment-money.js';
 import { excessSql } from './excess.sql.js';
 
 /** One item over all lanes: the counters, and the same numbers calculated from the ledger and from the orders. */

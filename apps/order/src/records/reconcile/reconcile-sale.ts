@@ -1,8 +1,8 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { accept, refuse, type Outcome, type ReconciliationView } from '@floodgate/contracts';
 import { Database, isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { setTimeout as wait } from 'node:timers/promises';
-import { noSuchSale } from '../../sale/sale.store.js';
+import { noSuchSale } from '../../stock/sale/sale.store.js';
 import { AuditSale, type Reading } from './audit-sale.js';
 import { itemFaults, type Drift } from './compare.js';
 import { DifferenceMender } from './difference.mender.js';

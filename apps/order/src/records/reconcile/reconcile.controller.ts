@@ -1,7 +1,7 @@
 import { accept, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { noSuchSale } from '../../sale/sale.store.js';
+import { noSuchSale } from '../../stock/sale/sale.store.js';
 import { AuditSale } from './audit-sale.js';
 import { ReconcileSale } from './reconcile-sale.js';
 import { SaleMessages } from './sale-messages.js';

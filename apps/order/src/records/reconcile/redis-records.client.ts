@@ -1,7 +1,7 @@
 import { recallMax, type Allotment, type Answer, type LaneRecord, type RecalledRow } from '@floodgate/contracts';
 import { InfrastructureError, RequestClient, RequestError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { chunks } from '../../chunks.js';
+import { chunks } from '../../common/chunks.js';
 
 /** Redis's records of one lane: its counters, and whether each reservation holds units. */
 export interface RedisLane {

@@ -1,7 +1,7 @@
 import { accept, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { noSuchSale, SaleStore } from '../../sale/sale.store.js';
+import { noSuchSale, SaleStore } from '../../stock/sale/sale.store.js';
 import { Standby } from '../standby/standby.js';
 import { ReportStore } from './report.store.js';
 

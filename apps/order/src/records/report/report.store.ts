@@ -1,7 +1,7 @@
 import type { OrderCounts, ReportView } from '@floodgate/contracts';
 import { Database, isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { moneySql, payingPaymentSql, refundedSql } from '../../payment/money/payment-money.js';
+import { moneySql, payingPaymentSql, refundedSql } from '../../purchase/money/payment-money.js';
 
 /** The report covers this many seconds. After them, a flash sale has only payments that time out. */
 const secondsMax = 600;

@@ -1,6 +1,6 @@
 import { moneyText, type ReleaseReason, type View } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { PaymentState } from '../../payment/race/payment-race.js';
+import type { PaymentState } from '../../purchase/money/payment-states.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 
 /** A payment of an order, with its refunds. Amounts in minor units of the order's currency. */

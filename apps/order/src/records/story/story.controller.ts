@@ -1,9 +1,9 @@
 import { accept, refuse, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { OrderListStore } from '../../purchase/order/order-list.store.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { noSuchSale, SaleStore } from '../../sale/sale.store.js';
+import { OrderListStore } from '../../purchase/view/order-list.store.js';
+import { noSuchSale, SaleStore } from '../../stock/sale/sale.store.js';
 import { StoryStore } from './story.store.js';
 
 /** The newest orders of a person that are told. */

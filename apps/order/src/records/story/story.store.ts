@@ -1,8 +1,8 @@
 import type { View } from '@floodgate/contracts';
 import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { OrderListStore } from '../../purchase/order/order-list.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
+import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { ReportStore } from '../report/report.store.js';
 import { WaitingLineStore } from '../waiting-line/waiting-line.store.js';
 import { orderStory, type PaymentFacts } from './order-story.js';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { AuditSale } from '../../records/reconcile/audit-sale.js';
+import { FreeStockJob } from '../../records/reconcile/free-stock.job.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
-import { FreeStockJob } from './free-stock.job.js';
 import { StockShortError } from './inventory.store.js';
 
 let at: PurchaseFixture;

@@ -1,8 +1,8 @@
 import { accept, refuse, type Outcome, type View } from '@floodgate/contracts';
 import { BusyError, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { AdminActs } from '../../audit-log/admin-acts.js';
-import type { SaleCopy } from '../../sale/sale.store.js';
+import { AdminActs } from '../../common/admin-acts.js';
+import type { SaleCopy } from '../sale/sale.store.js';
 import { Warehouse, type SkuUnits } from '../warehouse/warehouse.js';
 import { PreviousRelease } from './previous-release.js';
 import { StockPositionStore, unknownMerchant, type StockPosition } from './stock-position.store.js';

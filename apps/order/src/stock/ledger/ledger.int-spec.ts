@@ -1,10 +1,10 @@
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import fc from 'fast-check';
 import { sqlState, type Database } from '@floodgate/platform';
-import { PurchaseFixture } from '../../support/purchase.fixture.js';
-import { AccountUsageStore } from '../../purchase/place-order/account-usage.store.js';
-import { freeUnits, lockStock } from './lane-stock.js';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { AccountUsageStore } from '../../purchase/steps/account-usage.store.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
+import { PurchaseFixture } from '../../support/purchase.fixture.js';
+import { freeUnits, lockStock } from './lane-stock.js';
+import fc from 'fast-check';
 
 let at: PurchaseFixture;
 beforeAll(async () => {

@@ -12,8 +12,8 @@ import {
 import { Database, RequestClient, RequestError } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { StockShortError } from '../inventory/inventory.store.js';
+import { SaleStore, type SaleCopy } from '../sale/sale.store.js';
 import { unitsMax } from '../warehouse/warehouse.js';
-import { SaleStore, type SaleCopy } from '../../sale/sale.store.js';
 import { changeId, StockChangeStore, type NewStockChange, type StockChange } from './stock-change.store.js';
 import { CodesShortError, StockBooking } from './stock.booking.js';
 

@@ -1,7 +1,7 @@
 import { Database, Job, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { UnsoldCodeStore } from '../../codes/unsold/unsold-code.store.js';
-import { CodeTarget } from '../../codes/unsold/unsold-codes.js';
+import { UnsoldCodeStore } from '../codes/unsold/unsold-code.store.js';
+import { CodeTarget } from '../codes/unsold/unsold-codes.js';
 import { unlessLocked } from '../ledger/lane-lock.js';
 import { lockAllLanes } from '../ledger/lane-stock.js';
 import { changeId } from './stock-change.store.js';

@@ -1,11 +1,11 @@
 import type { StockChangeView } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { SaleMissingError, SaleStore } from '../../sale/sale.store.js';
 import { InventoryStore } from '../inventory/inventory.store.js';
 import type { LedgerEntry } from '../ledger/entries.js';
 import { freeUnits, type LaneStock } from '../ledger/lane-stock.js';
 import { LedgerStore } from '../ledger/ledger.store.js';
+import { SaleMissingError, SaleStore } from '../sale/sale.store.js';
 import { StockChangeStore, type NewStockChange } from './stock-change.store.js';
 
 /** Writes what every change of an item's quota needs: ledger, quota, real stock, and the event `stock.changed`. */

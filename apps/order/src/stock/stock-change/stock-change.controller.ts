@@ -1,7 +1,7 @@
 import { accept, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
-import { CodePoolStore } from '../../codes/import/code-pool.store.js';
+import { CodePoolStore } from '../codes/pool/code-pool.store.js';
 import { ChangeStock } from './change-stock.js';
 import { StockBooking } from './stock.booking.js';
 import { isTransfer, TransferBooking } from './transfer.booking.js';

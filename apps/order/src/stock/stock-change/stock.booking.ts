@@ -1,11 +1,11 @@
 import type { TakeBack } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { MissingCodesStore } from '../../codes/issue/missing-codes.store.js';
-import { WishStore } from '../../purchase/wish/wish.store.js';
+import { MissingCodesStore } from '../codes/pool/missing-codes.store.js';
 import type { LedgerEntry } from '../ledger/entries.js';
+import { keepForWishes } from '../ledger/kept-units.js';
 import { allotmentOf, freeUnits, lockAllLanes, lockStock } from '../ledger/lane-stock.js';
-import { SaleMissingError } from '../../sale/sale.store.js';
+import { SaleMissingError } from '../sale/sale.store.js';
 import { QuotaBooking } from './quota.booking.js';
 import { StockChangeStore, takeBackRow, type NewStockChange, type StockChange } from './stock-change.store.js';
 
@@ -27,7 +27,6 @@ export class StockBooking {
   constructor(
     private readonly changes: StockChangeStore,
     private readonly quota: QuotaBooking,
-    private readonly wishes: WishStore,
     private readonly codes: MissingCodesStore,
     private readonly outbox: Outbox,
   ) {}
@@ -57,7 +56,7 @@ export class StockBooking {
       if (missing > 0) throw new CodesShortError(missing);
     }
     // A sale with a list has one lane.
-    if (lanes === 1) await this.wishes.keep(tx, saleId, new Map([[itemId, delta]]));
+    if (lanes === 1) await keepForWishes(tx, saleId, new Map([[itemId, delta]]));
     await this.syncAllotments(tx, saleId, entries);
     await this.changes.decide(tx, row, { state: 'BOOKED', answer, taken: null });
     return { ...row, state: 'BOOKED', answer };

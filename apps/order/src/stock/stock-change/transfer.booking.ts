@@ -3,7 +3,7 @@ import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { freeUnits, lockStock } from '../ledger/lane-stock.js';
 import { LedgerStore } from '../ledger/ledger.store.js';
-import { SaleMissingError, SaleStore } from '../../sale/sale.store.js';
+import { SaleMissingError, SaleStore } from '../sale/sale.store.js';
 import { StockChangeStore, takeBackRow } from './stock-change.store.js';
 
 export type Transfer = TakeBack & { toLane: number };

@@ -1,0 +1,166 @@
+import { createHash } from 'node:crypto';
+import {
+  accept,
+  codeText,
+  merchantOf,
+  refuse,
+  type Answer,
+  type Ask,
+  type Outcome,
+  type Refusal,
+} from '@floodgate/contracts';
+import { Answers, Database, isoTime, type Transaction } from '@floodgate/platform';
+import { Controller, Injectable } from '@nestjs/common';
+import { AdminActs } from '../../common/admin-acts.js';
+import { orRefusal, Refused } from '../../common/refused.js';
+import { CodeOwnerStore, type OwnedCode } from '../../purchase/codes/code-owner.store.js';
+import { CodeReader } from '../../purchase/codes/code-reader.js';
+import { IdempotencyKeyStore, type KeyScope } from '../../purchase/idempotency/idempotency-key.store.js';
+import type { OrderRow } from '../../purchase/order/order.row.js';
+import { OrderStore } from '../../purchase/order/order.store.js';
+import { publicState } from '../../purchase/order/order.transitions.js';
+import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
+import { SaleStore } from '../../stock/sale/sale.store.js';
+import { CodeRedeemer } from './code-redeemer.js';
+
+/** Finds the codes of an order, and records their use. */
+@Injectable()
+export class OrderCodes {
+  constructor(
+    readonly owners: CodeOwnerStore,
+    readonly reader: CodeReader,
+    readonly sales: SaleStore,
+    readonly acts: AdminActs,
+    readonly redeemer: CodeRedeemer,
+  ) {}
+
+  /** Finds the order's codes with these texts. All must be valid; a repeated code counts once. */
+  async pick(
+    tx: Transaction,
+    order: OrderRow,
+    codes: readonly string[],
+  ): Promise<{ picked: OwnedCode[]; owned: OwnedCode[] } | Refusal> {
+    if (order.state !== 'FULFILLED')
+      return refuse('INVALID_TRANSITION', 'The order has no codes that can be used.', {
+        state: publicState(order.state, order.payBy),
+      });
+    // After a refund at the provider, the payment shows the refund earlier than the order.
+    if (await this.owners.isPaidBack(tx, order))
+      return refuse('INVALID_TRANSITION', 'The order has been refunded, so its codes are not valid any more.', {
+        state: publicState(order.state, order.payBy),
+      });
+    const owned = await this.owners.ofOwners(tx, [order.rid], true);
+    const picked = codes.map((code) => this.reader.match(owned, code));
+    if (picked.includes(undefined)) return refuse('NOT_FOUND', 'One of these codes does not belong to this order.');
+    const known = [...new Set(picked as OwnedCode[])];
+    const spent = known.find(({ state }) => state !== 'ISSUED');
+    return spent
+      ? refuse('INVALID_TRANSITION', 'One of these codes was used already, or is not good any more.', {
+          state: spent.state,
+        })
+      : { picked: known, owned };
+  }
+}
+
+/**
+ * Redeems and replaces the codes of an order. Locks the order's row first, so that concurrent requests for one order
+ * are serialized and each is carried out as a whole or not at all.
+ */
+@Controller()
+export class ManageCodes {
+  constructor(
+    private readonly database: Database,
+    private readonly orders: OrderStore,
+    private readonly keys: IdempotencyKeyStore,
+    private readonly codes: OrderCodes,
+    private readonly missing: MissingCodesStore,
+  ) {}
+
+  /**
+   * Redeems all of these codes, or none: NOT_FOUND if one does not belong to the order, INVALID_TRANSITION if one is no
+   * longer valid.
+   */
+  @Answers('redeem-codes')
+  async redeem({ actor, rid, codes }: Ask<'redeem-codes'>): Promise<Answer<'redeem-codes'>> {
+    return this.withOrder(rid, async (tx, order) => {
+      const sale = await this.codes.sales.read(tx, order.saleId);
+      if (sale?.merchantId !== merchantOf(actor)) return notFound();
+      const found = await this.codes.pick(tx, order, codes);
+      if ('ok' in found) return found;
+      const refused = await this.codes.redeemer.redeem(
+        tx,
+        actor,
+        found.picked.map((code) => ({ order, code })),
+      );
+      if (refused) return refused.refusal;
+      const left = found.owned.filter(({ state }) => state === 'ISSUED').length - found.picked.length;
+      return accept({ orderId: rid, redeemed: found.picked.length, left, redeemedAt: isoTime(sale.readAtMs) });
+    });
+  }
+
+  /**
+   * Makes these codes unusable and assigns as many others to the order, all or none; INSUFFICIENT_STOCK if the pool has
+   * too few.
+   */
+  @Answers('reissue-codes')
+  async reissue({ actor, rid, key, codes, reason }: Ask<'reissue-codes'>): Promise<Answer<'reissue-codes'>> {
+    const scope: KeyScope = { accountId: actor.accountId, route: 'reissue-codes', subject: rid, key };
+    // Store only a digest of the request: the idempotency record must not show the codes.
+    const fingerprint = createHash('sha256')
+      .update(JSON.stringify([codes.map(codeText).toSorted(), reason]))
+      .digest('base64url');
+    return this.withOrder(rid, async (tx, order) => {
+      const [bound] = await this.keys.findAll(tx, [scope]);
+      if (bound && bound.fingerprint !== fingerprint)
+        return refuse('IDEMPOTENCY_KEY_REUSED', 'This key was used with another body.');
+      const replaced = bound
+        ? (bound.body as { replaced: number }).replaced
+        : await this.replace(tx, order, { actor: actor.accountId, codes, reason });
+      if (typeof replaced !== 'number') return replaced;
+      if (!bound) await this.keys.bind(tx, scope, { fingerprint, status: 200, body: { replaced } });
+      return accept({
+        replayed: Boolean(bound),
+        reissued: { orderId: rid, replaced, codes: (await this.codes.reader.codesOf(rid, tx)).map(({ code }) => code) },
+      });
+    });
+  }
+
+  private async replace(
+    tx: Transaction,
+    order: OrderRow,
+    { actor, codes, reason }: { actor: string; codes: readonly string[]; reason: string },
+  ): Promise<number | Refusal> {
+    const found = await this.codes.pick(tx, order, codes);
+    if ('ok' in found) return found;
+    const taken: number[] = [];
+    for (const [poolId, old] of Map.groupBy(found.picked, (code) => code.poolId)) {
+      const fresh = await this.codes.owners.takeFree(tx, poolId, old.length, order.rid);
+      if (fresh === 'short') throw new Refused(refuse('INSUFFICIENT_STOCK', 'There are not enough free codes.'));
+      if ((await this.missing.shortage(tx, order.saleId, old[0]!.itemId)) > 0)
+        throw new Refused(
+          refuse('INSUFFICIENT_STOCK', 'This sale needs its free codes for its units. Import more first.'),
+        );
+      taken.push(...fresh);
+    }
+    const old = found.picked.map(({ codeId }) => codeId);
+    await this.codes.owners.burn(tx, old);
+    await this.codes.owners.record(tx, 'reissued', { actor, owner: order.rid, reason, codeIds: [...old, ...taken] });
+    const after = { replaced: old.length };
+    await this.codes.acts.note(tx, { accountId: actor, action: 'reissue-codes', subject: order.rid, reason, after });
+    return old.length;
+  }
+
+  private async withOrder<T>(
+    rid: string,
+    work: (tx: Transaction, order: OrderRow) => Promise<Outcome<T>>,
+  ): Promise<Outcome<T>> {
+    return orRefusal(() =>
+      this.database.transaction(async (tx) => {
+        const order = await this.orders.lock(tx, rid);
+        return order ? work(tx, order) : notFound();
+      }),
+    );
+  }
+}
+
+const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');

@@ -1,0 +1,62 @@
+import type { SaleDocument } from '@floodgate/contracts';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { merchantOf, named, VoucherHarness } from '../../support/voucher.harness.js';
+
+let vouchers: VoucherHarness;
+beforeAll(async () => {
+  vouchers = await VoucherHarness.start();
+}, 60_000);
+afterAll(() => vouchers.stop());
+
+const redeem = (sale: SaleDocument, codes: string[]) =>
+  vouchers.at.service.client.ask('redeem-at-till', { actor: merchantOf(sale), codes });
+
+describe('a till that has only codes', () => {
+  it('redeems codes of several orders and sales at once, and learns what they are for', async () => {
+    const first = await vouchers.sale(named('mug', 1));
+    const second = await vouchers.sale(['Caf\u00e9-1'], vouchers.draft(first.merchantId));
+    const orders = [await vouchers.paid(first), await vouchers.paid(second)];
+    for (const order of orders) await vouchers.fulfilled(order);
+    const sales = [first, second];
+    expect(await redeem(first, ['mug-0', 'Cafe\u0301-1'])).toMatchObject({
+      ok: true,
+      value: {
+        codes: sales.map(({ items: [item] }, index) => ({
+          orderId: orders[index]!.rid,
+          itemId: item!.itemId,
+          skuId: item!.skuId,
+          title: 'Voucher',
+        })),
+      },
+    });
+    expect(await redeem(first, ['mug-0'])).toMatchObject({ code: 'INVALID_TRANSITION', extra: { state: 'REDEEMED' } });
+  });
+
+  it('redeems none if one of them is unknown, unsold, another shop\u2019s or used, and learns which one', async () => {
+    const codes = named('gift', 3);
+    const sale = await vouchers.sale(codes);
+    const other = await vouchers.sale(['foreign']);
+    await vouchers.fulfilled(await vouchers.paid(other));
+    const [good = '', used = ''] = [
+      ...(await vouchers.fulfilled(await vouchers.paid(sale))),
+      ...(await vouchers.fulfilled(await vouchers.paid(sale))),
+    ];
+    const unsold = codes.find((code) => code !== good && code !== used)!;
+    expect(await redeem(sale, [used])).toMatchObject({ ok: true });
+    for (const [bad, code] of [
+      ['foreign', 'NOT_FOUND'],
+      [unsold, 'NOT_FOUND'],
+      ['nothing', 'NOT_FOUND'],
+      [used, 'INVALID_TRANSITION'],
+    ] as const)
+      expect(await redeem(sale, [good, bad])).toMatchObject({ code, extra: { errors: [{ path: '/codes/1' }] } });
+    expect(await redeem(sale, [good])).toMatchObject({ ok: true });
+  });
+
+  it('redeems codes that an earlier release has stored', async () => {
+    const sale = await vouchers.sale([]);
+    await vouchers.importOld(sale, ['old-1']);
+    await vouchers.fulfilled(await vouchers.paid(sale));
+    expect(await redeem(sale, ['old-1'])).toMatchObject({ ok: true });
+  });
+});

@@ -1,0 +1,106 @@
+import {
+  accept,
+  merchantOf,
+  refuse,
+  refuseField,
+  type Actor,
+  type Answer,
+  type Ask,
+  type Refusal,
+} from '@floodgate/contracts';
+import type { ProviderPayment } from '@floodgate/payment-providers';
+import { Answers, Database, type Transaction } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { orRefusal, Refused } from '../../common/refused.js';
+import { ShopMoney } from '../../payment/outside/shop-money.js';
+import { outsideName } from '../../payment/provider/outside.provider.js';
+import { NoticeHandler } from '../../payment/race/notice.handler.js';
+import { isLive } from '../../purchase/order/lines.js';
+import type { OrderRow } from '../../purchase/order/order.row.js';
+import { StaffOrders, type FoundOrder } from '../../purchase/staff/staff-orders.js';
+import { HandOverOrder, notPaid } from './hand-over-order.js';
+
+type Wish = Pick<Ask<'hand-over-order'>, 'missing' | 'reference'>;
+
+/** Staff hand goods over. If the buyer pays at that moment, this also records the payment. */
+@Controller()
+export class HandOverController {
+  constructor(
+    private readonly database: Database,
+    private readonly staffOrders: StaffOrders,
+    private readonly handOver: HandOverOrder,
+    private readonly money: ShopMoney,
+    private readonly notices: NoticeHandler,
+  ) {}
+
+  /**
+   * Repeated with the same `reference`, it returns the same. Refusals: INVALID_REQUEST, NOT_FOUND, INSUFFICIENT_STOCK, and
+   * INVALID_TRANSITION, with `handedOverAt` if another till was first.
+   */
+  @Answers('hand-over-order')
+  async give({ actor, rid, ...wish }: Ask<'hand-over-order'>): Promise<Answer<'hand-over-order'>> {
+    const begun = await orRefusal(() => this.database.transaction((tx) => this.begin(tx, actor, rid, wish)));
+    if ('ok' in begun) return begun;
+    if (begun.payment) await this.notices.handleAnswer(outsideName, begun.payment);
+    return this.database.transaction(async (tx) => {
+      const found = await this.find(tx, actor, begun.order.rid);
+      if ('ok' in found) return found;
+      // The goods count as gone by now, so a refund that came meanwhile does not change the answer.
+      const order = isRefunded(found.order)
+        ? found.order
+        : await this.handOver.fulfil(tx, actor.accountId, found.order);
+      if ('ok' in order) return order;
+      const { amount, currency } = order;
+      const at = await this.handOver.handedOverAt(tx, order, wish.reference ?? null);
+      const more = {
+        ...(order.rid === rid ? {} : { replaces: rid }),
+        ...(typeof at === 'string' ? { handedOverAt: at } : {}),
+      };
+      return accept({ orderId: order.rid, state: 'FULFILLED', amount: { amount, currency }, ...more });
+    });
+  }
+
+  /** Records that the goods leave, and the payment of an order that is paid when it is collected. */
+  private async begin(
+    tx: Transaction,
+    actor: Actor,
+    rid: string,
+    { missing = [], reference }: Wish,
+  ): Promise<{ order: OrderRow; payment?: ProviderPayment } | Refusal> {
+    const found = await this.find(tx, actor, rid);
+    if ('ok' in found) return found;
+    // An earlier request has replaced the order, but its answer may be lost.
+    const replacement = found.order.state === 'CLOSED' ? await this.handOver.replacementOf(tx, found.order) : null;
+    const order = replacement ?? found.order;
+    const at = await this.handOver.handedOverAt(tx, order, reference ?? null);
+    if (at !== null && typeof at !== 'string') return at;
+    const isNew = at === null;
+    // A request without a receipt is refused after a refund, because it may be a second pickup and no repetition.
+    if (!isNew && reference !== undefined && isRefunded(order)) return { order };
+    if (isLive(order) && missing.length > 0 && !replacement)
+      return refuseField('/missing', 'is only for orders that are not paid', 'Refund the missing units instead.');
+    const isToPay = found.sale.collectByMs !== null && order.state === 'PENDING';
+    if (!isLive(order) && !isToPay) return notPaid(order);
+    const isShort = isToPay && isNew && missing.length > 0;
+    const whole = isShort ? await this.handOver.shorten(tx, order, missing) : order;
+    if ('ok' in whole) return whole;
+    const refusal = isNew ? await this.handOver.takeOut(tx, actor.accountId, whole, reference ?? null) : null;
+    if (refusal) return refusal;
+    if (isLive(whole)) {
+      await this.handOver.fulfil(tx, actor.accountId, whole);
+      return { order: whole };
+    }
+    const recorded = await this.money.record(tx, actor, whole, { state: 'captured', reference: reference ?? 'pickup' });
+    if ('ok' in recorded) throw new Refused(recorded);
+    if (isShort) await this.handOver.link(tx, order, whole, recorded.payment.paymentId);
+    return { order: whole, payment: recorded.payment };
+  }
+
+  private async find(tx: Transaction, actor: Actor, rid: string): Promise<FoundOrder | Refusal> {
+    const found = await this.staffOrders.lock(tx, actor, rid);
+    if ('ok' in found || found.sale.merchantId === merchantOf(actor)) return found;
+    return refuse('NOT_FOUND', 'There is no such order.');
+  }
+}
+
+const isRefunded = (order: OrderRow): boolean => order.paidAt !== null && !isLive(order);

@@ -1,0 +1,273 @@
+import { randomUUID } from 'node:crypto';
+import { itemId, type Ask, type ItemQuantity, type SaleDocument, type View } from '@floodgate/contracts';
+import { eventually } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { OutsideMoneyStore } from '../../payment/books/outside-money.store.js';
+import { OutsideProvider } from '../../payment/provider/outside.provider.js';
+import { addMoves } from '../../purchase/order/lines.store.js';
+import { itemFaults } from '../../records/reconcile/compare.js';
+import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
+import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
+
+const merchant = { accountId: 'm-1', roles: ['merchant'] };
+const hourMs = 3_600_000;
+
+let at: OrderHarness;
+beforeAll(async () => {
+  at = await OrderHarness.start(undefined, undefined, (database) => [
+    new OutsideProvider(new OutsideMoneyStore(database)),
+  ]);
+}, 60_000);
+afterAll(() => at.stop());
+
+const handOver = (placed: Pick<Placed, 'rid'>, changes: Partial<Ask<'hand-over-order'>> = {}) =>
+  at.service.client.ask('hand-over-order', { actor: merchant, rid: placed.rid, ...changes });
+
+async function handedOver(placed: Pick<Placed, 'rid'>, changes: Partial<Ask<'hand-over-order'>> = {}) {
+  const answer = await handOver(placed, changes);
+  if (!answer.ok) throw new Error(answer.detail);
+  return answer.value;
+}
+
+/** An order of several units. */
+async function orderOf(sale: SaleDocument, items: ItemQuantity[]): Promise<Placed> {
+  const placed = at.reserved(sale);
+  placed.reservation.items = items;
+  await at.database.transaction((tx) => at.arbiter.place(tx, placed.saleId, 0, [placed.reservation]));
+  return placed;
+}
+
+async function seen({ rid, accountId }: Pick<Placed, 'rid' | 'accountId'>): Promise<View.OrderView> {
+  const answer = await at.service.client.ask('get-order', { rid, accountId });
+  if (!answer.ok) throw new Error(answer.detail);
+  return answer.value;
+}
+
+/** What the audit would find wrong within Postgres. */
+async function faultsOf({ saleId }: SaleDocument): Promise<unknown[]> {
+  const records = (await at.service.get(PostgresRecordsStore).read(saleId))!;
+  return [...records.contradictions, ...records.faults, ...records.items.flatMap(itemFaults)];
+}
+
+describe('goods that are handed over', () => {
+  it('are refused if all of them were refunded by item', async () => {
+    const placed = await at.orderIn('PAID');
+    const refunded = { rid: placed.rid, kind: 'dropped', cause: 'refund', items: placed.reservation.items } as const;
+    await at.database.transaction((tx) => addMoves(tx, placed.saleId, [refunded]));
+    expect(await handOver(placed)).toMatchObject({
+      code: 'INVALID_TRANSITION',
+      detail: expect.stringContaining('refunded'),
+    });
+  });
+
+  it('fulfil their order once, and its units are not sold again', async () => {
+    const placed = await at.orderIn('PAID');
+    const answers = await Promise.all([handedOver(placed), handedOver(placed)]);
+    const answer = {
+      orderId: placed.rid,
+      state: 'FULFILLED',
+      amount: { amount: price, currency },
+      handedOverAt: answers[0].handedOverAt,
+    };
+    expect([...answers, await handedOver(placed)]).toEqual([answer, answer, answer]);
+    expect(await seen(placed)).toMatchObject({ state: 'FULFILLED' });
+    const told = () =>
+      at.service.heard.filter(
+        ({ name, body }) => name === 'order.fulfilled' && JSON.stringify(body).includes(placed.rid),
+      );
+    await eventually(() => expect(told()).toHaveLength(1));
+    const refund = { actor: merchant, rid: placed.rid, key: randomUUID(), reason: 'r', units: 'sell' } as const;
+    expect(await at.service.client.ask('refund-order', refund)).toMatchObject({ code: 'INVALID_TRANSITION' });
+  });
+
+  it('keep their answer if a refund follows, but only for a till with a receipt', async () => {
+    const [placed, withoutReceipt] = [await at.orderIn('PAID'), await at.orderIn('PAID')];
+    const answer = await handedOver(placed, { reference: 'till-1' });
+    await handedOver(withoutReceipt);
+    for (const { rid } of [placed, withoutReceipt]) {
+      const refund = { actor: merchant, rid, key: randomUUID(), reason: 'r', units: 'missing' } as const;
+      expect(await at.service.client.ask('refund-order', refund)).toMatchObject({ ok: true });
+    }
+    expect(await handOver(placed, { reference: 'till-1' })).toEqual({ ok: true, value: answer });
+    expect(await handOver(withoutReceipt)).toMatchObject({ code: 'INVALID_TRANSITION' });
+  });
+
+  it('are refused for orders that are not paid, that have ended, that get codes, and of other merchants', async () => {
+    for (const state of ['PENDING', 'REFUNDING', 'CLOSED'] as const)
+      expect(await handOver(await at.orderIn(state))).toMatchObject({ code: 'INVALID_TRANSITION' });
+    const paid = await at.orderIn('PAID');
+    const stranger = { accountId: 'm-2', roles: ['merchant', 'operator'] };
+    expect(await handOver(paid, { actor: stranger })).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await handOver(paid, { missing: [{ itemId: 'x', quantity: 1 }] })).toMatchObject({
+      code: 'INVALID_REQUEST',
+    });
+    expect(await at.state(paid)).toBe('PAID');
+    const saleId = randomUUID().slice(0, 8);
+    const voucher = { itemId: itemId(saleId, 1), skuId: 'v', title: 'V', imageUrl: null, kind: 'voucher' as const };
+    const sale = await at.sale({ saleId, items: [{ ...voucher, price, listPrice: null, quota: 1, perAccount: null }] });
+    expect(await handOver(await at.orderIn('PAID', { sale }))).toMatchObject({ code: 'INVALID_TRANSITION' });
+  });
+});
+
+describe('an order that is paid at pickup', () => {
+  const pickupSale = (changes: Partial<SaleDocument> = {}, quota = 10) =>
+    at.sale({ collectByMs: Date.now() + 48 * hourMs, ...changes }, quota);
+
+  /** A sale with an item for each price. */
+  function saleOf(prices: readonly number[]): Promise<SaleDocument> {
+    const saleId = randomUUID().slice(0, 8);
+    const goods = {
+      title: 'Mug',
+      imageUrl: null,
+      kind: 'goods',
+      listPrice: null,
+      quota: 10,
+      perAccount: null,
+    } as const;
+    const items = prices.map((cents, index) => ({
+      ...goods,
+      itemId: itemId(saleId, index + 1),
+      skuId: `${saleId}-${index}`,
+      price: cents,
+    }));
+    return pickupSale({ saleId, items });
+  }
+  const oneOfEach = ({ items }: SaleDocument) => items.map((item) => ({ itemId: item.itemId, quantity: 1 }));
+
+  it('is kept until the date of the sale, and cannot be paid online', async () => {
+    const sale = await pickupSale();
+    const placed = await at.order(sale);
+    expect((await at.row(placed)).payBy?.getTime()).toBe(sale.collectByMs);
+    expect(await at.startPayment(placed)).toMatchObject({ code: 'INVALID_TRANSITION', extra: { state: 'ORDERED' } });
+  });
+
+  it('is paid and fulfilled in one step, also if the answer is lost', async () => {
+    const sale = await pickupSale();
+    const placed = await at.order(sale);
+    const answers = await Promise.all([handedOver(placed), handedOver(placed)]);
+    expect(answers[0]).toEqual(answers[1]);
+    expect(await at.entries(placed)).toEqual(['HOLD', 'SELL']);
+    const { orders } = await at.service.client.ask('describe-orders', { rids: [placed.rid], actor: null });
+    expect(orders[0]).toMatchObject({
+      state: 'FULFILLED',
+      payments: [{ provider: 'outside', state: 'CAPTURED', reference: 'pickup' }],
+      refunds: [],
+    });
+  });
+
+  it('is given to one of two tills. The other learns when, and its receipt is not recorded', async () => {
+    const placed = await at.order(await pickupSale());
+    const tills = () => Promise.all(['till-1', 'till-2'].map((reference) => handOver(placed, { reference })));
+    const answers = await tills();
+    const handedOverAt = answers.find((answer) => answer.ok)?.value.handedOverAt;
+    expect(answers.filter(({ ok }) => !ok)).toMatchObject([{ extra: { state: 'FULFILLED', handedOverAt } }]);
+    expect(await tills()).toEqual(answers);
+    expect(await at.database.query('SELECT FROM payment WHERE rid = $1', [placed.rid])).toHaveLength(1);
+  });
+
+  it('ends if it is free and nobody collects it', async () => {
+    const sale = await saleOf([0]);
+    const [left, collected] = [await orderOf(sale, oneOfEach(sale)), await orderOf(sale, oneOfEach(sale))];
+    await handedOver(collected);
+    await at.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE sale_id = $1', [sale.saleId]);
+    await at.database.query('UPDATE sale SET collect_by_ms = 1 WHERE sale_id = $1', [sale.saleId]);
+    await eventually(
+      async () => expect(await seen(left)).toMatchObject({ state: 'RELEASED', cause: 'not-collected' }),
+      20_000,
+    );
+    expect(await at.units(sale)).toEqual({ held: 0, sold: 1, free: 9 });
+    expect(await faultsOf(sale)).toEqual([]);
+  });
+
+  it('keeps its reference and its answer if only free units are left', async () => {
+    const sale = await saleOf([price, 0]);
+    const placed = await orderOf(sale, oneOfEach(sale));
+    await at.service.client.ask('set-reference', { actor: merchant, rid: placed.rid, reference: 'shop-17' });
+    const missing = oneOfEach(sale).slice(0, 1);
+    const answer = await handedOver(placed, { missing });
+    expect(await handedOver(placed, { missing })).toEqual(answer);
+    expect([await seen(placed), await seen({ ...placed, rid: answer.orderId })]).toMatchObject([
+      { cause: 'units-missing', replacedBy: answer.orderId, lines: [{ dropped: 1 }, { dropped: 0 }] },
+      { reference: 'shop-17', replaces: placed.rid, lines: [{ out: 1, owed: 0 }] },
+    ]);
+  });
+
+  it('is replaced also if a count of the shelf has missed the units before', async () => {
+    const sale = await pickupSale({}, 6);
+    const { itemId: item, skuId } = sale.items[0]!;
+    const three = [{ itemId: item, quantity: 3 }];
+    const [first] = [await orderOf(sale, three), await orderOf(sale, three)];
+    await at.service.client.ask('set-inventory', { actor: merchant, skuId, merchantId: 'm-1', units: 4 });
+    await handedOver(first, { missing: [{ itemId: item, quantity: 1 }] });
+    expect(await at.service.client.ask('get-inventory', { skuId, merchantId: 'm-1' })).toMatchObject({
+      value: { onShelf: 2 },
+    });
+  });
+
+  it('is sold again if nobody collects it. Later buyers have as long as others have to pay', async () => {
+    const sale = await pickupSale({}, 1);
+    const first = await at.order(sale);
+    await at.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE rid = $1', [first.rid]);
+    await at.database.query('UPDATE sale SET collect_by_ms = 1 WHERE sale_id = $1', [sale.saleId]);
+    await eventually(async () => expect(await at.state(first)).toBe('CLOSED payment-timeout'));
+    expect(await handOver(first)).toMatchObject({ code: 'INVALID_TRANSITION', extra: { state: 'RELEASED' } });
+    const second = await at.order(sale);
+    const { payBy, createdAt } = await at.row(second);
+    expect(payBy!.getTime() - createdAt.getTime()).toBe(sale.paymentWindowMs);
+    expect(await handedOver(second)).toMatchObject({ orderId: second.rid });
+  });
+
+  it('is replaced if some units are missing: the buyer pays for the others, and the missing ones are written off', async () => {
+    const sale = await pickupSale({ limits: { perAccount: 3, perIp: null } });
+    const item = sale.items[0]!.itemId;
+    const placed = await orderOf(sale, [{ itemId: item, quantity: 3 }]);
+    const missing = [{ itemId: item, quantity: 1 }];
+    const answer = await handedOver(placed, { missing });
+    expect(answer).toMatchObject({ state: 'FULFILLED', amount: { amount: 2 * price }, replaces: placed.rid });
+    expect(await handedOver(placed, { missing })).toEqual(answer);
+    const shorter = { rid: answer.orderId, accountId: placed.accountId };
+    expect([await seen(placed), await seen(shorter)]).toMatchObject([
+      { state: 'RELEASED', reason: 'out-of-inventory', replacedBy: shorter.rid },
+      { state: 'FULFILLED', items: [{ quantity: 2 }], replaces: placed.rid },
+    ]);
+    expect([await at.entries(placed), await at.entries(shorter)]).toEqual([
+      ['HOLD', 'BURN', 'RELEASE'],
+      ['HOLD', 'SELL'],
+    ]);
+    expect(await at.units(sale)).toEqual({ held: 0, sold: 2, free: 7 });
+    expect(await faultsOf(sale)).toEqual([]);
+    // One message, so that no other buyer gets the units between the two orders.
+    const messages = at.service.heard.flatMap(({ name, body }) =>
+      name === 'sync-stock' && JSON.stringify(body).includes(shorter.rid) ? [body] : [],
+    );
+    expect(messages[0]).toMatchObject({
+      rows: [
+        { rid: shorter.rid, holds: true },
+        { rid: placed.rid, holds: false },
+      ],
+      allotments: [{ itemId: item, allotment: 9 }],
+    });
+  });
+
+  it('stays as it is if the report of missing units is wrong', async () => {
+    const sale = await pickupSale();
+    const item = sale.items[0]!.itemId;
+    const placed = await orderOf(sale, [{ itemId: item, quantity: 2 }]);
+    const wrong: [string, ItemQuantity[]][] = [
+      ['/missing/0', [{ itemId: 'unknown', quantity: 1 }]],
+      ['/missing/0', [{ itemId: item, quantity: 3 }]],
+      ['/missing', [{ itemId: item, quantity: 2 }]],
+      [
+        '/missing/1',
+        [
+          { itemId: item, quantity: 1 },
+          { itemId: item, quantity: 1 },
+        ],
+      ],
+    ];
+    for (const [path, missing] of wrong)
+      expect(await handOver(placed, { missing })).toMatchObject({ extra: { errors: [{ path }] } });
+    expect(await at.state(placed)).toBe('PENDING');
+    expect(await at.entries(placed)).toEqual(['HOLD']);
+  });
+});

@@ -1,0 +1,155 @@
+import {
+  accept,
+  merchantFor,
+  refuse,
+  refuseField,
+  skuRule,
+  skuSchema,
+  type Answer,
+  type Ask,
+  type Refusal,
+} from '@floodgate/contracts';
+import { Answers, Database, isoTime, OutboundClient, type Transaction } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { AdminActs } from '../../../common/admin-acts.js';
+import { dialects } from '../dialect/dialects.js';
+import { bothValidMs, newSecret } from './partner.secrets.js';
+import { PartnerStore, type Partner } from './partner.store.js';
+import { addSettlementTasks } from './unsettled.js';
+
+/** The most partners of a merchant. */
+const partnersMax = 10;
+
+type One = Ask<'remove-partner'>;
+
+/** Merchants say which sales platforms may sell which of their vouchers. */
+@Controller()
+export class PartnerController {
+  constructor(
+    private readonly database: Database,
+    private readonly partners: PartnerStore,
+    private readonly outbound: OutboundClient,
+    private readonly acts: AdminActs,
+  ) {}
+
+  @Answers('list-partners')
+  async list(ask: Ask<'list-partners'>): Promise<Answer<'list-partners'>> {
+    const owner = merchantFor(ask.actor, ask.merchantId);
+    return typeof owner === 'string' ? accept({ items: await this.partners.list(this.database, owner) }) : owner;
+  }
+
+  @Answers('save-partner')
+  async save(ask: Ask<'save-partner'>): Promise<Answer<'save-partner'>> {
+    const { actor, name, dialect, callbackUrl, clientKey, secret } = ask;
+    const merchantId = merchantFor(ask.actor, ask.merchantId);
+    if (typeof merchantId !== 'string') return merchantId;
+    const refusal = faultOf(ask) ?? (callbackUrl && (await this.outbound.refusalOf(callbackUrl, '/callbackUrl')));
+    if (refusal) return refusal;
+    const skuIds = [...new Set(ask.skuIds.map((skuId) => skuSchema.parse(skuId)))];
+    return this.database.transaction(async (tx) => {
+      const before = await this.partners.lock(tx, merchantId, name);
+      const conflict = before ? changeFault(before, ask) : await this.newFault(tx, merchantId, ask);
+      if (conflict) return conflict;
+      const secrets = before?.secrets ?? { now: secret ?? newSecret(), before: null };
+      // A program that does not know this field must not remove the store.
+      const storeId = ask.storeId === undefined ? (before?.storeId ?? null) : ask.storeId;
+      const partner = { name, merchantId, dialect, skuIds, callbackUrl, clientKey, storeId, secrets };
+      if (!(await this.partners.save(tx, partner, actor.accountId)))
+        return refuseField('/path/name', 'belongs to another merchant', 'This name is taken. Choose another one.');
+      if (canSettle(partner) && !canSettle(before)) await addSettlementTasks(tx, name);
+      await this.note(tx, ask, 'save-partner', before, partner);
+      const saved = (await this.partners.list(tx, merchantId)).find((one) => one.name === name)!;
+      return accept(before || secret ? saved : { ...saved, secret: secrets.now });
+    });
+  }
+
+  @Answers('remove-partner')
+  remove(one: One): Promise<Answer<'remove-partner'>> {
+    return this.change(one, async (tx, partner) => {
+      await this.partners.remove(tx, partner.name);
+      await this.note(tx, one, 'remove-partner', partner, null);
+      return accept(null);
+    });
+  }
+
+  @Answers('change-partner-secret')
+  changeSecret({ secret, ...one }: Ask<'change-partner-secret'>): Promise<Answer<'change-partner-secret'>> {
+    return this.change(one, async (tx, partner): Promise<Answer<'change-partner-secret'>> => {
+      const refusal = givenFault(partner.dialect, '/secret', secret);
+      if (refusal) return refusal;
+      const old = partner.secrets;
+      // A repeated request must not push the old secret out.
+      if (secret === old.now) return accept({ untilAt: isoTime(old.before?.untilMs ?? Date.now()) });
+      const untilMs = Date.now() + bothValidMs;
+      const secrets = { now: secret ?? newSecret(), before: { secret: old.now, untilMs } };
+      await this.partners.save(tx, { ...partner, secrets }, one.actor.accountId);
+      await this.note(tx, one, 'change-partner-secret', null, null);
+      return accept({ ...(secret ? {} : { secret: secrets.now }), untilAt: isoTime(untilMs) });
+    });
+  }
+
+  private async newFault(
+    tx: Transaction,
+    merchantId: string,
+    { dialect, secret }: Ask<'save-partner'>,
+  ): Promise<Refusal | null> {
+    if ((await this.partners.list(tx, merchantId)).length < partnersMax) return givenFault(dialect, '/secret', secret);
+    const detail = `A merchant can have at most ${partnersMax} partners. Remove one first.`;
+    return refuseField('/path/name', 'is one too many', detail);
+  }
+
+  private async change<T>(one: One, work: (tx: Transaction, partner: Partner) => Promise<T>): Promise<T | Refusal> {
+    const owner = merchantFor(one.actor, one.merchantId);
+    if (typeof owner !== 'string') return owner;
+    return this.database.transaction(async (tx) => {
+      const partner = await this.partners.lock(tx, owner, one.name);
+      return partner ? work(tx, partner) : refuse('NOT_FOUND', 'There is no such partner.');
+    });
+  }
+
+  private note(tx: Transaction, one: One, action: string, before: Partner | null, after: Partner | null) {
+    const act = { accountId: one.actor.accountId, action, subject: one.name, reason: null };
+    return this.acts.note(tx, { ...act, before: before && logged(before), after: after && logged(after) });
+  }
+}
+
+const logged = ({ dialect, skuIds, callbackUrl, storeId }: Partner) => ({
+  dialect,
+  skuIds,
+  callbackUrl,
+  ...(storeId && { storeId }),
+});
+
+const canSettle = (partner: Partner | null): boolean => Boolean(partner?.storeId && partner.callbackUrl);
+
+function faultOf({ dialect, clientKey, skuIds, storeId, callbackUrl }: Ask<'save-partner'>): Refusal | null {
+  const known = [...dialects.keys()].join(', ');
+  if (!dialects.has(dialect)) return refuseField('/dialect', `must be one of ${known}`, `The dialects are ${known}.`);
+  const at = skuIds.findIndex((skuId) => !skuSchema.safeParse(skuId).success);
+  if (at >= 0) return refuseField(`/skuIds/${at}`, skuRule, `A SKU ${skuRule}.`);
+  if (storeId && !dialects.get(dialect)!.settle)
+    return refuseField('/storeId', 'must be left out', `The dialect ${dialect} has no stores.`);
+  if (storeId && !callbackUrl)
+    return refuseField(
+      '/callbackUrl',
+      'is needed with storeId',
+      "Redemptions are reported to the partner's API: give its address as callbackUrl.",
+    );
+  return givenFault(dialect, '/clientKey', clientKey);
+}
+
+/** Checks a value that only some partners give to their merchants. */
+function givenFault(dialect: string, path: string, value: string | null): Refusal | null {
+  const isGiven = dialects.get(dialect)!.givesCredentials;
+  if (isGiven === (value !== null)) return null;
+  const message = `${isGiven ? 'is needed' : 'must be left out'} with the dialect ${dialect}`;
+  return refuseField(path, message, `${path.slice(1)} ${message}.`);
+}
+
+function changeFault(before: Partner, { dialect, secret }: Ask<'save-partner'>): Refusal | null {
+  if (dialect !== before.dialect)
+    return refuseField('/dialect', `must stay ${before.dialect}`, 'Remove the partner to change its dialect.');
+  return secret === null || secret === before.secrets.now
+    ? null
+    : refuseField('/secret', 'is not the present secret', 'Change the secret with POST …/secret.');
+}

@@ -1,0 +1,77 @@
+import { owedGoods, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers, Database, type Transaction } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { WithdrawalStore } from '../../payment/closing/withdrawal/withdrawal.store.js';
+import { isLive, standingOuts } from '../../purchase/order/lines.js';
+import { addMoves, readLines, undoParcels, type NewMove, type OrderLines } from '../../purchase/order/lines.store.js';
+import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
+import type { OrderRow } from '../../purchase/order/order.row.js';
+import { OrderStore } from '../../purchase/order/order.store.js';
+import { publicState } from '../../purchase/order/order.transitions.js';
+import { lockStock } from '../../stock/ledger/lane-stock.js';
+import { SaleStore } from '../../stock/sale/sale.store.js';
+
+type Refused = Answer<'note-shipments'>['refused'];
+
+/** Turns the parcels of fulfilment into moves, and refuses parcels that must not leave. */
+@Controller()
+export class ShipmentController {
+  constructor(
+    private readonly database: Database,
+    private readonly sales: SaleStore,
+    private readonly orders: OrderStore,
+    private readonly announcer: OrderAnnouncer,
+    private readonly withdrawals: WithdrawalStore,
+  ) {}
+
+  @Answers('note-shipments')
+  async note(ask: Ask<'note-shipments'>): Promise<Answer<'note-shipments'>> {
+    const refused: Refused = [];
+    for (const [saleId, rids] of Map.groupBy(new Set(ask.rids), (rid) => saleOfReservation(rid) ?? ''))
+      refused.push(...(await this.database.transaction((tx) => this.move(tx, saleId, { ...ask, rids }))));
+    return { refused };
+  }
+
+  private async move(tx: Transaction, saleId: string, ask: Ask<'note-shipments'>): Promise<Refused> {
+    if (!ask.isShipped) await this.lockLanes(tx, saleId, ask.rids);
+    const orders = new Map((await this.orders.lockAll(tx, saleId, ask.rids)).map((order) => [order.rid, order]));
+    const found = await readLines(tx, [...orders.values()]);
+    const isWithdrawn = (await this.sales.read(tx, saleId))?.state === 'WITHDRAWN';
+    const refused: Refused = [];
+    const moves = ask.rids.flatMap((rid): NewMove[] => {
+      const [order, own] = [orders.get(rid), found.get(rid)];
+      if (!ask.isShipped) return undoParcels(rid, own?.moves ?? []);
+      const state = order && own ? faultOf(order, own, isWithdrawn) : null;
+      if (state !== undefined) refused.push({ rid, state });
+      const items = state === undefined ? owedGoods(own!.lines) : [];
+      return items.length > 0
+        ? [{ rid, kind: 'out', cause: 'parcel', causeId: `${ask.parcels?.[rid] ?? 1}`, items }]
+        : [];
+    });
+    await addMoves(tx, saleId, moves);
+    const moved = moves.map(({ rid }) => orders.get(rid)!);
+    await this.announcer.changed(tx, moved, ask.isShipped ? { byParcel: true } : {});
+    // The buyer has neither the goods nor the money now, so the withdrawal must look at the order again.
+    if (isWithdrawn && moves.length > 0) await this.withdrawals.reopen(tx, saleId);
+    return refused;
+  }
+
+  /** A withdrawal waits for these locks before it reads the orders. So it sees an undo, or the undo sees the withdrawal. */
+  private async lockLanes(tx: Transaction, saleId: string, rids: readonly string[]): Promise<void> {
+    const orders = await this.orders.read(tx, saleId, rids);
+    if (orders.length > 0) await lockStock(tx, saleId, new Map(orders.map(({ lane }) => [lane, []])));
+  }
+}
+
+/** Returns why no parcel of this order may leave, or undefined if one may. */
+function faultOf(order: OrderRow, { lines, moves }: OrderLines, isWithdrawn: boolean): string | undefined {
+  if (!isLive(order)) return order.state === 'REFUNDING' ? order.state : publicState(order.state, order.payBy);
+  const causes = standingOuts(moves).map(({ cause }) => cause);
+  if (causes.includes('receipt')) return 'HANDED_OVER';
+  // The first parcel has taken out all goods, because nobody says what is in which parcel.
+  if (causes.includes('parcel')) return undefined;
+  if (isWithdrawn) return 'WITHDRAWN';
+  // A merchant may send printed vouchers by post.
+  const hasGoods = lines.some(({ kind }) => kind === 'goods');
+  return hasGoods && owedGoods(lines).length === 0 ? 'NOTHING_OWED' : undefined;
+}

@@ -1,0 +1,44 @@
+import { LetterReplayer } from '@floodgate/platform';
+import { Module, type DynamicModule } from '@nestjs/common';
+import { AdminActs } from '../common/admin-acts.js';
+import { DeadLetterConsumer } from './dead-letter/dead-letter.consumer.js';
+import { DeadLetterController } from './dead-letter/dead-letter.controller.js';
+import { DeadLetterDesk } from './dead-letter/dead-letter.desk.js';
+import { DeadLetterStore } from './dead-letter/dead-letter.store.js';
+import { DeadLetterTimer } from './dead-letter/dead-letter.timer.js';
+import { ParkedOrders } from './dead-letter/parked-orders.js';
+import { ReplayRehearsal } from './dead-letter/replay-rehearsal.js';
+import { RetryDesk } from './dead-letter/retry.desk.js';
+import { LetterGroupController } from './letter-group/letter-group.controller.js';
+import { LetterGroupStore } from './letter-group/letter-group.store.js';
+import { LetterRunStore } from './letter-group/letter-run.store.js';
+import { LetterRunsJob } from './letter-group/letter-runs.job.js';
+import { QueuesController } from './queues/queues.controller.js';
+import { StuckSagaController } from './stuck-saga/stuck-saga.controller.js';
+import { StuckSagaGauge } from './stuck-saga/stuck-saga.gauge.js';
+import { StuckSagaStore } from './stuck-saga/stuck-saga.store.js';
+
+/** What waits for an operator: messages of any service that could not be processed, and orders that cannot proceed. */
+@Module({
+  controllers: [DeadLetterConsumer, DeadLetterController, LetterGroupController, QueuesController, StuckSagaController],
+  providers: [
+    DeadLetterDesk,
+    DeadLetterStore,
+    DeadLetterTimer,
+    ParkedOrders,
+    ReplayRehearsal,
+    RetryDesk,
+    LetterGroupStore,
+    LetterRunStore,
+    LetterRunsJob,
+    StuckSagaGauge,
+    StuckSagaStore,
+    AdminActs,
+    LetterReplayer,
+  ],
+})
+export class ParkedModule {
+  static with(imports: DynamicModule[]): DynamicModule {
+    return { module: ParkedModule, imports };
+  }
+}

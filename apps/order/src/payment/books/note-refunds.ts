@@ -1,0 +1,172 @@
+import type { ItemQuantity } from '@floodgate/contracts';
+import { failuresBefore, numberOfProviderRefund, type RefundKey } from '@floodgate/payment-providers';
+import { neverSql, numbers, stateIs, texts, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { moneyOfOrders } from '../../purchase/money/order-money.js';
+import { moneySql } from '../../purchase/money/payment-money.js';
+import { refundedByItem } from '../../purchase/order/lines.store.js';
+import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
+import { OrderStore } from '../../purchase/order/order.store.js';
+import { refundRestSql } from './refund.store.js';
+
+/** What a provider reports of a refund. `occurredAt` by the provider's clock, `amount` in minor units. */
+export interface RefundNews {
+  paymentId: string;
+  occurredAt: string;
+  /** All that the provider has returned of the payment so far. For a failed refund, the amount of this refund. */
+  amount: number;
+  /** The id under which we requested the refund that this is about. */
+  refundId?: string | undefined;
+}
+
+/** A part of a payment that the buyer gets back. `items`: the units for which it is returned. */
+export interface ReturnedPart extends RefundKey {
+  rid: string;
+  amount: number;
+  items: ItemQuantity[] | null;
+}
+
+/** A refund in our records. */
+export interface KnownRefund {
+  number: number;
+  amount: number;
+  state: 'WAITING' | 'DONE';
+  /** Staff gave this money back, not the provider. */
+  isOutside: boolean;
+  /** The buyer's bank sent it back, so it waits for staff. */
+  isFailed: boolean;
+}
+
+/** Refunds that staff may have made in the provider's dashboard. */
+const byHandSql = `reason = 'made at the provider' OR failures > 0`;
+
+const sum = (refunds: readonly KnownRefund[]): number => refunds.reduce((total, { amount }) => total + amount, 0);
+
+/**
+ * Finds out which refunds the provider has made, from the money that it has returned in all. Refunds that are under way may or may not
+ * be a part of it: their own answers say so (`confirmed`). `unasked`: money that was returned without a request of ours.
+ */
+export function readTotal(
+  refunds: readonly KnownRefund[],
+  returned: number,
+  confirmed: number | null,
+): { done: number[]; unasked: number } {
+  const atProvider = refunds.filter(({ isOutside }) => !isOutside);
+  const done = atProvider.filter(({ number, state }) => state === 'WAITING' && number === confirmed);
+  const known = atProvider.filter((one) => done.includes(one) || one.state === 'DONE' || !one.isFailed);
+  let unasked = returned - sum(known);
+  // Staff have refunded these again in the provider's dashboard.
+  for (const failed of atProvider) {
+    if (known.includes(failed) || failed.amount > unasked) continue;
+    done.push(failed);
+    unasked -= failed.amount;
+  }
+  return { done: done.map(({ number }) => number), unasked: Math.max(0, unasked) };
+}
+
+/** Records what the providers report of refunds, and tells buyers of parts that they get back. Call these methods under the lane's lock. */
+@Injectable()
+export class NoteRefunds {
+  constructor(
+    private readonly orders: OrderStore,
+    private readonly announcer: OrderAnnouncer,
+  ) {}
+
+  /**
+   * Records that payments were refunded completely, also without a request of ours. A notice that is older than the
+   * failure of a refund does not settle it.
+   */
+  async whole(tx: Transaction, news: readonly RefundNews[]): Promise<void> {
+    if (news.length === 0) return;
+    const values = [texts(news.map((one) => one.paymentId)), texts(news.map((one) => one.occurredAt))];
+    const made = await tx.query<ReturnedPart & { saleId: string; isPart: boolean }>({
+      name: 'refund-made',
+      text: `UPDATE refund r SET state = 'DONE', updated_at = clock_timestamp() FROM unnest($1::text[], $2::timestamptz[]) AS n (payment_id, at)
+        WHERE r.payment_id = n.payment_id AND ${stateIs('r.state', 'WAITING')} AND (r.failed_at IS NULL OR r.failed_at < n.at)
+        RETURNING r.payment_id AS "paymentId", r.number, r.sale_id AS "saleId", r.rid, r.amount::float8 AS amount, r.items, r.is_part AS "isPart"`,
+      values,
+    });
+    await tx.query({
+      name: 'refund-made-unasked',
+      text: `${refundRestSql(`'made at the provider'`, 'DONE', `payment p JOIN ${moneySql} WHERE p.payment_id = ANY($1)`)} ON CONFLICT DO NOTHING`,
+      values: [values[0]],
+    });
+    const parts = Map.groupBy(
+      made.filter(({ isPart }) => isPart),
+      ({ paymentId }) => paymentId,
+    );
+    for (const paymentId of await refundedByItem(tx, [...parts.keys()])) {
+      const own = parts.get(paymentId)!;
+      await this.tell(tx, own[0]!.saleId, paymentId, own);
+    }
+  }
+
+  /** A part does not change its order. If the order is being refunded, the buyer hears of the whole refund at its end. */
+  async part(tx: Transaction, saleId: string, news: RefundNews): Promise<void> {
+    await this.tell(tx, saleId, news.paymentId, await this.partMade(tx, news));
+  }
+
+  private async tell(
+    tx: Transaction,
+    saleId: string,
+    paymentId: string,
+    parts: readonly ReturnedPart[],
+  ): Promise<void> {
+    const [order] = await this.orders.read(tx, saleId, [...new Set(parts.map(({ rid }) => rid))]);
+    if (order?.state !== 'PAID' && order?.state !== 'FULFILLED') return;
+    // Money of a second payment is no refund of the order.
+    const money = (await moneyOfOrders(tx, [order])).get(order.rid);
+    if (money?.paymentId === paymentId) await this.announcer.partRefunded(tx, order, parts, money.returned);
+  }
+
+  /** Records that a part of a payment was returned. Returns the parts that are new. */
+  private async partMade(tx: Transaction, news: RefundNews): Promise<ReturnedPart[]> {
+    const { paymentId, occurredAt, amount, refundId } = news;
+    const refunds = await tx.query<KnownRefund & { failedLater: boolean | null }>(
+      `SELECT number, amount::float8 AS amount, state, settled_by IS NOT NULL AS "isOutside", state = 'WAITING' AND next_attempt_at = ${neverSql} AS "isFailed",
+         failed_at >= $2 AS "failedLater" FROM refund WHERE payment_id = $1 ORDER BY number`,
+      [paymentId, occurredAt],
+    );
+    const confirmed = numberOfProviderRefund(paymentId, refundId);
+    // The total of an old notice still contains a refund that has failed since.
+    if (confirmed === null && refunds.some(({ failedLater }) => failedLater)) return [];
+    const { done, unasked } = readTotal(refunds, amount, confirmed);
+    const columns = `payment_id AS "paymentId", number, rid, amount::float8 AS amount, items`;
+    const made = await tx.query<ReturnedPart>(
+      `UPDATE refund SET state = 'DONE', updated_at = clock_timestamp() WHERE payment_id = $1 AND number = ANY($2::int[]) RETURNING ${columns}`,
+      [paymentId, numbers(done)],
+    );
+    if (unasked === 0) return made;
+    const next = refunds.reduce((highest, { number }) => Math.max(highest, number + 1), 0);
+    const added = await tx.query<ReturnedPart>(
+      `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state, is_part)
+       SELECT payment_id, $2, sale_id, rid, $3, currency, 'made at the provider', 'DONE', true FROM payment WHERE payment_id = $1 RETURNING ${columns}`,
+      [paymentId, next, unasked],
+    );
+    return [...made, ...added];
+  }
+
+  /**
+   * Reopens a finished refund that did not reach the buyer. It waits for staff, because a repeated refund would fail
+   * again. False: the notice is about no finished refund. The worker learns by itself of a refund that fails before it is finished.
+   * Reopening another refund in its place would make staff return that money a second time.
+   */
+  async failed(tx: Transaction, { paymentId, occurredAt, amount, refundId }: RefundNews): Promise<boolean> {
+    const rows = await tx.query(
+      `UPDATE refund r SET state = 'WAITING', failures = r.failures + 1, failed_at = $2, next_attempt_at = ${neverSql},
+          last_error = 'the buyer''s bank sent the money back', updated_at = clock_timestamp()
+       WHERE payment_id = $1 AND number = (SELECT number FROM refund WHERE payment_id = $1 AND state = 'DONE' AND settled_by IS NULL
+           AND CASE WHEN $3::int IS NOT NULL THEN number = $3 AND failures = $5 WHEN $6 THEN ${byHandSql} ELSE true END
+         ORDER BY amount = $4 DESC, number DESC LIMIT 1) RETURNING number`,
+      [
+        paymentId,
+        occurredAt,
+        numberOfProviderRefund(paymentId, refundId),
+        amount,
+        failuresBefore(refundId),
+        refundId !== undefined,
+      ],
+    );
+    return rows.length > 0;
+  }
+}

@@ -1,0 +1,94 @@
+import { ProviderBusyError, ProviderUnavailableError, type PaymentProvider } from '@floodgate/payment-providers';
+import { createLogger, errorText, Job, metrics } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { Counter, Gauge } from 'prom-client';
+import { PaymentProviders } from '../provider/payment-providers.js';
+import { NoticeHandler } from '../race/notice.handler.js';
+import { UnansweredStore, type Unanswered } from './unanswered.store.js';
+
+/** Requests in flight at once, and batches per run: a backlog after an outage must not overload the provider. */
+const batchMax = 32;
+const batchesMax = 4;
+
+const unansweredGauge = new Gauge({
+  name: 'floodgate_payments_unanswered',
+  help: 'Open payments whose provider is overdue to be asked.',
+  labelNames: ['provider'],
+  registers: [metrics],
+});
+const asksCounter = new Counter({
+  name: 'floodgate_payment_asks_total',
+  help: 'Questions to providers about payments without a notice, by outcome.',
+  labelNames: ['provider', 'outcome'],
+  registers: [metrics],
+});
+
+/** Asks providers about payments whose notice did not arrive: a lost callback must not cost the buyer the order or the money. */
+@Injectable()
+export class PaymentPoller {
+  private readonly log = createLogger('payment-poller');
+  /** Providers that did not answer last time. They get one request instead of a full batch until they answer again. */
+  private readonly silent = new Set<string>();
+
+  constructor(
+    private readonly unanswered: UnansweredStore,
+    private readonly providers: PaymentProviders,
+    private readonly notices: NoticeHandler,
+  ) {}
+
+  /** Each provider separately, so that one that is down does not delay the others. */
+  @Job({ name: 'payment-poller', everyMs: 2_000, watches: ['payment'] })
+  async run(stopping: AbortSignal): Promise<void> {
+    await Promise.all(this.providers.all.map((provider) => this.runFor(provider, stopping)));
+    const waiting = await this.unanswered.waiting();
+    for (const name of new Set([...this.providers.names, ...waiting.keys()]))
+      unansweredGauge.set({ provider: name }, waiting.get(name) ?? 0);
+  }
+
+  private async runFor(provider: PaymentProvider, stopping: AbortSignal): Promise<void> {
+    for (let batch = 0; batch < batchesMax && !stopping.aborted; batch++) {
+      const limit = this.silent.has(provider.name) ? 1 : batchMax;
+      const open = await this.unanswered.takeOpen(provider.name, limit);
+      const ended = open.length < limit ? await this.unanswered.takeEnded(provider.name, limit - open.length) : [];
+      const taken = [...open, ...ended];
+      const answered = await Promise.all(taken.map((payment) => this.askFor(provider, payment)));
+      await this.unanswered.putBack(taken.filter((_, index) => !answered[index]).map(({ paymentId }) => paymentId));
+      if (taken.length > 0) this.silent[answered.includes(true) ? 'delete' : 'add'](provider.name);
+      if (taken.length < limit || this.silent.has(provider.name)) return;
+    }
+  }
+
+  /** False: the provider did not answer. */
+  private async askFor(provider: PaymentProvider, { paymentId, state }: Unanswered): Promise<boolean> {
+    const count = (outcome: string) => asksCounter.inc({ provider: provider.name, outcome });
+    try {
+      const found = await provider.read(paymentId);
+      if (!found) {
+        count('not-there');
+        this.log.warn(
+          { provider: provider.name, paymentId, state },
+          'the provider does not know a payment that we opened there',
+        );
+      } else if (found.state === 'open' || found.state === 'closed') {
+        // Open: the buyer has not paid yet. Closed: only this service closes payments, and it is about to close the
+        // order.
+        count(found.state);
+      } else {
+        count(await this.notices.handleAnswer(provider.name, found));
+      }
+      return true;
+    } catch (error) {
+      if (error instanceof ProviderBusyError) {
+        count('busy');
+        return false;
+      }
+      const away = error instanceof ProviderUnavailableError;
+      count(away ? 'unavailable' : 'failed');
+      this.log[away ? 'warn' : 'error'](
+        { provider: provider.name, paymentId, problem: errorText(error) },
+        'asking the provider about a payment failed, it will be asked again',
+      );
+      return !away;
+    }
+  }
+}

@@ -1,0 +1,150 @@
+import {
+  accept,
+  refuse,
+  saleOfReservation,
+  type Ask,
+  type EndCause,
+  type Outcome,
+  type Refusal,
+  type ReleaseReason,
+  type Reservation,
+} from '@floodgate/contracts';
+import { Batchers, crashPoint, Database, type LaneKey, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { IdempotencyKeyStore, type KeyScope } from '../../../purchase/idempotency/idempotency-key.store.js';
+import type { OrderRow } from '../../../purchase/order/order.row.js';
+import { OrderStore } from '../../../purchase/order/order.store.js';
+import { publicState } from '../../../purchase/order/order.transitions.js';
+import { Arbiter } from '../../../purchase/place-order/arbiter.js';
+import { oneAfterTheOther, OrderCloser } from '../close/order.closer.js';
+
+type WithoutKey = Omit<Ask<'cancel-order'>, 'key'>;
+export type Cancelled = { replayed: boolean; cancelled: { id: string; state: string } };
+
+const reason: ReleaseReason = 'cancelled-by-buyer';
+/**
+ * Each round brings the order one step closer to its end. No order needs this many rounds, so reaching the limit means
+ * a bug.
+ */
+const roundsMax = 8;
+/**
+ * For this time the sweeper leaves the order alone. Otherwise both could ask the payment provider about it at the same
+ * time.
+ */
+const leaseSeconds = 2;
+
+/** Cancels an unpaid order for its buyer: before it exists, while it waits for payment, or while it is stuck. */
+@Injectable()
+export class CancelOrder {
+  private readonly unplaced = new Batchers(
+    (lane: LaneKey, all: Reservation[]) => this.tombstone(lane, all),
+    oneAfterTheOther,
+  );
+
+  constructor(
+    private readonly database: Database,
+    private readonly orders: OrderStore,
+    private readonly keys: IdempotencyKeyStore,
+    private readonly arbiter: Arbiter,
+    private readonly closer: OrderCloser,
+  ) {}
+
+  /**
+   * Accepts the request once the units are released. Refusals: NOT_FOUND, INVALID_TRANSITION (paid, or released for
+   * another reason), and UNAVAILABLE if the provider did not say whether the order was paid. In this case the sweeper
+   * finishes the cancellation, and a later request gets the result.
+   */
+  async cancel(ask: Ask<'cancel-order'>): Promise<Outcome<Cancelled>> {
+    const scope: KeyScope = { accountId: ask.accountId, route: 'cancel-order', subject: ask.rid, key: ask.key };
+    const bound = await this.keys.find(scope);
+    if (bound) return accept({ replayed: true, cancelled: bound.body as Cancelled['cancelled'] });
+    return (await this.release(ask)) ?? this.bind(scope);
+  }
+
+  /**
+   * Does the same for a request without a key. Returns null once the units are released.
+   * @param started is called in the transaction that starts the cancellation, but not if it was started before
+   */
+  async release(ask: WithoutKey, started = async (_: Transaction) => {}, cause?: EndCause): Promise<Refusal | null> {
+    for (let round = 0; round < roundsMax; round++) {
+      const order = await this.orders.find(ask.rid, ask.accountId);
+      if (order?.state === 'CLOSED' && order.reason === reason) return null;
+      const refusal = order ? await this.takeStep(order, started, cause) : await this.cancelUnplaced(ask);
+      if (refusal) return refusal;
+    }
+    throw new Error(`order ${ask.rid} does not reach a final state`);
+  }
+
+  /** Takes one step towards the closed order. Returns a refusal if it cannot be cancelled. */
+  private async takeStep(
+    order: OrderRow,
+    started: (tx: Transaction) => Promise<void>,
+    cause?: EndCause,
+  ): Promise<Refusal | null> {
+    const { saleId, rid } = order;
+    switch (order.state) {
+      case 'PENDING':
+        await this.commit(async (tx) => {
+          const closing = await this.orders.startClosing(tx, saleId, [rid], reason, leaseSeconds, cause);
+          if (closing.length > 0) await started(tx);
+        });
+        return null;
+      case 'CLOSING': {
+        const result = (await this.closer.finish([{ saleId, rid, reason: order.reason ?? reason }])).get(rid);
+        // If a capture was handled meanwhile, the next round sees the paid order.
+        if (result?.word !== 'unknown' || (await this.orders.find(rid))?.state !== 'CLOSING') return null;
+        return refuse('UNAVAILABLE', 'the payment provider does not say whether this order was paid');
+      }
+      case 'STUCK':
+        await this.commit(async (tx) => {
+          const closed = await this.arbiter.closeOrders(tx, saleId, [rid], reason, cause);
+          if (closed.length > 0) await started(tx);
+        });
+        return null;
+      case 'PAID':
+      case 'FULFILLED':
+      case 'REFUNDING':
+      case 'CLOSED':
+        return refuse('INVALID_TRANSITION', 'this order can no longer be cancelled', {
+          state: publicState(order.state, order.payBy),
+        });
+      default:
+        return order.state satisfies never;
+    }
+  }
+
+  /**
+   * Cancels an order that does not exist yet: writes a CLOSED row, so that the place-order message cannot create the
+   * order later. Returns NOT_FOUND if Redis has no such reservation of this account either.
+   */
+  private async cancelUnplaced({ rid, accountId, reservation }: WithoutKey): Promise<Refusal | null> {
+    const saleId = saleOfReservation(rid);
+    if (saleId === null || reservation?.rid !== rid || reservation.accountId !== accountId)
+      return refuse('NOT_FOUND', 'no such order');
+    const { lane, ...reserved } = reservation;
+    return this.unplaced.ask([saleId, lane], reserved);
+  }
+
+  private async tombstone([saleId, lane]: LaneKey, reservations: readonly Reservation[]): Promise<null[]> {
+    await this.commit((tx) => this.arbiter.tombstone(tx, saleId, lane, reservations, reason));
+    return reservations.map(() => null);
+  }
+
+  private async commit<T>(work: (tx: Transaction) => Promise<T>): Promise<T> {
+    const result = await this.database.transaction(async (tx) => {
+      const done = await work(tx);
+      crashPoint('cancel.before-commit');
+      return done;
+    });
+    crashPoint('cancel.after-commit');
+    return result;
+  }
+
+  private async bind(scope: KeyScope): Promise<Outcome<Cancelled>> {
+    const cancelled = { id: scope.subject, state: 'RELEASED' };
+    const { first } = await this.commit((tx) =>
+      this.keys.bind(tx, scope, { fingerprint: '', status: 202, body: cancelled }),
+    );
+    return accept({ replayed: !first, cancelled });
+  }
+}

@@ -1,0 +1,80 @@
+import { accept, refuse, type Answer, type Ask, type Outcome, type Refusal } from '@floodgate/contracts';
+import { ProviderUnavailableError } from '@floodgate/payment-providers';
+import { Answers } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { AdminActs } from '../../../common/admin-acts.js';
+import type { OrderRow } from '../../../purchase/order/order.row.js';
+import { OrderStore } from '../../../purchase/order/order.store.js';
+import { StaffOrders } from '../../../purchase/staff/staff-orders.js';
+import { CheckPayment } from '../../check/check-payment.js';
+import { CancelOrder, type Cancelled } from './cancel-order.js';
+
+@Controller()
+export class CancelController {
+  constructor(
+    private readonly orders: OrderStore,
+    private readonly payments: CheckPayment,
+    private readonly cancelOrder: CancelOrder,
+    private readonly staffOrders: StaffOrders,
+    private readonly acts: AdminActs,
+  ) {}
+
+  /**
+   * Refuses with INVALID_TRANSITION while the payment is being confirmed: closing it would cost the buyer units that are already paid.
+   * For other refusals see {@link CancelOrder}.
+   */
+  @Answers('cancel-order')
+  async cancel(ask: Ask<'cancel-order'>): Promise<Outcome<Cancelled>> {
+    const order = await this.orders.find(ask.rid, ask.accountId);
+    return (await this.whileBeingPaid(order)) ?? this.cancelOrder.cancel(ask);
+  }
+
+  /** Cancels an order for a buyer who asks the staff. */
+  @Answers('cancel-buyers-order')
+  async cancelForBuyer(ask: Ask<'cancel-buyers-order'>): Promise<Answer<'cancel-buyers-order'>> {
+    const { actor, rid, reason, dayMax } = ask;
+    const found = await this.staffOrders.find(actor, rid);
+    if ('ok' in found) return found;
+    const { accountId, state } = found.order;
+    // A repeated request gets its answer also when the limit is reached.
+    const isNew = state === 'PENDING' || state === 'STUCK';
+    const tooMany = isNew ? await this.staffOrders.limit.take(actor, found.sale, dayMax) : null;
+    if (tooMany) return tooMany;
+    let isStarted = false;
+    const refusal =
+      (await this.whileBeingPaid(found.order)) ??
+      (await this.cancelOrder.release(
+        { rid, accountId, reservation: null },
+        async (tx) => {
+          isStarted = true;
+          await this.acts.note(tx, {
+            accountId: actor.accountId,
+            action: 'cancel-order',
+            subject: rid,
+            reason,
+            before: { state },
+            after: { state: 'CLOSING' },
+          });
+        },
+        'cancelled-by-staff',
+      ));
+    if (isNew && !isStarted) await this.staffOrders.limit.giveBack(actor, found.sale);
+    return refusal ?? accept({ id: rid, state: 'RELEASED' });
+  }
+
+  private async whileBeingPaid(order: OrderRow | null): Promise<Refusal | null> {
+    return order?.state === 'PENDING' && (await this.isBeingPaid(order))
+      ? refuse('INVALID_TRANSITION', 'the payment of this order is being confirmed', { state: 'ORDERED' })
+      : null;
+  }
+
+  private async isBeingPaid(order: { saleId: string; rid: string }): Promise<boolean> {
+    try {
+      return (await this.payments.progressOf(order)) === 'confirming';
+    } catch (error) {
+      // The order then keeps its units until the provider says whether it was paid.
+      if (error instanceof ProviderUnavailableError) return false;
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,179 @@
+import { Fallback } from '@floodgate/platform';
+import { eventually, neverStopping } from '@floodgate/platform/testing';
+import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { OrderHarness, type Placed } from '../../../support/order.harness.js';
+import { OrderCloser } from '../close/order.closer.js';
+import { ClosingStore } from './closing.store.js';
+import { Sweeper } from './sweeper.js';
+
+let harness: OrderHarness;
+beforeAll(async () => {
+  harness = await OrderHarness.start();
+});
+afterEach(() => {
+  harness.provider.away = false;
+  harness.provider.whileClosing = async () => undefined;
+});
+afterAll(() => harness.stop());
+
+const passTime = (...orders: Placed[]) =>
+  harness.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE rid = ANY($1)', [
+    orders.map((order) => order.rid),
+  ]);
+const released = async (placed: Placed, free = 10) => {
+  expect(await harness.state(placed)).toBe('CLOSED payment-timeout');
+  expect(await harness.units(placed)).toEqual({ held: 0, sold: 0, free });
+  expect(await harness.entries(placed)).toEqual(['HOLD', 'RELEASE']);
+};
+
+describe('an order whose time to pay is over', () => {
+  it('is released, and its closing is announced', async () => {
+    const placed = await harness.order();
+    await passTime(placed);
+    await eventually(() => released(placed));
+    const { version } = await harness.row(placed);
+    await eventually(() => {
+      const announced = harness.service.heard
+        .flatMap(({ name, body }) => (name === 'order.closed' ? body.orders : []))
+        .find((order) => order.rid === placed.rid);
+      expect(announced).toMatchObject({ state: 'RELEASED', reason: 'payment-timeout', version });
+    });
+  });
+
+  it('is released without the other unpaid orders, whose time is not over', async () => {
+    const [due, not] = [await harness.order(), await harness.order()];
+    await passTime(due);
+    await eventually(() => released(due));
+    expect(await harness.state(not)).toBe('PENDING');
+  });
+
+  it('has its payment closed at the provider first', async () => {
+    const placed = await harness.order();
+    const { paymentId } = await harness.payment(placed);
+    let heldWhileAsked = 0;
+    harness.provider.whileClosing = async () => {
+      heldWhileAsked = (await harness.units(placed)).held;
+    };
+    await passTime(placed);
+    await eventually(() => released(placed));
+    expect([heldWhileAsked, harness.provider.payments.get(paymentId)?.state]).toEqual([1, 'closed']);
+    expect(await harness.database.query('SELECT state FROM payment WHERE payment_id = $1', [paymentId])).toEqual([
+      { state: 'CLOSED' },
+    ]);
+  });
+
+  it('is paid if the money came while it was being closed', async () => {
+    const placed = await harness.order();
+    const { paymentId } = await harness.payment(placed);
+    harness.provider.whileClosing = async () => harness.provider.settle(paymentId, 'captured');
+    await passTime(placed);
+    await eventually(async () => expect(await harness.state(placed)).toBe('PAID'));
+    expect(await harness.units(placed)).toEqual({ held: 0, sold: 1, free: 9 });
+    expect(harness.provider.refunds).toEqual([]);
+  });
+
+  it('keeps its unit held while the provider is down, and is released afterwards', async () => {
+    const placed = await harness.order();
+    await harness.payment(placed);
+    harness.provider.away = true;
+    await passTime(placed);
+    await eventually(async () => {
+      const [row] = await harness.database.query<{ attempts: number }>(
+        'SELECT close_attempts AS attempts FROM orders WHERE rid = $1',
+        [placed.rid],
+      );
+      expect(row?.attempts).toBeGreaterThan(1);
+    });
+    expect(await harness.state(placed)).toBe('CLOSING payment-timeout');
+    expect(await harness.units(placed)).toEqual({ held: 1, sold: 0, free: 9 });
+    harness.provider.away = false;
+    await eventually(() => released(placed));
+  });
+
+  it('is released although its payment never reached the provider, which can no longer capture it', async () => {
+    const placed = await harness.order();
+    harness.provider.away = true;
+    await harness.startPayment(placed);
+    harness.provider.away = false;
+    await passTime(placed);
+    await eventually(() => released(placed));
+    const [payment] = await harness.database.query<{ id: string }>(
+      'SELECT payment_id AS id FROM payment WHERE rid = $1',
+      [placed.rid],
+    );
+    expect(harness.provider.payments.get(payment!.id)?.state).toBe('closed');
+  });
+
+  it('does not block others if it cannot be closed', async () => {
+    const sale = await harness.sale();
+    const broken = await harness.order(sale);
+    const others = [await harness.order(sale), await harness.order(sale)];
+    await harness.database.query(`
+      CREATE FUNCTION refuse_close() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE EXCEPTION 'this order cannot be closed'; END $$;
+      CREATE TRIGGER refuse_close BEFORE UPDATE ON orders FOR EACH ROW WHEN (NEW.state = 'CLOSED' AND NEW.rid = '${broken.rid}') EXECUTE FUNCTION refuse_close();`);
+    await passTime(broken, ...others);
+    await eventually(async () => {
+      for (const other of others) expect(await harness.state(other)).toBe('CLOSED payment-timeout');
+    });
+    expect(await harness.units(sale)).toEqual({ held: 1, sold: 0, free: 9 });
+    await harness.database.query('DROP TRIGGER refuse_close ON orders');
+    await eventually(() => released(broken));
+  });
+});
+
+describe('while buyers cannot reach the order service', () => {
+  it('no order is closed, and each gets the time back once', async () => {
+    const [overdue, soon, later] = [await harness.order(), await harness.order(), await harness.order()];
+    const sweeper = harness.service.get(Sweeper);
+    const secondsLeft = async (placed: Placed) => ((await harness.row(placed)).payBy!.getTime() - Date.now()) / 1_000;
+    const way = jest.spyOn(harness.service.get(Fallback), 'way', 'get').mockReturnValue('none');
+    try {
+      await eventually(async () => expect(await harness.database.query('SELECT FROM payment_pause')).toHaveLength(1));
+      // The pause began 1,000 s ago. Then one order was overdue, one had 100 s left, and one 2,000 s.
+      await harness.database.query(`UPDATE payment_pause SET began_at = clock_ms() - interval '1000 s'`);
+      await harness.database.query(
+        `UPDATE orders o SET created_at = p.began_at - interval '1 h', pay_by = p.began_at + make_interval(secs => n.seconds)
+         FROM payment_pause p, unnest($1::text[], $2::int[]) AS n (rid, seconds) WHERE o.rid = n.rid`,
+        [
+          [overdue.rid, soon.rid, later.rid],
+          [-1, 100, 2_000],
+        ],
+      );
+      await sweeper.sweep(neverStopping);
+      for (const placed of [overdue, soon]) expect(await harness.state(placed)).toBe('PENDING');
+    } finally {
+      way.mockRestore();
+    }
+    await Promise.all([sweeper.sweep(neverStopping), sweeper.sweep(neverStopping)]);
+    await eventually(() => released(overdue));
+    expect(await harness.state(soon)).toBe('PENDING');
+    expect(await secondsLeft(soon)).toBeCloseTo(100, -2);
+    expect(await secondsLeft(later)).toBeCloseTo(2_000, -2);
+    expect(await harness.database.query('SELECT FROM payment_pause')).toEqual([]);
+  });
+});
+
+describe('several sweepers', () => {
+  it('release every unit once', async () => {
+    const sale = await harness.sale({}, 60);
+    const orders: Placed[] = [];
+    while (orders.length < 60) orders.push(await harness.order(sale));
+    await Promise.all(orders.slice(0, 20).map((placed) => harness.payment(placed)));
+    const sweepers = Array.from(
+      { length: 4 },
+      () =>
+        new Sweeper(
+          harness.database,
+          harness.orders,
+          harness.service.get(ClosingStore),
+          harness.service.get(OrderCloser),
+          harness.service.get(Fallback),
+        ),
+    );
+    await passTime(...orders);
+    await Promise.all(sweepers.map((sweeper) => sweeper.sweep(neverStopping)));
+    await eventually(async () => {
+      for (const placed of orders) await released(placed, 60);
+    });
+  });
+});

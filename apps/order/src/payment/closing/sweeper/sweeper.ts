@@ -1,0 +1,100 @@
+import { BacklogGauges, backOffDelay, crashPoint, createLogger, Database, Fallback, Job } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { OrderStore } from '../../../purchase/order/order.store.js';
+import { OrderCloser } from '../close/order.closer.js';
+import { ClosingStore, type TakenOrder } from './closing.store.js';
+import { PaymentPauses } from './payment.pauses.js';
+
+const dueMax = 500;
+const takeMax = 100;
+/**
+ * Longer than it can take to close the payments of a whole batch, so another instance takes over only after a crash.
+ */
+const leaseSeconds = 30;
+const backoffMaxSeconds = 30;
+/** From this attempt on, the sweeper logs a warning. Shorter failures need no attention. */
+const warnFromAttempt = 3;
+
+/**
+ * Closes orders that were not paid in time, by the clock of the database. They first become CLOSING, and then all
+ * orders in CLOSING are closed. While a payment provider does not answer, its orders stay in CLOSING and keep their
+ * units, because otherwise a unit could be sold twice.
+ */
+@Injectable()
+export class Sweeper {
+  private readonly log = createLogger('sweeper');
+  private readonly backlog = new BacklogGauges(
+    {
+      waiting: [
+        'floodgate_orders_closing',
+        'Orders in CLOSING: they wait until the provider has closed their payment.',
+      ],
+      oldestSeconds: ['floodgate_closing_oldest_seconds', 'Time since the oldest of these orders began to close.'],
+    },
+    () => this.closing.waiting(),
+  );
+
+  private readonly pauses = new PaymentPauses(this.database);
+
+  constructor(
+    private readonly database: Database,
+    private readonly orders: OrderStore,
+    private readonly closing: ClosingStore,
+    private readonly closer: OrderCloser,
+    private readonly fallback: Fallback,
+  ) {}
+
+  @Job({ name: 'sweeper', everyMs: 500, watches: ['orders'] })
+  async sweep(stopping: AbortSignal): Promise<boolean> {
+    await this.startClosingDue();
+    // Go on while there is more and the provider answers. Otherwise wait for the next run.
+    for (let more = true; more && !stopping.aborted;) {
+      const taken = await this.closing.take(takeMax, leaseSeconds);
+      more = (await this.finish(taken)) && taken.length === takeMax;
+    }
+    await this.backlog.measure();
+    // The time to pay stands still while no service can be reached, and must go on without a delay.
+    return this.fallback.way === 'none';
+  }
+
+  private async startClosingDue(): Promise<void> {
+    if (this.fallback.way === 'none') return this.pauses.begin();
+    if (this.fallback.way === 'broker' && !this.fallback.watch.wasThere) return; // This instance is still connecting.
+    await this.pauses.end();
+    const due = await this.closing.due(dueMax);
+    for (const [saleId, group] of Map.groupBy(due, (order) => order.saleId)) {
+      const rids = group.map((order) => order.rid);
+      await this.database.transaction(async (tx) => {
+        await this.orders.startClosing(
+          tx,
+          saleId,
+          rids,
+          'payment-timeout',
+          0,
+          group[0]!.isPickup ? 'not-collected' : undefined,
+        );
+        crashPoint('sweep.before-commit');
+      });
+      crashPoint('sweep.after-commit');
+    }
+  }
+
+  /** Returns false if none of the orders could be closed. */
+  private async finish(taken: readonly TakenOrder[]): Promise<boolean> {
+    if (taken.length === 0) return true;
+    const results = await this.closer.finish(taken);
+    for (const order of taken) {
+      const result = results.get(order.rid);
+      if (result?.word !== 'unknown') continue;
+      // An order that waits for its turn is not a failure, and must not fall behind the others.
+      const delaySeconds = result.isWaiting ? 0 : backOffDelay(order.attempts, 1, backoffMaxSeconds);
+      if (order.attempts >= warnFromAttempt && !result.isWaiting)
+        this.log.warn(
+          { rid: order.rid, attempts: order.attempts, delaySeconds },
+          'an order cannot be closed yet and keeps its units',
+        );
+      await this.closing.putOff(order, delaySeconds, result.problem ?? '');
+    }
+    return taken.some((order) => results.get(order.rid)?.word !== 'unknown');
+  }
+}

@@ -1,0 +1,35 @@
+import { accept, merchantOf, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers, Database } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { StaffOrders } from '../../purchase/staff/staff-orders.js';
+import { outsideName } from '../provider/outside.provider.js';
+import { NoticeHandler } from '../race/notice.handler.js';
+import { ShopMoney } from './shop-money.js';
+
+/** A shop's server reports that it has taken or returned the money of an order. */
+@Controller()
+export class ReportMoneyController {
+  constructor(
+    private readonly database: Database,
+    private readonly staffOrders: StaffOrders,
+    private readonly money: ShopMoney,
+    private readonly notices: NoticeHandler,
+  ) {}
+
+  /** Answers after the order has changed. After a crash or an error, the shop repeats its report, and the result is the same. */
+  @Answers('report-money')
+  async report({ actor, rid, ...report }: Ask<'report-money'>): Promise<Answer<'report-money'>> {
+    const recorded = await this.database.transaction(async (tx) => {
+      const found = await this.staffOrders.lock(tx, actor, rid);
+      if ('ok' in found) return found;
+      if (found.sale.merchantId !== merchantOf(actor)) return refuse('NOT_FOUND', 'There is no such order.');
+      const written = await this.money.record(tx, actor, found.order, report);
+      return 'ok' in written ? written : { ...written, order: found.order };
+    });
+    if ('ok' in recorded) return recorded;
+    const { payment, refundId, order } = recorded;
+    if (refundId) await this.notices.handleRefund(outsideName, payment, refundId);
+    else await this.notices.handleAnswer(outsideName, payment);
+    return accept(await this.money.view(order, payment.paymentId));
+  }
+}

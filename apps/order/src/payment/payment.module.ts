@@ -1,0 +1,156 @@
+import { configuredProviders, providerSettings, type ProviderConfig } from '@floodgate/payment-providers';
+import { Module, type DynamicModule } from '@nestjs/common';
+import { AdminActs } from '../common/admin-acts.js';
+import type { Config } from '../config.js';
+import { NoteRefunds } from './books/note-refunds.js';
+import { OutsideMoneyStore } from './books/outside-money.store.js';
+import { PaymentStore } from './books/payment.store.js';
+import { ReacquisitionStore } from './books/reacquisition.store.js';
+import { RefundStore } from './books/refund.store.js';
+import { ReplacedPaymentStore } from './books/replaced-payment.store.js';
+import { RequestRefund } from './books/request-refund.js';
+import { CheckPayment } from './check/check-payment.js';
+import { PaymentPoller } from './check/payment.poller.js';
+import { ReplacedPaymentCloser } from './check/replaced-payment.closer.js';
+import { UnansweredStore } from './check/unanswered.store.js';
+import { CancelOrder } from './closing/cancel/cancel-order.js';
+import { CancelController } from './closing/cancel/cancel.controller.js';
+import { OrderCloser } from './closing/close/order.closer.js';
+import { RefundOrderController } from './closing/refund/refund-order.controller.js';
+import { StartRefund } from './closing/refund/start-refund.js';
+import { ClosingStore } from './closing/sweeper/closing.store.js';
+import { Sweeper } from './closing/sweeper/sweeper.js';
+import { WithdrawOrders } from './closing/withdrawal/withdraw-orders.js';
+import { WithdrawSaleJob } from './closing/withdrawal/withdraw-sale.job.js';
+import { WithdrawalController } from './closing/withdrawal/withdrawal.controller.js';
+import { WithdrawalStore } from './closing/withdrawal/withdrawal.store.js';
+import { LateMoneyBooks } from './late-money/late-money.books.js';
+import { LateMoney } from './late-money/late-money.js';
+import { ReacquireJob } from './late-money/reacquire.job.js';
+import { ReserveClient } from './late-money/reserve.client.js';
+import { ReportMoneyController } from './outside/report-money.controller.js';
+import { ShopMoney } from './outside/shop-money.js';
+import { PaymentPage } from './page/payment-page.js';
+import { PaymentPageStore } from './page/payment-page.store.js';
+import { PaymentController } from './payment.controller.js';
+import { CheckStockController } from './preflight/check-stock.controller.js';
+import { ProviderCheckController } from './preflight/provider-check.controller.js';
+import { ProviderCheckStore } from './preflight/provider-check.store.js';
+import { ProviderFacts } from './preflight/provider-facts.js';
+import { OutsideProvider } from './provider/outside.provider.js';
+import { PaymentProviders } from './provider/payment-providers.js';
+import { PaymentBook } from './provider/payment.book.js';
+import { ShareLimitsJob } from './provider/share-limits.job.js';
+import { StripeSessionStore } from './provider/stripe-session.store.js';
+import { WalletTradeStore } from './provider/wallet-trade.store.js';
+import { LaneNoticeHandler } from './race/lane-notice.handler.js';
+import { NoticeHandler } from './race/notice.handler.js';
+import { PaymentEventStore } from './race/payment-event.store.js';
+import { PaymentEffects } from './race/payment.effects.js';
+import { PurgedPayments } from './race/purged-payments.js';
+import { RefundWorker } from './refund/refund.worker.js';
+import { RefundedOrdersCloser } from './refund/refunded-orders.closer.js';
+import { SettleRefundController } from './refund/settle-refund.controller.js';
+import { SettlementRecordsStore } from './settlement/settlement-records.store.js';
+import { SettlementComparison } from './settlement/settlement.comparison.js';
+import { SettlementController } from './settlement/settlement.controller.js';
+import { SettlementDesk } from './settlement/settlement.desk.js';
+import { SettlementStore } from './settlement/settlement.store.js';
+import { OpenedPayments } from './start/opened-payments.js';
+import { PaymentClaims } from './start/payment.claims.js';
+import { ReturnAddresses } from './start/return-addresses.js';
+import { StartChecks } from './start/start-checks.js';
+import { StartPayment } from './start/start-payment.js';
+
+export type PaymentConfig = ProviderConfig & Partial<Pick<Config, 'RETURN_SCHEMES'>>;
+
+const exported = [
+  NoticeHandler,
+  OutsideMoneyStore,
+  PaymentBook,
+  RefundStore,
+  ReplacedPaymentStore,
+  ShopMoney,
+  WithdrawalStore,
+];
+
+/** Takes and returns money, and closes the orders that are not paid or are refunded. */
+@Module({
+  controllers: [
+    PaymentController,
+    CheckPayment,
+    CancelController,
+    RefundOrderController,
+    WithdrawalController,
+    ReportMoneyController,
+    PaymentPage,
+    CheckStockController,
+    ProviderCheckController,
+    SettleRefundController,
+    SettlementController,
+  ],
+  providers: [
+    ...exported,
+    NoteRefunds,
+    PaymentStore,
+    ReacquisitionStore,
+    RequestRefund,
+    CheckPayment,
+    PaymentPoller,
+    ReplacedPaymentCloser,
+    UnansweredStore,
+    CancelOrder,
+    OrderCloser,
+    StartRefund,
+    ClosingStore,
+    Sweeper,
+    WithdrawOrders,
+    WithdrawSaleJob,
+    LateMoney,
+    LateMoneyBooks,
+    ReacquireJob,
+    ReserveClient,
+    PaymentPageStore,
+    ProviderCheckStore,
+    ProviderFacts,
+    ShareLimitsJob,
+    StripeSessionStore,
+    WalletTradeStore,
+    LaneNoticeHandler,
+    PaymentEffects,
+    PaymentEventStore,
+    PurgedPayments,
+    RefundWorker,
+    RefundedOrdersCloser,
+    SettlementComparison,
+    SettlementDesk,
+    SettlementRecordsStore,
+    SettlementStore,
+    OpenedPayments,
+    PaymentClaims,
+    StartChecks,
+    StartPayment,
+    AdminActs,
+  ],
+  exports: exported,
+})
+export class PaymentModule {
+  static with(imports: DynamicModule[], config: PaymentConfig): DynamicModule {
+    return {
+      module: PaymentModule,
+      imports,
+      providers: [
+        {
+          provide: PaymentProviders,
+          useFactory: (sessions: StripeSessionStore, trades: WalletTradeStore, outside: OutsideMoneyStore) =>
+            new PaymentProviders([
+              ...configuredProviders(providerSettings(config), sessions, trades),
+              new OutsideProvider(outside),
+            ]),
+          inject: [StripeSessionStore, WalletTradeStore, OutsideMoneyStore],
+        },
+        { provide: ReturnAddresses, useValue: new ReturnAddresses(config.RETURN_SCHEMES) },
+      ],
+    };
+  }
+}

@@ -1,0 +1,43 @@
+import { accept, refuse, type Answer, type Ask, type View } from '@floodgate/contracts';
+import type { ProviderFinding } from '@floodgate/payment-providers';
+import { Answers, Database, isoTime } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { AdminActs } from '../../common/admin-acts.js';
+import { PaymentProviders } from '../provider/payment-providers.js';
+import { ProviderCheckStore } from './provider-check.store.js';
+
+/** Tries the credentials of a payment provider, so that a missing product or a wrong key is found before the first buyer pays. */
+@Controller()
+export class ProviderCheckController {
+  constructor(
+    private readonly database: Database,
+    private readonly providers: PaymentProviders,
+    private readonly checks: ProviderCheckStore,
+    private readonly acts: AdminActs,
+  ) {}
+
+  @Answers('check-provider')
+  async check({ actor, provider: name }: Ask<'check-provider'>): Promise<Answer<'check-provider'>> {
+    const { choices } = this.providers;
+    if (!choices.includes(name))
+      return refuse('NOT_FOUND', `This payment provider is not set up. These are: ${choices.join(', ') || 'none'}.`);
+    const provider = this.providers.of({ provider: name });
+    const findings = await provider.check();
+    const result = worstOf(findings);
+    const check: View.ProviderCheckView = { provider: name, result, checkedAt: isoTime(Date.now()), findings };
+    await this.database.transaction(async (tx) => {
+      await this.checks.save(tx, provider, check);
+      await this.acts.note(tx, {
+        accountId: actor.accountId,
+        action: 'check-provider',
+        subject: name,
+        after: { result },
+      });
+    });
+    return accept(check);
+  }
+}
+
+/** A check without findings has tried nothing, so it has not passed. */
+const worstOf = (findings: readonly ProviderFinding[]): ProviderFinding['result'] =>
+  (['failed', 'warning', 'ok'] as const).find((word) => findings.some(({ result }) => result === word)) ?? 'failed';

@@ -1,0 +1,47 @@
+import { metrics } from '@floodgate/platform';
+import { eventually } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { StripeHarness } from '../../support/stripe.harness.js';
+
+const buyers = 500;
+const callsPerSecond = 25;
+const paymentWindowMs = 15_000;
+
+const harness = new StripeHarness();
+beforeAll(async () => {
+  harness.stripe.callsPerSecond = callsPerSecond;
+  await harness.start({ perSecond: callsPerSecond, perEndpoint: callsPerSecond });
+});
+afterAll(() => harness.stop());
+
+it('tells each of 500 simultaneous buyers when to try again, and releases all units within a minute after the time to pay', async () => {
+  const sale = await harness.at.sale({ paymentWindowMs }, buyers);
+  const orders = Array.from({ length: buyers }, () => harness.at.reserved(sale));
+  await harness.at.database.transaction((tx) =>
+    harness.at.arbiter.place(
+      tx,
+      sale.saleId,
+      0,
+      orders.map(({ reservation }) => reservation),
+    ),
+  );
+  const overAtMs = Date.now() + paymentWindowMs;
+  const told = await Promise.all(orders.map((placed) => harness.payWhenTold(placed)));
+
+  expect(told.filter(({ end }) => end === 'nothing')).toEqual([]);
+  const open = told.filter(({ end }) => end === 'open');
+  // Four fifths of the calls may open payments, less a tenth that keeps them below the limit. None opens a payment in
+  // the last seconds.
+  expect(open.length).toBeGreaterThan((callsPerSecond * 0.8 * 0.9 * paymentWindowMs) / 1_000 / 2);
+  // Buyers who try again at the given time can pay, unless the machine is busy and they come too late.
+  expect(open.filter(({ waits }) => waits.length > 1).length).toBeLessThan(open.length * 0.75);
+
+  await eventually(async () => expect(await harness.at.units(sale)).toMatchObject({ held: 0, free: buyers }), 60_000);
+  expect(Date.now() - overAtMs).toBeLessThan(60_000);
+  expect([...harness.stripe.sessions.values()].filter((session) => session['status'] === 'open')).toEqual([]);
+  // A busy machine can delay calls so that more of them arrive within one second than were made in it.
+  expect(harness.stripe.refusedCalls).toBeLessThan(harness.stripe.requests.length / 10);
+  expect(await metrics.metrics()).toMatch(
+    /floodgate_provider_calls_total\{[^}]*purpose="close",outcome="made"\} [1-9]/,
+  );
+}, 120_000);

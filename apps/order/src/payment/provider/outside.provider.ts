@@ -1,0 +1,71 @@
+import {
+  moneyOf,
+  PaymentProvider,
+  PaymentRefusedError,
+  RefundElsewhereError,
+  type AmountRange,
+  type MovedMoney,
+  type NoticeReading,
+  type PaymentOrder,
+  type ProviderPayment,
+  type Span,
+} from '@floodgate/payment-providers';
+import type { OutsideMoney, OutsideMoneyStore } from '../books/outside-money.store.js';
+
+export const outsideName = 'outside';
+
+/**
+ * Money that the shop takes itself: in its own checkout, at a till, through a sales partner. The shop's server reports it
+ * (report-money.controller.ts). This class reads the book of these reports, and cannot move any money.
+ */
+export class OutsideProvider extends PaymentProvider {
+  readonly name = outsideName;
+
+  constructor(private readonly records: OutsideMoneyStore) {
+    super();
+  }
+
+  /** Buyers cannot start a payment here. */
+  override amounts(): AmountRange | null {
+    return null;
+  }
+
+  override async open(): Promise<{ redirectUrl: string }> {
+    throw new PaymentRefusedError('the shop takes this payment itself');
+  }
+
+  override async read(paymentId: string): Promise<ProviderPayment | null> {
+    const found = await this.records.find(paymentId);
+    return found && paymentOf(found);
+  }
+
+  override async close({ paymentId, orderId, amount }: PaymentOrder): Promise<ProviderPayment> {
+    return (await this.read(paymentId)) ?? { paymentId, orderId, amount, state: 'closed' };
+  }
+
+  /** @throws RefundElsewhereError until the shop has reported the refund */
+  override async refund(paymentId: string, refundId: string): Promise<ProviderPayment> {
+    const found = await this.records.find(paymentId);
+    if (found && (found.returned === found.amount || found.refunds.includes(refundId))) return paymentOf(found);
+    throw new RefundElsewhereError('the shop has not reported that it has returned this money');
+  }
+
+  override async *book(orderPrefix: string): AsyncIterable<ProviderPayment> {
+    for await (const money of this.records.ofOrders(orderPrefix)) yield paymentOf(money);
+  }
+
+  /** The shop's server calls another route, with the merchant's token. */
+  override readNotice(): NoticeReading {
+    return 'bad-signature';
+  }
+
+  override async *moved({ fromMs, untilMs }: Span): AsyncIterable<MovedMoney> {
+    for await (const money of this.records.moved(new Date(fromMs), new Date(untilMs))) yield moneyOf(paymentOf(money));
+  }
+}
+
+export function paymentOf(money: Omit<OutsideMoney, 'refunds' | 'paid'>): ProviderPayment {
+  const { paymentId, orderId, amount, currency, returned } = money;
+  const state = returned === amount ? 'refunded' : 'captured';
+  return { paymentId, orderId, state, amount: { amount, currency }, ...(returned > 0 ? { returned } : {}) };
+}

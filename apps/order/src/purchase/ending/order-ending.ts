@@ -1,0 +1,101 @@
+import type { EndCause, ItemQuantity, OrderLineView, ReleaseReason } from '@floodgate/contracts';
+import { texts, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { unitsOf } from '../order/lines.js';
+import { addMoves, readLines, type OrderLines } from '../order/lines.store.js';
+import type { OrderRow } from '../order/order.row.js';
+import { OrderStore } from '../order/order.store.js';
+import { ClaimCodes } from '../steps/claim-codes.js';
+import type { PurchaseWork } from '../steps/purchase.js';
+
+/** Why a paid order can end, and the nearest of the released reasons. */
+const reasons = {
+  'refunded-by-staff': 'cancelled-by-buyer',
+  'refunded-at-provider': 'cancelled-by-buyer',
+  'refunded-by-shop': 'cancelled-by-buyer',
+  'refunded-by-partner': 'cancelled-by-buyer',
+  'sale-withdrawn': 'sale-withdrawn',
+  'not-collected': 'payment-timeout',
+  'codes-missing': 'out-of-inventory',
+} as const satisfies Partial<Record<EndCause, ReleaseReason>>;
+
+/**
+ * Ends paid orders, for every caller. `begin` stops the delivery and starts the refund. When the money is back, the arbiter
+ * calls `settleUnits`, which decides from the lines which units are sold again. Callers have no say in that.
+ */
+@Injectable()
+export class OrderEnding {
+  constructor(
+    private readonly orders: OrderStore,
+    private readonly codes: ClaimCodes,
+  ) {}
+
+  /**
+   * PAID or FULFILLED → REFUNDING. Returns the orders that changed, and ignores the others.
+   * @param isWithdrawn the sale was withdrawn, which is then the reason
+   */
+  begin(
+    tx: Transaction,
+    saleId: string,
+    rids: readonly string[],
+    cause: keyof typeof reasons,
+    isWithdrawn = false,
+  ): Promise<OrderRow[]> {
+    const reason = isWithdrawn ? 'sale-withdrawn' : reasons[cause];
+    return this.orders.startRefunding(tx, saleId, rids, reason, ['PAID', 'FULFILLED'], cause);
+  }
+
+  /**
+   * Takes the codes from locked orders that are about to be closed, and stores which units are written off: those that
+   * have left, those that were dropped, and vouchers for which no code is left. The saga frees the others.
+   */
+  async settleUnits(work: PurchaseWork, orders: readonly OrderRow[]): Promise<void> {
+    if (orders.length === 0) return;
+    const found = await readLines(work.tx, orders);
+    const gone = new Map(orders.map((order) => [order.rid, goneUnits(order, found.get(order.rid)!)]));
+    // An order that lacked codes always gets a list. Without one, all of its units would be written off.
+    const known = orders.filter(({ rid, cause }) => gone.get(rid)!.length > 0 || cause === 'codes-missing');
+    await this.store(work, new Map(known.map(({ rid }) => [rid, gone.get(rid)!])));
+    const rests = orders.map((order) => ({ order, rest: sum(order.items, gone.get(order.rid)!, -1) }));
+    const lost = [...(await this.codes.giveBack(work, rests))].filter(([, units]) => units.length > 0);
+    await this.store(work, new Map(lost.map(([rid, units]) => [rid, sum(gone.get(rid)!, units)])));
+  }
+
+  /** Writes off units of a locked unpaid order, because staff did not find them. The order `newRid` replaces it. */
+  async dropMissing(
+    work: PurchaseWork,
+    { rid }: OrderRow,
+    items: readonly ItemQuantity[],
+    newRid: string,
+  ): Promise<void> {
+    await addMoves(work.tx, work.sale.saleId, [{ rid, kind: 'dropped', cause: 'missing', causeId: newRid, items }]);
+    await this.store(work, new Map([[rid, items]]));
+  }
+
+  private async store({ tx, sale }: PurchaseWork, units: ReadonlyMap<string, readonly ItemQuantity[]>): Promise<void> {
+    if (units.size === 0) return;
+    await tx.query(
+      `UPDATE orders o SET missing = n.missing FROM unnest($2::text[], $3::jsonb[]) AS n (rid, missing) WHERE o.sale_id = $1 AND o.rid = n.rid`,
+      [sale.saleId, texts([...units.keys()]), texts([...units.values()].map((items) => JSON.stringify(items)))],
+    );
+  }
+}
+
+/**
+ * The units that are not known to be in the house. Dropped units count, because they are missing, or staff may have added
+ * them to the stock. So do the units that an earlier release has noted when it began the refund.
+ */
+export function goneUnits({ missing }: Pick<OrderRow, 'missing'>, { lines, moves }: OrderLines): ItemQuantity[] {
+  const goneOf = ({ itemId, ordered, out }: OrderLineView): number => {
+    const own = moves.filter((move) => move.itemId === itemId);
+    const noted = missing?.find((item) => item.itemId === itemId)?.quantity ?? 0;
+    return Math.max(noted, Math.min(ordered, out + unitsOf(own, { kind: 'dropped' })));
+  };
+  return lines.map((line) => ({ itemId: line.itemId, quantity: goneOf(line) })).filter(({ quantity }) => quantity > 0);
+}
+
+function sum(one: readonly ItemQuantity[], other: readonly ItemQuantity[], sign: 1 | -1 = 1): ItemQuantity[] {
+  const units = new Map(one.map(({ itemId, quantity }) => [itemId, quantity]));
+  for (const { itemId, quantity } of other) units.set(itemId, (units.get(itemId) ?? 0) + sign * quantity);
+  return [...units].flatMap(([itemId, quantity]) => (quantity > 0 ? [{ itemId, quantity }] : []));
+}

@@ -1,0 +1,53 @@
+/** The money of one payment, in minor units. An order's money is that of the payment that pays for it. */
+export interface PaymentMoney {
+  /** What the buyer really paid. A shop that takes the money itself may take more or less than the price. */
+  taken: number;
+  /** Refunds that are made, and refunds that are not made yet. */
+  returned: number;
+  waiting: number;
+  /** Of `returned`: what staff gave back without the provider, so that the provider's book does not have it. */
+  byStaff: number;
+  /** Of `returned` and `waiting`: the refunds that did not end the order. */
+  parts: number;
+}
+
+/** What the buyer paid with the payment `p`. A shop's amount in another currency cannot be compared, so the price counts then. */
+export const takenSql = `CASE WHEN p.state NOT IN ('CAPTURED', 'REFUNDED') THEN 0 WHEN p.provider <> 'outside' THEN p.amount ELSE coalesce(
+  (SELECT (paid->>'amount')::bigint FROM outside_money WHERE payment_id = p.payment_id AND paid->>'currency' = p.currency), p.amount) END`;
+
+const sumWhere = (condition: string): string => `coalesce(sum(f.amount) FILTER (WHERE ${condition}), 0)::bigint`;
+
+/**
+ * The only place that adds up refunds. Join it to `payment p`: `m` then has the fields of {@link PaymentMoney}, and `next`, the number of
+ * the next refund.
+ */
+export const moneySql = `LATERAL (SELECT (${takenSql})::bigint AS taken, ${sumWhere(`f.state = 'DONE'`)} AS returned,
+    ${sumWhere(`f.state = 'WAITING'`)} AS waiting, ${sumWhere('f.settled_by IS NOT NULL')} AS "byStaff", ${sumWhere('f.is_part')} AS parts,
+    coalesce(max(f.number) + 1, 0) AS next FROM refund f WHERE f.payment_id = p.payment_id) AS m ON true`;
+export const moneyColumns = 'm.taken, m.returned, m.waiting, m."byStaff", m.parts';
+
+/**
+ * The payment `p` that pays the order `o`. Postgres looks it up by its key because of OFFSET 0. With a plain join it may compare every
+ * payment of a new sale with every order, because it expects the sale to have one.
+ */
+export const payingPaymentSql = `LATERAL (SELECT * FROM payment WHERE sale_id = o.sale_id AND rid = o.rid AND pays OFFSET 0) AS p ON true`;
+
+/**
+ * What went back of the price of the order `o`, or is on its way. Late money can be more than the price of the order that it pays. This
+ * surplus goes back at once, and is no refund of the order.
+ */
+export const refundedSql = `greatest(0, m.returned + m.waiting - greatest(0, least(p.amount, m.taken) - o.amount))`;
+
+/** What the provider's book must have as returned. A shop's book counts in prices, so it has the price once all is back. */
+export const returnedInBookSql = `CASE WHEN p.provider = 'outside' AND p.state = 'REFUNDED' THEN p.amount ELSE m.returned - m."byStaff" END`;
+
+/** What can still be refunded. */
+export const moneyLeft = ({ taken, returned, waiting }: PaymentMoney): number =>
+  Math.max(0, taken - returned - waiting);
+
+/** What the buyer paid for units that cost `price` in an order of `orderAmount`. A shop's discount is spread over all units. */
+export const paidFor = (price: number, orderAmount: number, { taken }: Pick<PaymentMoney, 'taken'>): number =>
+  taken >= orderAmount ? price : Number((BigInt(price) * BigInt(taken)) / BigInt(orderAmount));
+
+/** The public id of a refund (`refundIdOf`) in SQL, for `refund` with the alias r. */
+export const refundIdSql = `CASE r.number WHEN 0 THEN r.payment_id ELSE r.payment_id || '~' || r.number END`;

@@ -1,0 +1,8 @@
+import { stateIs } from '@floodgate/platform';
+
+/** States of a payment row. STARTING: the provider may not know it yet. */
+export const paymentStates = ['STARTING', 'OPEN', 'CAPTURED', 'DECLINED', 'EXPIRED', 'CLOSED', 'REFUNDED'] as const;
+export type PaymentState = (typeof paymentStates)[number];
+export const livePaymentStates = ['STARTING', 'OPEN'] as const satisfies readonly PaymentState[];
+/** Whether a payment is live, in SQL, for `payment` with the alias p. */
+export const liveSql = stateIs('p.state', ...livePaymentStates);

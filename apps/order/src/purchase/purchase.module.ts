@@ -1,0 +1,66 @@
+import { Module, type DynamicModule } from '@nestjs/common';
+import { CodeOwnerStore } from './codes/code-owner.store.js';
+import { CodeReader } from './codes/code-reader.js';
+import { DropUnits } from './ending/drop-units.js';
+import { OrderEnding } from './ending/order-ending.js';
+import { IdempotencyKeyStore } from './idempotency/idempotency-key.store.js';
+import { OrderAnnouncer } from './order/order.announcer.js';
+import { OrderStore } from './order/order.store.js';
+import { Arbiter } from './place-order/arbiter.js';
+import { PlaceOrderConsumer } from './place-order/place-order.consumer.js';
+import { PurchaseSaga } from './place-order/purchase.saga.js';
+import { ServeKeptUnitsJob } from './place-order/serve-kept-units.job.js';
+import { StaffOrders } from './staff/staff-orders.js';
+import { SupportLimit } from './staff/support-limit.js';
+import { AccountUsageStore } from './steps/account-usage.store.js';
+import { AwaitPayment } from './steps/await-payment.js';
+import { CheckInventory } from './steps/check-inventory.js';
+import { ClaimCodes } from './steps/claim-codes.js';
+import { CreateOrder } from './steps/create-order.js';
+import { HoldStock } from './steps/hold-stock.js';
+import { WriteOff } from './steps/write-off.js';
+import { OrderListStore } from './view/order-list.store.js';
+import { OrderController } from './view/order.controller.js';
+import { SetReference } from './view/set-reference.js';
+import { ServeWishes } from './wish/serve-wishes.js';
+import { WishController } from './wish/wish.controller.js';
+import { WishStore } from './wish/wish.store.js';
+
+const exported = [
+  Arbiter,
+  CodeOwnerStore,
+  CodeReader,
+  DropUnits,
+  IdempotencyKeyStore,
+  OrderAnnouncer,
+  OrderEnding,
+  OrderListStore,
+  OrderStore,
+  StaffOrders,
+];
+
+/** Makes orders from reservations, by the saga. It owns the states and lines of orders, and calls no payment provider. */
+@Module({
+  controllers: [PlaceOrderConsumer, OrderController, SetReference, WishController],
+  providers: [
+    ...exported,
+    PurchaseSaga,
+    ServeKeptUnitsJob,
+    SupportLimit,
+    AccountUsageStore,
+    AwaitPayment,
+    CheckInventory,
+    ClaimCodes,
+    CreateOrder,
+    HoldStock,
+    WriteOff,
+    ServeWishes,
+    WishStore,
+  ],
+  exports: exported,
+})
+export class PurchaseModule {
+  static with(imports: DynamicModule[]): DynamicModule {
+    return { module: PurchaseModule, imports };
+  }
+}

@@ -1,0 +1,42 @@
+import { maySeeSale, refuse, saleOfReservation, type Actor, type Refusal } from '@floodgate/contracts';
+import { Database, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { lockStock } from '../../stock/ledger/lane-stock.js';
+import { findPurge } from '../../stock/sale/sale-purge.js';
+import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
+import type { OrderRow } from '../order/order.row.js';
+import { OrderStore } from '../order/order.store.js';
+import { SupportLimit } from './support-limit.js';
+
+export interface FoundOrder {
+  order: OrderRow;
+  sale: SaleCopy;
+}
+
+/** Finds the orders that staff want to change. */
+@Injectable()
+export class StaffOrders {
+  constructor(
+    private readonly database: Database,
+    private readonly orders: OrderStore,
+    private readonly sales: SaleStore,
+    readonly limit: SupportLimit,
+  ) {}
+
+  find(actor: Actor, rid: string): Promise<FoundOrder | Refusal> {
+    return this.database.transaction((tx) => this.lock(tx, actor, rid));
+  }
+
+  /** Locks the order's lane, so that its sale is not purged meanwhile. Another merchant's order is NOT_FOUND. */
+  async lock(tx: Transaction, actor: Actor, rid: string): Promise<FoundOrder | Refusal> {
+    const saleId = saleOfReservation(rid);
+    if (saleId === null) return notFound();
+    const [found] = await this.orders.read(tx, saleId, [rid]);
+    if (found) await lockStock(tx, saleId, new Map([[found.lane, []]]));
+    if (await findPurge(tx, saleId)) return refuse('NOT_FOUND', 'The records of this sale were deleted.');
+    const [order, sale] = [await this.orders.lock(tx, rid), await this.sales.read(tx, saleId)];
+    return order && sale && maySeeSale(actor, sale) ? { order, sale } : notFound();
+  }
+}
+
+const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');

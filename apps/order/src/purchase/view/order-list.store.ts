@@ -1,0 +1,189 @@
+import type { OrderView, ReservationState } from '@floodgate/contracts';
+import { Database, packCursor, texts, unpackCursor, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { linesOf, standingOuts } from '../order/lines.js';
+import { readLines } from '../order/lines.store.js';
+import { orderColumns, type OrderRow } from '../order/order.row.js';
+import { publicStateSql } from '../order/order.transitions.js';
+import { orderView, refundView, type ItemFacts, type Replacement } from './order.views.js';
+
+export interface OrderPage {
+  orders: OrderRow[];
+  nextCursor: string | null;
+}
+
+/** Selects a page of orders. `state` (as buyers see it) and `accountId` are optional filters. */
+export interface OrderQuery {
+  limit: number;
+  cursor: string | null;
+  state?: ReservationState | null | undefined;
+  accountId?: string | null | undefined;
+  id?: string | null | undefined;
+  reference?: string | null | undefined;
+}
+
+export interface ExplainedEntry {
+  at: Date;
+  itemId: string;
+  entry: string;
+  quantity: number;
+  freeAfter: number;
+}
+
+type LaterNews = Replacement & Pick<OrderView, 'refund'>;
+interface LaterRow {
+  rid: string;
+  newRid: string | null;
+  amount: number | null;
+  madeAt: Date | null;
+}
+
+/** Whether the buyer keeps this order, so that only parts of its money can have gone back. */
+const isPaidOrder = ({ state }: OrderRow): boolean => state === 'PAID' || state === 'FULFILLED';
+
+/** Buyers see the last characters of an order's id, and say them when they collect it. Letter case does not matter. */
+const shownLength = 6;
+
+/** Later than any row (the year 5138), and valid in Postgres and in JavaScript. */
+const endOfTimeMs = 1e14;
+
+/**
+ * Reads orders in pages, and the data to show and explain them. Each page starts after the last row of the previous
+ * page, so new rows do not shift it.
+ */
+@Injectable()
+export class OrderListStore {
+  constructor(private readonly database: Database) {}
+
+  /** The orders of an account, newest first. */
+  async ofAccount(
+    accountId: string,
+    saleId: string | null,
+    page: { limit: number; cursor: string | null },
+  ): Promise<OrderPage | 'invalid-cursor'> {
+    const after = page.cursor === null ? [endOfTimeMs, ''] : unpackCursor(page.cursor, 2);
+    if (!after || typeof after[0] !== 'number' || !Number.isSafeInteger(after[0])) return 'invalid-cursor';
+    const orders = await this.database.query<OrderRow>(
+      `SELECT ${orderColumns} FROM orders o
+       WHERE o.account_id = $1 AND ($2::text IS NULL OR o.sale_id = $2) AND (o.created_at, o.rid) < (to_timestamp($3::float8 / 1000), $4)
+       ORDER BY o.created_at DESC, o.rid DESC LIMIT $5`,
+      [accountId, saleId, Math.min(after[0], endOfTimeMs), String(after[1]), page.limit + 1],
+    );
+    return pageOf(orders, page.limit, (order) => packCursor([order.createdAt.getTime(), order.rid]));
+  }
+
+  /**
+   * The orders of a sale, sorted by id. Another sort order would need one more index on a table with very many writes.
+   */
+  async ofSale(saleId: string, page: OrderQuery): Promise<OrderPage | 'invalid-cursor'> {
+    const after = page.cursor === null ? [''] : unpackCursor(page.cursor, 1);
+    if (!after) return 'invalid-cursor';
+    const orders = await this.database.page<OrderRow>(
+      `SELECT ${orderColumns} FROM orders o WHERE o.sale_id = $1 AND o.rid > $2
+         AND ($4::text IS NULL OR ${publicStateSql} = $4) AND ($5::text IS NULL OR o.account_id = $5)
+         AND ($6::text IS NULL OR o.rid = $6 OR length($6) = ${shownLength} AND upper(right(o.rid, ${shownLength})) = upper($6)) AND ($7::text IS NULL OR o.reference = $7) ORDER BY o.rid LIMIT $3`,
+      [
+        ...[saleId, String(after[0]), page.limit + 1, page.state ?? null],
+        ...[page.accountId ?? null, page.id ?? null, page.reference ?? null],
+      ],
+    );
+    return pageOf(orders, page.limit, (order) => packCursor([order.rid]));
+  }
+
+  async views(orders: readonly OrderRow[]): Promise<OrderView[]> {
+    // Only paid orders have codes, or moves that change their lines.
+    const paid = orders.filter(({ paidAt }) => paidAt !== null);
+    const [facts, later, moved] = await Promise.all([
+      this.itemFacts(orders),
+      this.later(orders),
+      readLines(this.database, paid),
+    ]);
+    const vouchers = new Set([...facts].flatMap(([itemId, { isVoucher }]) => (isVoucher ? [itemId] : [])));
+    return orders.map((order) => {
+      const lines = moved.get(order.rid)?.lines ?? linesOf(order, vouchers);
+      const view = orderView(order, facts, { ...later.get(order.rid), lines });
+      const handOver = standingOuts(moved.get(order.rid)?.moves ?? []).find(({ cause }) => cause === 'receipt');
+      return handOver ? { ...view, handedOverAt: new Date(handOver.atMs).toISOString() } : view;
+    });
+  }
+
+  /** Title, SKU and price of the items in these orders, by item id, and whether their sale was withdrawn. Item ids are unique across sales. */
+  async itemFacts(
+    orders: readonly OrderRow[],
+    from: Database | Transaction = this.database,
+  ): Promise<Map<string, ItemFacts>> {
+    const wanted = new Map(orders.flatMap((order) => order.items.map((item) => [item.itemId, order.saleId])));
+    const rows = await from.query<ItemFacts & { itemId: string }>(
+      `SELECT i.item_id AS "itemId", i.sku_id AS "skuId", i.title, i.kind = 'voucher' AS "isVoucher", i.price::float8 AS price, s.versions, s.state = 'WITHDRAWN' AS "isWithdrawn", s.collect_by_ms IS NOT NULL AS "isPickup" FROM unnest($1::text[], $2::text[]) AS w (sale_id, item_id)
+       JOIN LATERAL (SELECT * FROM sale_item WHERE sale_id = w.sale_id AND item_id = w.item_id OFFSET 0) AS i ON true JOIN sale s ON s.sale_id = w.sale_id`,
+      [[...wanted.values()], [...wanted.keys()]],
+    );
+    return new Map(rows.map((row) => [row.itemId, row]));
+  }
+
+  /**
+   * What happened to these orders after they were paid or had ended. A late payment of a closed order can buy the units again, as a new
+   * order, and so can a pickup at which units are missing; then each of the two names the other one. `refund` is the money that goes back: of an ended order everything, otherwise parts
+   * of it. Of an order that was paid, only its own payment counts; of others, the newest refund. One statement, because the page of each paid order needs it.
+   */
+  async later(orders: readonly OrderRow[]): Promise<Map<string, LaterNews>> {
+    if (orders.length === 0) return new Map();
+    const rows = await this.database.query<LaterRow>({
+      name: 'order-later',
+      text: `WITH wanted AS (SELECT * FROM unnest($1::text[], $2::text[], $3::boolean[], $4::boolean[]) AS w (sale_id, rid, is_paid, is_free))
+        SELECT r.rid, r.new_rid AS "newRid", NULL::float8 AS amount, NULL::timestamptz AS "madeAt" FROM reacquisition r JOIN wanted w ON r.sale_id = w.sale_id AND r.rid = w.rid WHERE r.state = 'REACQUIRED'
+        UNION SELECT r.rid, r.new_rid, NULL, NULL FROM reacquisition r JOIN wanted w ON r.sale_id = w.sale_id AND r.new_rid = w.rid WHERE r.state = 'REACQUIRED'
+        UNION SELECT m.rid, m.cause_id, NULL, NULL FROM wanted w JOIN LATERAL (SELECT rid, cause_id FROM move WHERE (w.is_free OR NOT w.is_paid) AND cause = 'missing' AND cause_id IS NOT NULL
+          AND (cause_id = w.rid OR sale_id = w.sale_id AND rid = w.rid) OFFSET 0) AS m ON true
+        UNION ALL (SELECT w.rid, NULL, r.amount, r.made_at FROM wanted w
+          JOIN LATERAL (SELECT payment_id FROM payment WHERE sale_id = w.sale_id AND rid = w.rid AND (pays OR NOT w.is_paid) OFFSET 0) AS p ON true
+          JOIN LATERAL (SELECT sum(amount)::float8 AS amount, CASE WHEN bool_and(state = 'DONE') THEN max(updated_at) END AS made_at, max(created_at) AS asked_at
+            FROM refund WHERE payment_id = p.payment_id) AS r ON r.amount IS NOT NULL ORDER BY r.asked_at)`,
+      values: [
+        texts(orders.map((order) => order.saleId)),
+        texts(orders.map((order) => order.rid)),
+        orders.map(({ paidAt }) => paidAt !== null),
+        orders.map(({ amount }) => amount === 0),
+      ],
+    });
+    const found = new Map<string, LaterNews>();
+    const note = (rid: string, news: LaterNews) => found.set(rid, { ...found.get(rid), ...news });
+    const byRid = new Map(orders.map((order) => [order.rid, order]));
+    for (const { rid, newRid, amount, madeAt } of rows) {
+      const order = byRid.get(rid);
+      if (newRid !== null) {
+        note(rid, { replacedBy: newRid });
+        note(newRid, { replaces: rid });
+      } else if (order && amount !== null) {
+        note(rid, { refund: refundView({ amount, currency: order.currency }, madeAt, isPaidOrder(order)) });
+      }
+    }
+    return found;
+  }
+
+  async entriesOf(order: OrderRow): Promise<ExplainedEntry[]> {
+    return this.database.query<ExplainedEntry>(
+      `SELECT at, item_id AS "itemId", entry, quantity, free_after AS "freeAfter" FROM ledger
+       WHERE sale_id = $1 AND operation_id = $2 ORDER BY seq`,
+      [order.saleId, order.rid],
+    );
+  }
+
+  /**
+   * Free units in the order's lane when the order was decided, by item id. Reads the ledger of the sale, so use it only
+   * for single orders.
+   */
+  async freeWhenJudged(order: OrderRow): Promise<Map<string, number>> {
+    const rows = await this.database.query<{ itemId: string; free: number }>(
+      `SELECT DISTINCT ON (item_id) item_id AS "itemId", free_after AS free FROM ledger
+       WHERE sale_id = $1 AND lane = $2 AND item_id = ANY($3) AND at <= $4 ORDER BY item_id, seq DESC`,
+      [order.saleId, order.lane, order.items.map((item) => item.itemId), order.createdAt],
+    );
+    return new Map(rows.map((row) => [row.itemId, row.free]));
+  }
+}
+
+function pageOf(rows: OrderRow[], limit: number, cursorOf: (last: OrderRow) => string): OrderPage {
+  const orders = rows.slice(0, limit);
+  return { orders, nextCursor: rows.length > limit ? cursorOf(orders.at(-1)!) : null };
+}

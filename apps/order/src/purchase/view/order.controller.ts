@@ -1,0 +1,140 @@
+import {
+  accept,
+  refuse,
+  refuseCursor,
+  type Answer,
+  type Ask,
+  type ExplanationView,
+  type Refusal,
+  type ReservationView,
+} from '@floodgate/contracts';
+import { Answers, isoTime } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
+import { SaleStore } from '../../stock/sale/sale.store.js';
+import { CodeReader } from '../codes/code-reader.js';
+import type { OrderRow } from '../order/order.row.js';
+import { OrderStore } from '../order/order.store.js';
+import { isSold, publicState } from '../order/order.transitions.js';
+import { OrderListStore, type ExplainedEntry } from './order-list.store.js';
+import { reservationView, withCodes } from './order.views.js';
+
+const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');
+
+/** Answers queries about reservations and orders. A buyer gets NOT_FOUND for the order of another account. */
+@Controller()
+export class OrderController {
+  constructor(
+    private readonly orders: OrderStore,
+    private readonly lists: OrderListStore,
+    private readonly sales: SaleStore,
+    private readonly vouchers: VoucherItems,
+    private readonly codes: CodeReader,
+  ) {}
+
+  @Answers('get-reservation')
+  async getReservation(wanted: Ask<'get-reservation'>): Promise<Answer<'get-reservation'>> {
+    return (await this.getReservations({ wanted: [wanted] })).all[0]!;
+  }
+
+  @Answers('get-reservations')
+  async getReservations({ wanted }: Ask<'get-reservations'>): Promise<Answer<'get-reservations'>> {
+    const orders = await Promise.all(wanted.map(({ rid, accountId }) => this.orders.find(rid, accountId)));
+    const views = await this.reservationViews(orders.filter((order) => order !== null));
+    return { all: orders.map((order) => (order ? accept(views.shift()!) : notFound())) };
+  }
+
+  @Answers('list-reservations')
+  async listReservations(ask: Ask<'list-reservations'>): Promise<Answer<'list-reservations'>> {
+    const page = await this.lists.ofAccount(ask.accountId, ask.saleId, ask);
+    if (page === 'invalid-cursor') return refuseCursor();
+    return accept({ items: await this.reservationViews(page.orders), nextCursor: page.nextCursor });
+  }
+
+  @Answers('get-order')
+  async getOrder({ rid, accountId }: Ask<'get-order'>): Promise<Answer<'get-order'>> {
+    const order = await this.orders.find(rid, accountId);
+    if (!order) return notFound();
+    const view = (await this.lists.views([order]))[0]!;
+    return accept(order.state === 'FULFILLED' ? withCodes(view, await this.codes.codesOf(rid)) : view);
+  }
+
+  @Answers('list-orders')
+  async listOrders({ accountId, limit, cursor }: Ask<'list-orders'>): Promise<Answer<'list-orders'>> {
+    const page = await this.lists.ofAccount(accountId, null, { limit, cursor });
+    if (page === 'invalid-cursor') return refuseCursor();
+    return accept({ items: await this.lists.views(page.orders), nextCursor: page.nextCursor });
+  }
+
+  @Answers('list-sale-orders')
+  async listSaleOrders({ actor, saleId, ...query }: Ask<'list-sale-orders'>): Promise<Answer<'list-sale-orders'>> {
+    if (!(await this.sales.find(saleId, actor))) return refuse('NOT_FOUND', 'There is no such sale.');
+    const page = await this.lists.ofSale(saleId, query);
+    if (page === 'invalid-cursor') return refuseCursor();
+    const views = await this.lists.views(page.orders);
+    const items = views.map((view, at) => ({ ...view, accountId: page.orders[at]!.accountId }));
+    return accept({ items, nextCursor: page.nextCursor });
+  }
+
+  @Answers('explain-reservation')
+  async explain({ rid, accountId }: Ask<'explain-reservation'>): Promise<Answer<'explain-reservation'>> {
+    const order = await this.orders.find(rid, accountId);
+    if (!order) return notFound();
+    const entries = (await this.lists.entriesOf(order)).map(explained);
+    return accept({
+      id: rid,
+      state: publicState(order.state, order.payBy),
+      reason: order.state === 'CLOSED' ? order.reason : null,
+      number: order.number,
+      entries: entries.length > 0 ? entries : await this.refused(order),
+    });
+  }
+
+  private async reservationViews(orders: readonly OrderRow[]): Promise<ReservationView[]> {
+    const later = await this.lists.later(orders.filter(mayChangeLater));
+    return Promise.all(
+      orders.map(async (order) => ({
+        ...reservationView(order, await this.vouchers.ofSale(order.saleId)),
+        ...later.get(order.rid),
+      })),
+    );
+  }
+
+  /** A refused reservation has no ledger entries. The free units at the time of the decision explain the refusal. */
+  private async refused(order: OrderRow): Promise<ExplanationView['entries']> {
+    const free = await this.lists.freeWhenJudged(order);
+    return order.items.map(({ itemId, quantity }) => {
+      const remaining = free.get(itemId) ?? 0;
+      return {
+        at: isoTime(order.createdAt.getTime()),
+        itemId,
+        entry: 'NOT_HELD',
+        quantity,
+        remainingBefore: remaining,
+        remainingAfter: remaining,
+      };
+    });
+  }
+}
+
+/**
+ * Whether money may have gone back for this order, or a late payment may have replaced it by a new one (then it is closed), or created it
+ * as the new one (then it is paid).
+ */
+const mayChangeLater = ({ state }: OrderRow): boolean => state === 'CLOSED' || isSold(state);
+
+/**
+ * Whether an entry takes free units (1) or gives them back (-1). SELL and BURN do not change the number of free units.
+ */
+const takenBy: Record<string, 1 | 0 | -1> = { HOLD: 1, RELEASE: -1 };
+
+function explained({ at, itemId, entry, quantity, freeAfter }: ExplainedEntry): ExplanationView['entries'][number] {
+  return {
+    at: isoTime(at.getTime()),
+    itemId,
+    entry,
+    quantity,
+    remainingBefore: freeAfter + quantity * (takenBy[entry] ?? 0),
+    remainingAfter: freeAfter,
+  };
+}

@@ -1,0 +1,96 @@
+import { Module, type DynamicModule } from '@nestjs/common';
+import { AdminActs } from '../common/admin-acts.js';
+import type { Config } from '../config.js';
+import { archiveAfterMsToken, ArchiveJob } from './archive/archive.job.js';
+import { CodeSearch } from './documents/code-search.js';
+import { DescribeOrdersController } from './documents/describe-orders.controller.js';
+import { OrderDocumentStore } from './documents/order-document.store.js';
+import { SoldOrdersController } from './documents/sold-orders.controller.js';
+import { PersonController } from './person/person.controller.js';
+import { PersonStore } from './person/person.store.js';
+import { ExportStore } from './proof/export.store.js';
+import { ProofController } from './proof/proof.controller.js';
+import { SaleExporter } from './proof/sale.exporter.js';
+import { SealStore } from './proof/seal.store.js';
+import { SealTimer } from './proof/seal.timer.js';
+import { PurgeSale } from './purge/purge-sale.js';
+import { PurgeJob } from './purge/purge.job.js';
+import { PurgeStore } from './purge/purge.store.js';
+import { PurgedRowsStore } from './purge/purged-rows.store.js';
+import { ArchiveStore } from './reconcile/archive.store.js';
+import { AuditSale } from './reconcile/audit-sale.js';
+import { DifferenceMender } from './reconcile/difference.mender.js';
+import { DriftJob } from './reconcile/drift.job.js';
+import { FreeStockJob } from './reconcile/free-stock.job.js';
+import { PostgresRecordsStore } from './reconcile/postgres-records.store.js';
+import { ReconcileSale } from './reconcile/reconcile-sale.js';
+import { ReconcileController } from './reconcile/reconcile.controller.js';
+import { RedisRecordsClient } from './reconcile/redis-records.client.js';
+import { SaleMessages } from './reconcile/sale-messages.js';
+import { SyncRowStore } from './reconcile/sync-row.store.js';
+import { ReportController } from './report/report.controller.js';
+import { ReportStore } from './report/report.store.js';
+import { SessionBuyersController } from './sessions/session-buyers.controller.js';
+import { Standby, standbyUrlToken } from './standby/standby.js';
+import { StoryController } from './story/story.controller.js';
+import { StoryStore } from './story/story.store.js';
+import { WaitingLineConsumer } from './waiting-line/waiting-line.consumer.js';
+import { WaitingLineStore } from './waiting-line/waiting-line.store.js';
+
+export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABASE_STANDBY_URL'>>;
+
+/** What is kept about a sale: comparison with Redis, archive, proof, export and purge. */
+@Module({
+  controllers: [
+    DescribeOrdersController,
+    SoldOrdersController,
+    PersonController,
+    ProofController,
+    PurgeSale,
+    ReconcileController,
+    ReportController,
+    SessionBuyersController,
+    StoryController,
+    WaitingLineConsumer,
+  ],
+  providers: [
+    ArchiveJob,
+    CodeSearch,
+    OrderDocumentStore,
+    PersonStore,
+    ExportStore,
+    SaleExporter,
+    SealStore,
+    SealTimer,
+    PurgeJob,
+    PurgeStore,
+    PurgedRowsStore,
+    ArchiveStore,
+    AuditSale,
+    DifferenceMender,
+    DriftJob,
+    FreeStockJob,
+    PostgresRecordsStore,
+    ReconcileSale,
+    RedisRecordsClient,
+    SaleMessages,
+    SyncRowStore,
+    ReportStore,
+    Standby,
+    StoryStore,
+    WaitingLineStore,
+    AdminActs,
+  ],
+})
+export class RecordsModule {
+  static with(imports: DynamicModule[], config: RecordsConfig): DynamicModule {
+    return {
+      module: RecordsModule,
+      imports,
+      providers: [
+        { provide: archiveAfterMsToken, useValue: (config.ARCHIVE_AFTER_HOURS ?? 24) * 3_600_000 },
+        { provide: standbyUrlToken, useValue: config.DATABASE_STANDBY_URL ?? null },
+      ],
+    };
+  }
+}

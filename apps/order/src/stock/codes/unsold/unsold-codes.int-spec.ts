@@ -1,0 +1,165 @@
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { pools } from '../../../support/fake.pools.js';
+import { itemOf, merchantOf, named, VoucherHarness, type CodeSale } from '../../../support/voucher.harness.js';
+import { PassOnUnitsJob } from '../../stock-change/pass-on-units.job.js';
+
+let vouchers: VoucherHarness;
+beforeAll(async () => {
+  vouchers = await VoucherHarness.start();
+}, 60_000);
+afterAll(() => vouchers.stop());
+
+const place = (sale: CodeSale) => ({ saleId: sale.saleId, itemId: itemOf(sale) });
+const remove = (sale: CodeSale) =>
+  vouchers.at.service.client.ask('remove-codes', { actor: merchantOf(sale), ...place(sale), part: 0 });
+const move = (from: CodeSale, to: CodeSale) =>
+  vouchers.at.service.client.ask('move-codes', { actor: merchantOf(from), from: place(from), to: place(to), part: 0 });
+
+describe('codes that no buyer has', () => {
+  it('can be removed and imported again, except as many as open orders can need', async () => {
+    const sale = await vouchers.sale(named('r', 5));
+    const [had] = await vouchers.fulfilled(await vouchers.paid(sale));
+    const open = await vouchers.at.order(sale);
+    expect(await remove(sale)).toEqual({ removed: 3, isDone: true });
+    expect(await vouchers.pool(sale)).toMatchObject({ total: 2, free: 1, issued: 1 });
+    expect(await vouchers.import(sale, named('r', 5))).toMatchObject({ added: 3, duplicates: 2 });
+    expect((await vouchers.seen(open)).state).toBe('ORDERED');
+    const got = await vouchers.fulfilled(await vouchers.paid(sale));
+    expect(got).not.toEqual([had]);
+  });
+
+  it('can be moved to the next sale, and are sold only there', async () => {
+    const ended = await vouchers.sale(named('m', 4));
+    const [had] = await vouchers.fulfilled(await vouchers.paid(ended));
+    await vouchers.at.database.query('UPDATE sale SET armed = true WHERE sale_id = $1', [ended.saleId]);
+    const next = await vouchers.sale([], vouchers.draft(ended.merchantId));
+    expect(await move(ended, next)).toEqual({ moved: 3, isDone: true });
+    expect(pools.items.get(itemOf(ended))?.free).toEqual([]);
+    expect([await vouchers.pool(ended), await vouchers.pool(next)]).toMatchObject([
+      { free: 0, issued: 1 },
+      { free: 3, issued: 0 },
+    ]);
+    const codes = await vouchers.fulfilled(await vouchers.paid(next));
+    expect(named('m', 4).filter((code) => code !== had)).toContain(codes[0]);
+    expect(
+      vouchers.at.service.heard.flatMap((heard) =>
+        heard.name === 'admin.acted' && heard.body.accountId === ended.merchantId ? [heard.body] : [],
+      ),
+    ).toContainEqual(
+      expect.objectContaining({
+        action: 'move-codes',
+        subject: itemOf(ended),
+        after: { from: ended.saleId, to: place(next), firstPart: 3 },
+      }),
+    );
+  });
+
+  it('stay the same codes with their PINs, which a till takes with or without them', async () => {
+    const cards = ['a', 'b'].map((name) => ({ code: `${name} PIN card`, pin: '4711' }));
+    const ended = await vouchers.sale(cards);
+    const next = await vouchers.sale([], vouchers.draft(ended.merchantId));
+    await move(ended, next);
+    expect(
+      await vouchers.import(
+        next,
+        cards.map(({ code }) => code),
+      ),
+    ).toMatchObject({ added: 0, duplicates: 2 });
+    const [one] = await vouchers.fulfilled(await vouchers.paid(next));
+    const [other] = await vouchers.fulfilled(await vouchers.paid(next));
+    expect([one, other].sort((a, b) => a!.localeCompare(b!))).toEqual(['a PIN card PIN 4711', 'b PIN card PIN 4711']);
+    const till = (code: string) =>
+      vouchers.at.service.client.ask('redeem-at-till', { actor: merchantOf(next), codes: [code] });
+    expect(await till(one!.replace('4711', '1'))).toMatchObject({ code: 'NOT_FOUND' });
+    expect([await till(one!), await till(other!.replace(' PIN 4711', ''))]).toMatchObject([{ ok: true }, { ok: true }]);
+  });
+
+  it('are not imported again if the released version has moved them with their PIN', async () => {
+    const sale = await vouchers.sale(['card PIN 4711']);
+    expect(await vouchers.import(sale, [{ code: 'card', pin: '4711' }])).toMatchObject({ added: 0, duplicates: 1 });
+  });
+
+  it('go to the next session of an activity with their units', async () => {
+    const activity = { id: randomUUID(), title: 'Hours' };
+    const [draft, later] = [vouchers.draft(), vouchers.draft()];
+    const ended = await vouchers.at.sale({ ...draft, activity, opensAtMs: Date.now() - 10_000 });
+    await vouchers.import(ended, named('s', 8));
+    await vouchers.fulfilled(await vouchers.paid(ended));
+    const items = later.items.map((item) => ({ ...item, skuId: draft.items[0]!.skuId }));
+    const next = await vouchers.at.sale({ ...later, merchantId: draft.merchantId, items, activity });
+    const { database } = vouchers.at;
+    await database.query('UPDATE sale SET armed = true WHERE activity_id = $1', [activity.id]);
+    await database.query('UPDATE sale SET closes_at_ms = opens_at_ms + 1, stock_freed = true WHERE sale_id = $1', [
+      ended.saleId,
+    ]);
+    const job = vouchers.at.service.get(PassOnUnitsJob);
+    for (let runs = 0; runs < 2; runs++) await job.run(new AbortController().signal);
+    // Of the 10 units, 1 is sold, and 2 have no code.
+    expect(await vouchers.at.units(next)).toMatchObject({ free: 17 });
+    expect([await vouchers.pool(ended), await vouchers.pool(next)]).toMatchObject([{ free: 0 }, { free: 7 }]);
+  });
+
+  it('are moved once if the released version has stored them twice', async () => {
+    const drafts = [vouchers.draft()];
+    drafts.push(vouchers.draft(drafts[0]!.merchantId), vouchers.draft(drafts[0]!.merchantId));
+    const [first, second, next] = drafts as [CodeSale, CodeSale, CodeSale];
+    for (const draft of [first, second]) {
+      await vouchers.importOld(draft, ['twice']);
+      await vouchers.at.sale({ ...draft });
+    }
+    expect(await move(first, next)).toMatchObject({ moved: 0 });
+    expect(await move(second, next)).toMatchObject({ moved: 1 });
+    expect(await vouchers.pool(next)).toMatchObject({ total: 1, free: 1 });
+  });
+});
+
+describe('a sale that needs a code for every unit', () => {
+  /** One unit is on sale, and one comes in a later wave. */
+  async function withWave(codes: number) {
+    const draft = vouchers.draft();
+    const waves = [0, 300_000].map((afterMs) => ({ afterMs, units: 1 }));
+    const sale = await vouchers.at.sale({
+      ...draft,
+      needsAllCodes: true,
+      items: [{ ...draft.items[0]!, quota: 2, waves }],
+    });
+    await vouchers.at.database.query('UPDATE sale SET armed = true WHERE sale_id = $1', [sale.saleId]);
+    await vouchers.import(sale, named('all', codes));
+    return sale;
+  }
+  const actor = { accountId: 'operator', roles: ['operator'] };
+
+  it('keeps the codes of its units, also of later waves, and gets no unit without one', async () => {
+    const sale = await withWave(4);
+    const add = (delta: number) =>
+      vouchers.at.service.client.ask('change-stock', {
+        actor,
+        ...place(sale),
+        delta,
+        reason: 'more',
+        key: randomUUID(),
+        nowMs: Date.now(),
+      });
+    expect(await add(3)).toMatchObject({ code: 'INSUFFICIENT_STOCK', extra: { available: 2 } });
+    expect(await add(1)).toMatchObject({ ok: true });
+    expect(await remove(sale)).toMatchObject({ removed: 1 });
+  });
+
+  it('does not use the code of a later wave for a replacement, or for a refunded unit', async () => {
+    const { at } = vouchers;
+    const sale = await withWave(2);
+    const order = await vouchers.paid(sale);
+    const reissue = {
+      actor,
+      rid: order.rid,
+      key: randomUUID(),
+      codes: await vouchers.fulfilled(order),
+      reason: 'leaked',
+    };
+    expect(await at.service.client.ask('reissue-codes', reissue)).toMatchObject({ code: 'INSUFFICIENT_STOCK' });
+    await at.database.transaction((tx) => at.arbiter.ending.begin(tx, sale.saleId, [order.rid], 'refunded-by-staff'));
+    await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [order.rid], 'cancelled-by-buyer'));
+    expect((await at.entries(order)).at(-1)).toMatch(/^BURN/);
+  });
+});

@@ -1,0 +1,87 @@
+import { readFileSync } from 'node:fs';
+import type { MessageBody, SaleDocument } from '@floodgate/contracts';
+import { eventually } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { OrderHarness, Placed } from '../../support/order.harness.js';
+import { linesOf, payOrder, SaleExportHarness } from '../../support/sale-export.harness.js';
+import path from 'node:path';
+
+let harness: SaleExportHarness;
+let at: OrderHarness;
+beforeAll(async () => {
+  harness = await SaleExportHarness.start();
+  at = harness.at;
+}, 60_000);
+afterAll(() => harness.stop());
+
+const hourMs = 3_600_000;
+const change = async (sale: SaleDocument, version: number, terms: Partial<MessageBody<'sale.changed'>>) => {
+  await at.service.publisher.publish('sale.changed', { saleId: sale.saleId, version, state: 'ARMED', ...terms });
+  await eventually(async () =>
+    expect(await at.database.query('SELECT version FROM sale WHERE sale_id = $1', [sale.saleId])).toEqual([
+      { version },
+    ]),
+  );
+};
+const priced = (sale: SaleDocument, price: number, fromMs: number) => ({
+  prices: [{ itemId: sale.items[0]!.itemId, price, listPrice: null, fromMs }],
+});
+/** An order whose buyer reserved at this time. */
+async function orderOf(sale: SaleDocument, reservedAtMs = Date.now()): Promise<Placed> {
+  const placed = at.reserved(sale);
+  placed.reservation.reservedAtMs = reservedAtMs;
+  await at.database.transaction((tx) => at.arbiter.place(tx, placed.saleId, 0, [placed.reservation]));
+  return placed;
+}
+const amountOf = async (placed: Placed): Promise<number> => (await at.row(placed)).amount;
+
+describe('the price of an order', () => {
+  it('is the one at the reservation, also after the price has changed', async () => {
+    const sale = await at.sale();
+    const first = sale.items[0]!.price;
+    const [startMs, early] = [Date.now(), await orderOf(sale)];
+    await change(sale, 5, priced(sale, first - 10, startMs + 1));
+    const late = await orderOf(sale, startMs);
+    const lower = await orderOf(sale, startMs + 1);
+    const raisedMs = Date.now() + hourMs;
+    await change(sale, 6, priced(sale, first + 10, raisedMs));
+    const orders = [early, late, lower, await orderOf(sale, raisedMs - 1), await orderOf(sale, raisedMs)];
+    expect(await Promise.all(orders.map(amountOf))).toEqual([first, first, first - 10, first - 10, first + 10]);
+    const seen = await at.service.client.ask('get-order', { rid: early.rid, accountId: early.accountId });
+    expect(seen).toMatchObject({ value: { items: [{ price: { amount: first } }] } });
+  });
+
+  it('is explained by the export, however orders and new versions overlap', async () => {
+    const sale = await at.sale({}, 100);
+    const orders: Placed[] = [];
+    const buying = Promise.all(
+      Array.from({ length: 4 }, async () => {
+        while (orders.length < 60) orders.push(await orderOf(sale));
+      }),
+    );
+    let version = 5;
+    for (; orders.length < 60; version++) await change(sale, version, priced(sale, 100 + version, Date.now()));
+    await change(sale, version, { closesAtMs: sale.closesAtMs + hourMs });
+    await buying;
+    orders.push(await orderOf(sale));
+    for (const placed of orders) await payOrder(at, placed);
+    expect(new Set(await Promise.all(orders.map(amountOf))).size).toBeGreaterThan(2);
+    const dir = await harness.exported(sale.saleId);
+    const verdict = await harness.verify(dir);
+    expect(verdict).toMatchObject({ code: 0, text: expect.stringMatching(`version ${version}: [1-9]\\d* orders`) });
+    expect(JSON.parse(readFileSync(path.join(dir, 'certificate.json'), 'utf8')).format).toBe('floodgate-certificate/3');
+    expect(linesOf(dir, 'orders.ndjson').length).toBe(orders.length);
+  });
+
+  it('does not change the format of an export if only the times have changed', async () => {
+    const sale = await at.sale();
+    await change(sale, 5, { opensAtMs: sale.opensAtMs, closesAtMs: sale.closesAtMs + hourMs });
+    await payOrder(at, await orderOf(sale));
+    const dir = await harness.exported(sale.saleId);
+    expect(await harness.verify(dir)).toMatchObject({ code: 0, text: expect.stringContaining('version 5: 1 orders') });
+    expect(JSON.parse(readFileSync(path.join(dir, 'certificate.json'), 'utf8'))).toMatchObject({
+      format: 'floodgate-certificate/1',
+      terms: [{ version: 3 }, { version: 5, closesAt: new Date(sale.closesAtMs + hourMs).toISOString() }],
+    });
+  });
+});

@@ -1,0 +1,65 @@
+import type { ChangedPrice, MessageBody } from '@floodgate/contracts';
+
+/**
+ * One version of a sale's times and prices. An order has seen the newest version that this service knew when it made the order. Of its
+ * prices, those apply whose time had come when the buyer reserved. So the version of an order follows from the order's times, and is not
+ * stored with it.
+ */
+export interface SaleVersion {
+  version: number;
+  /** When this service learned of the version, by the database's clock. Orders of this time or later have seen it. */
+  knownMs: number;
+  opensAtMs: number;
+  closesAtMs: number;
+  /** The prices that differ from the version before, by item id. The first version has those that have changed since. */
+  prices: Record<string, { fromMs: number; price: number }>;
+}
+
+type Times = Pick<SaleVersion, 'opensAtMs' | 'closesAtMs'>;
+type Terms = Pick<MessageBody<'sale.changed'>, 'version' | 'opensAtMs' | 'closesAtMs' | 'prices'>;
+
+/**
+ * The versions of a sale after a change. Null if its times and prices stay the same.
+ * @param firstPrices the present prices of the items in `change.prices`
+ */
+export function withVersion(
+  sale: Times & { version: number; versions: SaleVersion[] | null },
+  { version, opensAtMs = sale.opensAtMs, closesAtMs = sale.closesAtMs, prices = [] }: Terms,
+  firstPrices: ReadonlyMap<string, number>,
+  nowMs: number,
+): SaleVersion[] | null {
+  const known = sale.versions ?? [];
+  const changed = newPrices(known, prices);
+  if (changed.length === 0 && opensAtMs === sale.opensAtMs && closesAtMs === sale.closesAtMs) return null;
+  const [first = { ...timesOf(sale), version: sale.version, knownMs: 0, prices: {} }, ...others] = known;
+  const originals = changed.flatMap(({ itemId }) =>
+    known.some((one) => itemId in one.prices) ? [] : [[itemId, { fromMs: 0, price: firstPrices.get(itemId) ?? 0 }]],
+  );
+  const next = {
+    version,
+    knownMs: nowMs,
+    opensAtMs,
+    closesAtMs,
+    prices: Object.fromEntries(changed.map(({ itemId, price, fromMs }) => [itemId, { fromMs, price }])),
+  };
+  return [{ ...first, prices: { ...first.prices, ...Object.fromEntries(originals) } }, ...others, next];
+}
+
+const timesOf = ({ opensAtMs, closesAtMs }: Times) => ({ opensAtMs, closesAtMs });
+
+/** Each message has all changed prices, also those that are known already. */
+const newPrices = (known: readonly SaleVersion[], prices: readonly ChangedPrice[]): ChangedPrice[] =>
+  prices.filter(
+    ({ itemId, fromMs }) => known.findLast((one) => itemId in one.prices)?.prices[itemId]?.fromMs !== fromMs,
+  );
+
+/** The price of an item for an order, in minor units. Undefined if the price has never changed. */
+export function priceFor(
+  versions: readonly SaleVersion[] | null,
+  itemId: string,
+  order: { reservedAtMs: number; createdAtMs: number },
+): number | undefined {
+  return versions?.findLast(
+    ({ knownMs, prices }) => knownMs <= order.createdAtMs && (prices[itemId]?.fromMs ?? Infinity) <= order.reservedAtMs,
+  )?.prices[itemId]?.price;
+}

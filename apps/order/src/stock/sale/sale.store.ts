@@ -1,0 +1,270 @@
+import {
+  laterWaves,
+  maySeeSale,
+  refuse,
+  termDefaults,
+  unitsOfWaves,
+  type Actor,
+  type LaneLoad,
+  type MessageBody,
+  type Refusal,
+  type SaleDocument,
+  type StoredSaleState,
+} from '@floodgate/contracts';
+import { Database, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { lockAllLanes } from '../ledger/lane-stock.js';
+import { withVersion, type SaleVersion } from './sale-versions.js';
+
+/**
+ * The order service's copy of a sale. Only `version`, `state`, the times, the payment window, `armed`, `stockFreed` and
+ * `versions` change.
+ */
+export interface SaleCopy {
+  saleId: string;
+  version: number;
+  state: StoredSaleState;
+  merchantId: string;
+  opensAtMs: number;
+  closesAtMs: number;
+  paymentWindowMs: number;
+  currency: string;
+  perAccount: number | null;
+  perIp: number | null;
+  lanes: number;
+  /** Until when the units are kept for buyers who pay when they collect them. Null: buyers pay online. */
+  collectByMs: number | null;
+  /** Who gets units that come back: the buyers on the page, or those who wished for them. */
+  returns: 'line' | 'list';
+  armed: boolean;
+  /** The sale is over, and its unsold units are free for other sales. */
+  stockFreed: boolean;
+  /** Null if its times and prices have never changed. */
+  versions: SaleVersion[] | null;
+  /** Time of this read by the database's clock, in epoch milliseconds. */
+  readAtMs: number;
+}
+
+export const saleColumns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
+  payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", lanes, collect_by_ms::float8 AS "collectByMs", returns, armed, stock_freed AS "stockFreed", versions,
+  (extract(epoch FROM clock_ms()) * 1000)::float8 AS "readAtMs"`;
+
+/** Thrown if this service does not have the sale yet. The sale follows within moments, so the caller tries again. */
+export class SaleMissingError extends Error {
+  override name = 'SaleMissingError';
+
+  constructor(saleId: string) {
+    super(`sale ${saleId} has not arrived yet`);
+  }
+}
+
+export const noSuchSale = (): Refusal =>
+  refuse('NOT_FOUND', 'The sale does not exist, was never approved, or its records were deleted.');
+
+/** Copies of approved sales, and their lanes. */
+@Injectable()
+export class SaleStore {
+  constructor(private readonly database: Database) {}
+
+  /** Null if this service does not have the sale yet. */
+  async read(from: Transaction | Database, saleId: string): Promise<SaleCopy | null> {
+    const rows = await from.query<SaleCopy>({
+      name: 'sale-read',
+      text: `SELECT ${saleColumns} FROM sale WHERE sale_id = $1`,
+      values: [saleId],
+    });
+    return rows[0] ?? null;
+  }
+
+  /** Reads a sale outside of a transaction. With `actor`, returns null for another merchant's sale. */
+  async find(saleId: string, actor?: Actor): Promise<SaleCopy | null> {
+    const sale = await this.read(this.database, saleId);
+    return sale && (!actor || maySeeSale(actor, sale)) ? sale : null;
+  }
+
+  /**
+   * Copies a sale with its items, lanes and empty counters. Returns false, and writes nothing, if the copy exists or was
+   * purged.
+   */
+  async copy(tx: Transaction, sale: SaleDocument): Promise<boolean> {
+    if (await this.isPurged(tx, sale.saleId)) return false;
+    const inserted = await tx.query(
+      `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency,
+         per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms, needs_all_codes, one_session_per_buyer, shop_name)
+       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
+      [
+        sale.saleId,
+        sale.version,
+        sale.state,
+        sale.title,
+        sale.merchantId,
+        sale.opensAtMs,
+        sale.closesAtMs,
+        sale.paymentWindowMs,
+        sale.latePayment ?? termDefaults.latePayment,
+        sale.currency,
+        sale.limits.perAccount,
+        sale.limits.perIp,
+        sale.ridSecret,
+        sale.lanes,
+        sale.afterDecline ?? termDefaults.afterDecline,
+        sale.returns ?? termDefaults.returns,
+        sale.activity?.id ?? null,
+        sale.collectByMs ?? null,
+        sale.needsAllCodes ?? false,
+        sale.activity?.oneSessionPerBuyer ?? false,
+        sale.shop?.name ?? null,
+      ],
+    );
+    if (inserted.length === 0) return false;
+    const items = sale.items.map((item) => {
+      const later = laterWaves(item.waves);
+      return { ...item, later: later.length > 0 ? JSON.stringify(later) : null, laterUnits: unitsOfWaves(later) };
+    });
+    await tx.query(
+      `INSERT INTO sale_item (sale_id, item_id, item_no, sku_id, title, image_url, kind, price, list_price, quota, per_account, later_waves, later_units)
+       SELECT $1, i.* FROM unnest($2::text[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bigint[], $9::bigint[], $10::int[], $11::int[], $12::jsonb[], $13::int[]) AS i`,
+      [
+        sale.saleId,
+        items.map((i) => i.itemId),
+        items.map((_, at) => at + 1),
+        items.map((i) => i.skuId),
+        items.map((i) => i.title),
+        items.map((i) => i.imageUrl),
+        items.map((i) => i.kind),
+        items.map((i) => i.price),
+        items.map((i) => i.listPrice),
+        items.map((i) => i.quota - i.laterUnits),
+        items.map((i) => i.perAccount),
+        items.map((i) => i.later),
+        items.map((i) => i.laterUnits),
+      ],
+    );
+    await tx.query('INSERT INTO lane (sale_id, lane) SELECT $1, generate_series(0, $2 - 1)', [sale.saleId, sale.lanes]);
+    await tx.query(
+      'INSERT INTO lane_item (sale_id, lane, item_id) SELECT l.sale_id, l.lane, i.item_id FROM lane l JOIN sale_item i USING (sale_id) WHERE l.sale_id = $1',
+      [sale.saleId],
+    );
+    return true;
+  }
+
+  /** Applies a newer version of a sale: its state, and its times, payment window and prices if the message has them. */
+  async change(tx: Transaction, change: MessageBody<'sale.changed'>): Promise<'applied' | 'outdated' | 'missing'> {
+    const { saleId, version, state, opensAtMs, closesAtMs, paymentWindowMs } = change;
+    if (!(await this.read(tx, saleId))) return (await this.isPurged(tx, saleId)) ? 'outdated' : 'missing';
+    const versions = await this.versionsAfter(tx, change);
+    const rows = await tx.query(
+      `UPDATE sale SET version = $2, state = $3, ended_at_ms = CASE WHEN $4 THEN coalesce(ended_at_ms, extract(epoch FROM clock_timestamp()) * 1000) END,
+         opens_at_ms = coalesce($5::bigint, opens_at_ms), closes_at_ms = coalesce($6::bigint, closes_at_ms),
+         payment_window_ms = coalesce($7::bigint, payment_window_ms), versions = coalesce($8::jsonb, versions),
+         collect_by_ms = coalesce($9::bigint, collect_by_ms)
+       WHERE sale_id = $1 AND version < $2 RETURNING sale_id`,
+      [
+        ...[saleId, version, state, state === 'ENDED' || state === 'WITHDRAWN', opensAtMs ?? null, closesAtMs ?? null],
+        ...[paymentWindowMs ?? null, versions && JSON.stringify(versions), change.collectByMs ?? null],
+      ],
+    );
+    return rows.length > 0 ? 'applied' : 'outdated';
+  }
+
+  /**
+   * Writes changed prices, and returns the versions of the sale after a change. Null if its times and prices stay the same. Locks all lanes
+   * before it looks at the clock, so that each order was made either before the version or after it.
+   */
+  private async versionsAfter(tx: Transaction, change: MessageBody<'sale.changed'>): Promise<SaleVersion[] | null> {
+    const { saleId, version, prices = [] } = change;
+    const before = (await this.read(tx, saleId))!;
+    if (before.version >= version || !withVersion(before, change, new Map(), 0)) return null;
+    await lockAllLanes(tx, before);
+    const sale = (await this.read(tx, saleId))!;
+    if (sale.version >= version) return null;
+    const rows = await tx.query<{ itemId: string; price: number }>(
+      `UPDATE sale_item i SET price = n.price, list_price = n.list_price
+       FROM unnest($2::text[], $3::bigint[], $4::bigint[]) AS n (item_id, price, list_price), sale_item old
+       WHERE i.sale_id = $1 AND i.item_id = n.item_id AND old.sale_id = i.sale_id AND old.item_id = i.item_id
+       RETURNING i.item_id AS "itemId", old.price::float8 AS price`,
+      [
+        saleId,
+        prices.map(({ itemId }) => itemId),
+        prices.map(({ price }) => price),
+        prices.map(({ listPrice }) => listPrice),
+      ],
+    );
+    const firstPrices = new Map(rows.map(({ itemId, price }) => [itemId, price]));
+    // The times of orders are whole milliseconds, so an order may have been made in this one.
+    return withVersion(sale, change, firstPrices, sale.readAtMs + 1);
+  }
+
+  private async isPurged(tx: Transaction, saleId: string): Promise<boolean> {
+    return (await tx.query('SELECT FROM sale_purge WHERE sale_id = $1', [saleId])).length > 0;
+  }
+
+  /** What Redis needs to sell these lanes; without `lanes`, the lanes of all sales. Archived sales are left out. */
+  async laneLoads(
+    from: Transaction | Database,
+    lanes?: readonly { saleId: string; lane: number }[],
+  ): Promise<(LaneLoad & { loadedEpoch: number })[]> {
+    const filter = lanes ? 'AND (l.sale_id, l.lane) IN (SELECT * FROM unnest($1::text[], $2::int[]))' : '';
+    return from.query(
+      `SELECT l.sale_id AS "saleId", l.lane, s.lanes, l.epoch, l.loaded_epoch AS "loadedEpoch", s.version,
+         CASE WHEN s.state IN ('PAUSED', 'ENDED', 'WITHDRAWN') THEN s.state ELSE 'ARMED' END AS state,
+         s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs", s.per_account AS "perAccount", s.per_ip AS "perIp",
+         (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', li.allotment - li.written_off, 'allotmentVersion', li.allotment_version, 'perAccount', i.per_account) ORDER BY i.item_no)
+            FROM lane_item li JOIN sale_item i USING (sale_id, item_id) WHERE li.sale_id = l.sale_id AND li.lane = l.lane) AS items
+       FROM lane l JOIN sale s USING (sale_id) WHERE s.archived_at IS NULL ${filter} ORDER BY l.sale_id, l.lane`,
+      lanes ? [lanes.map((lane) => lane.saleId), lanes.map((lane) => lane.lane)] : [],
+    );
+  }
+
+  /**
+   * Records that a lane sells with this epoch. Returns true if this was the last lane of the sale to be loaded for the
+   * first time.
+   */
+  async noteLoaded(tx: Transaction, saleId: string, lane: number, epoch: number): Promise<boolean> {
+    await tx.query('SELECT 1 FROM sale WHERE sale_id = $1 FOR UPDATE', [saleId]);
+    await tx.query(
+      'UPDATE lane SET loaded_epoch = $3 WHERE sale_id = $1 AND lane = $2 AND loaded_epoch < $3 AND epoch >= $3',
+      [saleId, lane, epoch],
+    );
+    const armed = await tx.query(
+      `UPDATE sale s SET armed = true WHERE sale_id = $1 AND NOT armed
+         AND NOT EXISTS (SELECT 1 FROM lane l WHERE l.sale_id = s.sale_id AND l.loaded_epoch = 0) RETURNING sale_id`,
+      [saleId],
+    );
+    return armed.length > 0;
+  }
+
+  /**
+   * Returns the lane's epoch, or null if there is no such lane. The epoch cannot change until the transaction ends. So
+   * the next load of the lane reads everything that this transaction writes.
+   */
+  async holdEpoch(tx: Transaction, saleId: string, lane: number): Promise<number | null> {
+    const [row] = await tx.query<{ epoch: number }>({
+      name: 'lane-epoch',
+      text: 'SELECT epoch FROM lane WHERE sale_id = $1 AND lane = $2 FOR SHARE',
+      values: [saleId, lane],
+    });
+    return row?.epoch ?? null;
+  }
+
+  /**
+   * Raises the epoch of each lane that still has the epoch in `seen`, except those of archived sales. Returns false if
+   * there is none. A lane has an older epoch than `seen` if a backup was restored: its next epoch must be new to seckill, too.
+   */
+  async raiseEpochs(
+    tx: Transaction,
+    seen: readonly { saleId: string; lane: number; epoch: number }[],
+  ): Promise<boolean> {
+    const raised = await tx.query(
+      `WITH due AS (
+         SELECT l.sale_id, l.lane, seen.epoch FROM lane l JOIN (
+             SELECT sale_id, lane, max(epoch) AS epoch FROM unnest($1::text[], $2::int[], $3::int[]) AS one (sale_id, lane, epoch)
+             GROUP BY sale_id, lane) seen ON seen.sale_id = l.sale_id AND seen.lane = l.lane AND seen.epoch >= l.epoch
+           JOIN sale s ON s.sale_id = l.sale_id WHERE s.archived_at IS NULL
+         ORDER BY l.sale_id, l.lane FOR UPDATE OF l)
+       UPDATE lane l SET epoch = due.epoch + 1 FROM due WHERE l.sale_id = due.sale_id AND l.lane = due.lane RETURNING 1`,
+      [seen.map((lane) => lane.saleId), seen.map((lane) => lane.lane), seen.map((lane) => lane.epoch)],
+    );
+    return raised.length > 0;
+  }
+}

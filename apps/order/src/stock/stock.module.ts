@@ -1,0 +1,109 @@
+import { Module, type DynamicModule, type Provider } from '@nestjs/common';
+import { AdminActs } from '../common/admin-acts.js';
+import type { Config, WarehouseConfig } from '../config.js';
+import { ArmingMessages } from './arming/arming.messages.js';
+import { CopySaleConsumer } from './arming/copy-sale.consumer.js';
+import { LanesConsumer } from './arming/lanes.consumer.js';
+import { AddCodes } from './codes/import/add-codes.js';
+import { ImportCodes } from './codes/import/import-codes.js';
+import { MerchantCodeStore } from './codes/import/merchant-code.store.js';
+import { OldCodeStore } from './codes/import/old-code.store.js';
+import { CodeCipher } from './codes/pool/code-cipher.js';
+import { CodeClaimStore } from './codes/pool/code-claim.store.js';
+import { CodeDispenser } from './codes/pool/code-dispenser.js';
+import { CodePoolStore } from './codes/pool/code-pool.store.js';
+import { MissingCodesStore } from './codes/pool/missing-codes.store.js';
+import { VoucherItems } from './codes/pool/voucher-items.js';
+import { UnsoldCodeStore } from './codes/unsold/unsold-code.store.js';
+import { CodeTarget, UnsoldCodes } from './codes/unsold/unsold-codes.js';
+import { StockGaugeStore } from './gauges/stock-gauge.store.js';
+import { StockGauges } from './gauges/stock.gauges.js';
+import { InventoryController } from './inventory/inventory.controller.js';
+import { InventoryStore } from './inventory/inventory.store.js';
+import { PreviousRelease } from './inventory/previous-release.js';
+import { StockPositionStore } from './inventory/stock-position.store.js';
+import { LedgerStore } from './ledger/ledger.store.js';
+import { PickupSales } from './sale/pickup-sales.js';
+import { SaleStore } from './sale/sale.store.js';
+import { AddWavesJob } from './stock-change/add-waves.job.js';
+import { ChangeStock } from './stock-change/change-stock.js';
+import { PassOnUnitsJob } from './stock-change/pass-on-units.job.js';
+import { QuotaBooking } from './stock-change/quota.booking.js';
+import { StockChangeController } from './stock-change/stock-change.controller.js';
+import { StockChangeStore } from './stock-change/stock-change.store.js';
+import { StockBooking } from './stock-change/stock.booking.js';
+import { TransferBooking } from './stock-change/transfer.booking.js';
+import { HttpWarehouse } from './warehouse/http.warehouse.js';
+import { PostgresWarehouse } from './warehouse/postgres.warehouse.js';
+import { WarehouseBlockStore } from './warehouse/warehouse-block.store.js';
+import { WarehouseClient } from './warehouse/warehouse.client.js';
+import { WarehouseJob } from './warehouse/warehouse.job.js';
+import { Warehouse } from './warehouse/warehouse.js';
+
+export type StockConfig = Pick<Config, 'CODE_KEYS' | 'CODE_FINGERPRINT_KEY'> & WarehouseConfig;
+
+const exported = [
+  CodeClaimStore,
+  CodeDispenser,
+  CodePoolStore,
+  InventoryStore,
+  LedgerStore,
+  MissingCodesStore,
+  OldCodeStore,
+  PickupSales,
+  SaleStore,
+  StockGaugeStore,
+  StockPositionStore,
+  VoucherItems,
+];
+
+/** The copy of each sale, and what the sale can sell: ledger, inventory, warehouse and voucher codes. It knows no orders. */
+@Module({
+  controllers: [CopySaleConsumer, LanesConsumer, ImportCodes, UnsoldCodes, InventoryController, StockChangeController],
+  providers: [
+    ...exported,
+    ArmingMessages,
+    AddCodes,
+    MerchantCodeStore,
+    CodeTarget,
+    UnsoldCodeStore,
+    StockGauges,
+    PreviousRelease,
+    AddWavesJob,
+    ChangeStock,
+    PassOnUnitsJob,
+    QuotaBooking,
+    StockBooking,
+    StockChangeStore,
+    TransferBooking,
+    AdminActs,
+  ],
+  exports: exported,
+})
+export class StockModule {
+  static with(config: StockConfig): DynamicModule {
+    return {
+      module: StockModule,
+      providers: [
+        {
+          provide: CodeCipher,
+          useValue: new CodeCipher({ keys: config.CODE_KEYS, fingerprintSecret: config.CODE_FINGERPRINT_KEY }),
+        },
+        ...warehouseProviders(config),
+      ],
+      exports: [CodeCipher],
+    };
+  }
+}
+
+/** Without an external warehouse, our own table has the real stock. */
+function warehouseProviders(config: WarehouseConfig): Provider[] {
+  const { INVENTORY_URL: url, INVENTORY_SECRET: secret, INVENTORY_TIMEOUT_MS: timeoutMs = 5_000 } = config;
+  if (url === undefined || secret === undefined) return [{ provide: Warehouse, useClass: PostgresWarehouse }];
+  return [
+    { provide: Warehouse, useClass: HttpWarehouse },
+    { provide: WarehouseClient, useValue: new WarehouseClient({ url, secret, timeoutMs }) },
+    WarehouseBlockStore,
+    WarehouseJob,
+  ];
+}

@@ -1,0 +1,3 @@
+export * from './alipay.fixture.js';
+export * from './fake.provider.js';
+export * from './fake.stripe.js';
