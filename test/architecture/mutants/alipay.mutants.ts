@@ -4,7 +4,7 @@ const folder = 'libs/payment-providers/src/alipay';
 const wallet = 'libs/payment-providers/src/wallet';
 const ofClient = (name: string) => ({ path: `${folder}/alipay.client.spec.ts`, name });
 const ofNotices = (name: string) => ({ path: `${folder}/alipay.notices.spec.ts`, name });
-const ofProvider = (name: string) => ({ path: `${folder}/alipay.provider.int-spec.ts`, name });
+const ofProvider = (name: string) => ({ path: 'apps/order/src/payment/provider/alipay.provider.int-spec.ts', name });
 
 /** Mutants of the provider Alipay. */
 export const alipayMutants: readonly Mutant[] = [

@@ -4,7 +4,7 @@ const payment = 'apps/order/src/payment';
 const follower = 'apps/storefront/src/pay/payment-follower.ts';
 const followerTest = 'apps/storefront/src/pay/payment-follower.spec.ts';
 const pageTest = `${payment}/page/payment-page.int-spec.ts`;
-const checkTest = `${payment}/provider/credentials/provider-check.int-spec.ts`;
+const checkTest = `${payment}/preflight/provider-check.int-spec.ts`;
 
 /** The payment page, the descriptions of payments, and the check of a provider's credentials. */
 export const checkoutMutants: readonly Mutant[] = [
@@ -51,7 +51,7 @@ export const checkoutMutants: readonly Mutant[] = [
   {
     name: 'payment-without-description',
     guard: 'providers get shop and goods with each call about a payment',
-    file: `${payment}/payment.store.ts`,
+    file: `${payment}/books/payment.store.ts`,
     find: '({ ...byId.get(row.paymentId)!, ...row })',
     replace: '({ ...byId.get(row.paymentId)!, description: null })',
     test: { path: pageTest, name: 'names shop and goods, and is the same in every call' },
@@ -59,7 +59,7 @@ export const checkoutMutants: readonly Mutant[] = [
   {
     name: 'provider-check-of-other-keys',
     guard: "a provider's check counts only for the credentials that were checked",
-    file: `${payment}/provider/credentials/provider-check.store.ts`,
+    file: `${payment}/preflight/provider-check.store.ts`,
     find: 'AND c.credentials_hash = w.hash',
     replace: '',
     test: { path: checkTest, name: 'counts only for the credentials that were checked' },

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-const folder = 'apps/order/src/partner';
+const folder = 'apps/order/src/delivery/partner';
 const path = 'test/integration/partner/douyin.int-spec.ts';
 
 /** Mutants of the dialect of Douyin: its signatures, refunds, settlements and token. */
@@ -72,7 +72,7 @@ export const douyinMutants: readonly Mutant[] = [
   {
     name: 'douyin-settled-again',
     guard: 'a settled voucher is not reported again',
-    file: `${folder}/settlement/unsettled.ts`,
+    file: `${folder}/account/unsettled.ts`,
     find: 'v.rid <> ALL (o.settled_rids)',
     replace: 'true',
     test: { path, name: 'is settled once by two instances' },
@@ -96,7 +96,7 @@ export const douyinMutants: readonly Mutant[] = [
   {
     name: 'douyin-settles-refunded-voucher',
     guard: 'a voucher that is being refunded is not settled',
-    file: `${folder}/settlement/unsettled.ts`,
+    file: `${folder}/account/unsettled.ts`,
     find: " AND state = 'FULFILLED'",
     replace: '',
     test: { path, name: 'is not settled after staff have refunded it' },

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-const folder = 'apps/order/src/partner';
+const folder = 'apps/order/src/delivery/partner';
 const orders = 'test/integration/partner/orders.int-spec.ts';
 const signatures = 'test/integration/partner/signatures.int-spec.ts';
 
@@ -169,7 +169,7 @@ export const partnerMutants: readonly Mutant[] = [
   {
     name: 'partner-promised-callback-dropped',
     guard: 'a callback that was promised comes, although a later request got the codes',
-    file: `${folder}/task/partner-task.store.ts`,
+    file: `${folder}/order/partner-task.store.ts`,
     find: ' AND (n."isCalledBack" OR NOT needs_callback)',
     replace: '',
     test: { path: orders, name: 'follows the answer ISSUING' },
@@ -177,7 +177,7 @@ export const partnerMutants: readonly Mutant[] = [
   {
     name: 'partner-news-during-callback-lost',
     guard: 'a change during a callback leads to another callback',
-    file: `${folder}/task/partner-task.store.ts`,
+    file: `${folder}/order/partner-task.store.ts`,
     find: ' AND version = n.version',
     replace: '',
     test: { path: orders, name: 'is followed by another one if a code is redeemed' },
