@@ -177,7 +177,7 @@ export const moneyMutants: readonly Mutant[] = [
   {
     name: 'order-reads-all-open-payments',
     guard: 'the open payment of an order is looked up, instead of reading all open payments',
-    file: 'apps/order/src/payment/books/payment.store.ts',
+    file: 'apps/order/src/purchase/money/payment-states.ts',
     find: "export const liveSql = stateIs('p.state', ...livePaymentStates);",
     replace: "export const liveSql = \"p.state IN ('STARTING', 'OPEN')\";",
     test: {
