@@ -29,14 +29,11 @@ export { pictureSchema, textSchema } from './terms/term-kinds.js';
 export { sampleInputs } from './terms/term.sample.js';
 export * from './topology.js';
 export * as View from './views.js';
-export type * from './views.js';
-export * from './views/reconciliation.views.js';
+export * from './views.js';
 
 export type { ActiveKey } from './requests/api-key.requests.js';
 export * from './requests/buyer-message.requests.js';
 export * from './requests/channel.requests.js';
-export { channelKinds, channelTopics } from './views/channel.views.js';
-export { eventTypes } from './views/event.views.js';
 export * from './requests/code.requests.js';
 export { authorOf, merchantOf, noticesMax, readsMax } from './requests/fields.js';
 export * from './requests/rights.js';

@@ -1,6 +1,5 @@
 import { quotedText } from './code-text.js';
-import type { OrderView } from './views/order.views.js';
-import type { ParcelView } from './views/parcel.views.js';
+import type { OrderView, ParcelView } from './views.js';
 
 /**
  * The states of an order that was ever paid, as staff see them. REFUNDING: its money is on the way back; the buyer still sees PAID.

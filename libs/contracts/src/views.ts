@@ -1,30 +1,18 @@
-export type * from './views/activity.views.js';
-export type * from './views/api-key.views.js';
-export type * from './views/channel.views.js';
-export type * from './views/event.views.js';
-export type * from './views/live.views.js';
-export type * from './views/operator.views.js';
-export type * from './views/order-document.views.js';
-export type * from './views/order-export.views.js';
-export type * from './views/order.views.js';
-export type * from './views/parcel.views.js';
-export type * from './views/partner.views.js';
-export type * from './views/payment.views.js';
-export type * from './views/queue.views.js';
-export type * from './views/recipient.views.js';
-export type * from './views/record.views.js';
-export type * from './views/rehearsal.views.js';
-export type * from './views/sale.views.js';
-export type * from './views/waiting-line.views.js';
-export type * from './views/webhook.views.js';
-export type * from './views/wish.views.js';
-export * from './views/settlement.views.js';
+// The bodies of HTTP answers, as the services make them. A view is a schema of the OpenAPI document, and adds only what the document
+// leaves open so that later releases may change it. Times are RFC 3339 with milliseconds, money is in minor units.
+import type { Schema } from './views/schema.js';
 
-/** The bodies of HTTP answers. Times are RFC 3339 with milliseconds, money is in minor units. */
-export interface Money {
-  amount: number;
-  currency: string;
-}
+export * from './views/live.views.js';
+export * from './views/operator.views.js';
+export * from './views/order.views.js';
+export * from './views/payment.views.js';
+export * from './views/reconciliation.views.js';
+export * from './views/record.views.js';
+export * from './views/sale.views.js';
+export * from './views/shop-system.views.js';
+export type { Schema };
+
+export type Money = Schema<'Money'>;
 
 export interface Page<T> {
   items: T[];

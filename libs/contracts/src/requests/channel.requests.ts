@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type * as View from '../views.js';
-import { channelKinds, channelTopics } from '../views/channel.views.js';
+import { channelKinds, channelTopics } from '../views.js';
 import { actor, listOf, name, page } from './fields.js';
 import { toNotification } from './row.js';
 

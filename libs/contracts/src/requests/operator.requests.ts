@@ -4,7 +4,7 @@ import { idSchema, itemQuantitySchema } from '../messages.js';
 import { reservationStates } from '../sale-state.js';
 import { skuSchema } from '../sku.js';
 import type * as View from '../views.js';
-import type { ReconciliationView } from '../views/reconciliation.views.js';
+import type { ReconciliationView } from '../views.js';
 import { actor, listOf, nowMs, page, rid, saleId, unfinished } from './fields.js';
 import { toOrder } from './row.js';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type * as View from '../views.js';
-import { eventTypes } from '../views/event.views.js';
+import { eventTypes } from '../views.js';
 import { name, ofMerchant } from './fields.js';
 import { toFulfilment } from './row.js';
 

@@ -1,7 +1,4 @@
-import type { PaceLimit } from '../board.js';
-import type { ProblemCode } from '../errors.js';
-import type { SaleState } from '../sale-state.js';
-import type { Money } from '../views.js';
+import type { Schema } from './schema.js';
 
 /**
  * The orders of a sale. Each reservation that Postgres has decided counts as `reserved`. Of these, `ordered` could be paid, and each is now
@@ -26,53 +23,15 @@ export type SaleCondition =
   | { is: 'still'; why: 'not-armed' | 'switched-off' | 'no-news' | 'redis' | 'postgres' | 'line' | 'refused' }
   | { is: 'over'; why: 'ended' | 'withdrawn' | 'sold-out' };
 
-/** What happened in one second. */
-export interface SaleSecond {
-  reservations: number;
-  orders: number;
-  payments: number;
-  releases: number;
-}
-
-export interface LiveItemView {
-  id: string;
-  title: string;
-  left: number;
-  /** Units of orders that are not paid yet, and may come back. */
-  unpaid: number;
-  quota: number;
-}
-
-/** A running sale at one time, as the gateway knows it. */
-export interface LiveSaleView {
-  saleId: string;
-  title: string;
-  at: string;
-  opensAt: string;
-  closesAt: string;
-  state: SaleState;
+/** A running sale at one time, as the gateway knows it. Only the first event of a stream has all items, later ones those that have changed. */
+export interface LiveSaleView extends Schema<'LiveSale'> {
   condition: SaleCondition;
-  units: { left: number; unpaid: number; quota: number; items: number; soldOutItems: number };
-  /** In the first event of a stream all items, later those that have changed. */
-  items: LiveItemView[];
-  /** Null until the order service has counted them. */
-  orders: (Omit<OrderCounts, 'amount'> & { amount: Money }) | null;
-  /** The last second. */
-  perSecond: SaleSecond & { attempts: number };
-  /** In the first event of a stream: the earlier seconds, at most 300, the latest last. */
-  course?: SaleSecond[];
-  /** Of the last ten seconds, the most frequent first. */
-  refusals: { code: ProblemCode; scope: string | null; count: number }[];
-  /** For how long the oldest reservation has waited for Postgres. 0: none waits. */
-  undecidedMs: number;
-  /** Null without a waiting line. `pace`: reservations a second for which all lines together call buyers. */
-  line: {
-    waiting: number;
-    counter: number;
-    perSecond: number;
-    stillSince: string | null;
-    calling: boolean;
-    pace: number | null;
-    limitedBy: PaceLimit | null;
-  } | null;
 }
+
+export type SaleSecond = Schema<'SaleSecond'>;
+/** `unpaid`: units of orders that are not paid yet, and may come back. */
+export type LiveItemView = Schema<'LiveItem'>;
+/** All waiting lines, with the pace that they share. */
+export type WaitingLinesView = Schema<'Lines'>;
+export type WaitingLineStatusView = Schema<'LineStatus'>;
+export type WaitingLineState = WaitingLineStatusView['state'];

@@ -1,48 +1,19 @@
 import type { ReleaseReason } from '../sale-state.js';
+import type { Always, Schema } from './schema.js';
 
-/** An order that waits between the steps of its saga. */
-export interface StuckSagaView {
+/** An order that waits between the steps of its saga. `paymentId` can also be the late payment that waits for units. */
+export interface StuckSagaView extends Schema<'StuckSaga'> {
   /**
    * `closing`: the provider has not closed the payment. `refunding`: the refund is not complete. `reacquiring`: a late payment waits for
    * units. `parked`: the order's message is a dead letter.
    */
-  kind: 'closing' | 'refunding' | 'reacquiring' | 'parked';
-  orderId: string;
-  saleId: string;
-  /** The payment to refund, or the late one that waits for units. Null for the other kinds, or before the provider was asked. */
-  paymentId: string | null;
-  /** The refund, if one waits. */
-  refundId?: string;
-  orderState: string;
+  kind: Schema<'StuckSaga'>['kind'];
   reason: ReleaseReason | null;
-  attempts: number;
-  /** When it is tried again; if parked, when it is given up. Null: unknown. */
-  nextAttemptAt: string | null;
-  lastError: string | null;
-  since: string;
 }
 
-/** The progress of a withdrawn sale: numbers of orders that are open, being refunded, and closed. */
-export interface WithdrawalView {
-  saleId: string;
-  open: number;
-  refunding: number;
-  closed: number;
-  /** Buyers keep what they have got with these orders. */
-  fulfilled?: number;
-  /** Of these, those with a parcel. */
-  shipped?: number;
-  total: number;
-  done: boolean;
-}
-
-export interface DeadLetterView {
-  id: string;
+export interface DeadLetterView extends Always<'DeadLetter'> {
   queue: string;
   message: string;
-  reason: string;
-  firstError: string;
-  lastError: string;
   attempts: number;
   /** `retrying`: the message is not a dead letter yet, and waits for its next attempt. */
   state: 'waiting' | 'replayed' | 'discarded' | 'retrying';
@@ -51,35 +22,18 @@ export interface DeadLetterView {
   body: unknown;
 }
 
-export interface BlockView {
-  accountId: string;
-  reason: string | null;
-  /** Null: until an operator lifts the block. */
-  until: string | null;
-  actor: string;
-  blockedAt: string;
-}
-
-export interface AuditLogEntryView {
-  id: string;
-  at: string;
-  accountId: string;
-  action: string;
-  subject: string;
-  reason: string | null;
-  before: Record<string, unknown> | null;
-  after: Record<string, unknown> | null;
-  /** The name of the key for machines that has acted, or that is the subject. */
-  keyName?: string;
-  /** Hash of this entry and all before it, hex. */
-  hash: string;
-  /** Whether the hash still matches this entry and the one before it. */
-  intact: boolean;
-}
+export type QueueView = Schema<'Queue'>;
+/** Waiting dead letters of one queue with the same cause. */
+export type DeadLetterGroupView = Schema<'DeadLetterGroup'>;
+export type DeadLetterRunView = Schema<'DeadLetterRun'>;
+/** The progress of a withdrawn sale: numbers of orders that are open, being refunded, and closed. */
+export type WithdrawalView = Schema<'Withdrawal'>;
+/** `until` is null for a block that lasts until an operator lifts it. */
+export type BlockView = Schema<'BlockedAccount'>;
+export type AuditLogEntryView = Always<'AuditLogEntry', Exclude<keyof Schema<'AuditLogEntry'>, 'keyName'>>;
 
 /** A switch with its bounds. `changedAt` and `changedBy` are null while it has its default. */
-export interface SwitchView {
-  name: string;
+export interface SwitchView extends Schema<'Switch'> {
   value: boolean | number;
   default: boolean | number;
   type: 'boolean' | 'integer';
@@ -89,3 +43,17 @@ export interface SwitchView {
   changedAt: string | null;
   changedBy: string | null;
 }
+
+export const channelKinds = ['wecom', 'feishu', 'dingtalk', 'slack', 'webhook', 'mail'] as const;
+export const channelTopics = ['alerts', 'digests'] as const;
+
+/** A channel of the team. Its URL and secret are never returned: `leadsTo` is the host, or the domain of a mailbox. */
+export type ChannelView = Schema<'Channel'>;
+/** `waiting`: the channel refused the message with `error`, or must not be sent to yet (null). It is tried again. */
+export type ChannelTestView = Schema<'ChannelTest'>;
+
+/**
+ * Whether an alert would reach the team now. `no-channel`: no channel gets alerts. `channels-fail`: each of them has refused its last
+ * message. `no-watchdog`: Alertmanager has never sent an alert, or has stopped.
+ */
+export type AlertDelivery = 'works' | 'no-channel' | 'channels-fail' | 'no-watchdog';

@@ -1,3 +1,5 @@
+import type { Schema } from './schema.js';
+
 /** The repairs of a difference between Redis and Postgres, with the text for operators. The platform itself does only the first two. */
 export const mends = {
   republish: 'the message of the reservation is sent again, as it was; Postgres judges it once',
@@ -15,24 +17,6 @@ export const mends = {
 export type Mend = keyof typeof mends;
 
 /** One difference; `redis` and `postgres` describe both records in words. `subject` is a reservation, or an item if `kind` is `available`. */
-export interface DifferenceView {
-  kind: string;
-  lane: number | null;
-  subject: string;
-  redis: string;
-  postgres: string;
-  mend: Mend;
-  advice: string;
-}
-
+export type DifferenceView = Schema<'Difference'>;
 /** The differences between Redis and Postgres in a sale. While `settling` is above 0, some may disappear without a repair. */
-export interface ReconciliationView {
-  saleId: string;
-  asOf: string;
-  settling: number;
-  /** The differences for which a repair was sent. */
-  mended: DifferenceView[];
-  /** The remaining differences: at most 500, `more` counts the others. */
-  differences: DifferenceView[];
-  more: number;
-}
+export type ReconciliationView = Schema<'Reconciliation'>;
