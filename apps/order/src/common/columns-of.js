@@ -1,5 +1,0 @@
-import { texts } from '@floodgate/platform';
-/** One array parameter for each of these properties, for a statement that makes rows of them with `unnest`. */
-export const columnsOf = (rows, ...keys) =>
-  keys.map((key) => texts(rows.map((row) => (row[key] === null ? null : String(row[key])))));
-//# sourceMappingURL=columns-of.js.map
