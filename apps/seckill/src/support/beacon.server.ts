@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { LocalServer } from '@floodgate/platform/testing';
 import { bls12_381 as bls } from '@noble/curves/bls12-381.js';
 import type { BeaconChain } from '../waiting-line/beacon/beacon.chain.js';
 
@@ -28,34 +28,26 @@ export function signedRound(round: number): { round: number; randomness: string;
 }
 
 /** A simulated drand server on this machine, which publishes {@link testChain}. */
-export class BeaconServer {
+export class BeaconServer extends LocalServer {
   /** The rounds that were requested. */
   readonly asked: number[] = [];
   /** Returns the answer for a round. Undefined means 404, as for a round that is not published yet. */
   answer: (round: number) => object | 'silent' | 'hung-up' | undefined = signedRound;
 
-  private constructor(private readonly server: Server) {}
-
-  static async start(): Promise<BeaconServer> {
-    const server = createServer((request, response) => {
-      const [, chain, round] = /^\/([0-9a-f]+)\/public\/(\d+)$/.exec(request.url ?? '') ?? [];
-      if (round) beacon.asked.push(Number(round));
-      const answer = chain === testChain.hash ? beacon.answer(Number(round)) : undefined;
-      if (answer === 'hung-up') request.socket.destroy();
-      if (typeof answer === 'string') return;
-      response.writeHead(answer ? 200 : 404, { 'content-type': 'application/json' }).end(JSON.stringify(answer ?? {}));
-    });
-    const beacon = new BeaconServer(server);
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    return beacon;
+  static start(): Promise<BeaconServer> {
+    return new BeaconServer().listen();
   }
 
   get url(): string {
-    return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}`;
+    return this.origin;
   }
 
-  async stop(): Promise<void> {
-    this.server.closeAllConnections();
-    await new Promise((resolve) => this.server.close(resolve));
+  protected serve(request: IncomingMessage, _body: Buffer, response: ServerResponse): void {
+    const [, chain, round] = /^\/([0-9a-f]+)\/public\/(\d+)$/.exec(request.url ?? '') ?? [];
+    if (round) this.asked.push(Number(round));
+    const answer = chain === testChain.hash ? this.answer(Number(round)) : undefined;
+    if (answer === 'hung-up') request.socket.destroy();
+    if (typeof answer === 'string') return;
+    response.writeHead(answer ? 200 : 404, { 'content-type': 'application/json' }).end(JSON.stringify(answer ?? {}));
   }
 }

@@ -1,6 +1,7 @@
 import {
   stockAccount,
   type Answer,
+  type Ask,
   type LaneLoad,
   type MessageBody,
   type SyncRow,
@@ -46,16 +47,7 @@ export function orderFake(book: OrderBook, unjudged: () => number | Promise<numb
     }
 
     @Answers('read-rows')
-    readRows({
-      saleId,
-      after,
-      limit,
-    }: {
-      saleId: string;
-      lane: number;
-      after: string | null;
-      limit: number;
-    }): Answer<'read-rows'> {
+    readRows({ saleId, after, limit }: Ask<'read-rows'>): Answer<'read-rows'> {
       const all = book.rows
         .filter(({ rid }) => rid.startsWith(`${saleId}.`) && (after === null || rid > after))
         .sort((a, b) => (a.rid < b.rid ? -1 : 1));

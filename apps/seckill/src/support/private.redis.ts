@@ -1,10 +1,9 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createRedis } from '@floodgate/platform';
-import { eventually } from '@floodgate/platform/testing';
+import { eventually, freePort } from '@floodgate/platform/testing';
 import type { Redis } from 'ioredis';
 
 /** A Redis server that only one test file uses, so that the tests can restart, flush or fill it. */
@@ -82,16 +81,4 @@ export async function connectRedis(url: string, name = 'test', commandTimeoutMs 
     if (redis.status !== 'ready') throw new Error(`redis is ${redis.status}`);
   });
   return redis;
-}
-
-export async function freePort(): Promise<number> {
-  for (;;) {
-    // The port is below the system's range for outgoing connections, so that none of them uses it before the server starts.
-    const port = 20_000 + Math.floor(Math.random() * 12_000);
-    const free = await new Promise<boolean>((resolve) => {
-      const probe = createServer().once('error', () => resolve(false));
-      probe.listen(port, '127.0.0.1', () => probe.close(() => resolve(true)));
-    });
-    if (free) return port;
-  }
 }

@@ -1,27 +1,14 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Board, LaneLoad } from '@floodgate/contracts';
-import {
-  AmqpServer,
-  AmqpServerParts,
-  ConsumeBoard,
-  PlatformMessagingModule,
-  Publisher,
-  RequestClient,
-  ServiceModule,
-  Shutdown,
-} from '@floodgate/platform';
+import { ConsumeBoard, Publisher, RequestClient } from '@floodgate/platform';
 import {
   borrowNamespace,
   eventually,
   MessagingHarness,
   type FallbackListeners,
-  retryDelaysMs,
-  testUrl,
   type BorrowedNamespace,
 } from '@floodgate/platform/testing';
 import { Controller, type Type } from '@nestjs/common';
-import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
-import { Test } from '@nestjs/testing';
 import { AppModule } from '../app.module.js';
 import type { Config } from '../config.js';
 import { laneLoad, newSaleId } from './lane.fixture.js';
@@ -43,7 +30,7 @@ export interface SeckillUrls {
 export class SeckillHarness {
   readonly boards: Board[] = [];
   readonly book = new OrderBook();
-  private readonly instances: { app: NestFastifyApplication; server: AmqpServer }[] = [];
+  private readonly instances: MessagingHarness[] = [];
   private order!: MessagingHarness;
 
   private constructor(private readonly borrowed: BorrowedNamespace) {}
@@ -64,38 +51,16 @@ export class SeckillHarness {
 
   /** Starts another seckill instance. */
   async run(urls: SeckillUrls): Promise<void> {
-    const service = `seckill${this.instances.length}`;
-    const messaging = PlatformMessagingModule.forRoot({
-      url: urls.amqp ?? testUrl('TEST_AMQP_URL'),
+    const instance = await MessagingHarness.start({
+      url: urls.amqp,
       namespace: this.namespace,
-      service,
-      retryDelaysMs: retryDelaysMs,
-      ...(urls.http ? { fallback: urls.http.options } : {}),
+      service: `seckill${this.instances.length}`,
+      fallback: urls.http?.options,
+      imports: [AppModule.with({ REDIS_URL: urls.redis, REDIS_CLUSTER: urls.isCluster ?? false, ...urls.beacon })],
     });
-    const module = await Test.createTestingModule({
-      imports: [
-        ServiceModule,
-        messaging,
-        AppModule.with({
-          REDIS_URL: urls.redis,
-          REDIS_CLUSTER: urls.isCluster ?? false,
-          ...urls.beacon,
-        }),
-      ],
-    }).compile();
-    const app = module.createNestApplication<NestFastifyApplication>(new FastifyAdapter(), {
-      logger: process.env.TEST_LOGS ? ['log', 'warn', 'error'] : false,
-    });
-    const server = new AmqpServer(app.get(AmqpServerParts, { strict: false }));
-    app.connectMicroservice({ strategy: server });
-    await app.init();
-    await app.startAllMicroservices();
-    this.instances.push({ app, server });
-    urls.http?.serve('seckill', app);
-    await eventually(() => {
-      if (this.get(Publisher, this.instances.length - 1).state !== 'up' || !server.ready())
-        throw new Error('not ready');
-    });
+    this.instances.push(instance);
+    urls.http?.serve('seckill', instance.app);
+    await instance.ready();
   }
 
   /**
@@ -146,11 +111,7 @@ export class SeckillHarness {
   }
 
   async close(): Promise<void> {
-    for (const { app, server } of this.instances) {
-      await server.close();
-      await app.get(Shutdown, { strict: false }).run('drain');
-      await app.close();
-    }
+    for (const instance of this.instances) await instance.close();
     await this.order.close();
     await this.borrowed.giveBack();
   }

@@ -100,7 +100,7 @@ export class AppProcess {
   }
 }
 
-/** A free port below the range of outgoing connections. */
+/** A free port below the system's range for outgoing connections, so that none of them takes it before the server starts. */
 export async function freePort(): Promise<number> {
   for (;;) {
     const port = randomInt(20_000, 32_000);

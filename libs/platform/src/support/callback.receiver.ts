@@ -1,5 +1,5 @@
-import { createServer, type IncomingHttpHeaders } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import { LocalServer } from './local.server.js';
 
 export interface Callback {
   headers: IncomingHttpHeaders;
@@ -7,30 +7,19 @@ export interface Callback {
 }
 
 /** A local HTTP server that receives callbacks. `answer` returns the HTTP status for a callback, or `'nothing'` to drop the connection. */
-export class CallbackReceiver {
+export class CallbackReceiver extends LocalServer {
   readonly received: Callback[] = [];
   /** The body of each answer. */
   text = '{}';
-  private readonly server = createServer((request, response) => {
-    const chunks: Buffer[] = [];
-    request.on('data', (chunk: Buffer) => chunks.push(chunk));
-    request.on('end', () => {
-      const callback = { headers: request.headers, body: Buffer.concat(chunks) };
-      this.received.push(callback);
-      void this.answer(callback).then((status) =>
-        status === 'nothing' ? request.socket.destroy() : response.writeHead(status).end(this.text),
-      );
-    });
-  });
 
-  constructor(public answer: (callback: Callback) => Promise<number | 'nothing'> = async () => 200) {}
+  constructor(public answer: (callback: Callback) => Promise<number | 'nothing'> = async () => 200) {
+    super();
+  }
 
   /** @returns its URL */
   async start(): Promise<string> {
-    await new Promise<void>((resolve) => {
-      this.server.listen(0, '127.0.0.1', resolve);
-    });
-    return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/callbacks`;
+    await this.listen();
+    return `${this.origin}/callbacks`;
   }
 
   /** The bodies received so far, parsed as JSON. */
@@ -38,10 +27,11 @@ export class CallbackReceiver {
     return this.received.map(({ body }) => JSON.parse(body.toString()) as T);
   }
 
-  async stop(): Promise<void> {
-    this.server.closeAllConnections();
-    await new Promise((resolve) => {
-      this.server.close(resolve);
-    });
+  protected async serve({ headers, socket }: IncomingMessage, body: Buffer, response: ServerResponse): Promise<void> {
+    const callback = { headers, body };
+    this.received.push(callback);
+    const status = await this.answer(callback);
+    if (status === 'nothing') socket.destroy();
+    else response.writeHead(status).end(this.text);
   }
 }

@@ -18,10 +18,7 @@ export async function eventually<T>(assertion: () => T | Promise<T>, withinMs = 
 
 /** A promise that the test resolves. */
 export function gate(): { opened: Promise<void>; open: () => void } {
-  let open!: () => void;
-  const opened = new Promise<void>((resolve) => {
-    open = resolve;
-  });
+  const { promise: opened, resolve: open } = Promise.withResolvers<void>();
   return { opened, open };
 }
 

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
-import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
+import { LocalServer } from './local.server.js';
 
 /** The chat product whose robot is imitated. */
 export type FakeKind = 'wecom' | 'feishu' | 'dingtalk' | 'slack' | 'webhook';
@@ -120,7 +120,7 @@ const manners: Record<FakeKind, Manners> = {
 };
 
 /** A local HTTP server that imitates the chat robot of one product, with its formats and limits. */
-export class FakeRobot {
+export class FakeRobot extends LocalServer {
   readonly heard: HeardByRobot[] = [];
   /** Requests beyond a limit. */
   tooMany = 0;
@@ -135,44 +135,27 @@ export class FakeRobot {
   private constructor(
     private readonly kind: FakeKind,
     readonly secret: string,
-    private readonly server: Server,
-  ) {}
+  ) {
+    super();
+  }
 
-  static async start(kind: FakeKind, secret = 'SEC-q7Hk2ZpX9vLw4NbT8sRd'): Promise<FakeRobot> {
-    const server = createServer();
-    const robot = new FakeRobot(kind, secret, server);
-    server.on('request', (request, response) => {
-      const chunks: Buffer[] = [];
-      request
-        .on('data', (chunk: Buffer) => chunks.push(chunk))
-        .on('end', () => {
-          const [status, body, headers] = robot.answer(
-            new URL(request.url ?? '/', 'http://robot'),
-            request.headers,
-            Buffer.concat(chunks).toString('utf8'),
-          );
-          void robot.answering.then(() => response.writeHead(status, headers ?? {}).end(body));
-        });
-    });
-    await new Promise<void>((resolve) => {
-      server.listen(0, '127.0.0.1', resolve);
-    });
-    return robot;
+  static start(kind: FakeKind, secret = 'SEC-q7Hk2ZpX9vLw4NbT8sRd'): Promise<FakeRobot> {
+    return new FakeRobot(kind, secret).listen();
   }
 
   get url(): string {
-    return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/robot?key=the-key`;
+    return `${this.origin}/robot?key=the-key`;
   }
 
   get texts(): string[] {
     return this.heard.map(({ text }) => text);
   }
 
-  async stop(): Promise<void> {
-    this.server.closeAllConnections();
-    await new Promise((resolve) => {
-      this.server.close(resolve);
-    });
+  protected async serve(request: IncomingMessage, sent: Buffer, response: ServerResponse): Promise<void> {
+    const url = new URL(request.url ?? '/', 'http://robot');
+    const [status, body, headers = {}] = this.answer(url, request.headers, sent.toString('utf8'));
+    await this.answering;
+    response.writeHead(status, headers).end(body);
   }
 
   private answer(

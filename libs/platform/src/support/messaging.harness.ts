@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { exchanges, queues, type MessageBody, type QueueName } from '@floodgate/contracts';
-import { ConsoleLogger, type Type } from '@nestjs/common';
+import { ConsoleLogger, type ModuleMetadata } from '@nestjs/common';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
-import { Test } from '@nestjs/testing';
+import { Test, type TestingModuleBuilder } from '@nestjs/testing';
 import amqp, { type ChannelModel } from 'amqplib';
 import { AmqpServer, AmqpServerParts } from '../messaging/consume/amqp.server.js';
 import { Broker, type MessagingOptions } from '../messaging/connection/broker.js';
@@ -11,6 +11,8 @@ import { Publisher } from '../messaging/publish/publisher.js';
 import { QueueInspector } from '../messaging/consume/queue.inspector.js';
 import { RequestClient } from '../messaging/request/request.client.js';
 import { BrokerNames } from '../messaging/connection/topology.declaration.js';
+import { ServiceModule } from '../shutdown/service.module.js';
+import { Shutdown } from '../shutdown/shutdown.js';
 import { eventually } from './eventually.js';
 
 /** Short enough for tests that wait for a dead letter. */
@@ -25,6 +27,8 @@ export const testUrl = (name: 'TEST_AMQP_URL' | 'TEST_DATABASE_URL' | 'TEST_REDI
 // These tests cause failures on purpose. Set TEST_LOGS to read the log.
 const logger = new ConsoleLogger({ logLevels: process.env.TEST_LOGS ? ['log', 'warn', 'error'] : [], colors: false });
 
+interface HarnessOptions extends Partial<MessagingOptions>, Pick<ModuleMetadata, 'controllers' | 'imports'> {}
+
 /** A service with a namespace of its own. */
 export class MessagingHarness {
   readonly names: BrokerNames;
@@ -37,15 +41,10 @@ export class MessagingHarness {
     this.names = new BrokerNames(namespace, retryDelaysMs);
   }
 
+  /** @param configure overrides providers, such as the clock or a channel */
   static async start(
-    options: {
-      controllers?: Type[];
-      url?: string;
-      namespace?: string;
-      service?: string;
-      retryDelaysMs?: readonly number[];
-      fallback?: MessagingOptions['fallback'];
-    } = {},
+    { controllers = [], imports = [], ...options }: HarnessOptions = {},
+    configure = (builder: TestingModuleBuilder) => builder,
   ): Promise<MessagingHarness> {
     const namespace = options.namespace ?? `test-${randomUUID()}`;
     const messaging = PlatformMessagingModule.forRoot({
@@ -55,9 +54,8 @@ export class MessagingHarness {
       retryDelaysMs: options.retryDelaysMs ?? retryDelaysMs,
       ...(options.fallback ? { fallback: options.fallback } : {}),
     });
-    const module = await Test.createTestingModule({ imports: [messaging], controllers: options.controllers ?? [] })
-      .setLogger(logger)
-      .compile();
+    const builder = Test.createTestingModule({ imports: [ServiceModule, messaging, ...imports], controllers });
+    const module = await configure(builder.setLogger(logger)).compile();
     const app = module.createNestApplication<NestFastifyApplication>(new FastifyAdapter());
     const server = new AmqpServer(app.get(AmqpServerParts));
     app.connectMicroservice({ strategy: server });
@@ -87,14 +85,18 @@ export class MessagingHarness {
     return this;
   }
 
+  /** Stops in the same order as a real service. */
   async close(): Promise<void> {
+    const shutdown = this.app.get(Shutdown);
+    await shutdown.run('intake');
     await this.server.close();
+    await shutdown.run('drain');
     await this.app.close();
   }
 }
 
 /** Opens a second connection, to look at the broker and to cause faults. */
-export async function withBroker<T>(work: (model: ChannelModel) => Promise<T>): Promise<T> {
+async function withBroker<T>(work: (model: ChannelModel) => Promise<T>): Promise<T> {
   const model = await amqp.connect(testUrl('TEST_AMQP_URL'), { noDelay: true });
   model.on('error', () => undefined);
   try {

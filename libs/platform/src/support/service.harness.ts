@@ -1,19 +1,14 @@
 import type { MessageBody, MessageName } from '@floodgate/contracts';
 import type { DynamicModule, Type, ValueProvider } from '@nestjs/common';
-import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
-import { Test, type TestingModuleBuilder } from '@nestjs/testing';
+import { type NestFastifyApplication } from '@nestjs/platform-fastify';
+import { type TestingModuleBuilder } from '@nestjs/testing';
 import amqp from 'amqplib';
-import { AmqpServer, AmqpServerParts } from '../messaging/consume/amqp.server.js';
-import { PlatformMessagingModule } from '../messaging/messaging.module.js';
 import { Publisher } from '../messaging/publish/publisher.js';
 import { RequestClient } from '../messaging/request/request.client.js';
 import { BrokerNames } from '../messaging/connection/topology.declaration.js';
 import { postgresOptions, type PostgresOptions } from '../postgres/postgres.module.js';
-import { ServiceModule } from '../shutdown/service.module.js';
-import { Shutdown } from '../shutdown/shutdown.js';
 import { borrowNamespace } from './borrowed.namespace.js';
-import { eventually } from './eventually.js';
-import { retryDelaysMs, testUrl } from './messaging.harness.js';
+import { MessagingHarness, testUrl } from './messaging.harness.js';
 import { createDatabase, databaseUrlOf, newDatabaseName } from './test.database.js';
 
 /** The database and the broker namespace of a service. */
@@ -45,7 +40,7 @@ export interface RunningService {
  */
 export async function startService(
   appModule: (urls: { DATABASE_URL: string }) => Type | DynamicModule,
-  configure: (builder: TestingModuleBuilder) => TestingModuleBuilder = (builder) => builder,
+  configure?: (builder: TestingModuleBuilder) => TestingModuleBuilder,
   beside?: Place,
 ): Promise<RunningService> {
   const databaseName = newDatabaseName();
@@ -55,28 +50,8 @@ export async function startService(
     ? []
     : await Promise.all([createDatabase(postgresOf(ownModule), databaseName), borrowNamespace()]);
   const namespace = beside?.namespace ?? borrowed!.name;
-  const messaging = PlatformMessagingModule.forRoot({
-    url: testUrl('TEST_AMQP_URL'),
-    namespace,
-    service: 'test',
-    retryDelaysMs: retryDelaysMs,
-  });
-  const builder = Test.createTestingModule({
-    imports: [ServiceModule, messaging, ownModule],
-  });
-  const module = await configure(builder).compile();
-  const app = module.createNestApplication<NestFastifyApplication>(new FastifyAdapter(), {
-    logger: process.env.TEST_LOGS ? ['log', 'warn', 'error'] : false,
-  });
-  const server = new AmqpServer(app.get(AmqpServerParts, { strict: false }));
-  app.connectMicroservice({ strategy: server });
-  await app.init();
-  await app.startAllMicroservices();
-  const client = app.get(RequestClient, { strict: false });
-  const publisher = app.get(Publisher, { strict: false });
-  await eventually(() => {
-    if (publisher.state !== 'up' || client.state !== 'up' || !server.ready()) throw new Error('not ready');
-  });
+  const harness = await MessagingHarness.start({ namespace, imports: [ownModule] }, configure);
+  const { app, client, publisher } = await harness.ready();
   const listener = await listen(namespace);
   return {
     app,
@@ -86,11 +61,7 @@ export async function startService(
     place: { databaseUrl, namespace },
     get: (token) => app.get(token as Type, { strict: false }),
     stop: async () => {
-      const shutdown = app.get(Shutdown, { strict: false });
-      await shutdown.run('intake');
-      await server.close();
-      await shutdown.run('drain');
-      await app.close();
+      await harness.close();
       await listener.close();
       await borrowed?.giveBack();
       await database?.drop();
