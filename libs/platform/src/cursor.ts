@@ -1,3 +1,13 @@
+import type { Page } from '@floodgate/contracts';
+
+/**
+ * A page of `limit` rows. Read one row more, which shows whether another page follows.
+ * @param cursorOf the position after a row
+ */
+export function pageOf<Row>(rows: readonly Row[], limit: number, cursorOf: (last: Row) => string): Page<Row> {
+  return { items: rows.slice(0, limit), nextCursor: rows.length > limit ? cursorOf(rows[limit - 1]!) : null };
+}
+
 /** Packs a position into a cursor, which is opaque to callers. */
 export function packCursor(parts: readonly (string | number)[]): string {
   return Buffer.from(JSON.stringify(parts)).toString('base64url');

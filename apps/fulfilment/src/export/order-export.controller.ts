@@ -11,7 +11,7 @@ import {
   type Ask,
   type Refusal,
 } from '@floodgate/contracts';
-import { Answers, isoTime, packCursor, unpackCursor } from '@floodgate/platform';
+import { Answers, isoTime, packCursor, pageOf, unpackCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderList } from '../sold-orders/order-list.js';
 import { OrderSearch } from '../sold-orders/order-search.js';
@@ -72,11 +72,8 @@ export class OrderExportController {
     const before = cursor === null ? null : (unpackCursor(cursor, 2) as [number, string] | null);
     if (cursor !== null && typeof before?.[0] !== 'number') return refuseCursor();
     const found = await this.exports.page(ownersFor(actor), before, limit + 1);
-    const last = found.length > limit ? found[limit - 1] : undefined;
-    return accept({
-      items: found.slice(0, limit).map((one) => viewOf(one, Date.now())),
-      nextCursor: last ? packCursor([last.createdAt.getTime(), last.id]) : null,
-    });
+    const page = pageOf(found, limit, ({ createdAt, id }) => packCursor([createdAt.getTime(), id]));
+    return accept({ ...page, items: page.items.map((one) => viewOf(one, Date.now())) });
   }
 
   @Answers('read-order-export')

@@ -1,5 +1,5 @@
 import { accept, refuseCursor, type Answer, type Ask } from '@floodgate/contracts';
-import { Answers, packCursor, unpackCursor } from '@floodgate/platform';
+import { Answers, packCursor, pageOf, unpackCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
 import { OrderList } from './order-list.js';
@@ -32,13 +32,9 @@ export class SoldOrdersController {
       this.found.page({ ...query, after, limit: limit + 1 }),
       isCounted ? this.found.count(query, countedMax + 1) : null,
     ]);
-    const page = found.slice(0, limit);
-    const last = page.at(-1);
-    return accept({
-      items: await this.documents.of(page.map(({ rid }) => rid)),
-      nextCursor: found.length > limit && last ? packCursor([last.paidAtMs, last.rid]) : null,
-      ...(total === null ? {} : { total }),
-    });
+    const page = pageOf(found, limit, ({ paidAtMs, rid }) => packCursor([paidAtMs, rid]));
+    const items = await this.documents.of(page.items.map(({ rid }) => rid));
+    return accept({ ...page, items, ...(total === null ? {} : { total }) });
   }
 
   @Answers('count-sold-items')

@@ -1,5 +1,10 @@
-import { createHash, timingSafeEqual } from 'node:crypto';
-import { createLogger, InternalRoutes, type InternalAnswer, type InternalRequest } from '@floodgate/platform';
+import {
+  createLogger,
+  hasBearerToken,
+  InternalRoutes,
+  type InternalAnswer,
+  type InternalRequest,
+} from '@floodgate/platform';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { Settings } from '../settings.js';
 import { TeamMessageStore } from '../team/team-message.store.js';
@@ -50,14 +55,9 @@ export class AlertIntake implements OnModuleInit {
 
   private mayPost(authorization: string | undefined): boolean {
     const { alertSecrets } = this.settings;
-    if (alertSecrets === null) return true;
-    const given = digest(authorization ?? '');
-    // Always compares with every secret, so that the response time does not reveal which one matched.
-    return alertSecrets.map((secret) => timingSafeEqual(given, digest(`Bearer ${secret}`))).includes(true);
+    return alertSecrets === null || hasBearerToken(authorization, alertSecrets);
   }
 }
-
-const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
 
 function jsonOf(body: Buffer): unknown {
   try {
