@@ -3,7 +3,7 @@ import { keyChecksMax, keyRights } from '../api-key.js';
 import { accountSchema } from '../account.js';
 import { idSchema } from '../messages.js';
 import type * as View from '../views.js';
-import { actor, listOf, ofMerchant, page } from './fields.js';
+import { actor, listOf, ofMerchant } from './fields.js';
 import { toPromotion } from './row.js';
 
 /** SHA-256 of a key, hex. Only gateways see the keys themselves. */
@@ -33,7 +33,7 @@ export const apiKeyRequests = {
     ending: z.string().length(4),
   }).outcome<View.ApiKeyView>(),
   /** Newest first. */
-  'list-api-keys': toPromotion({ ...ofMerchant, ...page }).outcome<View.Page<View.ApiKeyView>>(),
+  'list-api-keys': toPromotion(ofMerchant).page<View.ApiKeyView>(),
   /** A repetition changes nothing. */
   'revoke-api-key': toPromotion({ ...ofMerchant, id: idSchema }).outcome<View.ApiKeyView>(),
   /** For the gateways: those of these keys that are valid now. They count as used. */

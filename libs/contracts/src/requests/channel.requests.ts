@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type * as View from '../views.js';
 import { channelKinds, channelTopics } from '../views.js';
-import { actor, listOf, name, page } from './fields.js';
+import { actor, listOf, name } from './fields.js';
 import { toNotification } from './row.js';
 
 /** Visible ASCII without spaces. */
@@ -9,7 +9,7 @@ const printable = z.string().regex(/^[!-~]+$/);
 
 /** The team's channels for alerts and digests. Only `save-channel` carries URLs and secrets. */
 export const channelRequests = {
-  'list-channels': toNotification(page).outcome<View.Page<View.ChannelView>>(),
+  'list-channels': toNotification({}).page<View.ChannelView>(),
   /**
    * Creates or replaces a channel. INVALID_REQUEST if its URL leads into the platform's own network; UNAVAILABLE while that cannot be
    * checked.

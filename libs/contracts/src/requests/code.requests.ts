@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { itemQuantitySchema } from '../messages.js';
 import type * as View from '../views.js';
-import { accountId, actor, itemId, listOf, rid, saleId } from './fields.js';
+import { accountId, actor, itemId, listOf, reason, rid, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';
 
 const codeIds = z.array(z.int().min(1));
@@ -60,7 +60,7 @@ export const codeRequests = {
     rid,
     key: z.string(),
     codes: listOf(codeSchema, 100),
-    reason: z.string().min(1).max(500),
+    reason,
   }).outcome<{ replayed: boolean; reissued: View.ReissueView }>(),
   'redeem-codes': toOrder({ actor, rid, codes: listOf(codeSchema, 100) }).outcome<View.RedemptionView>(),
   /** The same for a till that does not know the orders of the codes. All codes are the merchant's. */

@@ -38,9 +38,13 @@ export const saleId = idSchema;
 export const itemId = idSchema;
 export const accountId = accountSchema;
 /** A reservation, and its order. */
+export const rid = idSchema;
+/** The number of a lane in its sale. */
+export const lane = z.int().min(0);
+/** Why staff do something, for the audit log. */
+export const reason = z.string().min(1).max(500);
 /** `abandon`: staff go on although orders still owe goods, or have unused vouchers. */
 export const unfinished = z.enum(['wait', 'abandon']).optional();
-export const rid = idSchema;
 /** Of a channel, a webhook or a partner. */
 export const name = z.string().regex(/^[a-z0-9][a-z0-9-]{0,39}$/);
 /** Operators name the merchant. Merchants need not, because they get only their own events, webhooks, partners and keys. */

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { accountSchema } from '../account.js';
 import { idSchema, laneLoadSchema, syncRowSchema, type Allotment, type Reservation } from '../messages.js';
 import { skuSchema } from '../sku.js';
-import { listOf, readsMax, rid, saleId } from './fields.js';
+import { lane, listOf, readsMax, rid, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';
 
 /** The most reservations in one `recall-reservations` or `republish-reservations` request. */
@@ -63,12 +63,12 @@ export const laneRequests = {
    * The records of these reservations in Redis, and the allotment of each item of the lane there. Reservations without a record are left
    * out.
    */
-  'recall-reservations': toSeckill({ saleId, lane: z.int().min(0), rids: z.array(rid).max(recallMax) }).outcome<{
+  'recall-reservations': toSeckill({ saleId, lane, rids: z.array(rid).max(recallMax) }).outcome<{
     rows: RecalledRow[];
     allotments: Allotment[];
   }>(),
   /** Publishes those of these reservations again that are overdue. `republished` has the reservations that the broker has confirmed. */
-  'republish-reservations': toSeckill({ saleId, lane: z.int().min(0), rids: z.array(rid).max(recallMax) }).outcome<{
+  'republish-reservations': toSeckill({ saleId, lane, rids: z.array(rid).max(recallMax) }).outcome<{
     republished: string[];
   }>(),
 };

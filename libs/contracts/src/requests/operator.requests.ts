@@ -5,7 +5,7 @@ import { reservationStates } from '../sale-state.js';
 import { skuSchema } from '../sku.js';
 import type * as View from '../views.js';
 import type { ReconciliationView } from '../views.js';
-import { actor, listOf, nowMs, page, rid, saleId, unfinished } from './fields.js';
+import { actor, listOf, nowMs, page, reason, rid, saleId, unfinished } from './fields.js';
 import { toOrder } from './row.js';
 
 /** How many orders a person of the support may refund or cancel a day. */
@@ -48,8 +48,7 @@ export const operatorRequests = {
     accountId: accountSchema.nullish(),
     id: rid.nullish(),
     reference: z.string().nullish(),
-    ...page,
-  }).outcome<View.Page<View.OrderView>>(),
+  }).page<View.OrderView>(),
   'get-sale-report': toOrder({ actor, saleId }).outcome<View.ReportView>(),
   /** How many orders of a sale there are, by state. Reads each of its orders once. `asOfMs`: when, by the clock of Postgres. */
   'count-orders': toOrder({ saleId }).outcome<View.OrderCounts & { asOfMs: number }>(),
@@ -65,10 +64,7 @@ export const operatorRequests = {
    * Compares Redis with Postgres. With `fix` repairs what can be repaired, and logs the actor and the reason.
    * UNAVAILABLE: the records cannot be read, and nothing was changed.
    */
-  'reconcile-sale': toOrder({
-    saleId,
-    fix: z.object({ actor, reason: z.string().min(1).max(500) }).nullable(),
-  }).outcome<ReconciliationView>(),
+  'reconcile-sale': toOrder({ saleId, fix: z.object({ actor, reason }).nullable() }).outcome<ReconciliationView>(),
   /** Tries a payment provider's credentials with calls that move no money, and stores the result for the checks before a sale. */
   'check-provider': toOrder({ actor, provider: z.string() }).outcome<View.ProviderCheckView>(),
   /** Compares the provider's payments with ours. If the answer is `running`, `get-settlement` returns the result later. `day` is UTC. */
@@ -82,8 +78,7 @@ export const operatorRequests = {
     state: z.enum(['waiting', 'replayed', 'discarded', 'retrying']).nullish(),
     queue: idSchema.nullish(),
     error: z.string().nullish(),
-    ...page,
-  }).outcome<View.Page<View.DeadLetterView>>(),
+  }).page<View.DeadLetterView>(),
   'get-dead-letter': toOrder({ id: idSchema }).outcome<View.DeadLetterView>(),
   'replay-dead-letter': toOrder({ actor, id: idSchema, dryRun: z.boolean() }).outcome<{
     id: string;
@@ -91,7 +86,7 @@ export const operatorRequests = {
     outcome: string;
   }>(),
   'discard-dead-letter': toOrder({ actor, id: idSchema, reason: z.string().min(1) }).outcome<View.DeadLetterView>(),
-  'list-stuck-sagas': toOrder(page).outcome<View.Page<View.StuckSagaView>>(),
+  'list-stuck-sagas': toOrder({}).page<View.StuckSagaView>(),
   /**
    * For a refund that did not reach the buyer. `by: 'provider'` refunds the payment again in the same way; `'staff'` records
    * that the money went back in another way. INVALID_TRANSITION: the refund does not wait for staff.
@@ -132,7 +127,7 @@ export const operatorRequests = {
     actor,
     rid,
     key: z.string(),
-    reason: z.string().min(1).max(500),
+    reason,
     units: z.enum(['sell', 'missing']).optional(),
     amount: z.object({ amount: z.int().min(1), currency: z.string() }).optional(),
     items: listOf(itemQuantitySchema, 20).optional(),
@@ -143,7 +138,7 @@ export const operatorRequests = {
   /** What happened to a person, in one sale or in the newest orders. */
   'tell-person': toOrder({ accountId: accountSchema, saleId: saleId.nullable() }).outcome<View.StoryView>(),
   /** Cancels an unpaid order for its buyer. */
-  'cancel-buyers-order': toOrder({ actor, rid, reason: z.string().min(1).max(500), dayMax }).outcome<{
+  'cancel-buyers-order': toOrder({ actor, rid, reason, dayMax }).outcome<{
     id: string;
     state: string;
   }>(),

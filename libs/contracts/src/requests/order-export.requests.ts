@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { idSchema } from '../messages.js';
 import type * as View from '../views.js';
-import { actor, page } from './fields.js';
+import { actor } from './fields.js';
 import { toFulfilment } from './row.js';
 import { soldOrderFilters } from './sold-order.requests.js';
 
@@ -22,7 +22,7 @@ export const orderExportRequests = {
   }).outcome<View.OrderExportView>(),
   'get-order-export': toFulfilment({ actor, id: idSchema }).outcome<View.OrderExportView>(),
   /** Newest first. */
-  'list-order-exports': toFulfilment({ actor, ...page }).outcome<View.Page<View.OrderExportView>>(),
+  'list-order-exports': toFulfilment({ actor }).page<View.OrderExportView>(),
   /** A part of a complete file, from a position that the previous answer gave. CSV is compressed with deflate, without a header. */
   'read-order-export': toFulfilment({ actor, id: idSchema, from: z.int().min(0) }).outcome<{
     format: ExportFormat;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { PersonalRecords, Remainders } from '../personal-data.js';
-import { accountId, actor, rid, saleId, unfinished } from './fields.js';
+import { accountId, actor, lane, rid, saleId, unfinished } from './fields.js';
 import { toFulfilment, toNotification, toOrder, toPromotion, toSeckill } from './row.js';
 
 const rids = z.array(rid).max(1_000);
@@ -16,7 +16,7 @@ export const personRequests = {
   'find-buyer': toOrder({ accountId }).outcome<PersonalRecords>(),
   /** INVALID_TRANSITION with the reason in `state` while the law or the sale still needs the data. */
   'erase-buyer': toOrder({ accountId, unfinished, actor: actor.optional() }).outcome<Erased | null>(),
-  'rename-buyer': toSeckill({ saleId, lane: z.int().min(0), rids, name: accountId }).outcome<null>(),
+  'rename-buyer': toSeckill({ saleId, lane, rids, name: accountId }).outcome<null>(),
   'find-buyer-messages': toNotification({ rids }).answer<PersonalRecords>(),
   'erase-buyer-messages': toNotification({ rids }).answer<Erased>(),
   /** Who gets these orders, and all else that fulfilment has about them. */

@@ -3,7 +3,7 @@ import { accountSchema } from '../account.js';
 import { blockSchema, idSchema } from '../messages.js';
 import { switchStateSchema } from '../switches.js';
 import type * as View from '../views.js';
-import { accountId, actor, nowMs, page, saleId } from './fields.js';
+import { accountId, actor, nowMs, saleId } from './fields.js';
 import { toPromotion } from './row.js';
 
 /** Requests about the whole platform: block list, audit log, switches, and refusals that are recorded. */
@@ -43,9 +43,8 @@ export const platformRequests = {
   'list-audit-log': toPromotion({
     accountId: accountId.nullish(),
     subject: z.string().nullish(),
-    ...page,
-  }).outcome<View.Page<View.AuditLogEntryView>>(),
-  'list-switches': toPromotion(page).outcome<View.Page<View.SwitchView>>(),
+  }).page<View.AuditLogEntryView>(),
+  'list-switches': toPromotion({}).page<View.SwitchView>(),
   'get-switch': toPromotion({ name: z.string() }).outcome<View.SwitchView>(),
   'set-switch': toPromotion({ actor, name: z.string(), value: z.unknown() }).outcome<View.SwitchView>(),
   /**

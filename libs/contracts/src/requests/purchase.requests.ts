@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Outcome } from '../errors.js';
 import { itemQuantitySchema, reservationSchema } from '../messages.js';
 import type * as View from '../views.js';
-import { accountId, actor, listOf, noticesMax, page, readsMax, rid, saleId } from './fields.js';
+import { accountId, actor, listOf, noticesMax, readsMax, rid, saleId } from './fields.js';
 import { toOrder } from './row.js';
 
 const paymentNotice = z.object({ provider: z.string(), headers: z.record(z.string(), z.string()), body: z.string() });
@@ -14,13 +14,9 @@ export const purchaseRequests = {
   'get-reservations': toOrder({ wanted: listOf(z.object({ rid, accountId }), readsMax) }).answer<{
     all: Outcome<View.ReservationView>[];
   }>(),
-  'list-reservations': toOrder({
-    accountId,
-    saleId: saleId.nullable(),
-    ...page,
-  }).outcome<View.Page<View.ReservationView>>(),
+  'list-reservations': toOrder({ accountId, saleId: saleId.nullable() }).page<View.ReservationView>(),
   'get-order': toOrder({ rid, accountId }).outcome<View.OrderView>(),
-  'list-orders': toOrder({ accountId, ...page }).outcome<View.Page<View.OrderView>>(),
+  'list-orders': toOrder({ accountId }).page<View.OrderView>(),
   'explain-reservation': toOrder({ rid, accountId }).outcome<View.ExplanationView>(),
   /**
    * The place of an account in the waiting line of a sale, and how it follows from the draw. Null: the account had no place, or the place

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { boardLaneSchema, waitingLineSchema } from '../board.js';
 import { accountSchema } from '../account.js';
 import { idSchema } from '../messages.js';
-import { listOf, nowMs, rid, saleId } from './fields.js';
+import { lane, listOf, nowMs, rid, saleId } from './fields.js';
 import { toReserver, toSeckill } from './row.js';
 
 /**
@@ -149,23 +149,20 @@ export const reserveRequests = {
     saleIds: z.array(saleId).nullable(),
     /** Admissions that the answer leaves out, because the asker has this many of a load, or needs none. */
     known: z
-      .union([
-        z.literal('all'),
-        z.array(z.object({ saleId, lane: z.int().min(0), load: z.string(), admitted: z.int().min(0) })),
-      ])
+      .union([z.literal('all'), z.array(z.object({ saleId, lane, load: z.string(), admitted: z.int().min(0) }))])
       .optional(),
   }).checkedAnswer({ atMs: nowMs, lanes: z.array(boardLaneSchema), lines: z.array(waitingLineSchema).optional() }),
   /** The hot path: a vector of attempts of one lane, with the results in the same order. Not executed after `deadlineAtMs` by Redis's clock. */
   reserve: toReserver({
     saleId,
-    lane: z.int().min(0),
+    lane,
     deadlineAtMs: nowMs,
     attempts: listOf(attemptSchema, 256),
   }).checkedAnswer({ results: z.array(attemptResultSchema) }),
   /** An operator takes free units out of sale, all or none. `rid` makes a repetition harmless. */
   'hold-take-back': toSeckill({
     saleId,
-    lane: z.int().min(0),
+    lane,
     rid,
     itemId: idSchema,
     quantity: z.int().min(1),

@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import type { Outcome } from '../errors.js';
 import type { RequestQueueName } from '../topology.js';
+import type { Page } from '../views.js';
+import { page } from './fields.js';
 
 /** A row of the table of requests names the queue, the fields of the request, and the answer: `toOrder({ rid }).outcome<OrderView>()`. */
 function requestTo(to: RequestQueueName) {
@@ -9,6 +11,8 @@ function requestTo(to: RequestQueueName) {
     return {
       /** The answer is a value or a refusal. */
       outcome: <T>() => row(typed<Outcome<T>>()),
+      /** The request also has a `limit` and a `cursor`. The answer is a page of these items, or a refusal. */
+      page: <Item>() => ({ to, ask: z.object({ ...fields, ...page }), answer: typed<Outcome<Page<Item>>>() }),
       /** The answer is always a value. */
       answer: <T>() => row(typed<T>()),
       /** The same, and the answering service checks it against these fields before it sends it. */

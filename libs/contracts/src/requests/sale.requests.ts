@@ -3,7 +3,7 @@ import { saleDocumentSchema } from '../messages.js';
 import { saleStates, saleTransitions, type SaleAction } from '../sale-state.js';
 import type { Shop } from '../shop.js';
 import type * as View from '../views.js';
-import { accountId, actor, listOf, nowMs, page, saleId } from './fields.js';
+import { accountId, actor, listOf, nowMs, saleId } from './fields.js';
 import { toPromotion } from './row.js';
 
 export const saleActions = Object.keys(saleTransitions) as [SaleAction, ...SaleAction[]];
@@ -69,8 +69,7 @@ export const saleRequests = {
     opensFromMs: z.int().nullish(),
     opensUntilMs: z.int().nullish(),
     brief: z.boolean().optional(),
-    ...page,
-  }).outcome<View.Page<View.SaleSummaryView>>(),
+  }).page<View.SaleSummaryView>(),
   'preflight-sale': toPromotion({ actor, saleId, nowMs }).outcome<View.PreflightView>(),
   'move-sale': toPromotion({
     actor,
