@@ -1,13 +1,13 @@
 import { Module, type Type } from '@nestjs/common';
 import { Readiness, Shutdown } from '@floodgate/platform';
 import { AudienceAdminController } from './admin/audience/audience-admin.controller.js';
-import { AttemptCounts } from './admin/live/attempt-counts.js';
+import { AttemptCounts } from './figures/attempt-counts.js';
 import { LiveController } from './admin/live/live.controller.js';
-import { LiveFigures } from './admin/live/live-figures.js';
+import { LiveFigures } from './figures/live-figures.js';
 import { LiveSales } from './admin/live/live-sales.js';
 import { LiveStreams } from './admin/live/live-streams.js';
-import { OrderTotals } from './admin/live/order-totals.js';
-import { SaleCourses } from './admin/live/sale-courses.js';
+import { OrderTotals } from './figures/order-totals.js';
+import { SaleCourses } from './figures/sale-courses.js';
 import { ActivityController } from './admin/activity.controller.js';
 import { ForwardingController } from './admin/forwarding.controller.js';
 import { BlockListController } from './admin/block-list.controller.js';
@@ -34,9 +34,10 @@ import { EntryTokens } from './entry/entry-token.js';
 import { Gates } from './entry/gates.js';
 import { ApiKeyController } from './identity/api-keys/api-key.controller.js';
 import { ApiKeyVerifier } from './identity/api-keys/api-key.verifier.js';
-import { StaffHosts } from './http/console-host.js';
+import { StaffHosts } from './identity/console-host.js';
 import { Callers } from './identity/callers.js';
 import { IdentityKeys } from './identity/identity-keys.js';
+import { tokenRules } from './identity/token-rules.js';
 import { MailAddresses } from './identity/mail-addresses.js';
 import { JwtVerifier } from './identity/jwt.js';
 import { AudienceController } from './entry/audience/audience.controller.js';
@@ -45,12 +46,12 @@ import { WrongCodes } from './entry/audience/wrong-codes.js';
 import { WaitingLineController } from './entry/waiting-line/waiting-line.controller.js';
 import { WaitingLineClient } from './entry/waiting-line/waiting-line.client.js';
 import { WaitingLineLoad, WaitingLineReporter } from './entry/waiting-line/waiting-line.reporter.js';
-import { WaitingLines } from './entry/waiting-line/waiting-lines.js';
+import { WaitingLines } from './board/waiting-lines.js';
 import { Turns } from './entry/waiting-line/turns.js';
 import { RefusalReport } from './entry/refusal-report.js';
 import { BlockListKeeper } from './entry/block-list.keeper.js';
 import { BlockList } from './entry/block-list.js';
-import { BoardConsumer } from './board/board.consumer.js';
+import { BoardConsumer } from './server/board.consumer.js';
 import { BoardKeeper } from './board/board-keeper.js';
 import { Board } from './board/board.js';
 import { PlatformClock } from './board/platform-clock.js';
@@ -62,11 +63,11 @@ import { CodeImportController } from './admin/codes/code-import.controller.js';
 import { SingleOrdersController } from './admin/single-orders.controller.js';
 import { OrderCodesController } from './admin/codes/order-codes.controller.js';
 import { UnsoldCodesController } from './admin/codes/unsold-codes.controller.js';
-import { gatewayConfigToken, tokenRules, type GatewayConfig } from './config.js';
+import { gatewayConfigToken, type GatewayConfig } from './config.js';
 import { LoginController } from './identity/login.controller.js';
 import { MeController } from './identity/me.controller.js';
 import { DevLoginController } from './identity/dev-login.controller.js';
-import { HealthController } from './http/health.controller.js';
+import { HealthController } from './server/health.controller.js';
 import { AttemptLimits } from './limits/attempt-limits.js';
 import { Backlog } from './limits/backlog.js';
 import { InFlight } from './limits/in-flight.js';
@@ -78,13 +79,13 @@ import { PaymentCallbackController } from './order/payment-callback.controller.j
 import { PaymentPageController } from './order/payment-page.controller.js';
 import { RecipientController } from './order/recipient.controller.js';
 import { ParcelController } from './admin/parcels/parcel.controller.js';
-import { Parcels } from './order/parcels.js';
+import { Parcels } from './status/parcels.js';
 import { Services } from './services.js';
 import { PartnerController } from './partner/partner.controller.js';
 import { ReservationController } from './reservation/reservation.controller.js';
 import { WishController } from './reservation/wish.controller.js';
-import { RushListener } from './direct/rush.listener.js';
-import { NewcomerRoute } from './entry/newcomer.route.js';
+import { RushListener } from './server/rush.listener.js';
+import { NewcomerRoute } from './direct/newcomer.route.js';
 import { Newcomers } from './entry/waiting-line/newcomers.js';
 import { LookPace } from './sale/look-pace.js';
 import { ReservationRoute } from './reservation/reservation.route.js';
@@ -98,6 +99,8 @@ import { SaleSearch } from './sale/sale-search.js';
 import { SalePartsController } from './sale/sale-parts.controller.js';
 import { PageFiles } from './pages/page-files.js';
 import { OrderNotices } from './status/order-notices.js';
+import { OrderProgress } from './status/order-progress.js';
+import { OrderWatchers } from './status/order-watchers.js';
 import { ReservationReader } from './status/reservation-reader.js';
 import { ReservationStreams } from './status/reservation-streams.js';
 import { StatusController } from './status/status.controller.js';
@@ -206,6 +209,8 @@ const providers = [
   LiveSales,
   LiveStreams,
   OrderNotices,
+  OrderProgress,
+  OrderWatchers,
   ReservationReader,
   ReservationStreams,
 ];

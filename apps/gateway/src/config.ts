@@ -9,8 +9,7 @@ import {
   withOtherFaults,
 } from '@floodgate/platform';
 import { z } from 'zod';
-import type { TokenRules } from './identity/jwt-claims.js';
-import { trustedProxies } from './limits/client-address.js';
+import { trustedProxies } from './http/trusted-proxies.js';
 
 /** An origin as browsers send it, from any spelling: `https://Shop.example:443/` is `https://shop.example`. */
 const origin = z.string().transform((text, context) => {
@@ -171,14 +170,3 @@ export type GatewayConfig = z.infer<typeof configSchema>;
 export const gatewayConfigToken = Symbol('gateway config');
 
 export const readConfig = (): GatewayConfig => loadConfig(configSchema as z.ZodType<GatewayConfig>);
-
-/** The checks of a bearer token's claims. */
-export const tokenRules = (config: GatewayConfig): TokenRules => ({
-  issuer: config.JWT_ISSUER,
-  audience: config.JWT_AUDIENCE,
-  type: config.JWT_TYPE,
-  rolesClaim: config.JWT_ROLES_CLAIM,
-  defaultRole: config.JWT_DEFAULT_ROLE,
-  merchantClaim: config.JWT_MERCHANT_CLAIM,
-  mailClaim: config.JWT_MAIL_CLAIM,
-});

@@ -3,7 +3,7 @@ import { configOrExit, exchangeMessages, runService, serviceOptions, warmUpMaxMs
 import { orderCreatedSample } from '@floodgate/contracts';
 import { gatewayModule } from './app.module.js';
 import { readConfig } from './config.js';
-import { configureServer, serverOptions } from './http/server.js';
+import { configureServer, serverOptions } from './server/server.js';
 import { warmUpGateway } from './warm-up/warm-up-gateway.js';
 
 const config = configOrExit(readConfig);

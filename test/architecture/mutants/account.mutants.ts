@@ -45,6 +45,6 @@ export const accountMutants: readonly Mutant[] = [
     file: 'apps/gateway/src/openapi/request-validator.ts',
     find: 'refusesUnknown ?',
     replace: 'false ?',
-    test: { path: 'apps/gateway/src/http/server.spec.ts', name: 'refuses a filter that it does not know' },
+    test: { path: 'apps/gateway/src/server/server.spec.ts', name: 'refuses a filter that it does not know' },
   },
 ];

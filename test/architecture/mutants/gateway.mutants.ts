@@ -5,18 +5,18 @@ export const gatewayMutants: readonly Mutant[] = [
   {
     name: 'staff-on-every-host',
     guard: 'with CONSOLE_HOST, other hosts have neither the console nor the operations for staff',
-    file: 'apps/gateway/src/http/console-host.ts',
+    file: 'apps/gateway/src/identity/console-host.ts',
     find: 'isForStaff(request.routeOptions.url ?? request.url)',
     replace: 'isForStaff(request.url)',
-    test: { path: 'apps/gateway/src/http/console-host.spec.ts', name: 'do not exist at' },
+    test: { path: 'apps/gateway/src/identity/console-host.spec.ts', name: 'do not exist at' },
   },
   {
     name: 'staff-from-every-network',
     guard: 'with CONSOLE_NETWORKS, other networks reach neither the console nor the operations for staff',
-    file: 'apps/gateway/src/http/console-host.ts',
+    file: 'apps/gateway/src/identity/console-host.ts',
     find: 'if (!this.isInNetworks || this.isInNetworks(address)) return null;',
     replace: 'if (address) return null;',
-    test: { path: 'apps/gateway/src/http/console-host.spec.ts', name: 'are refused from other networks' },
+    test: { path: 'apps/gateway/src/identity/console-host.spec.ts', name: 'are refused from other networks' },
   },
   {
     name: 'staff-at-the-merchants-host',
@@ -24,7 +24,7 @@ export const gatewayMutants: readonly Mutant[] = [
     file: 'apps/gateway/src/identity/callers.ts',
     find: 'withoutStaffRoles(identity)',
     replace: 'identity',
-    test: { path: 'apps/gateway/src/http/console-host.spec.ts', name: 'roles of staff do not count there' },
+    test: { path: 'apps/gateway/src/identity/console-host.spec.ts', name: 'roles of staff do not count there' },
   },
   {
     name: 'missed-admission-counts',
@@ -169,7 +169,7 @@ export const gatewayMutants: readonly Mutant[] = [
     find: 'waitedMs > turnLimits.waitedMaxMs ?',
     replace: 'waitedMs < 0 ?',
     test: {
-      path: 'apps/gateway/src/direct/rush.listener.spec.ts',
+      path: 'apps/gateway/src/server/rush.listener.spec.ts',
       name: 'refuses requests that waited too long',
     },
   },
@@ -180,7 +180,7 @@ export const gatewayMutants: readonly Mutant[] = [
     find: "'authorization'), late)",
     replace: "'authorization')) ?? late",
     test: {
-      path: 'apps/gateway/src/direct/rush.listener.spec.ts',
+      path: 'apps/gateway/src/server/rush.listener.spec.ts',
       name: 'unless a replay may be owed',
     },
   },
@@ -253,11 +253,11 @@ export const gatewayMutants: readonly Mutant[] = [
   {
     name: 'orders-counted-twice',
     guard: 'a change of an order that Postgres has counted does not count again on the live page',
-    file: 'apps/gateway/src/admin/live/order-totals.ts',
+    file: 'apps/gateway/src/figures/order-totals.ts',
     find: 'if (updatedAtMs <= asOfMs) return;',
     replace: '',
     test: {
-      path: 'apps/gateway/src/admin/live/order-totals.spec.ts',
+      path: 'apps/gateway/src/figures/order-totals.spec.ts',
       name: 'a change that was counted already',
     },
   },

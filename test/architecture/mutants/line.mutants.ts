@@ -45,7 +45,7 @@ export const lineMutants: readonly Mutant[] = [
   {
     name: 'newcomers-are-never-refused',
     guard: 'a newcomer who cannot be served soon is told when to ask again',
-    file: 'apps/gateway/src/entry/newcomer.route.ts',
+    file: 'apps/gateway/src/direct/newcomer.route.ts',
     find: 'if (waitedMs === Infinity && this.newcomers.areLimited) {',
     replace: 'if (waitedMs < 0) {',
     test: { path: gatewayTest, name: 'is given to as many newcomers as the gateway can take' },
@@ -97,7 +97,7 @@ export const lineMutants: readonly Mutant[] = [
   {
     name: 'opening-refuses-buyers-without-a-line',
     guard: 'at an opening without a line, every buyer gets an entry token',
-    file: 'apps/gateway/src/entry/newcomer.route.ts',
+    file: 'apps/gateway/src/direct/newcomer.route.ts',
     find: 'Infinity && this.newcomers.areLimited',
     replace: 'Infinity',
     test: { path: gatewayTest, name: 'is given to as many newcomers as the gateway can take' },

@@ -1,4 +1,4 @@
-import type { Fault } from '../openapi/fault-messages.js';
+import type { Fault } from '../http/fault.js';
 
 interface Priced {
   price?: { currency?: unknown } | null;

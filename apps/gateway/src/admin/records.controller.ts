@@ -2,7 +2,7 @@ import { accept, may, refuse, saleOfReservation } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { PlatformClock } from '../board/platform-clock.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
-import { Parcels } from '../order/parcels.js';
+import { Parcels } from '../status/parcels.js';
 import { isRefusal, Services } from '../services.js';
 
 /** Reads records of the order service that need more than one request. */

@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { refuse, type Actor, type Refusal } from '@floodgate/contracts';
 import { PlatformClock } from '../board/platform-clock.js';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
-import type { Fault } from '../openapi/fault-messages.js';
+import type { Fault } from '../http/fault.js';
 import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 

@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { accept, type WaitingLineStatusView, type WaitingLinesView } from '@floodgate/contracts';
 import { Sales } from '../board/sales.js';
 import { waitingLineStatus } from '../entry/waiting-line/waiting-line.view.js';
-import { WaitingLines } from '../entry/waiting-line/waiting-lines.js';
+import { WaitingLines } from '../board/waiting-lines.js';
 import { Operation, type Answer } from '../openapi/operation.decorator.js';
 import { Switches } from '../switches/switches.js';
 

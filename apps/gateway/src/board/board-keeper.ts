@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Shutdown } from '@floodgate/platform';
-import { WaitingLines } from '../entry/waiting-line/waiting-lines.js';
+import { WaitingLines } from './waiting-lines.js';
 import { repeat } from '../repeat.js';
 import { Services, isRefusal } from '../services.js';
 import { Board } from './board.js';

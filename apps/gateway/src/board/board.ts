@@ -7,7 +7,7 @@ import { PlatformClock } from './platform-clock.js';
 /** A sale that no broadcast named for this long is no longer in Redis. */
 const keptMs = 3_600_000;
 /** A board older than this is not used. The gateway asks seckill instead. */
-export const boardTrustedMs = 3_000;
+const boardTrustedMs = 3_000;
 
 export interface SaleBoard {
   lanes: Map<number, LaneSnapshot>;

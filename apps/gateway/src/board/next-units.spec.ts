@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { BoardLane, SaleDocument } from '@floodgate/contracts';
-import { WaitingLines } from '../entry/waiting-line/waiting-lines.js';
+import { WaitingLines } from './waiting-lines.js';
 import { callOperation } from '../testing/contract.js';
 import { aSale, hour } from '../testing/gateway.fixture.js';
 import { codeOf, ReservationFixture } from '../testing/reservation.fixture.js';

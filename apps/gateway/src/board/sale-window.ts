@@ -10,7 +10,7 @@ import { isoTime } from '@floodgate/platform';
 import type { LaneSnapshot } from './lane-snapshot.js';
 
 /** The sale's state by promotion or Redis, whichever has the newer version. */
-export function newestState(document: SaleDocument, lanes: readonly LaneSnapshot[]): StoredSaleState {
+function newestState(document: SaleDocument, lanes: readonly LaneSnapshot[]): StoredSaleState {
   let { version, state }: { version: number; state: StoredSaleState } = document;
   for (const lane of lanes) {
     if (lane.version > version) ({ version, state } = lane);

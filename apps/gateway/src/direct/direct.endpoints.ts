@@ -3,13 +3,11 @@ import { Injectable } from '@nestjs/common';
 import { refuse, type Refusal } from '@floodgate/contracts';
 import { createLogger, currentSpan, partOf, served, workFor } from '@floodgate/platform';
 import { Admission, invalid } from '../entry/admission.js';
-import type { Incoming } from '../http/incoming.js';
-import type { Answer, Call } from '../openapi/operation.decorator.js';
+import type { Answer, DirectCall } from '../openapi/operation.decorator.js';
 import { AnswerWriter } from './answer.writer.js';
 import type { DirectRequest } from './direct.request.js';
 import type { DirectRoute } from './direct.route.js';
 
-export type DirectCall<Body = unknown> = Omit<Call<Body, Incoming>, 'reply'>;
 type Handle = (call: DirectCall<never>, request: DirectRequest) => Promise<Answer>;
 
 /** Makes the function that serves the requests of a route: it admits, reads and validates them as Fastify's hooks do. */

@@ -3,7 +3,7 @@ import type { Actor } from '@floodgate/contracts';
 import type { IncomingCall } from '../http/incoming.js';
 import { readJsonBody, type JsonBody } from '../http/json-body.js';
 import { requestId } from '../http/readable-request.js';
-import type { Limited } from '../limits/rate-limited.js';
+import type { Limited } from '../http/rate-limited.js';
 
 const anonymous: Actor = { accountId: '', roles: [] };
 

@@ -13,7 +13,7 @@ import { InFlight } from '../limits/in-flight.js';
 import { limitedRoute } from '../limits/request-class.js';
 import { RequestLimits } from '../limits/request-limits.js';
 import { Turns } from './waiting-line/turns.js';
-import type { Fault } from '../openapi/fault-messages.js';
+import type { Fault } from '../http/fault.js';
 import type { OperationRoute } from '../openapi/operation.decorator.js';
 import { document, type Operation } from '../openapi/openapi.document.js';
 import { compileRequest } from '../openapi/request-validator.js';

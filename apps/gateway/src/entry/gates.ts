@@ -3,7 +3,7 @@ import { refuse, type Gate, type ProblemCode, type Refusal, type SaleDocument } 
 import { RefusalReport } from './refusal-report.js';
 import { PlatformClock } from '../board/platform-clock.js';
 import { AttemptLimits } from '../limits/attempt-limits.js';
-import { rateLimited, type Limited } from '../limits/rate-limited.js';
+import { rateLimited, type Limited } from '../http/rate-limited.js';
 import { Eligibility } from './eligibility.js';
 import type { EntryTokenState } from './entry-token.js';
 import { Turns } from './waiting-line/turns.js';

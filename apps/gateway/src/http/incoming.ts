@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Actor } from '@floodgate/contracts';
-import type { Limited } from '../limits/rate-limited.js';
+import type { Limited } from './rate-limited.js';
 
 /** A request as admission sees it, from Fastify or from the rush listener. */
 export interface Incoming {

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import type { Fault } from '../openapi/fault-messages.js';
+import type { Fault } from './fault.js';
 import { syntaxFault } from './json-syntax.js';
 import { encodingOf, lineAt, replacement } from './text-encoding.js';
 

@@ -11,7 +11,7 @@ import {
 } from '@floodgate/contracts';
 import { PlatformClock } from '../board/platform-clock.js';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
-import { StaffHosts } from '../http/console-host.js';
+import { StaffHosts } from './console-host.js';
 import type { Incoming } from '../http/incoming.js';
 import type { Operation } from '../openapi/openapi.document.js';
 import { ApiKeyVerifier } from './api-keys/api-key.verifier.js';

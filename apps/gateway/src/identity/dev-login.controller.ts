@@ -2,7 +2,8 @@ import { Controller, Inject } from '@nestjs/common';
 import { accept, type Actor } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { issueJwt } from './jwt.js';
-import { gatewayConfigToken, tokenRules, type GatewayConfig } from '../config.js';
+import { tokenRules } from './token-rules.js';
+import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 
 /** Long enough for a day of development. */

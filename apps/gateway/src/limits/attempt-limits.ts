@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { personOf, type SaleDocument } from '@floodgate/contracts';
 import { Switches } from '../switches/switches.js';
-import type { Limited } from './rate-limited.js';
+import type { Limited } from '../http/rate-limited.js';
 import { TokenBuckets } from './token-buckets.js';
 
 const keysMax = 262_144;

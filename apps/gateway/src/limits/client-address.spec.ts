@@ -1,5 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
-import { addressHash, clientAddress, trustedProxies } from './client-address.js';
+import { trustedProxies } from '../http/trusted-proxies.js';
+import { addressHash, clientAddress } from './client-address.js';
 
 const trusted = trustedProxies(['127.0.0.0/8', '::1', '10.1.2.3', 'fd00::/8']);
 

@@ -3,7 +3,7 @@ import type { Refusal } from '@floodgate/contracts';
 import { ClientAddresses } from './client-address.js';
 import type { Incoming } from '../http/incoming.js';
 import { Switches } from '../switches/switches.js';
-import { rateLimited, type Limited } from './rate-limited.js';
+import { rateLimited, type Limited } from '../http/rate-limited.js';
 import type { LimitedRoute } from './request-class.js';
 import { TokenBuckets } from './token-buckets.js';
 

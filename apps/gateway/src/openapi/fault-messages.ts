@@ -1,12 +1,7 @@
 import { skuRule } from '@floodgate/contracts';
 import type { ErrorObject } from 'ajv';
+import type { Fault } from '../http/fault.js';
 import { textRules, type TextRule } from './text-rules.js';
-
-/** One error in a request. `path` is a JSON pointer into the body, or starts with `/path`, `/query` or `/headers`. */
-export interface Fault {
-  path: string;
-  message: string;
-}
 
 /** Keeps the answer to a hostile body small. */
 const faultsMax = 500;

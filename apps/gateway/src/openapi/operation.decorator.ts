@@ -16,6 +16,9 @@ export interface Call<Body = unknown, Request extends Incoming = FastifyRequest>
   reply: FastifyReply;
 }
 
+/** A call that may have bypassed Fastify. */
+export type DirectCall<Body = unknown> = Omit<Call<Body, Incoming>, 'reply'>;
+
 /** The result of a controller method: a refusal, or a value. Without a `status`, the status is the one in the document. */
 export type Answer<T = unknown> = { ok: true; value: T; status?: number; headers?: Record<string, string> } | Refusal;
 

@@ -1,9 +1,9 @@
 import { Controller } from '@nestjs/common';
 import { accept, refuse, saleOfReservation, type Answer as AnswerOf } from '@floodgate/contracts';
-import type { Fault } from '../openapi/fault-messages.js';
+import type { Fault } from '../http/fault.js';
 import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
-import { Parcels } from './parcels.js';
+import { Parcels } from '../status/parcels.js';
 import { ReservationReader, type Held } from '../status/reservation-reader.js';
 
 /**

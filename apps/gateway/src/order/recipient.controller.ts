@@ -13,7 +13,7 @@ import {
   type ReservationState,
 } from '@floodgate/contracts';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
-import type { Fault } from '../openapi/fault-messages.js';
+import type { Fault } from '../http/fault.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 import { ReservationReader } from '../status/reservation-reader.js';

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { AttemptCounts } from '../admin/live/attempt-counts.js';
+import { AttemptCounts } from '../figures/attempt-counts.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { itemsOnce } from './reservation.request.js';
 import { ReserveItems, type ReservationBody } from './reserve-items.js';

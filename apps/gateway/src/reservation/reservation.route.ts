@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { Injectable } from '@nestjs/common';
-import { AttemptCounts } from '../admin/live/attempt-counts.js';
+import { AttemptCounts } from '../figures/attempt-counts.js';
 import { DirectEndpoints } from '../direct/direct.endpoints.js';
 import { DirectRequest } from '../direct/direct.request.js';
 import type { Arrival, Patient, RushRoute } from '../direct/rush.route.js';

@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { skuSchema, type Money, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Sales } from '../board/sales.js';
-import { sendTagged, tagged } from '../http/tagged-answer.js';
+import { sendTagged, tagged } from '../openapi/tagged-answer.js';
 import { Operation, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
 import { starting } from './sale-list.controller.js';
 

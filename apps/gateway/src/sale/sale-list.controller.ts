@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { refuse, refuseField, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { Sales } from '../board/sales.js';
 import { Audiences } from '../entry/audience/audiences.js';
-import { sendTagged, tagged, type Tagged } from '../http/tagged-answer.js';
+import { sendTagged, tagged, type Tagged } from '../openapi/tagged-answer.js';
 import { Operation, type Answer, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
 import { pageQuery } from '../openapi/page-query.js';
 import { isRefusal } from '../services.js';

@@ -3,7 +3,7 @@ import { refuse, type SaleDocument } from '@floodgate/contracts';
 import { RecentLanes } from '../board/recent-lanes.js';
 import { Sales } from '../board/sales.js';
 import { Newcomers } from '../entry/waiting-line/newcomers.js';
-import { sendTagged, tagged, type Tagged } from '../http/tagged-answer.js';
+import { sendTagged, tagged, type Tagged } from '../openapi/tagged-answer.js';
 import { Operation, type Answer, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
 import { LookPace } from './look-pace.js';

@@ -16,7 +16,7 @@ import { Batcher, isoTime } from '@floodgate/platform';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { Services, isRefusal } from '../services.js';
-import { OrderNotices } from './order-notices.js';
+import { OrderProgress } from './order-progress.js';
 
 /** Polling sooner shows nothing new while the order is created. */
 const queuedPollAfterMs = 500;
@@ -39,7 +39,7 @@ export class ReservationReader {
   constructor(
     private readonly services: Services,
     private readonly catalogue: SaleCatalogue,
-    private readonly notices: OrderNotices,
+    private readonly progress: OrderProgress,
     private readonly addresses: MailAddresses,
   ) {}
 
@@ -98,7 +98,7 @@ export class ReservationReader {
       amount: isRefusal(document) ? null : amountOf(document, held),
       payBy: null,
       number: held.number,
-      ahead: this.notices.ahead(saleId, held.number),
+      ahead: this.progress.ahead(saleId, held.number),
       version: 0,
       updatedAt: isoTime(held.reservedAtMs),
       pollAfterMs: queuedPollAfterMs,

@@ -5,7 +5,7 @@ import type { FastifyReply } from 'fastify';
 import { EventStream } from '../http/event-stream.js';
 import type { Call } from '../openapi/operation.decorator.js';
 import { Switches } from '../switches/switches.js';
-import { OrderNotices } from './order-notices.js';
+import { OrderWatchers } from './order-watchers.js';
 import { ReservationReader } from './reservation-reader.js';
 
 /**
@@ -20,7 +20,7 @@ export class ReservationStreams implements OnModuleInit, OnModuleDestroy {
 
   constructor(
     private readonly reader: ReservationReader,
-    private readonly notices: OrderNotices,
+    private readonly watchers: OrderWatchers,
     private readonly shutdown: Shutdown,
     private readonly switches: Switches,
   ) {}
@@ -46,7 +46,7 @@ export class ReservationStreams implements OnModuleInit, OnModuleDestroy {
       return refuse('RATE_LIMITED', 'Too many streams of this account are open.', { scope: 'account' });
     const stream = new ReservationStream(() => this.reader.read(rid, accountId));
     // Listens before the first read, so that a change in between is sent twice instead of never.
-    const unwatch = this.notices.watch(rid, (version) => stream.hint(version));
+    const unwatch = this.watchers.watch(rid, (version) => stream.hint(version));
     this.count(accountId, 1);
     stream.onEnd = () => {
       unwatch();

@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { accept, hasRight, refuse, saleOfReservation, type WaitingLineExplanationView } from '@floodgate/contracts';
 import { pageQuery } from '../openapi/page-query.js';
 import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
-import { Parcels } from '../order/parcels.js';
+import { Parcels } from './parcels.js';
 import { Services } from '../services.js';
 import { ReservationReader } from './reservation-reader.js';
 import { ReservationStreams } from './reservation-streams.js';

@@ -10,7 +10,7 @@ import { Board } from '../board/board.js';
 import { PlatformClock } from '../board/platform-clock.js';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { configSchema, type GatewayConfig } from '../config.js';
-import { configureServer, serverOptions } from '../http/server.js';
+import { configureServer, serverOptions } from '../server/server.js';
 import { FakeClient } from './fake.client.js';
 import { fakeModule } from './fake.module.js';
 

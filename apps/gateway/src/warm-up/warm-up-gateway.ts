@@ -13,7 +13,7 @@ import { EntryTokens } from '../entry/entry-token.js';
 import { issueJwt, JwtVerifier } from '../identity/jwt.js';
 import { ClientAddresses } from '../limits/client-address.js';
 import { AnswerWriter } from '../direct/answer.writer.js';
-import { RushListener } from '../direct/rush.listener.js';
+import { RushListener } from '../server/rush.listener.js';
 import { WarmUpClient, type WarmUpRequest } from './warm-up-client.js';
 
 /** Enough buyers to keep each account and address below its rate limit. */

@@ -12,10 +12,10 @@ import { isoTime } from '@floodgate/platform';
 import { nextUnits } from '../../board/next-units.js';
 import { publicState } from '../../board/sale-window.js';
 import { Sales } from '../../board/sales.js';
-import { WaitingLines } from '../../entry/waiting-line/waiting-lines.js';
+import { WaitingLines } from '../../board/waiting-lines.js';
 import { stockOf } from '../../sale/public-sale.js';
 import { Switches } from '../../switches/switches.js';
-import { LiveFigures } from './live-figures.js';
+import { LiveFigures } from '../../figures/live-figures.js';
 import { conditionOf } from './sale-condition.js';
 
 /** The time over which refusals are counted. */

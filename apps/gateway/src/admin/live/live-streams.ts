@@ -8,7 +8,7 @@ import { EventStream } from '../../http/event-stream.js';
 import type { Call } from '../../openapi/operation.decorator.js';
 import { isRefusal } from '../../services.js';
 import { LiveSales } from './live-sales.js';
-import { sampleMs } from './sale-courses.js';
+import { sampleMs } from '../../figures/sale-courses.js';
 
 /** Pages that one gateway serves at once. */
 const streamsMax = 200;

@@ -12,7 +12,7 @@ export interface ParcelInput {
 }
 
 /** The most characters of a carrier's name and of a tracking number. */
-export const parcelTextMax = 100;
+const parcelTextMax = 100;
 /** A cell has room for the 20 parcels of an order. */
 const cellMax = 20 * (parcelTextMax + 2);
 

@@ -11,5 +11,5 @@ export interface ListReader {
   push(text: string, isLast: boolean): Entry[];
 }
 
-export const listTypes = ['text/csv', 'application/x-ndjson'] as const;
+const listTypes = ['text/csv', 'application/x-ndjson'] as const;
 export type ListType = (typeof listTypes)[number];

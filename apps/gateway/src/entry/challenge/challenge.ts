@@ -6,7 +6,7 @@ import { roundsPerTry } from './challenge-difficulty.js';
 import { Keyring } from '../../identity/keyring.js';
 
 /** Long enough to solve a puzzle on an old phone and wait for the opening, too short to collect solutions. */
-export const challengeLifeMs = 180_000;
+const challengeLifeMs = 180_000;
 const algorithm = 'PBKDF2/SHA-256';
 const solutionCharactersMax = 8_192;
 

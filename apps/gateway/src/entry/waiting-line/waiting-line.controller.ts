@@ -3,10 +3,10 @@ import { refuse, type SaleDocument } from '@floodgate/contracts';
 import { RecentLanes } from '../../board/recent-lanes.js';
 import { Sales } from '../../board/sales.js';
 import { Operation, type Answer, type Call, type writtenByHandler } from '../../openapi/operation.decorator.js';
-import { sendTagged, tagged, type Tagged } from '../../http/tagged-answer.js';
+import { sendTagged, tagged, type Tagged } from '../../openapi/tagged-answer.js';
 import { isRefusal } from '../../services.js';
 import { waitingLineView } from './waiting-line.view.js';
-import { WaitingLines } from './waiting-lines.js';
+import { WaitingLines } from '../../board/waiting-lines.js';
 import { Switches } from '../../switches/switches.js';
 
 /** An answer is reused for this long, because thousands of pages may request it at the same moment. */

@@ -2,11 +2,11 @@ import { randomUUID } from 'node:crypto';
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { busyFrom } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
-import { AttemptCounts } from '../../admin/live/attempt-counts.js';
+import { AttemptCounts } from '../../figures/attempt-counts.js';
 import { Backlog } from '../../limits/backlog.js';
 import { isRefusal, Services } from '../../services.js';
 import { Switches } from '../../switches/switches.js';
-import { WaitingLines } from './waiting-lines.js';
+import { WaitingLines } from '../../board/waiting-lines.js';
 import { Turns } from './turns.js';
 
 const everyMs = 250;

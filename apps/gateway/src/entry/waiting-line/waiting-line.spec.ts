@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { drawnNumber, type AttemptResult, type WaitingLine, type SaleDocument } from '@floodgate/contracts';
 import { Shutdown, type RequestClient } from '@floodgate/platform';
-import { AttemptCounts } from '../../admin/live/attempt-counts.js';
+import { AttemptCounts } from '../../figures/attempt-counts.js';
 import { BoardKeeper } from '../../board/board-keeper.js';
 import { Services } from '../../services.js';
 import { aLane, aSale, bearer, hour, startGateway } from '../../testing/gateway.fixture.js';
@@ -11,7 +11,7 @@ import { buyer, codeOf, ReservationFixture } from '../../testing/reservation.fix
 import { turnLimits } from '../../direct/turn-limits.js';
 import { EarlyRefusal } from '../admission.js';
 import { WaitingLineReporter, type WaitingLineLoad } from './waiting-line.reporter.js';
-import { WaitingLines } from './waiting-lines.js';
+import { WaitingLines } from '../../board/waiting-lines.js';
 import { waitingLineStatus } from './waiting-line.view.js';
 import { Turns } from './turns.js';
 

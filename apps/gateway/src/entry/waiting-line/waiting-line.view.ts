@@ -9,7 +9,7 @@ import { isoTime } from '@floodgate/platform';
 import type { LaneSnapshot } from '../../board/lane-snapshot.js';
 import { nextUnits } from '../../board/next-units.js';
 import { publicState } from '../../board/sale-window.js';
-import { seedHashOf, type DrawView } from './waiting-lines.js';
+import { seedHashOf, type DrawView } from '../../board/waiting-lines.js';
 
 /** The speed is shown only after it has been measured for this long. */
 const speedAfterMs = 15_000;

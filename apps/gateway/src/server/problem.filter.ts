@@ -3,7 +3,7 @@ import { refuse, refuseField, type Refusal } from '@floodgate/contracts';
 import { partOf, workFor } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { ServedRoutes } from '../openapi/served-routes.js';
-import { sendProblem } from './problem.js';
+import { sendProblem } from '../http/problem.js';
 
 /**
  * Turns exceptions into problem documents. Refusals are not thrown, so an exception is a malformed request or a bug.

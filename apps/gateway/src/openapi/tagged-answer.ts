@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import { writtenByHandler, type Call } from '../openapi/operation.decorator.js';
-import { codingsOf } from './codings.js';
+import { writtenByHandler, type Call } from './operation.decorator.js';
+import { codingsOf } from '../http/codings.js';
 
 /** JSON with its ETag, made once for many requests. */
 export interface Tagged {

@@ -6,18 +6,18 @@ import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import { Admission } from '../entry/admission.js';
 import { RefusalReport } from '../entry/refusal-report.js';
-import { readJsonBody, type JsonBody } from './json-body.js';
+import { readJsonBody, type JsonBody } from '../http/json-body.js';
 import { bodyBytesDefault } from '../openapi/openapi.document.js';
-import { allowSlowBody, mayBeSlow, streamBodies } from './streamed-body.js';
+import { allowSlowBody, mayBeSlow, streamBodies } from '../http/streamed-body.js';
 import { ServedRoutes } from '../openapi/served-routes.js';
-import { problemBody, sendProblem } from './problem.js';
+import { problemBody, sendProblem } from '../http/problem.js';
 import { ProblemFilter } from './problem.filter.js';
-import { headersMax, isPlainUtf8, requestId, unreadableStatus, urlCharactersMax } from './readable-request.js';
-import { RushListener } from '../direct/rush.listener.js';
+import { headersMax, isPlainUtf8, requestId, unreadableStatus, urlCharactersMax } from '../http/readable-request.js';
+import { RushListener } from './rush.listener.js';
 import { PageFiles } from '../pages/page-files.js';
-import { routedUrl } from './callback-url.js';
-import { StaffHosts } from './console-host.js';
-import { BrowserHeaders, fixedHeaderLines, fixedHeaders } from './server-headers.js';
+import { routedUrl } from '../http/callback-url.js';
+import { StaffHosts } from '../identity/console-host.js';
+import { BrowserHeaders, fixedHeaderLines, fixedHeaders } from '../http/server-headers.js';
 
 /**
  * Options of the public server. They end slow requests, and keep idle connections long enough for a buyer's next

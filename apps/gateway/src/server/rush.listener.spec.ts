@@ -3,7 +3,7 @@ import { hash32 } from '@floodgate/contracts';
 import { callOperation } from '../testing/contract.js';
 import { aLane, aSale, bearer, startGateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
-import { turnLimits } from './turn-limits.js';
+import { turnLimits } from '../direct/turn-limits.js';
 
 it('refuses requests that waited too long, unless a replay may be owed', async () => {
   const client = new FakeClient().on('reserve', ({ attempts }) => ({

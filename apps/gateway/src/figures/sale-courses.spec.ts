@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { OrderNotice } from '@floodgate/contracts';
-import type { Board } from '../../board/board.js';
+import type { Board } from '../board/board.js';
 import { SaleCourses } from './sale-courses.js';
 
 let lane: { reserved: number; epoch: number };

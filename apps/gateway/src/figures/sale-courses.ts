@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { MessageBody, SaleSecond } from '@floodgate/contracts';
-import { Board, type SaleBoard } from '../../board/board.js';
+import { Board, type SaleBoard } from '../board/board.js';
 
 /** Samples are taken twice a second, so that the rates of the last second are recent. */
 export const sampleMs = 500;

@@ -1,6 +1,6 @@
 import { refuse, type Refusal } from '@floodgate/contracts';
 
-export type LimitScope = 'ip' | 'account' | 'sale';
+type LimitScope = 'ip' | 'account' | 'sale';
 
 /** An exceeded limit, and the time until the next request is allowed. */
 export interface Limited {

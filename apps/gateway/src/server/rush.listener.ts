@@ -1,13 +1,13 @@
 import type { RequestListener, Server } from 'node:http';
 import { Injectable } from '@nestjs/common';
-import { WaitingLines } from '../entry/waiting-line/waiting-lines.js';
-import { NewcomerRoute } from '../entry/newcomer.route.js';
+import { WaitingLines } from '../board/waiting-lines.js';
+import { NewcomerRoute } from '../direct/newcomer.route.js';
 import { requestsWaiting } from '../metrics.js';
 import { ReservationRoute } from '../reservation/reservation.route.js';
-import { AnswerWriter } from './answer.writer.js';
-import type { Arrival, Patient, RushRoute } from './rush.route.js';
-import { turnLimits } from './turn-limits.js';
-import { TurnQueue } from './turn-queue.js';
+import { AnswerWriter } from '../direct/answer.writer.js';
+import type { Arrival, Patient, RushRoute } from '../direct/rush.route.js';
+import { turnLimits } from '../direct/turn-limits.js';
+import { TurnQueue } from '../direct/turn-queue.js';
 
 /**
  * Serves the requests of a rush before Fastify sees them: reservations, and entry tokens with a number in the waiting

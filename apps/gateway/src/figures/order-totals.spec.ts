@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from '@jest/globals';
 import type { OrderCounts, OrderNotice } from '@floodgate/contracts';
 import type { RequestClient } from '@floodgate/platform';
-import { Services } from '../../services.js';
-import { FakeClient } from '../../testing/fake.client.js';
+import { Services } from '../services.js';
+import { FakeClient } from '../testing/fake.client.js';
 import { OrderTotals } from './order-totals.js';
 
 const counted: OrderCounts = { reserved: 10, ordered: 9, open: 4, paid: 3, released: 3, amount: 300 };

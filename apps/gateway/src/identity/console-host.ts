@@ -2,8 +2,9 @@ import { refuse, type Refusal } from '@floodgate/contracts';
 import { Inject, Injectable } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
-import { ClientAddresses, trustedProxies, type Trusts } from '../limits/client-address.js';
-import type { Incoming } from './incoming.js';
+import type { Incoming } from '../http/incoming.js';
+import { trustedProxies, type Trusts } from '../http/trusted-proxies.js';
+import { ClientAddresses } from '../limits/client-address.js';
 
 /** Paths of the console, and of the operations for staff. */
 const isForStaff = (path: string): boolean => /^\/(?:v1\/admin|console)(?:[/?]|$)/.test(path);

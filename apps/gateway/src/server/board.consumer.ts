@@ -4,8 +4,8 @@ import { ConsumeBoard, ConsumeInstance, type InstanceDeliveryOf } from '@floodga
 import { BlockList } from '../entry/block-list.js';
 import { OrderNotices } from '../status/order-notices.js';
 import { Switches } from '../switches/switches.js';
-import { BoardKeeper } from './board-keeper.js';
-import { Sales } from './sales.js';
+import { BoardKeeper } from '../board/board-keeper.js';
+import { Sales } from '../board/sales.js';
 
 /** Receives board broadcasts and events. They are only hints: this instance requests later what it has missed. */
 @Controller()

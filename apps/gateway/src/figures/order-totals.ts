@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { MessageBody, OrderCounts, OrderNotice } from '@floodgate/contracts';
-import { isRefusal, Services } from '../../services.js';
+import { isRefusal, Services } from '../services.js';
 
 /** A count reads all orders of the sale, so the next one waits this many times as long as the last one took. */
 const pausePerCount = 100;

@@ -1,15 +1,15 @@
 import type { IncomingMessage } from 'node:http';
 import { Injectable } from '@nestjs/common';
 import { refuse } from '@floodgate/contracts';
-import { DirectEndpoints } from '../direct/direct.endpoints.js';
-import { DirectRequest } from '../direct/direct.request.js';
-import { DirectRoute } from '../direct/direct.route.js';
-import type { Arrival, Patient, RushRoute } from '../direct/rush.route.js';
+import { DirectEndpoints } from './direct.endpoints.js';
+import { DirectRequest } from './direct.request.js';
+import { DirectRoute } from './direct.route.js';
+import type { Arrival, Patient, RushRoute } from './rush.route.js';
 import { rawHeader, requestId, unreadableStatus } from '../http/readable-request.js';
 import { Backlog } from '../limits/backlog.js';
 import { Switches } from '../switches/switches.js';
-import { IssueEntryToken } from './issue-entry-token.js';
-import { Newcomers } from './waiting-line/newcomers.js';
+import { IssueEntryToken } from '../entry/issue-entry-token.js';
+import { Newcomers } from '../entry/waiting-line/newcomers.js';
 
 /** The waits of newcomers who are refused. They are long, because many others wait already, and a later number costs little. */
 const retryMs = { min: 5_000, max: 60_000 };
