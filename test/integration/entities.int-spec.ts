@@ -36,10 +36,12 @@ function linesOf({ columns, primaryColumns, uniques, dataSource }: EntityMetadat
       .sort()
       .join(', ');
   return [
-    ...columns.map(
-      (column) =>
-        `${column.databaseName} ${dataSource.driver.normalizeType(column)}${column.isArray ? '[]' : ''}${column.isNullable ? '' : ' not null'}`,
-    ),
+    ...columns
+      .filter((column) => !column.isVirtualProperty)
+      .map(
+        (column) =>
+          `${column.databaseName} ${dataSource.driver.normalizeType(column)}${column.isArray ? '[]' : ''}${column.isNullable ? '' : ' not null'}`,
+      ),
     `primary key ${names(primaryColumns)}`,
     ...uniques.map((unique) => `unique ${names(unique.columns)}`),
   ];

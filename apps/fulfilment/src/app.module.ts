@@ -1,4 +1,5 @@
 import { Module, type DynamicModule, type ModuleMetadata } from '@nestjs/common';
+import { TypeOrmModule } from '@nestjs/typeorm';
 import {
   JobsModule,
   OutboundClient,
@@ -17,13 +18,16 @@ import { RecipientCipher } from './recipient/recipient.cipher.js';
 import { personParts } from './person/person.parts.js';
 import { recipientParts } from './recipient/recipient.parts.js';
 import { soldOrderParts } from './sold-orders/sold-orders.parts.js';
+import { WebhookEntity } from './webhooks/webhook.entity.js';
 import { WebhookSecrets } from './webhooks/webhook.secrets.js';
 import { webhookParts } from './webhooks/webhooks.parts.js';
 
+const entities = [WebhookEntity];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {
   schema: 'fulfilment',
   migrations,
+  entities,
   applicationName: 'fulfilment',
   // Staff and exports can wait a moment. The connections are for the order service.
   connectionsMax: 5,
@@ -52,6 +56,7 @@ export class AppModule {
           ...postgres,
           secrets: { recipient: config.RECIPIENT_KEYS.map(({ secret }) => secret) },
         }),
+        TypeOrmModule.forFeature(entities),
         OutboxModule,
       ],
       controllers: parts.flatMap(({ controllers }) => controllers),

@@ -1,4 +1,5 @@
 import { Module, type DynamicModule, type Provider } from '@nestjs/common';
+import { TypeOrmModule } from '@nestjs/typeorm';
 import { JobsModule, OutboundClient, OutboxModule, PostgresModule, type PostgresOptions } from '@floodgate/platform';
 import { AlertIntake } from './alerts/alert.intake.js';
 import { DeliveryController } from './alerts/delivery.controller.js';
@@ -31,6 +32,7 @@ import { SaleStore } from './sale/sale.store.js';
 import { Settings } from './settings.js';
 import { ChannelCheck } from './team/channel.check.js';
 import { ChannelController } from './team/channel.controller.js';
+import { ChannelEntity } from './team/channel.entity.js';
 import { ChannelStore } from './team/channel.store.js';
 import { Sender } from './team/sender.js';
 import { TeamMessageStore } from './team/team-message.store.js';
@@ -43,9 +45,11 @@ import { LetterWriter } from './tell-buyer/letter.writer.js';
 import { LineNews } from './tell-buyer/line-news.js';
 import { TellBuyerConsumer } from './tell-buyer/tell-buyer.consumer.js';
 
+const entities = [ChannelEntity];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {
   schema: 'notification',
+  entities,
   migrations: [
     BuyerMessage1764000000000,
     BuyerMessageKinds1765000001000,
@@ -99,7 +103,12 @@ export class AppModule {
   static with(config: Pick<Config, 'DATABASE_URL'> & Partial<Config>): DynamicModule {
     return {
       module: AppModule,
-      imports: [JobsModule, PostgresModule.forRoot({ url: config.DATABASE_URL, ...postgres }), OutboxModule],
+      imports: [
+        JobsModule,
+        PostgresModule.forRoot({ url: config.DATABASE_URL, ...postgres }),
+        TypeOrmModule.forFeature(entities),
+        OutboxModule,
+      ],
       controllers,
       providers: [...settings(config), ...providers],
     };

@@ -5,15 +5,19 @@ import { ActivityController } from './activity/activity.controller.js';
 import { ActivityStore } from './activity/activity.store.js';
 import { ApprovalController } from './activity/approval.controller.js';
 import { ApiKeyController } from './api-keys/api-key.controller.js';
+import { ApiKeyEntity } from './api-keys/api-key.entity.js';
 import { ApiKeyStore } from './api-keys/api-key.store.js';
 import { AudienceController } from './audience/audience.controller.js';
 import { AudienceMembers } from './audience/audience.members.js';
 import { AccountDataController } from './audit-log/account-data.controller.js';
 import { AuditLogController } from './audit-log/audit-log.controller.js';
+import { AuditLogEntity } from './audit-log/audit-log.entity.js';
 import { AuditLogStore } from './audit-log/audit-log.store.js';
+import { PseudonymEntity } from './audit-log/pseudonym.entity.js';
 import { PseudonymStore } from './audit-log/pseudonym.store.js';
 import { AbuseStore } from './block-list/abuse.store.js';
 import { BlockListController } from './block-list/block-list.controller.js';
+import { BlockListEntity } from './block-list/block-list.entity.js';
 import { BlockListStore } from './block-list/block-list.store.js';
 import type { Config } from './config.js';
 import { Sale1764000000000 } from './migrations/1764000000000-sale.migration.js';
@@ -67,10 +71,11 @@ import { ShopStore } from './shop/shop.store.js';
 import { SaleWords } from './sale/search/sale-words.store.js';
 import { SearchController } from './sale/search/search.controller.js';
 import { SwitchController } from './switches/switch.controller.js';
+import { SwitchEntity } from './switches/switch.entity.js';
 import { productionToken, SwitchStore } from './switches/switch.store.js';
 
 /** The tables that have a repository. */
-const entities = [ShopEntity];
+const entities = [ApiKeyEntity, AuditLogEntity, BlockListEntity, PseudonymEntity, SwitchEntity, ShopEntity];
 const migrations = [
   Sale1764000000000,
   Switch1765000007000,

@@ -86,6 +86,7 @@ export {
 } from './personal-data/declaration.js';
 export { bindPerson, PersonalData, type Person } from './personal-data/personal-data.js';
 export { deleteRows } from './postgres/delete-rows.js';
+export { serverTime } from './postgres/entity-source.js';
 export { isMigration, migrateOnly, migrationConfigSchema, postgresConfig } from './postgres/migrate-only.js';
 export { migrate, type MigrationOptions } from './postgres/migrations.js';
 export { isRetryable, sqlState } from './postgres/postgres.errors.js';

@@ -13,8 +13,9 @@ import {
 import { Answers, Database, isoTime, OutboundClient, Outbox, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { adminAct, type Change } from '../audit-log/admin-act.js';
+import type { WebhookEntity } from './webhook.entity.js';
 import { WebhookSender } from './webhook.sender.js';
-import { WebhookStore, viewOf, type StoredWebhook } from './webhook.store.js';
+import { WebhookStore, viewOf } from './webhook.store.js';
 
 /** The most webhooks of a merchant. */
 const webhooksMax = 10;
@@ -114,7 +115,7 @@ export class WebhookController {
 
   private async change<T>(
     { actor, merchantId, name }: One,
-    work: (tx: Transaction, webhook: StoredWebhook) => Promise<T>,
+    work: (tx: Transaction, webhook: WebhookEntity) => Promise<T>,
   ): Promise<T | Refusal> {
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;

@@ -1,50 +1,40 @@
-import type { EventType, WebhookFailureView, WebhookView } from '@floodgate/contracts';
-import { Database, isoTime, Job, type SealedText, type Transaction } from '@floodgate/platform';
+import type { WebhookFailureView, WebhookView } from '@floodgate/contracts';
+import { Database, isoTime, Job, serverTime, type SealedText, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { InjectRepository } from '@nestjs/typeorm';
+import { MoreThan, Not, Raw, type Repository } from 'typeorm';
 import { WebhookSecrets, type Sealed } from './webhook.secrets.js';
+import { WebhookEntity } from './webhook.entity.js';
 
-export interface StoredWebhook extends Omit<WebhookView, 'savedAt' | 'lastAcceptedAt' | 'secret'>, Sealed {
-  savedAt: Date;
-  lastAcceptedAt: Date | null;
-}
+type Wanted = Pick<WebhookEntity, 'name' | 'url' | 'types' | 'savedBy'>;
 
 type FailureRow = Omit<WebhookFailureView, 'failedAt' | 'nextAttemptAt'> & {
   failedAt: Date;
   nextAttemptAt: Date | null;
 };
 
-const webhooksSql = `SELECT w.merchant_no AS "merchantNo", m.merchant_id AS "merchantId", w.name, w.url, w.types, w.key_id AS "keyId", w.sealed, w.saved_by AS "savedBy",
-    w.saved_at AS "savedAt", w.position AS after, w.accepted, w.accepted_at AS "lastAcceptedAt", r.refused, r."lastError"
-  FROM webhook w JOIN merchant m USING (merchant_no), LATERAL (
-    SELECT count(*)::int AS refused, (array_agg(concat_ws(' ', f.status, f.answer) ORDER BY f.failed_at DESC))[1] AS "lastError"
-    FROM webhook_failure f WHERE f.merchant_no = w.merchant_no AND f.name = w.name AND f.state = 'WAITING') AS r`;
+/** Finds the rows by the primary key, which a condition on the virtual column `merchantId` cannot use. */
+const ofMerchant = (merchantId: string) => ({
+  merchantNo: Raw((no) => `${no} = (SELECT merchant_no FROM merchant WHERE merchant_id = :merchantId)`, { merchantId }),
+});
 
 /** The merchants' webhooks, as people see and change them. */
 @Injectable()
 export class WebhookStore {
   constructor(
     private readonly database: Database,
+    @InjectRepository(WebhookEntity) private readonly webhooks: Repository<WebhookEntity>,
     private readonly secrets: WebhookSecrets,
   ) {}
 
   /** @param merchantId null: those of all merchants that refuse events */
-  list(merchantId: string | null): Promise<StoredWebhook[]> {
-    return this.database.query<StoredWebhook>(
-      `${webhooksSql} WHERE m.merchant_id = $1 OR ($1::text IS NULL AND r.refused > 0) ORDER BY m.merchant_id, w.name LIMIT 100`,
-      [merchantId],
-    );
+  list(merchantId: string | null): Promise<WebhookEntity[]> {
+    const where = merchantId === null ? { refused: MoreThan(0) } : ofMerchant(merchantId);
+    return this.webhooks.find({ where, order: { merchantId: 'ASC', name: 'ASC' }, take: 100 });
   }
 
-  async find(
-    merchantId: string,
-    name: string,
-    from: Database | Transaction = this.database,
-  ): Promise<StoredWebhook | null> {
-    const [row] = await from.query<StoredWebhook>(`${webhooksSql} WHERE m.merchant_id = $1 AND w.name = $2`, [
-      merchantId,
-      name,
-    ]);
-    return row ?? null;
+  find(merchantId: string, name: string, tx?: Transaction): Promise<WebhookEntity | null> {
+    return (tx?.with(this.webhooks) ?? this.webhooks).findOneBy({ ...ofMerchant(merchantId), name });
   }
 
   /** Adds a webhook, which gets the events from now on. Returns its secret, or null if the merchant has too many. */
@@ -57,31 +47,26 @@ export class WebhookStore {
     );
     const { no, last, count } = merchant!;
     if (count >= most) return null;
-    const { name, url, types, savedBy } = wanted;
-    const { secret, keyId, sealed } = this.secrets.create({ merchantNo: no, name });
-    await tx.query(
-      'INSERT INTO webhook (merchant_no, name, url, types, key_id, sealed, saved_by, position) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)',
-      [no, name, url, types, keyId, sealed, savedBy, last],
-    );
+    const { secret, ...sealed } = this.secrets.create({ merchantNo: no, name: wanted.name });
+    await tx.with(this.webhooks).insert({ merchantNo: no, ...wanted, ...sealed, after: last });
     return secret;
   }
 
   /** Changes a webhook, and tries it again at once. */
   async change(tx: Transaction, { merchantNo }: Sealed, { name, url, types, savedBy }: Wanted): Promise<void> {
-    await tx.query(
-      `UPDATE webhook SET url = $3, types = $4, saved_by = $5, saved_at = clock_timestamp(), due_at = clock_timestamp() WHERE merchant_no = $1 AND name = $2`,
-      [merchantNo, name, url, types, savedBy],
-    );
+    await tx
+      .with(this.webhooks)
+      .update({ merchantNo, name }, { url, types, savedBy, savedAt: serverTime, dueAt: serverTime });
   }
 
   async remove(tx: Transaction, { merchantNo, name }: Sealed): Promise<void> {
-    await tx.query('DELETE FROM webhook WHERE merchant_no = $1 AND name = $2', [merchantNo, name]);
+    await tx.with(this.webhooks).delete({ merchantNo, name });
   }
 
   /** Gives the webhook a new secret. The previous one signs too, until `untilAt`. */
   async changeSecret(tx: Transaction, webhook: Sealed): Promise<{ secret: string; untilAt: string }> {
     const { secret, untilMs, ...sealed } = this.secrets.change(webhook, Date.now());
-    await keepSecret(tx, webhook, sealed);
+    await keepSecret(tx.with(this.webhooks), webhook, sealed);
     return { secret, untilAt: isoTime(untilMs) };
   }
 
@@ -123,27 +108,15 @@ export class WebhookStore {
   /** After a change of the keys, encrypts all secrets with the new one. So the old key is soon not needed any more. */
   @Job({ name: 'seal-webhook-secrets', everyMs: 3_600_000, atStart: true })
   async sealAgain(): Promise<void> {
-    const old = await this.database.query<Sealed>(
-      'SELECT merchant_no AS "merchantNo", name, key_id AS "keyId", sealed FROM webhook WHERE key_id <> $1',
-      [this.secrets.keyId],
-    );
-    for (const webhook of old) await keepSecret(this.database, webhook, this.secrets.sealAgain(webhook));
+    for (const webhook of await this.webhooks.findBy({ keyId: Not(this.secrets.keyId) }))
+      await keepSecret(this.webhooks, webhook, this.secrets.sealAgain(webhook));
   }
 }
 
-async function keepSecret(from: Database | Transaction, webhook: Sealed, { keyId, sealed }: SealedText): Promise<void> {
-  const values = [webhook.merchantNo, webhook.name, keyId, sealed];
-  await from.query('UPDATE webhook SET key_id = $3, sealed = $4 WHERE merchant_no = $1 AND name = $2', values);
-}
+const keepSecret = (webhooks: Repository<WebhookEntity>, { merchantNo, name }: Sealed, { keyId, sealed }: SealedText) =>
+  webhooks.update({ merchantNo, name }, { keyId, sealed });
 
-export interface Wanted {
-  name: string;
-  url: string;
-  types: EventType[] | null;
-  savedBy: string;
-}
-
-export const viewOf = (row: StoredWebhook, secret?: string): WebhookView => {
+export const viewOf = (row: WebhookEntity, secret?: string): WebhookView => {
   const { merchantNo: _no, keyId: _key, sealed: _sealed, savedAt, lastAcceptedAt, ...view } = row;
   return {
     ...view,

@@ -6,6 +6,7 @@ import { Webhook } from 'standardwebhooks';
 import { AppModule } from '../app.module.js';
 import { merchant, noticeOf, startBesideOthers } from '../support/fake-others.js';
 import { recipientKeys } from '../support/start-fulfilment.js';
+import { WebhookEntity } from './webhook.entity.js';
 import { WebhookSecrets } from './webhook.secrets.js';
 import { WebhookStore } from './webhook.store.js';
 
@@ -209,6 +210,7 @@ describe('the secret of a webhook', () => {
     const { secret } = await receive('keys');
     const store = new WebhookStore(
       database,
+      database.dataSource.getRepository(WebhookEntity),
       new WebhookSecrets([{ id: 'k2', secret: 'new-secret-of-the-tests' }, ...recipientKeys]),
     );
     await store.sealAgain();

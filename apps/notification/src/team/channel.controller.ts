@@ -4,7 +4,8 @@ import { accept, refuse, type Answer, type Ask, type ChannelView, type Refusal }
 import { Answers, Database, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { ChannelCheck } from './channel.check.js';
-import { ChannelStore, type ChannelRow } from './channel.store.js';
+import type { ChannelEntity } from './channel.entity.js';
+import { ChannelStore } from './channel.store.js';
 import { Sender } from './sender.js';
 import { TeamMessageStore } from './team-message.store.js';
 
@@ -40,9 +41,9 @@ export class ChannelController {
     const fault = await this.check.faultOf(channel);
     if (fault) return fault;
     return this.database.transaction(async (tx) => {
-      const before = await this.channels.find(tx, channel.name);
+      const before = await this.channels.find(channel.name, tx);
       await this.channels.save(tx, channel, actor.accountId);
-      const after = (await this.channels.find(tx, channel.name))!;
+      const after = (await this.channels.find(channel.name, tx))!;
       const act = {
         action: 'save-channel',
         subject: channel.name,
@@ -57,7 +58,7 @@ export class ChannelController {
   @Answers('remove-channel')
   remove({ actor, name }: Ask<'remove-channel'>): Promise<Answer<'remove-channel'>> {
     return this.database.transaction(async (tx) => {
-      const before = await this.channels.find(tx, name);
+      const before = await this.channels.find(name, tx);
       if (!before || !(await this.channels.remove(tx, name))) return notFound();
       await this.channels.noteAct(tx, actor, { action: 'remove-channel', subject: name, before: logged(before) });
       return accept(null);
@@ -69,7 +70,7 @@ export class ChannelController {
   async test({ actor, name }: Ask<'test-channel'>): Promise<Answer<'test-channel'>> {
     const occasion = `test:${randomUUID()}`;
     const known = await this.database.transaction(async (tx) => {
-      if (!(await this.channels.find(tx, name))) return false;
+      if (!(await this.channels.find(name, tx))) return false;
       await this.messages.addFor(tx, name, {
         occasion,
         title: 'Floodgate: a test message',
@@ -86,21 +87,21 @@ export class ChannelController {
       await sleep(lookMs);
     }
     const waiting = await this.messages.isPending(name, occasion);
-    const row = await this.channels.find(this.database, name);
+    const row = await this.channels.find(name);
     return accept({ name, outcome: waiting ? 'waiting' : 'sent', error: waiting ? (row?.lastError ?? null) : null });
   }
 }
 
 const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such channel.');
 
-const viewOf = ({ url, savedAt, lastSentAt, ...row }: ChannelRow): ChannelView => ({
+const viewOf = ({ url, secret: _secret, savedAt, lastSentAt, ...row }: ChannelEntity): ChannelView => ({
   ...row,
   leadsTo: leadsTo(url),
   savedAt: isoTime(savedAt.getTime()),
   lastSentAt: lastSentAt && isoTime(lastSentAt.getTime()),
 });
 /** The fields of a channel that the audit log records. */
-const logged = ({ kind, url, signed, hears }: ChannelRow): Record<string, unknown> => ({
+const logged = ({ kind, url, signed, hears }: ChannelEntity): Record<string, unknown> => ({
   kind,
   leadsTo: leadsTo(url),
   signed,

@@ -1,20 +1,16 @@
 import { randomUUID } from 'node:crypto';
-import type { Actor, AdminAct, Ask, ChannelView } from '@floodgate/contracts';
-import { Database, Outbox, type Transaction } from '@floodgate/platform';
+import type { Actor, AdminAct, Ask } from '@floodgate/contracts';
+import { Database, Outbox, serverTime, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { InjectRepository } from '@nestjs/typeorm';
+import type { Repository } from 'typeorm';
 import type { RateLimit } from '../channels/team-channel.js';
+import { ChannelEntity } from './channel.entity.js';
 
 export type SavedChannel = Omit<Ask<'save-channel'>, 'actor'>;
 
 /** The kinds of messages that a channel can get. */
 export type Topic = SavedChannel['hears'][number];
-
-/** A channel as operators see it, without its secret. */
-export interface ChannelRow extends Omit<ChannelView, 'leadsTo' | 'savedAt' | 'lastSentAt'> {
-  url: string;
-  savedAt: Date;
-  lastSentAt: Date | null;
-}
 
 type Act = Pick<AdminAct, 'action' | 'subject'> & Partial<Pick<AdminAct, 'before' | 'after'>>;
 
@@ -27,29 +23,28 @@ const sentKept = 100;
 export class ChannelStore {
   constructor(
     private readonly database: Database,
+    @InjectRepository(ChannelEntity) private readonly channels: Repository<ChannelEntity>,
     private readonly outbox: Outbox,
   ) {}
 
-  list(): Promise<ChannelRow[]> {
-    return this.database.query<ChannelRow>(`${rowSql} ORDER BY name`);
+  list(): Promise<ChannelEntity[]> {
+    return this.channels.find({ order: { name: 'ASC' } });
   }
 
-  async find(tx: Database | Transaction, name: string): Promise<ChannelRow | null> {
-    return (await tx.query<ChannelRow>(`${rowSql} WHERE name = $1`, [name]))[0] ?? null;
+  find(name: string, tx?: Transaction): Promise<ChannelEntity | null> {
+    return (tx?.with(this.channels) ?? this.channels).findOneBy({ name });
   }
 
   /** Creates or replaces a channel. Waiting messages of the old channel go to the new one. */
   async save(tx: Transaction, { name, kind, url, secret, hears }: SavedChannel, savedBy: string): Promise<void> {
-    await tx.query(
-      `INSERT INTO channel (name, kind, url, secret, hears, saved_by) VALUES ($1, $2, $3, $4, $5, $6)
-       ON CONFLICT (name) DO UPDATE SET kind = $2, url = $3, secret = $4, hears = $5, saved_by = $6, saved_at = clock_timestamp(), sent_at = '{}', next_at = '-infinity', failures = 0, last_error = NULL`,
-      [name, kind, url, secret, hears, savedBy],
-    );
+    const unused = { sentAt: [], nextAt: () => "'-infinity'", failures: 0, lastError: null };
+    const channel = { name, kind, url, secret, hears, savedBy, savedAt: serverTime, ...unused };
+    await tx.with(this.channels).upsert(channel, ['name']);
   }
 
   /** Deletes the channel and its waiting messages. @returns whether it existed */
   async remove(tx: Transaction, name: string): Promise<boolean> {
-    return (await tx.query('DELETE FROM channel WHERE name = $1 RETURNING name', [name])).length > 0;
+    return (await tx.with(this.channels).delete({ name })).affected === 1;
   }
 
   /** Sends an entry to the audit log. */
@@ -81,10 +76,6 @@ export class ChannelStore {
     );
   }
 }
-
-const rowSql = `
-SELECT name, kind, url, secret IS NOT NULL AS signed, hears, saved_by AS "savedBy", saved_at AS "savedAt", sent_at[1] AS "lastSentAt",
-  (SELECT count(*) FROM team_message WHERE channel = name AND state = 'pending') AS waiting, last_error AS "lastError" FROM channel`;
 
 const claimSql = `
 UPDATE channel SET claimed_until = clock_timestamp() + $1::int * interval '1 millisecond'

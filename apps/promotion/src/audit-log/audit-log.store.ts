@@ -1,23 +1,17 @@
 import { Injectable } from '@nestjs/common';
+import { InjectRepository } from '@nestjs/typeorm';
+import { LessThan, Raw, type Repository } from 'typeorm';
 import type { AuditLogEntryView } from '@floodgate/contracts';
 import { Database, isoTime, storableJson, type Transaction } from '@floodgate/platform';
 import { storeTexts, withTexts } from './audit-texts.js';
 import { accountsIn, renamed } from './named-accounts.js';
 import { PseudonymStore } from './pseudonym.store.js';
+import { AuditLogEntity } from './audit-log.entity.js';
 
 /** The account that the audit log shows for changes that the platform makes by itself. */
 export const platformAccount = 'system';
 
-export interface AuditEntry {
-  /** The account that made the change, or {@link platformAccount}. */
-  accountId: string;
-  action: string;
-  /** The id of the changed object: a sale, an account, a dead letter. */
-  subject: string;
-  reason: string | null;
-  before: Record<string, unknown> | null;
-  after: Record<string, unknown> | null;
-}
+export type AuditEntry = Pick<AuditLogEntity, 'accountId' | 'action' | 'subject' | 'reason' | 'before' | 'after'>;
 
 /** An entry as callers give it. Absent means null. */
 type NewEntry = Pick<AuditEntry, 'accountId' | 'action' | 'subject'> & Partial<AuditEntry>;
@@ -37,6 +31,7 @@ export interface ToldEntry extends AuditEntry {
 export class AuditLogStore {
   constructor(
     private readonly database: Database,
+    @InjectRepository(AuditLogEntity) private readonly entries: Repository<AuditLogEntity>,
     private readonly pseudonyms: PseudonymStore,
   ) {}
 
@@ -45,33 +40,13 @@ export class AuditLogStore {
    * other are stored.
    */
   async add(tx: Transaction, given: NewEntry): Promise<void> {
-    const entry = await this.concealed(tx, { reason: null, before: null, after: null, ...given });
-    const { accountId, action, subject, reason, before, after } = entry;
-    await tx.query(
-      'INSERT INTO audit_log (account_id, action, subject, reason, before, after) VALUES ($1, $2, $3, $4, $5, $6)',
-      [accountId, action, subject, reason, before && JSON.stringify(before), after && JSON.stringify(after)],
-    );
+    await this.insert(tx, { reason: null, before: null, after: null, ...given });
   }
 
   /** Adds an entry from another service, once for each `sourceId`. */
-  async noteTold(named: ToldEntry, tx?: Transaction): Promise<void> {
-    if (!tx) return this.database.transaction((own) => this.noteTold(named, own));
-    const entry = await this.concealed(tx, named);
-    const { sourceId, atMs, accountId, action, subject, reason, before, after } = entry;
-    await tx.query(
-      `INSERT INTO audit_log (source_id, at, account_id, action, subject, reason, before, after) VALUES ($1, $2, $3, $4, $5, $6, $7, $8)
-       ON CONFLICT (source_id) DO NOTHING`,
-      [
-        sourceId,
-        new Date(atMs),
-        accountId,
-        action,
-        subject,
-        reason,
-        before && storableJson(before),
-        after && storableJson(after),
-      ],
-    );
+  async noteTold(told: ToldEntry, tx?: Transaction): Promise<void> {
+    if (!tx) return this.database.transaction((own) => this.noteTold(told, own));
+    await this.insert(tx, told, { sourceId: told.sourceId, at: new Date(told.atMs) });
   }
 
   /**
@@ -83,9 +58,14 @@ export class AuditLogStore {
     before: string | null,
     limit: number,
   ): Promise<{ items: AuditLogEntryView[]; next: string | null }> {
-    const rows = await this.database.query<EntryRow>(pageSql, [before, limit + 1, accountId, subject]);
+    const where = {
+      ...(before !== null && { id: LessThan(Number(before)) }),
+      ...(accountId !== null && { accountId: orPseudonym('actor', accountId) }),
+      ...(subject !== null && { subject: orPseudonym('subject', subject) }),
+    };
+    const rows = await this.entries.find({ where, order: { id: 'DESC' }, take: limit + 1 });
     const shown = await withTexts(this.database, rows.slice(0, limit));
-    const accounts = await this.pseudonyms.accountsBehind(this.database, JSON.stringify(shown));
+    const accounts = await this.pseudonyms.accountsBehind(JSON.stringify(shown));
     const items = shown.map((row) => viewOf(renamed(row, accounts)));
     return { items, next: rows.length > limit ? String(shown.at(-1)?.id) : null };
   }
@@ -105,16 +85,27 @@ export class AuditLogStore {
   }
 
   /**
-   * An entry as it is stored: with pseudonyms, tokens, and only the fields that differ. The lock comes first, because two entries about the
-   * same new accounts could deadlock.
+   * Stores an entry with pseudonyms, tokens, and only the fields that differ. The lock comes first, because two entries about the same new
+   * accounts could deadlock.
    */
-  private async concealed<T extends AuditEntry>(tx: Transaction, entry: T): Promise<T> {
+  private async insert(tx: Transaction, entry: AuditEntry, source?: { sourceId: string; at: Date }): Promise<void> {
     await this.lock(tx);
     const accounts = accountsIn(entry).filter((account) => account !== platformAccount);
     const named = renamed(entry, await this.pseudonyms.of(tx, accounts));
-    return storeTexts(tx, { ...named, ...differences(named.before, named.after) });
+    const concealed = await storeTexts(tx, { ...named, ...differences(named.before, named.after) });
+    const { accountId, action, subject, reason, before, after } = concealed;
+    const values = { accountId, action, subject, reason, before: storable(before), after: storable(after), ...source };
+    await tx.with(this.entries).createQueryBuilder().insert().values(values).orIgnore().execute();
   }
 }
+
+const storable = (fields: object | null): object | null => JSON.parse(storableJson(fields)) as object | null;
+
+/** Matches an id, and its pseudonym if it is an account. @param name of the SQL parameter */
+const orPseudonym = (name: string, id: string) =>
+  Raw((column) => `${column} IN (:${name}, (SELECT pseudonym FROM pseudonym WHERE account_id = :${name}))`, {
+    [name]: id,
+  });
 
 interface EarlierValues {
   at: Date;
@@ -130,22 +121,7 @@ WITH entry AS (SELECT id, at, reason FROM audit_log WHERE subject = $1 AND actio
     WHERE a.subject = $1 AND a.id > entry.id ORDER BY field, a.id)
 SELECT at, reason, coalesce((SELECT jsonb_object_agg(field, value) FROM earlier), '{}') AS fields FROM entry`;
 
-interface EntryRow extends AuditEntry {
-  id: number;
-  at: Date;
-  hash: string;
-  intact: boolean;
-}
-
-const pageSql = `
-SELECT a.id, a.at, a.account_id AS "accountId", a.action, a.subject, a.reason, a.before, a.after, a.hash,
-  a.hash = audit_log_hash((SELECT p.hash FROM audit_log p WHERE p.id < a.id ORDER BY p.id DESC LIMIT 1), a) AS intact
-FROM audit_log a WHERE ($1::bigint IS NULL OR a.id < $1)
-  AND ($3::text IS NULL OR a.account_id IN ($3, (SELECT pseudonym FROM pseudonym WHERE pseudonym.account_id = $3)))
-  AND ($4::text IS NULL OR a.subject IN ($4, (SELECT pseudonym FROM pseudonym WHERE pseudonym.account_id = $4)))
-ORDER BY a.id DESC LIMIT $2`;
-
-const viewOf = ({ id, at, ...entry }: EntryRow): AuditLogEntryView => ({
+const viewOf = ({ id, at, sourceId: _sourceId, ...entry }: AuditLogEntity): AuditLogEntryView => ({
   id: String(id),
   at: isoTime(at.getTime()),
   ...entry,

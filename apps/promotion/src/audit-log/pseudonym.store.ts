@@ -1,6 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import { texts, type Database, type Transaction } from '@floodgate/platform';
+import { texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { InjectRepository } from '@nestjs/typeorm';
+import { Any, type Repository } from 'typeorm';
+import { PseudonymEntity } from './pseudonym.entity.js';
 
 /** The form of a pseudonym. It is so long that no real account id has this form by chance. */
 const pseudonymText = /person-[0-9a-f]{32}/g;
@@ -8,6 +11,8 @@ const pseudonymText = /person-[0-9a-f]{32}/g;
 /** Stores which pseudonym stands for which account in the audit log. If a row is deleted, nothing connects the pseudonym to the person. */
 @Injectable()
 export class PseudonymStore {
+  constructor(@InjectRepository(PseudonymEntity) private readonly pseudonyms: Repository<PseudonymEntity>) {}
+
   /** The pseudonym of each account. Accounts without a pseudonym get one. The caller must hold the lock of the audit log. */
   async of(tx: Transaction, accounts: readonly string[]): Promise<Map<string, string>> {
     if (accounts.length === 0) return new Map();
@@ -15,25 +20,15 @@ export class PseudonymStore {
       `INSERT INTO pseudonym (account_id, pseudonym) SELECT * FROM unnest($1::text[], $2::text[]) ON CONFLICT DO NOTHING`,
       [texts(accounts), texts(accounts.map(() => `person-${randomBytes(16).toString('hex')}`))],
     );
-    const rows = await tx.query<Row>(`SELECT ${columns} FROM pseudonym WHERE account_id = ANY($1::text[])`, [
-      texts(accounts),
-    ]);
+    const rows = await tx.with(this.pseudonyms).findBy({ accountId: Any(accounts) });
     return new Map(rows.map(({ accountId, pseudonym }) => [accountId, pseudonym]));
   }
 
   /** The account behind each pseudonym in this text, except those that were erased. */
-  async accountsBehind(from: Transaction | Database, text: string): Promise<Map<string, string>> {
+  async accountsBehind(text: string): Promise<Map<string, string>> {
     const named = [...new Set(text.match(pseudonymText))];
     if (named.length === 0) return new Map();
-    const rows = await from.query<Row>(`SELECT ${columns} FROM pseudonym WHERE pseudonym = ANY($1::text[])`, [
-      texts(named),
-    ]);
+    const rows = await this.pseudonyms.findBy({ pseudonym: Any(named) });
     return new Map(rows.map(({ accountId, pseudonym }) => [pseudonym, accountId]));
   }
 }
-
-interface Row {
-  accountId: string;
-  pseudonym: string;
-}
-const columns = 'account_id AS "accountId", pseudonym';

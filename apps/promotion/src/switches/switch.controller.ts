@@ -18,7 +18,8 @@ import {
   type SwitchView,
 } from '@floodgate/contracts';
 import { Answers, Publisher, errorText, isoTime } from '@floodgate/platform';
-import { SwitchStore, stateOf, type SetSwitch } from './switch.store.js';
+import type { SwitchEntity } from './switch.entity.js';
+import { SwitchStore, stateOf } from './switch.store.js';
 
 const names = switchNames.toSorted();
 
@@ -88,7 +89,7 @@ export class SwitchController {
     this.publisher.publish('switches.changed', state).catch((error: unknown) => this.logger.debug(errorText(error)));
   }
 
-  private view(name: SwitchName, rows: readonly SetSwitch[]): SwitchView {
+  private view(name: SwitchName, rows: readonly SwitchEntity[]): SwitchView {
     const row: SwitchRow = switches[name];
     const set = rows.find((one) => one.name === name);
     const byDefault = switchDefault(name, this.store.production);

@@ -1,4 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { InjectRepository } from '@nestjs/typeorm';
+import type { Repository } from 'typeorm';
 import {
   isSwitchName,
   switchDefault,
@@ -7,20 +9,12 @@ import {
   type SwitchState,
   type SwitchValues,
 } from '@floodgate/contracts';
-import { Database, type Transaction } from '@floodgate/platform';
+import { Database, serverTime, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
+import { SwitchEntity } from './switch.entity.js';
 
 /** Injection token of a boolean: whether switches have their defaults for production. */
 export const productionToken = Symbol('production');
-
-/** A switch with a value that an operator has set. */
-export interface SetSwitch {
-  name: string;
-  value: boolean | number;
-  version: number;
-  changedBy: string;
-  changedAt: Date;
-}
 
 interface Change {
   name: SwitchName;
@@ -31,24 +25,23 @@ interface Change {
   reason: string | null;
 }
 
-const columns = 'name, value, version, changed_by AS "changedBy", changed_at AS "changedAt"';
-
 /** Stores the switches. A change and its audit log entry are written in one transaction. */
 @Injectable()
 export class SwitchStore {
   constructor(
     private readonly database: Database,
+    @InjectRepository(SwitchEntity) private readonly switches: Repository<SwitchEntity>,
     private readonly auditLog: AuditLogStore,
     @Inject(productionToken) readonly production: boolean,
   ) {}
 
-  all(): Promise<SetSwitch[]> {
-    return this.database.query<SetSwitch>(`SELECT ${columns} FROM switch`);
+  all(): Promise<SwitchEntity[]> {
+    return this.switches.find();
   }
 
   /** The value of every switch, as this transaction sees it. */
   async valuesIn(tx: Transaction): Promise<SwitchValues> {
-    return switchValues(this.production, stateOf(await tx.query<SetSwitch>(`SELECT ${columns} FROM switch`)).values);
+    return switchValues(this.production, stateOf(await tx.with(this.switches).find()).values);
   }
 
   /**
@@ -86,17 +79,15 @@ export class SwitchStore {
   }
 
   /** Allows one change at a time, which is enough because changes are rare. */
-  private async lock(tx: Transaction): Promise<SetSwitch[]> {
+  private async lock(tx: Transaction): Promise<SwitchEntity[]> {
     await tx.query('LOCK TABLE switch IN SHARE ROW EXCLUSIVE MODE');
-    return tx.query<SetSwitch>(`SELECT ${columns} FROM switch`);
+    return tx.with(this.switches).find();
   }
 
   private async write(tx: Transaction, { name, before, value, version, accountId, reason }: Change): Promise<void> {
-    await tx.query(
-      `INSERT INTO switch (name, value, version, changed_by) VALUES ($1, $2, $3, $4)
-       ON CONFLICT (name) DO UPDATE SET value = excluded.value, version = excluded.version, changed_by = excluded.changed_by, changed_at = clock_timestamp()`,
-      [name, JSON.stringify(value), version, accountId],
-    );
+    await tx
+      .with(this.switches)
+      .upsert({ name, value, version, changedBy: accountId, changedAt: serverTime }, ['name']);
     await this.auditLog.add(tx, {
       accountId,
       action: 'set-switch',
@@ -109,7 +100,7 @@ export class SwitchStore {
 }
 
 /** The highest version and the values, which gateways need. */
-export const stateOf = (rows: readonly SetSwitch[]): SwitchState => ({
+export const stateOf = (rows: readonly SwitchEntity[]): SwitchState => ({
   version: Math.max(0, ...rows.map((row) => row.version)),
   values: Object.fromEntries(rows.map((row) => [row.name, row.value])),
 });

@@ -7,6 +7,9 @@ import pg from 'pg';
 /** A class with `@Entity()`. */
 export type EntityClass = new () => object;
 
+/** The server's time, as a value that a repository writes. All instances of a service share this clock. */
+export const serverTime = (): string => 'clock_timestamp()';
+
 /** A pool or a transaction. */
 interface Session {
   execute(text: string, values?: unknown[]): Promise<pg.QueryResult>;

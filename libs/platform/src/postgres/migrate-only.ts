@@ -20,7 +20,7 @@ export const postgresConfig = {
 export const migrationConfigSchema = z.object({ NODE_ENV, LOG_LEVEL, NODE_EXTRA_CA_CERTS, ...postgresConfig });
 
 /** The argument of the command: `node main.js migrate`. */
-export const migrateArgument = 'migrate';
+const migrateArgument = 'migrate';
 
 /** Whether this process was started only to migrate. */
 export const isMigration = (args: readonly string[] = process.argv.slice(2)): boolean => args[0] === migrateArgument;

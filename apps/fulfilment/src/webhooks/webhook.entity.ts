@@ -1,0 +1,33 @@
+import type { EventType } from '@floodgate/contracts';
+import { Column, Entity, PrimaryColumn, VirtualColumn } from 'typeorm';
+
+const merchantSql = (webhook: string): string =>
+  `SELECT merchant_id FROM merchant WHERE merchant_no = ${webhook}.merchant_no`;
+const refusedSql = (webhook: string): string =>
+  `FROM webhook_failure WHERE merchant_no = ${webhook}.merchant_no AND name = ${webhook}.name AND state = 'WAITING'`;
+const lastErrorSql = (webhook: string): string =>
+  `SELECT concat_ws(' ', status, answer) ${refusedSql(webhook)} ORDER BY failed_at DESC LIMIT 1`;
+
+/** Only `WebhookQueue` reads the columns that are not selected. */
+@Entity('webhook')
+export class WebhookEntity {
+  @PrimaryColumn('integer') merchantNo: number;
+  @VirtualColumn('text', { query: merchantSql }) merchantId: string;
+  @PrimaryColumn('text') name: string;
+  @Column('text') url: string;
+  /** Null: all. */
+  @Column('text', { array: true, nullable: true }) types: EventType[] | null;
+  @Column('text') keyId: string;
+  @Column('bytea') sealed: Buffer;
+  @Column('text') savedBy: string;
+  @Column('timestamptz') savedAt: Date;
+  @Column('bigint', { name: 'position' }) after: number;
+  @Column('bigint') accepted: number;
+  @Column('timestamptz', { name: 'accepted_at', nullable: true }) lastAcceptedAt: Date | null;
+  @VirtualColumn('bigint', { query: (webhook) => `SELECT count(*) ${refusedSql(webhook)}` }) refused: number;
+  @VirtualColumn('text', { query: lastErrorSql }) lastError: string | null;
+  @Column('timestamptz', { select: false }) againAt?: Date;
+  @Column('integer', { select: false }) failures?: number;
+  @Column('timestamptz', { select: false }) dueAt?: Date;
+  @Column('timestamptz', { nullable: true, select: false }) leasedUntil?: Date | null;
+}

@@ -1,0 +1,13 @@
+import { Column, Entity, PrimaryColumn } from 'typeorm';
+
+@Entity('block_list')
+export class BlockListEntity {
+  @PrimaryColumn('text') accountId: string;
+  @Column('bigint', { unique: true }) version: number;
+  /** False after the block was lifted. */
+  @Column('boolean') blocked: boolean;
+  @Column('text', { nullable: true }) reason: string | null;
+  @Column('timestamptz', { nullable: true }) until: Date | null;
+  @Column('text') actor: string;
+  @Column('timestamptz') blockedAt: Date;
+}
