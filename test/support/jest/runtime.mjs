@@ -105,7 +105,10 @@ function checkImports(url, { moduleRequests = [] }) {
 function evaluatedPackage(url, context) {
   // Nest's decorators need reflect-metadata, but Nest's bundles do not import it.
   if (packages.size === 0) evaluate(load(`${bundles}reflect-metadata.mjs`, context));
-  return evaluate(load(url, context));
+  const module = evaluate(load(url, context));
+  // TypeORM creates its global list of entities on first use. The list must be kept as long as the shared modules that declare them.
+  module.namespace.getMetadataArgsStorage?.();
+  return module;
 }
 
 function evaluate(module) {
