@@ -31,14 +31,4 @@ describe('rights', () => {
     const touching = sources.filter(({ path }) => path in mayTouchRoles);
     expect(findAll(touching, new RegExp(String.raw`((?:[!=]==|includes\(|has\()\s*${role})`, 'g'))).toEqual([]);
   });
-
-  it('are asked for in the console by operations that exist', () => {
-    const known = findAll(files('apps/gateway/src/openapi/features/*.yaml'), /operationId: (\w+)/g).map(
-      ({ found }) => found,
-    );
-    const pages = sources.filter(({ path }) => path.startsWith('apps/console/'));
-    const asked = findAll(pages, /(?:may\((?:props\.)?me, |\bneeds: |startWith: |operations\[)'(\w+)'/g);
-    expect(asked.length).toBeGreaterThan(20);
-    expect(asked.filter(({ found }) => !known.includes(found))).toEqual([]);
-  });
 });

@@ -1,7 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import { operations } from '../../../apps/gateway/src/openapi/openapi.document.js';
-import { files } from '../../architecture/source.js';
-import { mayBe, requestsIn, sentRequests } from './requests.js';
+import { files, findAll, type SourceFile } from '../../architecture/source.js';
 
 const byProgram = 'for programs of shops, not for people (docs/build/shops.md)';
 const byDevelopers = 'developers connect a sales partner once, with the API (docs/build/partners.md)';
@@ -50,34 +49,28 @@ const elsewhere: Record<string, string> = {
   savePartner: byDevelopers,
   removePartner: byDevelopers,
   changePartnerSecret: byDevelopers,
+  getSwitch: shown('listSwitches'),
   getOrderExport: shown('listOrderExports'),
   listSaleOrders: shown('listSoldOrders'),
   countSoldItems: shown('getSaleReport'),
   getWithdrawal: shown('listSoldOrders'),
 };
 
-/** Operations whose path the code puts together from parts, with the file and the part. */
-const composed: Record<string, [file: string, part: string]> = {
-  submitSale: ['sales/sale-page.tsx', "act('POST', `/submit"],
-  deleteSale: ['sales/sale-page.tsx', "act('DELETE', ''"],
-  withdrawSale: ['sales/sale-page.tsx', "act('POST', '/withdraw'"],
-};
+/** The operations that source code calls. Asking whether somebody may call one does not count. */
+const calledIn = (sources: readonly SourceFile[]): string[] =>
+  findAll(sources, /(?:\b(?:call|run|open|useAnswer|usePages|useProgress)\(\s*'|\boperation=")(\w+)/g).map(
+    ({ found }) => found,
+  );
 
 const staff = [...operations.values()].filter(({ path }) => path.startsWith('/v1/admin/'));
 
 describe('the operations for staff and the console', () => {
-  const requests = sentRequests();
-  const placed = new Set([
-    ...Object.keys(composed),
-    ...staff.filter((operation) => requests.some((one) => mayBe(one, operation))).map(({ id }) => id),
-  ]);
+  const placed = new Set(
+    calledIn(files('apps/console/src/**/*.{ts,tsx}').filter(({ path }) => !path.includes('.spec.'))),
+  );
 
   it('each operation has its place in the console, or a reason why not', () => {
     expect(staff.map(({ id }) => id).filter((id) => !placed.has(id) && !(id in elsewhere))).toEqual([]);
-  });
-
-  it.each(Object.entries(composed))('%s is where the list says', (_id, [file, part]) => {
-    expect(files(`apps/console/src/${file}`)[0]?.text).toContain(part);
   });
 
   it('the reasons are only for operations that exist, and that the console lacks', () => {
@@ -85,18 +78,12 @@ describe('the operations for staff and the console', () => {
   });
 });
 
-it('requests are found in the source', () => {
-  const source = `
-    const path = \`/v1/admin/sales/\${encodeURIComponent(id)}\`;
-    const { value } = useAnswer<Sale>(path);
-    run('POST', \`\${path}/copy\`, body);
-    run<Sale>('DELETE', path);
-    usePages(\`/v1/admin/orders?\${query}\`);`;
-  expect(requestsIn(source)).toEqual([
-    ['POST', '/v1/admin/sales/{}/copy'],
-    ['DELETE', '/v1/admin/sales/{}'],
-    ['GET', '/v1/admin/sales/{}'],
-    ['GET', '/v1/admin/sales/{}/copy'],
-    ['GET', '/v1/admin/orders'],
-  ]);
+it('calls are found in the source', () => {
+  const text = `
+    const { value } = useAnswer('getAdminSale', { path });
+    if (may(me, 'approveSale')) run(
+      'copySale', { path, body });
+    // call('deleteSale', { path });
+    <ListSection operation="listSagas" />`;
+  expect(calledIn([{ path: 'page.tsx', text }])).toEqual(['getAdminSale', 'copySale', 'listSagas']);
 });

@@ -2,7 +2,6 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
-import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
@@ -29,9 +28,10 @@ export default function ApiKeysPage({ place }: PageProps): JSX.Element {
       <p class="key-about">{t.about}</p>
       {created && <Secret key={created.id} of={created} onDone={() => setCreated(null)} />}
       <div class="api-keys">
-        <ListSection<Key>
+        <ListSection
           title={t.title}
-          path="/v1/admin/keys"
+          operation="listApiKeys"
+          query={{}}
           place={place}
           empty={t.none}
           next={t.noneNext}
@@ -63,14 +63,13 @@ export default function ApiKeysPage({ place }: PageProps): JSX.Element {
 
 function Revoke({ of: { id, name } }: { of: Key }): JSX.Element {
   const t = useApiKeyTexts();
-  const { run } = useAction();
   return (
     <Confirm
       title={t.revokeTitle(name)}
       action={t.revoke}
       isDangerous
       done={t.revoked(name)}
-      onConfirm={() => run('DELETE', `/v1/admin/keys/${encodeURIComponent(id)}`)}
+      onConfirm={(run) => run('revokeApiKey', { path: { id } })}
     >
       <p>{t.revokeEffect}</p>
     </Confirm>

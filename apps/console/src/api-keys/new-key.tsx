@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
-import { Field, Input, Options } from '../parts/field.js';
+import { Input, Select } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { keysOf } from '../parts/keys-of.js';
 import { copy } from '../parts/notice.js';
@@ -12,7 +12,8 @@ import { useApiKeyTexts } from './api-keys.texts.js';
 
 type Created = Schemas['NewApiKey'];
 
-const lifetimesInDays = [30, 90, 365];
+/** 0: the key never expires. */
+const lifetimesInDays = [0, 30, 90, 365];
 const dayMs = 86_400_000;
 
 /** Asks for the name, the rights and the lifetime of a key, and makes it. */
@@ -33,7 +34,7 @@ export function NewKey({
     if (rights.length === 0 || isBusy) return;
     const days = Number(text('days'));
     const expiresAt = days > 0 ? new Date(Date.now() + days * dayMs).toISOString() : null;
-    const answer = await run<Created>('POST', '/v1/admin/keys', { name: text('name'), rights, expiresAt });
+    const answer = await run('createApiKey', { body: { name: text('name'), rights, expiresAt } });
     if (!answer.ok) return;
     onClose();
     onCreated(answer.value);
@@ -43,11 +44,11 @@ export function NewKey({
       <Form class="key-form" onSend={create}>
         <Input label={t.name} hint={t.nameHint} name="name" required maxLength={100} autoComplete="off" />
         <Rights isFaulty={lacksRight} />
-        <Field label={t.expires}>
-          <select name="days">
-            <Options of={[[0, t.never], ...lifetimesInDays.map((days) => [days, t.inDays(days)] as const)]} />
-          </select>
-        </Field>
+        <Select
+          label={t.expires}
+          name="days"
+          options={lifetimesInDays.map((days) => [days, days === 0 ? t.never : t.inDays(days)])}
+        />
         <Submit action={t.create} other={[cancel, onClose]} {...{ isBusy, fault }} />
       </Form>
     </Dialog>

@@ -1,14 +1,15 @@
-import { noAnswer, type Language, type Refusal, type Schemas } from '@floodgate/client';
+import { noAnswer, type Language, type Refusal } from '@floodgate/client';
 import { LanguageContext, useLanguageChoice } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useCallback, useEffect, useState } from 'preact/hooks';
 import { Fault } from '../parts/fault.js';
 import { Notices } from '../parts/notice.js';
+import { call } from './api.js';
 import { Frame } from './frame.js';
 import { useFrameTexts } from './frame.texts.js';
 import { LoginBeside } from './login-beside.js';
 import { LoginPage, NoRole } from './login-page.js';
-import { client, logins } from './login.js';
+import { logins } from './login.js';
 import { LoginWindow, loginWindow } from './login-window.js';
 import { roles, type Me } from './page.js';
 import { useAddress } from './place.js';
@@ -62,7 +63,7 @@ function useMe(): { me: Me | 'nobody' | null; fault: Refusal | null; load: () =>
     if (!logins.current) return setMe('nobody');
     setFault(null);
     setMe((known) => (known === 'nobody' ? null : known));
-    const answer = await client.request<Schemas['Me']>('/v1/me');
+    const answer = await call('getMe', {});
     // During an update, a gateway of an earlier release may answer. It does not say what the person may do.
     if (answer.ok && !answer.value.operations) return setFault(noAnswer('The gateway is being updated.'));
     const found = answer.ok && { ...answer.value, roles: roles.filter((role) => answer.value.roles.includes(role)) };

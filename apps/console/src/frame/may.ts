@@ -1,11 +1,12 @@
+import type { OperationName } from '@floodgate/contracts/api';
 import type { Me } from './page.js';
 
 /**
- * Whether the gateway lets this person call an operation. The console offers nothing else.
- * @param operation its `operationId` in the OpenAPI document
+ * Whether the gateway lets this person call an operation. The console offers nothing else. The gateway derives
+ * `me.operations` from the roles in the OpenAPI document, and adds whether they count only for own sales.
  * @param sale absent: for any sale at all
  */
-export function may(me: Me, operation: string, sale?: { merchantId: string }): boolean {
+export function may(me: Me, operation: OperationName, sale?: { merchantId: string }): boolean {
   const scope = me.operations[operation];
   return scope === 'all' || (scope === 'own' && (!sale || sale.merchantId === me.merchantId));
 }

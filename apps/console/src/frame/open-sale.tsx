@@ -1,4 +1,4 @@
-import { formatCount, type Page, type Schemas } from '@floodgate/client';
+import { formatCount } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useAnswer } from '../parts/answer.js';
 import { useFrameTexts } from './frame.texts.js';
@@ -9,13 +9,10 @@ import { addressOf } from './place.js';
 /** While a sale is open: its name and what is left, as a link to the page that shows more. */
 export function OpenSale({ me }: { me: Me }): JSX.Element | null {
   const t = useFrameTexts();
-  const { value: open } = useAnswer<Page<Schemas['SaleSummary']>>('/v1/admin/sales?brief=true&state=OPEN&limit=20', {
-    everyMs: 30_000,
-  });
+  const query = { brief: true, state: 'OPEN', limit: 20 } as const;
+  const { value: open } = useAnswer('listAdminSales', { query }, { everyMs: 30_000 });
   const sale = open?.items[0];
-  const { value: stock } = useAnswer<Schemas['SaleStock']>(sale ? `/v1/sales/${sale.id}/stock` : null, {
-    everyMs: 10_000,
-  });
+  const { value: stock } = useAnswer('getSaleStock', sale && { path: { saleId: sale.id } }, { everyMs: 10_000 });
   if (!sale) return null;
   const left = stock?.items.reduce((sum, { remaining }) => sum + remaining, 0);
   return (

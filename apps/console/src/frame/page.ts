@@ -1,4 +1,5 @@
 import type { Language, Schemas } from '@floodgate/client';
+import type { OperationName } from '@floodgate/contracts/api';
 import type { JSX } from 'preact';
 import type { Place } from './place.js';
 
@@ -19,9 +20,9 @@ export interface Area {
   /** The first part of the address: `orders` for `#/orders/ID`. Its icon has the same name. */
   path: string;
   /** The page is for people who may call this operation. */
-  needs: string;
+  needs: OperationName;
   title: Record<Language, string>;
   /** People who may call this operation begin their work here instead of at the start page. The first such area counts. */
-  startWith?: string;
+  startWith?: OperationName;
   load: () => Promise<{ default: (props: PageProps) => JSX.Element }>;
 }

@@ -33,6 +33,10 @@ export function addressOf(area: string, parts: readonly string[] = [], query: Qu
   return `#/${path}${kept.length > 0 ? `?${new URLSearchParams(kept).toString()}` : ''}`;
 }
 
+/** These values of an address, as the query of an operation. They are sent as they are: the gateway refuses wrong ones. */
+export const queryIn = <Query>(query: Place['query'], names: readonly (keyof Query & string)[]): Query =>
+  Object.fromEntries(names.flatMap((name) => (query[name] ? [[name, query[name]]] : []))) as Query;
+
 function readAddress(hash: string): Address {
   const [path = '', query = ''] = hash.replace(/^#?\/?/, '').split(/\?(.*)/s);
   const [area = '', ...parts] = path.split('/').map(decoded);

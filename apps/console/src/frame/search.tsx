@@ -1,5 +1,4 @@
-import type { Page, SaleSummary, Schemas } from '@floodgate/client';
-import type { JSX, TargetedKeyboardEvent } from 'preact';
+import type { JSX, TargetedKeyboardEvent, TargetedSubmitEvent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer } from '../parts/answer.js';
 import { Dialog } from '../parts/confirm.js';
@@ -42,9 +41,9 @@ export function Search({ areas, onClose }: Props): JSX.Element {
     const stops = [...event.currentTarget.querySelectorAll<HTMLElement>('input, a')];
     stops[Math.min(Math.max(stops.indexOf(document.activeElement as HTMLElement) + by, 0), stops.length - 1)]?.focus();
   };
-  const open = (event: SubmitEvent): void => {
+  const open = (event: TargetedSubmitEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    (event.currentTarget as HTMLElement).querySelector('a')?.click();
+    event.currentTarget.querySelector('a')?.click();
   };
   return (
     <Dialog title={t.search} onClose={onClose} style="search">
@@ -84,10 +83,9 @@ function useHits(typed: string, areas: readonly Area[]): Hit[] {
   const language = useLanguage();
   const query = useLater(typed);
   const may = (path: string): boolean => areas.some((area) => area.path === path);
-  const { value: sales } = useAnswer<Page<SaleSummary>>(may('sales') ? '/v1/admin/sales?brief=true&limit=100' : null);
-  const { value: orders } = useAnswer<Page<Schemas['OrderDocument']>>(
-    may('orders') && query.length > 2 ? `/v1/admin/orders?limit=5&search=${encodeURIComponent(query)}` : null,
-  );
+  const { value: sales } = useAnswer('listAdminSales', may('sales') && { query: { brief: true, limit: 100 } });
+  const isWanted = may('orders') && query.length > 2;
+  const { value: orders } = useAnswer('listSoldOrders', isWanted && { query: { limit: 5, search: query } });
   const fits = (...texts: string[]): boolean => texts.some((text) => plain(text).includes(plain(typed)));
   const pages = areas
     .filter(({ title }) => fits(...Object.values(title)))

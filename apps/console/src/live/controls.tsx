@@ -11,20 +11,15 @@ export function Controls({ sale }: { sale: LiveSale }): JSX.Element | null {
   const t = useLiveTexts();
   const { run, fault } = useAction();
   const { title, state } = sale;
-  const id = encodeURIComponent(sale.saleId);
+  const path = { id: sale.saleId };
   if (state !== 'OPEN' && state !== 'PAUSED') return null;
   const resume = async (): Promise<void> => {
-    if ((await run('POST', `/v1/admin/sales/${id}/resume`)).ok) say(t.resumed(title));
+    if ((await run('resumeSale', { path })).ok) say(t.resumed(title));
   };
   return (
     <>
       {state === 'OPEN' ? (
-        <Confirm
-          title={t.pauseAsk(title)}
-          action={t.pause}
-          isDangerous
-          onConfirm={() => run('POST', `/v1/admin/sales/${id}/pause`)}
-        >
+        <Confirm title={t.pauseAsk(title)} action={t.pause} isDangerous onConfirm={() => run('pauseSale', { path })}>
           <p>{t.pauseSays(sale)}</p>
         </Confirm>
       ) : (
@@ -32,12 +27,7 @@ export function Controls({ sale }: { sale: LiveSale }): JSX.Element | null {
           {t.resume}
         </button>
       )}
-      <Confirm
-        title={t.endAsk(title)}
-        action={t.end}
-        isDangerous
-        onConfirm={() => run('POST', `/v1/admin/sales/${id}/close`)}
-      >
+      <Confirm title={t.endAsk(title)} action={t.end} isDangerous onConfirm={() => run('closeSale', { path })}>
         <p>{t.endSays(sale)}</p>
       </Confirm>
       <Fault fault={fault} />

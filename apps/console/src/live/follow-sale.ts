@@ -1,6 +1,7 @@
 import { answerOf, eventsIn, noAnswer, type Refusal } from '@floodgate/client';
 import { useEffect, useState } from 'preact/hooks';
-import { client, logInAgain } from '../frame/login.js';
+import { open } from '../frame/api.js';
+import { logInAgain } from '../frame/login.js';
 import { joined, type LiveEvent, type LiveSale } from './live-sale.js';
 
 /** The gateway sends twice a second. After this time without an event, the connection counts as lost. */
@@ -48,8 +49,7 @@ async function read(saleId: string, hear: (event: LiveEvent) => void, signal: Ab
   signal.addEventListener('abort', end);
   let timer = setTimeout(end, 2 * silenceMs);
   try {
-    const path = `/v1/admin/live?saleId=${encodeURIComponent(saleId)}`;
-    const response = await client.open(path, { accept: 'text/event-stream', signal: silence.signal });
+    const response = await open('streamLiveSale', { query: { saleId } }, 'text/event-stream', silence.signal);
     if (!response.headers.get('content-type')?.startsWith('text/event-stream') || !response.body) {
       const answer = answerOf(response, await response.text());
       return answer.ok ? null : answer;

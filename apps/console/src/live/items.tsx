@@ -1,4 +1,4 @@
-import { formatCount, type Schemas } from '@floodgate/client';
+import { formatCount } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
@@ -74,8 +74,7 @@ function AddUnits({ saleId, item }: { saleId: string; item: LiveItem }): JSX.Ele
   const [reason, setReason] = useState('');
   const units = Math.trunc(Number(delta)) || 0;
   const change = async () => {
-    const path = `/v1/admin/sales/${encodeURIComponent(saleId)}/items/${encodeURIComponent(item.id)}/stock`;
-    const answer = await run<Schemas['StockChange']>('POST', path, { delta: units, reason });
+    const answer = await run('changeStock', { path: { id: saleId, itemId: item.id }, body: { delta: units, reason } });
     if (answer.ok) {
       say(t.changed(item.title, answer.value.quota ?? item.quota + units));
       setDelta('');

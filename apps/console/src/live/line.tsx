@@ -6,6 +6,7 @@ import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { Input } from '../parts/field.js';
 import { say } from '../parts/notice.js';
+import { setSwitch } from '../parts/set-switch.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live.texts.js';
 
@@ -19,7 +20,7 @@ export function Line({ sale, isOperator }: { sale: LiveSale; isOperator: boolean
   const { line } = sale;
   if (!line) return null;
   const start = async (): Promise<void> => {
-    if ((await run('PUT', '/v1/admin/switches/line.calling', { value: true })).ok) say(t.lineStarted);
+    if ((await setSwitch(run, 'line.calling', true)).ok) say(t.lineStarted);
   };
   return (
     <section class="card live-line">
@@ -37,7 +38,7 @@ export function Line({ sale, isOperator }: { sale: LiveSale; isOperator: boolean
               title={t.stopLineAsk}
               action={t.stopLine}
               isDangerous
-              onConfirm={() => run('PUT', '/v1/admin/switches/line.calling', { value: false })}
+              onConfirm={() => setSwitch(run, 'line.calling', false)}
             >
               <p>{t.stopLineSays(line.waiting)}</p>
             </Confirm>
@@ -56,13 +57,12 @@ export function Line({ sale, isOperator }: { sale: LiveSale; isOperator: boolean
 
 function Pace({ sale: { line } }: { sale: LiveSale }): JSX.Element {
   const t = useLiveTexts();
-  const { run } = useAction();
   const [value, setValue] = useState('0');
   return (
     <Confirm
       title={t.paceAsk}
       action={t.pace}
-      onConfirm={() => run('PUT', '/v1/admin/switches/line.reservations-per-second', { value: Number(value) })}
+      onConfirm={(run) => setSwitch(run, 'line.reservations-per-second', Number(value))}
     >
       <p>{t.paceSays(rounded(line?.pace ?? 0))}</p>
       <Input label={t.paceField} type="number" min="0" max="1000000" value={value} onText={setValue} />

@@ -3,12 +3,9 @@ import type { Schemas } from '@floodgate/client';
 export type LiveEvent = Schemas['LiveSale'];
 export type Second = Schemas['SaleSecond'];
 
-export interface LiveItem {
-  id: string;
-  title: string;
-  left: number;
-  unpaid: number;
-  quota: number;
+type Item = Schemas['LiveItem'];
+
+export interface LiveItem extends Item {
   /** What was left at earlier times, the latest last. */
   seen: readonly { atMs: number; left: number }[];
 }
@@ -32,7 +29,7 @@ const speedMinMs = 1_500;
 export function joined(before: LiveSale | null, event: LiveEvent): LiveSale {
   const atMs = Date.parse(event.at);
   const known = new Map(before?.saleId === event.saleId ? before.items.map((item) => [item.id, item]) : []);
-  const next = (item: Schemas['LiveItem']): LiveItem => {
+  const next = (item: Item): LiveItem => {
     const seen = known.get(item.id)?.seen ?? [];
     const from = seen.findLastIndex((one) => one.atMs <= atMs - speedMs);
     return { ...item, seen: [...seen.slice(Math.max(0, from)), { atMs, left: item.left }] };

@@ -1,4 +1,4 @@
-import type { Page, Schemas } from '@floodgate/client';
+import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { may } from '../frame/may.js';
 import type { Me, PageProps } from '../frame/page.js';
@@ -43,8 +43,8 @@ export default function LivePage({ me, place }: PageProps): JSX.Element {
 
 /** The sales that are open or paused, then the next ones to open. The list may have sales that this person cannot follow. */
 function useSales(me: Me) {
-  const listOf = (state: string) =>
-    useAnswer<Page<Summary>>(`/v1/admin/sales?brief=true&state=${state}&limit=100`, { everyMs: 10_000 });
+  const listOf = (state: Summary['state']) =>
+    useAnswer('listAdminSales', { query: { brief: true, state, limit: 100 } }, { everyMs: 10_000 });
   const answers = [listOf('OPEN'), listOf('PAUSED'), listOf('ARMED'), listOf('APPROVED')];
   const [open = [], paused = [], ...planned] = answers.map(({ value }) =>
     (value?.items ?? []).filter((sale) => may(me, 'streamLiveSale', sale)),

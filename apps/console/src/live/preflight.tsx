@@ -1,4 +1,3 @@
-import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { addressOf } from '../frame/place.js';
 import { useAnswer } from '../parts/answer.js';
@@ -7,8 +6,7 @@ import { useLiveTexts } from './live.texts.js';
 /** The checks of a sale that has not opened: what would prevent the opening, and warnings, otherwise one line. */
 export function Preflight({ saleId }: { saleId: string }): JSX.Element | null {
   const t = useLiveTexts();
-  const path = `/v1/admin/sales/${encodeURIComponent(saleId)}/preflight`;
-  const { value } = useAnswer<Schemas['Preflight']>(path, { everyMs: 15_000 });
+  const { value } = useAnswer('getPreflight', { path: { id: saleId } }, { everyMs: 15_000 });
   if (!value) return null;
   const failed = value.rows.filter(({ ok }) => !ok);
   const warned = value.rows.filter(({ warning }) => warning);

@@ -1,6 +1,7 @@
-import type { Page, Result } from '@floodgate/client';
-import { client } from '../frame/login.js';
-import { listPath, type Filters, type Order } from './order.js';
+import type { Result } from '@floodgate/client';
+import type { QueryOf } from '@floodgate/contracts/api';
+import { call } from '../frame/api.js';
+import type { Filters, Order } from './order.js';
 
 /** The most orders that one action of the page works on. Larger ones belong into a file. */
 export const collectedMax = 10_000;
@@ -15,9 +16,8 @@ export async function collect(
 ): Promise<Result<Order[]>> {
   const orders: Order[] = [];
   for (let cursor: string | null = ''; cursor !== null && orders.length < max;) {
-    const answer: Result<Page<Order>> = await client.request<Page<Order>>(
-      listPath(filters, { limit: '100', ...(cursor ? { cursor } : {}) }),
-    );
+    const query: QueryOf<'listSoldOrders'> = { ...filters, limit: 100, cursor: cursor || undefined };
+    const answer = await call('listSoldOrders', { query });
     if (!answer.ok) return answer;
     orders.push(...answer.value.items);
     onProgress(orders.length);
@@ -30,9 +30,7 @@ export async function collect(
 export async function ordersOf(ids: readonly string[]): Promise<Result<Order[]>> {
   const orders: Order[] = [];
   for (let at = 0; at < ids.length; at += parallel) {
-    const some = await Promise.all(
-      ids.slice(at, at + parallel).map((id) => client.request<Order>(`/v1/admin/orders/${encodeURIComponent(id)}`)),
-    );
+    const some = await Promise.all(ids.slice(at, at + parallel).map((id) => call('getStaffOrder', { path: { id } })));
     for (const answer of some) {
       if (!answer.ok) return answer;
       orders.push(answer.value);

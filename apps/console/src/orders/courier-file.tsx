@@ -28,11 +28,9 @@ export function CourierFile({ place }: { place: Place }): JSX.Element {
   const [fileFault, setFileFault] = useState<FileFault | null>(null);
   const [moved, setMoved] = useState<Outcomes | null>(null);
   const send = async (content: Blob, isPreview: boolean, chosen: Options): Promise<void> => {
-    const query = new URLSearchParams({
-      ...{ step: 'shipped', rows: 'true', preview: String(isPreview), further: String(chosen.further) },
-      ...(chosen.carrier.trim() && { carrier: chosen.carrier.trim() }),
-    });
-    const answer = await run<Moved>('POST', `/v1/admin/parcels?${query.toString()}`, content);
+    const carrier = chosen.carrier.trim() || undefined;
+    const query = { step: 'shipped', rows: true, preview: isPreview, further: chosen.further, carrier } as const;
+    const answer = await run('moveParcels', { query, body: content });
     if (!answer.ok) return;
     setMoved({ ...answer.value, isPreview });
     if (!isPreview) noteDone('shipped', answer.value.rows ?? []);

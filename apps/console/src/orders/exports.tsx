@@ -1,7 +1,8 @@
 import { formatCount, type Refusal, type Schemas } from '@floodgate/client';
+import type { BodyOf } from '@floodgate/contracts/api';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { client } from '../frame/login.js';
+import { open } from '../frame/api.js';
 import type { Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { usePages } from '../parts/answer.js';
@@ -17,21 +18,15 @@ type Export = Schemas['OrderExport'];
 
 /** The filters of a file, as a request names them. */
 const filtersOf = ({ filters: { waiting, ...filters } }: Export) =>
-  waiting ? { ...filters, state: 'ORDERED' } : filters;
+  waiting ? { ...filters, state: 'ORDERED' as const } : filters;
 
 /** Files with orders: starts one with the present filters, shows how far each is, and downloads it. */
 export function Exports({ place }: { place: Place }): JSX.Element {
   const t = useExportTexts();
   const { run, isBusy, fault } = useAction();
   const [isMoving, setMoving] = useState(true);
-  const {
-    items,
-    more,
-    fault: readFault,
-    reload,
-  } = usePages<Export>('/v1/admin/order-exports?limit=20', {
-    everyMs: isMoving ? 1_500 : 20_000,
-  });
+  const everyMs = isMoving ? 1_500 : 20_000;
+  const { items, more, fault: readFault, reload } = usePages('listOrderExports', { limit: 20 }, { everyMs });
   const isWaiting = items?.some(({ state }) => state === 'WAITING') ?? true;
   if (isWaiting !== isMoving) setMoving(isWaiting);
   const filters = filtersIn(place.query);
@@ -40,8 +35,7 @@ export function Exports({ place }: { place: Place }): JSX.Element {
     Object.entries(given)
       .map(([name, value]) => textOf(name as keyof typeof filters, value ?? ''))
       .join(' · ') || t.all;
-  const start = (format: 'csv' | 'xlsx'): Promise<unknown> =>
-    run('POST', '/v1/admin/order-exports', { format, ...filters });
+  const start = (body: BodyOf<'startOrderExport'>): void => void run('startOrderExport', { body });
   return (
     <>
       <div class="head">
@@ -55,10 +49,10 @@ export function Exports({ place }: { place: Place }): JSX.Element {
           {t.what} <b>{inWords(filters)}</b>
         </p>
         <div class="row">
-          <button class="primary" aria-busy={isBusy} onClick={() => void start('xlsx')}>
+          <button class="primary" aria-busy={isBusy} onClick={() => start({ format: 'xlsx', ...filters })}>
             {t.workbook}
           </button>
-          <button aria-busy={isBusy} onClick={() => void start('csv')}>
+          <button aria-busy={isBusy} onClick={() => start({ format: 'csv', ...filters })}>
             {t.text}
           </button>
         </div>
@@ -73,9 +67,7 @@ export function Exports({ place }: { place: Place }): JSX.Element {
             key={one.id}
             file={one}
             about={inWords(filtersOf(one))}
-            onSince={() =>
-              void run('POST', '/v1/admin/order-exports', { ...filtersOf(one), format: one.format, since: one.id })
-            }
+            onSince={() => start({ ...filtersOf(one), format: one.format, since: one.id })}
           />
         ))}
       </ul>
@@ -91,9 +83,7 @@ function ExportCard({ file, about, onSince }: { file: Export; about: string; onS
   const { id, format, state, orders, ordersExpected, since, createdAt, problem } = file;
   const download = async (): Promise<void> => {
     setLoading(true);
-    setFault(
-      await save(`/v1/admin/order-exports/${id}/file`, `orders-${createdAt.slice(0, 16).replace(':', '')}.${format}`),
-    );
+    setFault(await save(id, `orders-${createdAt.slice(0, 16).replace(':', '')}.${format}`));
     setLoading(false);
   };
   const isWaiting = state === 'WAITING';
@@ -125,7 +115,7 @@ function ExportCard({ file, about, onSince }: { file: Export; about: string; onS
 }
 
 /** Downloads a file, which needs the login in a header, so a plain link cannot do it. */
-async function save(path: string, name: string): Promise<Refusal | null> {
+async function save(id: string, name: string): Promise<Refusal | null> {
   const refusal = (detail: string, status = 0): Refusal => ({
     ok: false,
     code: status === 0 ? 'NO_ANSWER' : 'NOT_FOUND',
@@ -133,7 +123,7 @@ async function save(path: string, name: string): Promise<Refusal | null> {
     detail,
   });
   try {
-    const response = await client.open(path, { accept: '*/*' });
+    const response = await open('downloadOrderExport', { path: { id } }, '*/*');
     if (!response.ok) return refusal(response.statusText, response.status);
     const link = document.createElement('a');
     link.href = URL.createObjectURL(await response.blob());

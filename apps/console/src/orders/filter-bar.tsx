@@ -1,18 +1,16 @@
-import type { Page, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Place, QueryChange } from '../frame/place.js';
 import { useAnswer } from '../parts/answer.js';
 import { Dialog } from '../parts/confirm.js';
-import { Field, Input } from '../parts/field.js';
+import { Input, Select } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { isoOf, localTime } from '../parts/local-time.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { filterNames, filtersIn, type Filters } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 
-type Sale = Schemas['SaleSummary'];
-const salesPath = '/v1/admin/sales?brief=true&limit=100';
+const latestSales = { query: { brief: true, limit: 100 } };
 
 /** The search field, the active filters as chips that remove themselves, and a dialog with all filters. */
 export function FilterBar({ place }: { place: Place }): JSX.Element {
@@ -48,7 +46,7 @@ export function FilterBar({ place }: { place: Place }): JSX.Element {
           </button>
         );
       })}
-      {isOpen && <FilterDialog filters={filters} place={place} onClose={() => setOpen(false)} />}
+      {isOpen && <FilterDialog place={place} onClose={() => setOpen(false)} />}
     </div>
   );
 }
@@ -57,7 +55,7 @@ export function FilterBar({ place }: { place: Place }): JSX.Element {
 export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: string) => string {
   const t = useOrdersTexts();
   const language = useLanguage();
-  const { value: sales } = useAnswer<Page<Sale>>(isOfSale ? salesPath : null);
+  const { value: sales } = useAnswer('listAdminSales', isOfSale && latestSales);
   return (name, value) => {
     if (name === 'state') return t.states[value as keyof typeof t.states] ?? value;
     if (name === 'delivery') return t.deliveries[value as keyof typeof t.deliveries] ?? value;
@@ -69,48 +67,24 @@ export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: s
   };
 }
 
-function FilterDialog({
-  filters,
-  place,
-  onClose,
-}: {
-  filters: Filters;
-  place: Place;
-  onClose: () => void;
-}): JSX.Element {
+function FilterDialog({ place, onClose }: { place: Place; onClose: () => void }): JSX.Element {
   const t = useOrdersTexts();
-  const { value: sales } = useAnswer<Page<Sale>>(salesPath);
+  const filters = filtersIn(place.query);
+  const { value: sales } = useAnswer('listAdminSales', latestSales);
   const go = (change: QueryChange): void => {
     place.go([], change);
     onClose();
   };
-  const choice = (name: 'state' | 'delivery', texts: Readonly<Record<string, string>>): JSX.Element => (
-    <Field label={t[name]}>
-      <select name={name}>
-        <option value="">{t.anything}</option>
-        {Object.entries(texts).map(([value, text]) => (
-          <option key={value} value={value} selected={filters[name] === value}>
-            {text}
-          </option>
-        ))}
-      </select>
-    </Field>
+  const choice = (name: 'saleId' | 'state' | 'delivery', label: string, options: [string, string][]): JSX.Element => (
+    <Select {...{ name, label }} options={[['', t.anything], ...options]} value={filters[name]} />
   );
+  const titles = (sales?.items ?? []).map(({ id, title }): [string, string] => [id, title]);
   return (
     <Dialog title={t.filter} onClose={onClose}>
       <Form class="filters-form" onSend={(form) => go(changesIn(form, filters))}>
-        <Field label={t.sale}>
-          <select name="saleId">
-            <option value="">{t.anything}</option>
-            {sales?.items.map(({ id, title }) => (
-              <option key={id} value={id} selected={filters.saleId === id}>
-                {title}
-              </option>
-            ))}
-          </select>
-        </Field>
-        {choice('state', t.states)}
-        {choice('delivery', t.deliveries)}
+        {choice('saleId', t.sale, titles)}
+        {choice('state', t.state, Object.entries(t.states))}
+        {choice('delivery', t.delivery, Object.entries(t.deliveries))}
         {(['paidFrom', 'paidUntil'] as const).map((name) => (
           <Input key={name} label={t[name]} type="datetime-local" name={name} defaultValue={minuteOf(filters[name])} />
         ))}

@@ -1,4 +1,4 @@
-import { formatCount, type Page } from '@floodgate/client';
+import { formatCount } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
@@ -14,28 +14,29 @@ import { Amount, Time, useLanguage } from '../parts/values.js';
 import { BulkBar } from './bulk-bar.js';
 import { collectedMax } from './collect.js';
 import { emptied, FilterBar } from './filter-bar.js';
-import { filtersIn, listPath, remaining, shortId, type Filters, type Order } from './order.js';
+import { filtersIn, remaining, shortId, type Filters, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { StandingChip } from './standing.js';
 import { itemsText } from './story.texts.js';
 import { UndoBar } from './undo-bar.js';
 
 /** The rows that are loaded at once. */
-const rowsMax = '100';
+const rowsMax = 100;
 
 /** Paid orders, the newest payment first, with everything that can be done with many of them. */
 export function OrderList({ me, place }: { me: Me; place: Place }): JSX.Element {
   const t = useOrdersTexts();
   const filters = filtersIn(place.query);
-  const path = listPath(filters, { limit: rowsMax });
-  const { items, more, fault, isLoading, reload } = usePages<Order>(path, { everyMs: 30_000 });
-  const [chosen, setChosen] = useState<{ path: string; ids: ReadonlySet<string> }>({ path, ids: new Set() });
+  const query = { ...filters, limit: rowsMax };
+  const of = JSON.stringify(filters);
+  const { items, more, fault, isLoading, reload } = usePages('listSoldOrders', query, { everyMs: 30_000 });
+  const [chosen, setChosen] = useState<{ of: string; ids: ReadonlySet<string> }>({ of, ids: new Set() });
   const [isAll, setAll] = useState(false);
   const columns = useColumns();
   // Another filter has other orders, so nothing of it is selected.
-  const ids = chosen.path === path ? chosen.ids : new Set<string>();
+  const ids = chosen.of === of ? chosen.ids : new Set<string>();
   const choose = (next: ReadonlySet<string>): void => {
-    setChosen({ path, ids: next });
+    setChosen({ of, ids: next });
     setAll(false);
   };
   const selected = (items ?? []).filter(({ id }) => ids.has(id));
@@ -136,7 +137,7 @@ function Matching({
   onAll: () => void;
 }): JSX.Element | null {
   const t = useOrdersTexts();
-  const { value } = useAnswer<Page<Order> & { total?: number }>(listPath(filters, { limit: '1', total: 'true' }));
+  const { value } = useAnswer('listSoldOrders', { query: { ...filters, limit: 1, total: true } });
   if (value?.total === undefined) return null;
   const isMore = value.total > collectedMax;
   const count = isMore ? `>${formatCount(collectedMax)}` : formatCount(value.total);

@@ -41,7 +41,7 @@ const everyMs = 10_000;
 /** One order, beside the list. */
 export function OrderPanel({ id, me, place }: Props): JSX.Element {
   const t = useOrdersTexts();
-  const { value: order, fault, reload } = useAnswer<Order>(`/v1/admin/orders/${encodeURIComponent(id)}`, { everyMs });
+  const { value: order, fault, reload } = useAnswer('getStaffOrder', { path: { id } }, { everyMs });
   const close = (): void => {
     place.go([]);
     // The keys of the list continue at the row of this order.
@@ -135,13 +135,12 @@ const nextNumber = ({ parcels = [] }: Order): number => Math.max(0, ...parcels.m
 /** For a buyer who calls. */
 export function CancelOrder({ order }: { order: Order }): JSX.Element {
   const t = useOrdersTexts();
-  const { run } = useAction();
   return (
     <Confirm
       title={t.cancelTitle(shortId(order.id))}
       action={t.cancelOrder}
       isDangerous
-      onConfirm={() => run('POST', `/v1/admin/orders/${order.id}/cancel`, { reason: t.cancelReason })}
+      onConfirm={(run) => run('cancelBuyersOrder', { path: { id: order.id }, body: { reason: t.cancelReason } })}
       done={t.cancelled}
     >
       <p>{t.cancelHint}</p>

@@ -1,4 +1,6 @@
 import { currencyDecimals, type Schemas } from '@floodgate/client';
+import type { QueryOf } from '@floodgate/contracts/api';
+import { queryIn, type Place } from '../frame/place.js';
 
 export type Order = Schemas['OrderDocument'];
 export type Parcel = NonNullable<Order['parcels']>[number];
@@ -97,10 +99,6 @@ export const filterNames = [
   'paidFrom',
   'paidUntil',
 ] as const;
-export type Filters = Partial<Record<(typeof filterNames)[number], string>>;
+export type Filters = Pick<QueryOf<'listSoldOrders'>, (typeof filterNames)[number]>;
 
-export const filtersIn = (query: Readonly<Record<string, string>>): Filters =>
-  Object.fromEntries(filterNames.flatMap((name) => (query[name] ? [[name, query[name]]] : [])));
-
-export const listPath = (filters: Filters, more: Readonly<Record<string, string>> = {}): string =>
-  `/v1/admin/orders?${new URLSearchParams({ ...filters, ...more }).toString()}`;
+export const filtersIn = (query: Place['query']): Filters => queryIn<Filters>(query, filterNames);

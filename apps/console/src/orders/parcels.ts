@@ -1,15 +1,11 @@
 import type { Result, Schemas } from '@floodgate/client';
+import type { BodyOf, QueryOf } from '@floodgate/contracts/api';
 import type { Action } from '../parts/action.js';
 import { Shared } from '../parts/shared.js';
 
-export type ParcelStep = 'packed' | 'shipped' | 'delivered' | 'undo';
+export type ParcelStep = NonNullable<QueryOf<'moveParcels'>['step']>;
 export type ParcelRow = NonNullable<Schemas['ParcelsMoved']['rows']>[number];
-export interface ParcelInput {
-  orderId: string;
-  parcel?: number;
-  carrier?: string;
-  trackingNumber?: string;
-}
+export type ParcelInput = BodyOf<'moveParcels'>['parcels'][number];
 
 /** A step that can still be undone. */
 export interface Done {
@@ -63,13 +59,8 @@ export async function moveParcels(
 ): Promise<{ rows: ParcelRow[]; failure: Result<unknown> | null }> {
   const rows: ParcelRow[] = [];
   for (let at = 0; at < parcels.length; at += atOnce) {
-    const answer = await run<Schemas['ParcelsMoved']>(
-      'POST',
-      `/v1/admin/parcels?step=${step}&rows=true&needsAddress=true`,
-      {
-        parcels: parcels.slice(at, at + atOnce),
-      },
-    );
+    const body = { parcels: parcels.slice(at, at + atOnce) };
+    const answer = await run('moveParcels', { query: { step, rows: true, needsAddress: true }, body });
     if (!answer.ok) return { rows, failure: answer };
     rows.push(...(answer.value.rows ?? []).map((row) => ({ ...row, line: row.line + at })));
     noteDone(step, rows);

@@ -27,8 +27,8 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
     const body = bodyOf(share, form, order, left);
     if (!body) return setProblem(share === 'items' ? t.noUnits : t.noAmount(formatMoney(left, language)));
     setProblem(null);
-    const path = `/v1/admin/orders/${order.id}/refund`;
-    const answer = await run<Schemas['RefundedOrder']>('POST', path, { ...body, reason: form.text('reason') });
+    const reason = form.text('reason');
+    const answer = await run('refundOrder', { path: { id: order.id }, body: { ...body, reason } });
     if (!answer.ok) return;
     say(t.refundStarted(formatMoney(answer.value.amount, language)));
     onClose();

@@ -1,17 +1,16 @@
-import type { Refusal, RequestOptions, Result } from '@floodgate/client';
+import type { Refusal, Result } from '@floodgate/client';
+import type { OperationName } from '@floodgate/contracts/api';
 import { useCallback, useRef, useState } from 'preact/hooks';
-import { client, logInAgain } from '../frame/login.js';
+import { call, type Input, type Output } from '../frame/api.js';
+import { logInAgain } from '../frame/login.js';
 import { actionsDone } from './answer.js';
 
 /** Longer than the gateway's own time-outs, because some actions change thousands of rows, and files take time to upload. */
 const patienceMs = 90_000;
 
 export interface Action {
-  /**
-   * Sends a request that changes something. If the login has expired, the login opens beside the page, and then the request is sent again.
-   * @param body sent as JSON; a `Blob` unchanged, with its type
-   */
-  run: <T = unknown>(method: RequestOptions['method'], path: string, body?: unknown) => Promise<Result<T>>;
+  /** Calls an operation that changes something. If the login has expired, the login opens beside the page, and then the request is sent again. */
+  run: <N extends OperationName>(name: N, input: Input<N>) => Promise<Result<Output<N>>>;
   isBusy: boolean;
   /** Why the last request failed. `<Fault>` has the texts. */
   fault: Refusal | null;
@@ -24,13 +23,13 @@ export function useAction(): Action {
   const [fault, setFault] = useState<Refusal | null>(null);
   /** The idempotency key of a request whose outcome is unknown. The same request again gets the same key, so it happens only once. */
   const open = useRef<{ request: string; key: string } | null>(null);
-  const run = useCallback(async <T>(method: RequestOptions['method'], path: string, body?: unknown) => {
+  const run = useCallback(async <N extends OperationName>(name: N, input: Input<N>) => {
     setBusy(true);
     setFault(null);
-    const request = JSON.stringify([method, path, body instanceof Blob ? body.size : body]);
+    const request = JSON.stringify([name, input], (_, value: unknown) => (value instanceof Blob ? value.size : value));
     const key = open.current?.request === request ? open.current.key : newKey();
     open.current = { request, key };
-    const send = (): Promise<Result<T>> => client.request<T>(path, { method, body, key, timeoutMs: patienceMs });
+    const send = () => call(name, input, { key, timeoutMs: patienceMs });
     let answer = await send();
     while (!answer.ok && answer.code === 'UNAUTHENTICATED' && (await logInAgain())) answer = await send();
     const isDecided = answer.ok || (answer.status >= 400 && answer.status < 500);

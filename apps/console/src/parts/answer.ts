@@ -1,5 +1,7 @@
 import type { Page, Refusal, Result } from '@floodgate/client';
+import { requestOf, type OperationName, type QueryOf, type UrlInputOf } from '@floodgate/contracts/api';
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
+import { call, type ListName, type Output, type RowOf } from '../frame/api.js';
 import { client, logins } from '../frame/login.js';
 import { Shared } from './shared.js';
 
@@ -13,7 +15,7 @@ export interface Answer<T> {
 
 /** Rises after each successful action, so that everything on the page loads again. */
 export const actionsDone = new Shared(0);
-/** The last answers by path. They are shown at once when somebody comes back to a page, until the new ones arrive. */
+/** The last answers by their keys. They are shown at once when somebody comes back to a page, until the new ones arrive. */
 const known = new Map<string, unknown>();
 const knownMax = 60;
 logins.subscribe(() => {
@@ -24,32 +26,50 @@ logins.subscribe(() => {
 /** After a failure, the answer is requested again after this time. */
 const againMs = 5_000;
 
-const withoutQuery = (path: string | null): string => path?.split('?')[0] ?? '';
+const withoutQuery = (key: string | null): string => key?.split('?')[0] ?? '';
 
-type State<T> = Omit<Answer<T>, 'reload'> & { path: string | null };
+type State<T> = Omit<Answer<T>, 'reload'> & { key: string | null };
 
-/**
- * Loads an answer of the API, and again after each action of this page.
- * @param path null: nothing is needed yet. If only its query changes, the old value stays until the new one is there
- * @param options.everyMs loads it again and again while the page is visible
- */
-export function useAnswer<T>(path: string | null, { everyMs = 0 }: { everyMs?: number } = {}): Answer<T> {
-  const [state, setState] = useState<State<T>>({ path: null, value: null, fault: null, isLoading: false });
+/** The input of an operation, or nothing while its answer is not needed. */
+type Wanted<N extends OperationName> = UrlInputOf<N> | false | null | undefined;
+
+export interface LoadOptions {
+  /** Loads it again and again while the page is visible. */
+  everyMs?: number;
+}
+
+/** Loads the answer of an operation. If only its query changes, the old value stays until the new one is there. */
+export function useAnswer<N extends OperationName>(
+  name: N,
+  input: Wanted<N>,
+  options?: LoadOptions,
+): Answer<Output<N>> {
+  const url = input ? requestOf(name, input).url : null;
+  return useLoaded(url, (signal) => client.request<Output<N>>(url ?? '', { signal }), options);
+}
+
+/** Loads a value, and again after each action of this page. @param key names the value; null: nothing is needed yet */
+export function useLoaded<T>(
+  key: string | null,
+  read: (signal: AbortSignal) => Promise<Result<T>>,
+  { everyMs = 0 }: LoadOptions = {},
+): Answer<T> {
+  const [state, setState] = useState<State<T>>({ key: null, value: null, fault: null, isLoading: false });
   const [turn, setTurn] = useState(0);
   const reload = useCallback(() => setTurn((last) => last + 1), []);
   useEffect(() => actionsDone.subscribe(reload), [reload]);
   useEffect(() => {
-    if (path === null) return;
+    if (key === null) return;
     const stop = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const load = async (): Promise<void> => {
       setState((last) => ({ ...last, isLoading: true }));
-      const answer: Result<T> = await client.request<T>(path, { signal: stop.signal });
+      const answer = await read(stop.signal);
       if (stop.signal.aborted) return;
-      if (answer.ok) remember(path, answer.value);
+      if (answer.ok) remember(key, answer.value);
       setState((last) => ({
-        path,
-        value: answer.ok ? answer.value : last.path === path ? last.value : ((known.get(path) as T) ?? null),
+        key,
+        value: answer.ok ? answer.value : last.key === key ? last.value : ((known.get(key) as T) ?? null),
         fault: answer.ok ? null : answer,
         isLoading: false,
       }));
@@ -62,20 +82,20 @@ export function useAnswer<T>(path: string | null, { everyMs = 0 }: { everyMs?: n
       stop.abort();
       clearTimeout(timer);
     };
-  }, [path, turn, everyMs]);
-  const isSame = state.path === path;
-  const isSimilar = withoutQuery(state.path) === withoutQuery(path);
+  }, [key, turn, everyMs]);
+  const isSame = state.key === key;
+  const isSimilar = withoutQuery(state.key) === withoutQuery(key);
   return {
-    value: path === null ? null : isSame ? state.value : ((known.get(path) as T) ?? (isSimilar ? state.value : null)),
+    value: key === null ? null : isSame ? state.value : ((known.get(key) as T) ?? (isSimilar ? state.value : null)),
     fault: isSame ? state.fault : null,
-    isLoading: path !== null && (state.isLoading || !isSame),
+    isLoading: key !== null && (state.isLoading || !isSame),
     reload,
   };
 }
 
-function remember(path: string, value: unknown): void {
-  known.delete(path);
-  known.set(path, value);
+function remember(key: string, value: unknown): void {
+  known.delete(key);
+  known.set(key, value);
   if (known.size > knownMax) known.delete(known.keys().next().value!);
 }
 
@@ -92,19 +112,18 @@ export interface Pages<T> extends Omit<Answer<Page<T>>, 'value'> {
   more: (() => void) | null;
 }
 
-/** Loads a list of the API page by page. @param path without `cursor` */
-export function usePages<T>(path: string | null, options?: { everyMs?: number }): Pages<T> {
-  const { value: first, fault, ...answer } = useAnswer<Page<T>>(path, options);
-  const [rest, setRest] = useState<Page<T> & { after: Page<T> | null }>({ items: [], nextCursor: null, after: null });
+/** Loads a list of the API page by page. */
+export function usePages<N extends ListName>(name: N, query: QueryOf<N>, options?: LoadOptions): Pages<RowOf<N>>;
+export function usePages(name: ListName, query: object, options?: LoadOptions): Pages<unknown> {
+  const { value: first, fault, ...answer } = useAnswer(name, { query }, options);
+  const [rest, setRest] = useState<Page<unknown> & { after: unknown }>({ items: [], nextCursor: null, after: null });
   const [moreFault, setMoreFault] = useState<Refusal | null>(null);
   const newest = useRef(first);
   newest.current = first;
   const isCurrent = rest.after !== null && rest.after === first;
   const cursor = isCurrent ? rest.nextCursor : (first?.nextCursor ?? null);
   const more = async (): Promise<void> => {
-    const next = await client.request<Page<T>>(
-      `${path}${path?.includes('?') ? '&' : '?'}cursor=${encodeURIComponent(cursor ?? '')}`,
-    );
+    const next = await call(name, { query: { ...query, cursor: cursor ?? '' } });
     setMoreFault(next.ok ? null : next);
     if (!next.ok || newest.current !== first) return;
     setRest({

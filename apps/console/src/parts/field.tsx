@@ -55,26 +55,28 @@ type Option<Value = string | number> = readonly [value: Value, text: string | nu
 
 interface SelectProps<Value> extends Labels {
   options: readonly Option<Value>[];
-  value: Value;
-  onChoose: (value: Value) => void;
+  name?: string;
+  /** Absent: the first option. */
+  value?: Value | undefined;
+  onChoose?: (value: Value) => void;
 }
 
 /** A `select` with its label. */
 export function Select<Value extends string | number>(props: SelectProps<Value>): JSX.Element {
-  const { options, value, onChoose, ...labels } = props;
+  const { options, name, value, onChoose, ...labels } = props;
   return (
     <Field {...labels}>
-      <select value={value} onChange={({ currentTarget }) => onChoose(options[currentTarget.selectedIndex]![0])}>
-        <Options of={options} />
+      <select name={name} onChange={({ currentTarget }) => onChoose?.(options[currentTarget.selectedIndex]![0])}>
+        <Options of={options} chosen={value} />
       </select>
     </Field>
   );
 }
 
 /** The choices of a `select`. */
-export function Options({ of }: { of: readonly Option[] }): JSX.Element[] {
+export function Options({ of, chosen }: { of: readonly Option[]; chosen?: Option[0] | undefined }): JSX.Element[] {
   return of.map(([value, text]) => (
-    <option key={value} value={value}>
+    <option key={value} value={value} selected={chosen === undefined ? undefined : value === chosen}>
       {text}
     </option>
   ));

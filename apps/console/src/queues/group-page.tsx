@@ -1,4 +1,4 @@
-import type { Page, Schemas } from '@floodgate/client';
+import type { Result, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
@@ -7,13 +7,13 @@ import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
-import { Input, Select } from '../parts/field.js';
+import { Select } from '../parts/field.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { ListSection } from '../sections/list-section.js';
 import { useSectionTexts } from '../sections/sections.texts.js';
+import { Discard } from './discard.js';
 import { forecastOf } from './forecast.js';
-import type { Letter } from './letter.js';
 import { GroupForecast, QueueName, TimeLeft } from './overview.js';
 import { useQueueTexts } from './queues.texts.js';
 
@@ -24,7 +24,7 @@ type Run = Schemas['DeadLetterRun'];
 export function GroupPage({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
   const { queue = '', error = '' } = place.query;
-  const { value, fault, reload } = useAnswer<Page<Group>>('/v1/admin/dead-letter-groups?limit=100', { everyMs: 5_000 });
+  const { value, fault, reload } = useAnswer('listDeadLetterGroups', { query: { limit: 100 } }, { everyMs: 5_000 });
   const group = value?.items.find((one) => one.queue === queue && one.error === error);
   const back = place.link([], { queue: null, error: null });
   return (
@@ -49,9 +49,9 @@ export function GroupPage({ place }: PageProps): JSX.Element {
           />
           {!group.runId && <Decisions group={group} place={place} />}
           <h2>{t.each}</h2>
-          <ListSection<Letter>
+          <ListSection
             title={t.each}
-            path="/v1/admin/dead-letters"
+            operation="listDeadLetters"
             query={{ state: 'waiting', queue, error }}
             place={place}
             empty={t.gone}
@@ -73,19 +73,21 @@ const minuteChoices = [30, 60, 240, 1_440];
 
 function Decisions({ group, place }: { group: Group; place: PageProps['place'] }): JSX.Element {
   const t = useQueueTexts();
-  const { duration, reason: reasonLabel } = useSectionTexts();
+  const { duration } = useSectionTexts();
   const { run } = useAction();
   const [minutes, setMinutes] = useState(60);
-  const [reason, setReason] = useState('');
+
   const { queue, error, letters, orders } = group;
   const { forecast, why } = forecastOf(group.replay);
-  const begin = async (action: Run['action'], more: object = {}) => {
-    const answer = await run<Run>('POST', `/v1/admin/dead-letter-groups/${action}`, { queue, error, ...more });
+  const follow = async (begun: Promise<Result<Run>>) => {
+    const answer = await begun;
     if (answer.ok) place.go(['run', answer.value.id]);
     return answer;
   };
   const options = minuteChoices.map((choice) => [choice, duration(choice * 60)] as const);
-  const prolong = () => run('POST', '/v1/admin/dead-letter-groups/prolong', { queue, error, minutes });
+  const prolong = () => run('prolongDeadLetterGroup', { body: { queue, error, minutes } });
+  const replay = () => follow(run('replayDeadLetterGroup', { body: { queue, error } }));
+  const discard = (reason: string) => follow(run('discardDeadLetterGroup', { body: { queue, error, reason } }));
   return (
     <>
       {forecast === 'fails' && (
@@ -99,7 +101,7 @@ function Decisions({ group, place }: { group: Group; place: PageProps['place'] }
           title={t.replayTitle(letters)}
           action={t.replayAction(letters)}
           isPrimary={forecast !== 'fails'}
-          onConfirm={() => begin('replay')}
+          onConfirm={replay}
         >
           <p>{t.replayEffect(letters)}</p>
         </Confirm>
@@ -109,15 +111,7 @@ function Decisions({ group, place }: { group: Group; place: PageProps['place'] }
             <Select label={t.prolongBy} options={options} value={minutes} onChoose={setMinutes} />
           </Confirm>
         )}
-        <Confirm
-          title={t.discardTitle(letters)}
-          action={t.discardAction}
-          isDangerous
-          onConfirm={() => begin('discard', { reason })}
-        >
-          <p>{t.discardEffect(orders)}</p>
-          <Input label={reasonLabel} value={reason} required onText={setReason} />
-        </Confirm>
+        <Discard letters={letters} orders={orders} onDiscard={discard} />
       </div>
     </>
   );

@@ -1,23 +1,20 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import type { Output } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
-import { Input } from '../parts/field.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
-import { useSectionTexts } from '../sections/sections.texts.js';
-import type { Letter } from './letter.js';
+import { Discard } from './discard.js';
 import { QueueName } from './overview.js';
 import { useQueueTexts } from './queues.texts.js';
 
 /** One message with its errors and its content. */
 export function LetterPage({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
-  const path = `/v1/admin/dead-letters/${encodeURIComponent(place.parts[1] ?? '')}`;
-  const { value: letter, fault, reload } = useAnswer<Letter>(path);
+  const { value: letter, fault, reload } = useAnswer('getDeadLetter', { path: { id: place.parts[1] ?? '' } });
   return (
     <>
       <a class="back" href={place.link(place.query['error'] ? ['group'] : [])}>
@@ -36,7 +33,7 @@ export function LetterPage({ place }: PageProps): JSX.Element {
               [t.orders, letter.reservationIds.length],
             ]}
           />
-          {(letter.state === 'waiting' || letter.state === 'retrying') && <Decisions letter={letter} path={path} />}
+          {(letter.state === 'waiting' || letter.state === 'retrying') && <Decisions letter={letter} />}
           <h2>{t.lastError}</h2>
           <pre class="quoted">{letter.lastError}</pre>
           {letter.firstError !== letter.lastError && (
@@ -55,28 +52,18 @@ export function LetterPage({ place }: PageProps): JSX.Element {
   );
 }
 
-function Decisions({ letter, path }: { letter: Letter; path: string }): JSX.Element {
+function Decisions({ letter }: { letter: Output<'getDeadLetter'> }): JSX.Element {
   const t = useQueueTexts();
-  const { reason: reasonLabel } = useSectionTexts();
   const { run } = useAction();
-  const [reason, setReason] = useState('');
-  const replay = () => run('POST', `${path}/replay`);
+  const path = { id: letter.id };
+  const replay = () => run('replayDeadLetter', { path });
+  const discard = (reason: string) => run('discardDeadLetter', { path, body: { reason } });
   return (
     <div class="row">
       <Confirm title={t.replayTitle(1)} action={t.replayAction(1)} isPrimary onConfirm={replay} done={t.sentAgain}>
         <p>{t.replayEffect(1)}</p>
       </Confirm>
-      {letter.state === 'waiting' && (
-        <Confirm
-          title={t.discardTitle(1)}
-          action={t.discardAction}
-          isDangerous
-          onConfirm={() => run('POST', `${path}/discard`, { reason })}
-        >
-          <p>{t.discardEffect(letter.reservationIds.length)}</p>
-          <Input label={reasonLabel} value={reason} required onText={setReason} />
-        </Confirm>
-      )}
+      {letter.state === 'waiting' && <Discard letters={1} orders={letter.reservationIds.length} onDiscard={discard} />}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import type { Page, Schemas } from '@floodgate/client';
+import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import type { Place } from '../frame/place.js';
@@ -19,7 +19,7 @@ const everyMs = 5_000;
 
 export function Overview({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
-  const groups = useAnswer<Page<Group>>('/v1/admin/dead-letter-groups?limit=100', { everyMs });
+  const groups = useAnswer('listDeadLetterGroups', { query: { limit: 100 } }, { everyMs });
   const items = groups.value?.items.toSorted((a, b) => b.orders - a.orders || b.letters - a.letters);
   return (
     <>
@@ -122,7 +122,7 @@ export function QueueName({ name }: { name: string }): JSX.Element {
 function Queues({ place }: { place: Place }): JSX.Element {
   const t = useQueueTexts();
   const { duration } = useSectionTexts();
-  const { value, fault, reload } = useAnswer<Schemas['Queues']>('/v1/admin/queues', { everyMs });
+  const { value, fault, reload } = useAnswer('listQueues', {}, { everyMs });
   // Queues in which something waits come first.
   const rows = value?.items.toSorted((a, b) => Number(isBusy(b)) - Number(isBusy(a)));
   const columns: Column<Schemas['Queue']>[] = [
@@ -150,7 +150,7 @@ function Queues({ place }: { place: Place }): JSX.Element {
     <>
       <Fault fault={fault} onRetry={reload} />
       {rows?.length === 0 && <Empty>{t.all}</Empty>}
-      {rows && <List title={t.all} columns={columns} rows={rows} idOf={({ name }) => name} />}
+      <List title={t.all} columns={columns} rows={rows} idOf={({ name }) => name} />
     </>
   );
 }

@@ -5,7 +5,6 @@ import { Fault } from '../parts/fault.js';
 import { say } from '../parts/notice.js';
 import { Time } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
-import type { Letter } from './letter.js';
 import { QueueName } from './overview.js';
 import { useQueueTexts } from './queues.texts.js';
 
@@ -14,7 +13,7 @@ export function RetryingPage({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
   const { run, isBusy, fault } = useAction();
   const tryAll = async (): Promise<void> => {
-    const answer = await run('POST', '/v1/admin/dead-letters/retrying/replay');
+    const answer = await run('replayDeadLetter', { path: { id: 'retrying' } });
     if (answer.ok) say(t.sentAgain);
   };
   return (
@@ -30,10 +29,10 @@ export function RetryingPage({ place }: PageProps): JSX.Element {
       </div>
       <p class="about">{t.retryingAbout}</p>
       <Fault fault={fault} />
-      <ListSection<Letter>
+      <ListSection
         title={t.retrying}
-        path="/v1/admin/dead-letters"
-        query={{ state: 'retrying', limit: '100' }}
+        operation="listDeadLetters"
+        query={{ state: 'retrying', limit: 100 }}
         place={place}
         empty={t.noRetrying}
         idOf={({ id }) => id}

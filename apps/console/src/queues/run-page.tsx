@@ -11,8 +11,7 @@ type Run = Schemas['DeadLetterRun'];
 export function RunPage({ place }: PageProps): JSX.Element {
   const t = useQueueTexts();
   const id = place.parts[1] ?? '';
-  const path = `/v1/admin/dead-letter-runs/${encodeURIComponent(id)}`;
-  const { value: run, fault, reload } = useProgress<Run>(path, 1_000);
+  const { value: run, fault, reload } = useProgress('getDeadLetterRun', { path: { id } }, 1_000);
   const state = run && stateOf(run);
   return (
     <>

@@ -2,7 +2,6 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Place } from '../frame/place.js';
-import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Input, Select } from '../parts/field.js';
 import { Time } from '../parts/values.js';
@@ -16,10 +15,10 @@ type Stuck = Schemas['StuckSaga'];
 export function StuckOrders({ place }: { place: Place }): JSX.Element {
   const t = useQueueTexts();
   return (
-    <ListSection<Stuck>
+    <ListSection
       title={t.stuck}
-      path="/v1/admin/sagas"
-      query={{ limit: '100' }}
+      operation="listSagas"
+      query={{ limit: 100 }}
       place={place}
       everyMs={10_000}
       keep={({ kind }) => kind !== 'parked'}
@@ -47,7 +46,6 @@ const ways = ['provider', 'staff'] as const;
 function SettleRefund({ order }: { order: Stuck }): JSX.Element | null {
   const t = useQueueTexts();
   const { reason: reasonLabel } = useSectionTexts();
-  const { run } = useAction();
   const [by, setBy] = useState<(typeof ways)[number]>('provider');
   const [reason, setReason] = useState('');
   const id = order.refundId ?? order.paymentId;
@@ -56,7 +54,7 @@ function SettleRefund({ order }: { order: Stuck }): JSX.Element | null {
     <Confirm
       title={t.settleTitle}
       action={t.settle}
-      onConfirm={() => run('POST', `/v1/admin/refunds/${encodeURIComponent(id)}/settle`, { by, reason })}
+      onConfirm={(run) => run('settleRefund', { path: { id }, body: { by, reason } })}
     >
       <p>{t.settleEffect}</p>
       <Select label={t.settleBy} options={ways.map((way) => [way, t.settleWays[way]])} value={by} onChoose={setBy} />

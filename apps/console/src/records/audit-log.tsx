@@ -6,28 +6,14 @@ import { useRecordsTexts } from './records.texts.js';
 
 type Values = Record<string, unknown> | null;
 
-/** The contract leaves some fields open. */
-interface Entry {
-  id: string;
-  at: string;
-  accountId: string;
-  action: string;
-  subject: string;
-  reason: string | null;
-  before: Values;
-  after: Values;
-  keyName?: string;
-  intact: boolean;
-}
-
 /** Who did what, newest first. */
 export function AuditLog({ place }: PageProps): JSX.Element {
   const t = useRecordsTexts();
   return (
-    <ListSection<Entry>
+    <ListSection
       title={t.log}
-      path="/v1/admin/audit-log"
-      query={{ limit: '50' }}
+      operation="listAuditLog"
+      query={{ limit: 50 }}
       filters={[
         { name: 'accountId', label: t.person },
         { name: 'subject', label: t.subject },
@@ -60,7 +46,7 @@ export function AuditLog({ place }: PageProps): JSX.Element {
         },
         { title: t.at, show: ({ at }) => <Time iso={at} withSeconds /> },
         { title: t.reason, show: ({ reason }) => reason },
-        { title: t.change, show: ({ before, after }) => <Changes before={before} after={after} /> },
+        { title: t.change, show: ({ before, after }) => <Changes before={valuesOf(before)} after={valuesOf(after)} /> },
       ]}
     />
   );
@@ -69,6 +55,8 @@ export function AuditLog({ place }: PageProps): JSX.Element {
 /** A key for machines is shown with its name. */
 const named = (id: string, keyName: string | undefined): string =>
   keyName !== undefined && id.startsWith('key-') ? `${keyName} (${id})` : id;
+
+const valuesOf = (state: unknown): Values => (state && typeof state === 'object' ? { ...state } : null);
 
 /** More values are in the answer of the API. */
 const changesMax = 4;

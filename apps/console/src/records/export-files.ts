@@ -1,12 +1,10 @@
+import type { Output } from '../frame/api.js';
+
 /** A browser keeps the files in memory. The command `floodgate sale export` has no limit. */
 export const exportBytesMax = 200e6;
 
-export interface ExportPage {
-  certificate: { files?: Record<string, { sha256: string }> };
-  file: string;
-  text: string;
-  nextCursor: string | null;
-}
+/** The certificate also names each file with its digest. */
+export type ExportPage = Output<'exportSale'> & { certificate: { files?: Record<string, { sha256: string }> } };
 
 interface ExportFile {
   name: string;

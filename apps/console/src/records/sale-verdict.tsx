@@ -1,21 +1,15 @@
-import type { Refusal, Schemas } from '@floodgate/client';
+import type { Refusal } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { client } from '../frame/login.js';
+import { call } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
 import { Fault } from '../parts/fault.js';
 import { List } from '../parts/list.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
-import { readExport, type ExportPage, type ExportResult } from './export-files.js';
+import { readExport, type ExportResult } from './export-files.js';
 import { useRecordsTexts } from './records.texts.js';
-
-/** The contract leaves some fields open. */
-type Audit = Schemas['Audit'] & {
-  findings?: string[];
-  payments: { captured: number; refunded: number };
-};
 
 /** Making the first page of an export of a large sale takes time. */
 const patienceMs = 90_000;
@@ -23,9 +17,9 @@ const patienceMs = 90_000;
 /** The verdict of one sale, and its export. */
 export function SaleVerdict({ place }: PageProps): JSX.Element {
   const t = useRecordsTexts();
-  const path = `/v1/admin/sales/${encodeURIComponent(place.parts[1] ?? '')}`;
-  const { value: sale } = useAnswer<{ title: string }>(path);
-  const { value: audit, fault, isLoading, reload } = useAnswer<Audit>(`${path}/audit`);
+  const id = place.parts[1] ?? '';
+  const { value: sale } = useAnswer('getAdminSale', { path: { id } });
+  const { value: audit, fault, isLoading, reload } = useAnswer('auditSale', { path: { id } });
   const count = (value: number): string => value.toLocaleString();
   return (
     <>
@@ -67,12 +61,12 @@ export function SaleVerdict({ place }: PageProps): JSX.Element {
               { title: t.item, show: ({ itemId }) => itemId },
               ...(['quota', 'sold', 'held', 'available', 'burned'] as const).map((name) => ({
                 title: t[name],
-                show: (item: Audit['items'][number]) => count(item[name]),
+                show: (item: (typeof audit.items)[number]) => count(item[name]),
                 isNumber: true,
               })),
             ]}
           />
-          <Export key={path} path={`${path}/export`} folder={place.parts[1] ?? ''} />
+          <Export key={id} id={id} />
         </>
       )}
     </>
@@ -81,7 +75,7 @@ export function SaleVerdict({ place }: PageProps): JSX.Element {
 
 type Made = ExportResult<Refusal>;
 
-function Export({ path, folder }: { path: string; folder: string }): JSX.Element {
+function Export({ id }: { id: string }): JSX.Element {
   const t = useRecordsTexts();
   const [bytes, setBytes] = useState<number | null>(null);
   const [made, setMade] = useState<Made | null>(null);
@@ -89,9 +83,7 @@ function Export({ path, folder }: { path: string; folder: string }): JSX.Element
     setBytes(0);
     setMade(null);
     const ask = (cursor: string | null) =>
-      client.request<ExportPage>(cursor === null ? path : `${path}?cursor=${encodeURIComponent(cursor)}`, {
-        timeoutMs: patienceMs,
-      });
+      call('exportSale', { path: { id }, query: { cursor: cursor ?? undefined } }, { timeoutMs: patienceMs });
     setMade(await readExport<Refusal>(ask, setBytes));
     setBytes(null);
   };
@@ -106,7 +98,7 @@ function Export({ path, folder }: { path: string; folder: string }): JSX.Element
         <ul class="files">
           {made.files.map(({ name, content }) => (
             <li key={name}>
-              <FileLink name={`${folder}-${name}`} shown={name} content={content} />
+              <FileLink name={`${id}-${name}`} shown={name} content={content} />
               <small> {t.size(content.size)}</small>
             </li>
           ))}

@@ -1,4 +1,3 @@
-import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
@@ -9,16 +8,16 @@ import { useProgress } from '../sections/progress.js';
 import { Filters } from '../sections/filters.js';
 import { useRecordsTexts } from './records.texts.js';
 
-type Settlement = Schemas['Settlement'];
-
 /** Compares a provider's payments with ours. A long comparison continues in the background, and is then read by its id. */
 export function Settlements({ place }: PageProps): JSX.Element {
   const t = useRecordsTexts();
-  const { provider, day } = place.query;
-  const base = provider ? `/v1/admin/settlements/${encodeURIComponent(provider)}` : null;
-  const begun = useAnswer<Settlement>(base && `${base}${day ? `?day=${encodeURIComponent(day)}` : ''}`);
-  const isRunning = begun.value?.state === 'running';
-  const later = useProgress<Settlement>(isRunning ? `${base}/${begun.value!.id}?limit=100` : null, 2_000);
+  const { provider = '', day } = place.query;
+  const begun = useAnswer(
+    'compareSettlement',
+    provider !== '' && { path: { provider }, query: { day: day || undefined } },
+  );
+  const running = begun.value?.state === 'running' && { path: { provider, id: begun.value.id }, query: { limit: 100 } };
+  const later = useProgress('getSettlement', running, 2_000);
   const found = later.value ?? begun.value;
   const fault = begun.fault ?? later.fault;
   return (

@@ -1,7 +1,7 @@
-import type { Page, Schemas } from '@floodgate/client';
+import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { client } from '../frame/login.js';
+import { call } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
@@ -15,7 +15,7 @@ type Sale = Schemas['SaleSummary'];
 type Verdict = Schemas['Audit']['verdict'];
 
 /** The last sales. A verdict reads all orders of its sale, so there are few. */
-const salesPath = '/v1/admin/sales?state=ENDED&brief=true&limit=10';
+const query = { state: 'ENDED', brief: true, limit: 10 } as const;
 /** An audit of a large sale takes seconds. */
 const patienceMs = 60_000;
 
@@ -25,7 +25,7 @@ export function Verdicts(props: PageProps): JSX.Element {
 
 function LastSales({ place }: PageProps): JSX.Element {
   const t = useRecordsTexts();
-  const { value, fault, reload } = useAnswer<Page<Sale>>(salesPath);
+  const { value, fault, reload } = useAnswer('listAdminSales', { query });
   const verdicts = useVerdicts(value?.items ?? []);
   return (
     <>
@@ -61,8 +61,7 @@ function useVerdicts(sales: readonly Sale[]): ReadonlyMap<string, Verdict | null
     const stop = new AbortController();
     const load = async (): Promise<void> => {
       for (const id of ids.split(' ').filter(Boolean)) {
-        const path = `/v1/admin/sales/${encodeURIComponent(id)}/audit`;
-        const answer = await client.request<Schemas['Audit']>(path, { signal: stop.signal, timeoutMs: patienceMs });
+        const answer = await call('auditSale', { path: { id } }, { signal: stop.signal, timeoutMs: patienceMs });
         if (stop.signal.aborted) return;
         setVerdicts((known) => new Map(known).set(id, answer.ok ? answer.value.verdict : null));
       }

@@ -36,7 +36,7 @@ export function AddCodes({ saleId, item }: { saleId: string; item: Schemas['Sale
     setUnreadable(typeof book === 'string' ? book : null);
     if (typeof book === 'string') return;
     const body = book ? csvOf(book.sheets[0]!) : new Blob([file], { type: 'text/csv' });
-    const answer = await run<Schemas['CodeImport']>('POST', `/v1/admin/sales/${saleId}/items/${item.id}/codes`, body);
+    const answer = await run('importCodes', { path: { id: saleId, itemId: item.id }, body });
     if (answer.ok) setResult(answer.value);
   };
   return (

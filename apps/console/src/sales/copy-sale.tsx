@@ -27,7 +27,7 @@ export function CopySale({ sale, place }: Props): JSX.Element {
     setTried(true);
     if (opensAt || closesAt) return;
     const body = { opensAt: isoOf(times.opensAt), closesAt: isoOf(times.closesAt) };
-    const answer = await run<Schemas['Sale']>('POST', `/v1/admin/sales/${sale.id}/copy`, body);
+    const answer = await run('copySale', { path: { id: sale.id }, body });
     if (!answer.ok) return;
     setOpen(false);
     say(t.copied);

@@ -19,8 +19,8 @@ export function SaleCalendar({ place }: PageProps): JSX.Element {
   const first = days[0]!;
   const end = new Date(days.at(-1)!.getTime());
   end.setDate(end.getDate() + 1);
-  const range = `opensFrom=${first.toISOString()}&opensUntil=${end.toISOString()}`;
-  const { items, more, fault, reload } = usePages<ListedSale>(`/v1/admin/sales?brief=true&limit=100&${range}`);
+  const range = { opensFrom: first.toISOString(), opensUntil: end.toISOString() };
+  const { items, more, fault, reload } = usePages('listAdminSales', { brief: true, limit: 100, ...range });
   // A month must be complete, so all pages are loaded.
   useEffect(() => more?.(), [items?.length]);
   const start = new Date(`${month}-01T12:00`);

@@ -14,7 +14,7 @@ const stateOf = ({ ok, warning }: Row): 'good' | 'warned' | 'bad' => (ok ? (warn
 /** The checks before a sale can open: first what somebody must do, then the others, which are folded up. */
 export function SaleChecks({ saleId }: { saleId: string }): JSX.Element | null {
   const t = useSalesTexts();
-  const { value, fault, reload } = useAnswer<Schemas['Preflight']>(`/v1/admin/sales/${saleId}/preflight`);
+  const { value, fault, reload } = useAnswer('getPreflight', { path: { id: saleId } });
   if (!value) return <Fault fault={fault} onRetry={reload} />;
   const bad = value.rows.filter((row) => stateOf(row) !== 'good');
   const fine = value.rows.filter((row) => stateOf(row) === 'good');
@@ -58,7 +58,7 @@ function CheckList({ rows }: { rows: readonly Row[] }): JSX.Element {
 export function SaleChanges({ saleId }: { saleId: string }): JSX.Element | null {
   const t = useSalesTexts();
   const language = useLanguage();
-  const { value } = useAnswer<Schemas['SaleChanges']>(`/v1/admin/sales/${saleId}/changes`);
+  const { value } = useAnswer('getSaleChanges', { path: { id: saleId } });
   if (!value?.since) return null;
   const { kind, at, title } = value.since;
   return (

@@ -24,11 +24,11 @@ export function Approval({ sale, me }: Props): JSX.Element {
   const language = useLanguage();
   const { run } = useAction();
   const [reason, setReason] = useState('');
-  const path = `/v1/admin/sales/${sale.id}`;
+  const shown = { path: { id: sale.id }, query: { version: sale.version } };
   const amount = sale.items.reduce((sum, { price, quota }) => sum + price.amount * quota, 0);
   const value = formatMoney({ amount, currency: sale.items[0]!.price.currency }, language);
-  const approve = () => run('POST', `${path}/approve?version=${sale.version}`);
-  const reject = () => run('POST', `${path}/reject?version=${sale.version}`, { reason });
+  const approve = () => run('approveSale', shown);
+  const reject = () => run('rejectSale', { ...shown, body: { reason } });
   if (sale.submittedBy === me.accountId) return <p class="notice">{t.ownSale}</p>;
   return (
     <section class="card decision" aria-label={t.approval}>
@@ -50,10 +50,9 @@ export function Approval({ sale, me }: Props): JSX.Element {
 /** A change of an approved sale that waits for a second person. */
 export function Proposal({ sale, me }: Props): JSX.Element | null {
   const t = useSalesTexts();
-  const { run } = useAction();
   const { proposal } = sale;
   if (!proposal) return null;
-  const path = `/v1/admin/sales/${sale.id}/proposal`;
+  const path = { id: sale.id };
   const mayApprove = may(me, 'approveProposal', sale) && proposal.proposedBy !== me.accountId;
   return (
     <section class="changes" aria-label={t.proposal}>
@@ -66,13 +65,17 @@ export function Proposal({ sale, me }: Props): JSX.Element | null {
             title={t.approveChange}
             action={t.approve}
             isPrimary
-            onConfirm={() => run('POST', `${path}/approve`, { proposedAt: proposal.proposedAt })}
+            onConfirm={(run) => run('approveProposal', { path, body: { proposedAt: proposal.proposedAt } })}
           >
             <p>{t.approveChangeHint}</p>
           </Confirm>
         )}
         {may(me, 'rejectProposal', sale) && (
-          <Confirm title={t.discardChange} action={t.discardChange} onConfirm={() => run('POST', `${path}/reject`)}>
+          <Confirm
+            title={t.discardChange}
+            action={t.discardChange}
+            onConfirm={(run) => run('rejectProposal', { path })}
+          >
             <p>{t.discardChangeHint}</p>
           </Confirm>
         )}

@@ -1,7 +1,9 @@
 import { formatCount, type Schemas } from '@floodgate/client';
+import type { QueryOf } from '@floodgate/contracts/api';
 import type { JSX } from 'preact';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
+import { queryIn } from '../frame/place.js';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
@@ -45,9 +47,8 @@ export function SaleListPage(props: PageProps): JSX.Element {
 
 function SaleTable({ me, place }: PageProps): JSX.Element {
   const t = useSalesTexts();
-  const state = place.query['state'];
-  const path = `/v1/admin/sales?brief=true&limit=50${state ? `&state=${state}` : ''}`;
-  const { items, more, fault, reload } = usePages<ListedSale>(path);
+  const { state } = queryIn<QueryOf<'listAdminSales'>>(place.query, ['state']);
+  const { items, more, fault, reload } = usePages('listAdminSales', { brief: true, limit: 50, state });
   const all = <a href={place.link({ state: null })}>{t.allSales}</a>;
   const seesAll = me.operations['listAdminSales'] === 'all';
   return (

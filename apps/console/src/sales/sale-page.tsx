@@ -3,7 +3,6 @@ import type { JSX } from 'preact';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
-import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
@@ -27,7 +26,7 @@ const beforeOpening = ['DRAFT', 'SUBMITTED', 'REJECTED', 'APPROVED', 'ARMED'] as
 /** One sale: its state, what to do next, its checks and its products. */
 export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Element {
   const t = useSalesTexts();
-  const { value: sale, fault, reload } = useAnswer<Sale>(`/v1/admin/sales/${encodeURIComponent(id)}`);
+  const { value: sale, fault, reload } = useAnswer('getAdminSale', { path: { id } });
   if (!sale) return <Fault fault={fault} onRetry={reload} />;
   const { state } = sale;
   const isOwn = may(me, 'updateSale', sale);
@@ -76,7 +75,7 @@ function Terms({ sale }: { sale: Sale }): JSX.Element {
 function Withdrawal({ saleId }: { saleId: string }): JSX.Element {
   const t = useSalesTexts();
   const language = useLanguage();
-  const { value } = useAnswer<Schemas['SaleReport']>(`/v1/admin/sales/${saleId}/report`);
+  const { value } = useAnswer('getSaleReport', { path: { id: saleId } });
   return (
     <>
       <p>{t.withdrawHint}</p>
@@ -92,10 +91,8 @@ function Withdrawal({ saleId }: { saleId: string }): JSX.Element {
 /** What this person can do with the sale in its present state. */
 function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: boolean }): JSX.Element {
   const t = useSalesTexts();
-  const { run } = useAction();
   const { state, title, version } = sale;
-  const path = `/v1/admin/sales/${sale.id}`;
-  const act = (method: 'POST' | 'DELETE', end: string) => run(method, path + end);
+  const path = { id: sale.id };
   return (
     <div class="row actions">
       {isOwn && state === 'DRAFT' && (
@@ -103,7 +100,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           title={t.submitTitle(title)}
           action={t.submit}
           isPrimary
-          onConfirm={() => act('POST', `/submit?version=${version}`)}
+          onConfirm={(run) => run('submitSale', { path, query: { version } })}
           done={t.submitted}
         >
           <p>{t.submitHint(sale.items.length, unitsOf(sale))}</p>
@@ -125,8 +122,8 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           title={t.deleteTitle(title)}
           action={t.delete}
           isDangerous
-          onConfirm={async () => {
-            const answer = await act('DELETE', '');
+          onConfirm={async (run) => {
+            const answer = await run('deleteSale', { path });
             if (answer.ok) place.go([]);
             return answer;
           }}
@@ -140,7 +137,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           title={t.withdrawTitle(title)}
           action={t.withdraw}
           isDangerous
-          onConfirm={() => act('POST', '/withdraw')}
+          onConfirm={(run) => run('withdrawSale', { path })}
           done={t.withdrawn}
         >
           <Withdrawal saleId={sale.id} />

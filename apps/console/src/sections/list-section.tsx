@@ -1,5 +1,7 @@
+import type { QueryOf } from '@floodgate/contracts/api';
 import type { ComponentChildren, JSX } from 'preact';
-import type { Place } from '../frame/place.js';
+import type { ListName, RowOf } from '../frame/api.js';
+import { queryIn, type Place } from '../frame/place.js';
 import { usePages } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
@@ -7,17 +9,16 @@ import { List, type Column } from '../parts/list.js';
 import { usePartsTexts } from '../parts/parts.texts.js';
 import { Filters, type FilterRow } from './filters.js';
 
-interface Props<Row> {
+interface Props<N extends ListName, Row = RowOf<N>> {
   title: string;
-  /** The list of the API, without its query. */
-  path: string;
+  operation: N;
   /** Sent with each request. */
-  query?: Readonly<Record<string, string>>;
+  query: QueryOf<N>;
   columns: readonly Column<Row>[];
   idOf: (row: Row) => string;
   linkOf?: (row: Row) => string;
   /** Fields whose values are in the address, and are sent as the query. */
-  filters?: readonly FilterRow[];
+  filters?: readonly (FilterRow & { name: keyof QueryOf<N> })[];
   place: Place;
   everyMs?: number;
   /** Leaves out rows that another part of the page shows. */
@@ -27,18 +28,26 @@ interface Props<Row> {
 }
 
 /** A list of the API with its filters, page by page. */
-export function ListSection<Row>({ title, path, query = {}, filters = [], place, ...props }: Props<Row>): JSX.Element {
+export function ListSection<N extends ListName>({
+  operation,
+  query,
+  filters = [],
+  place,
+  ...props
+}: Props<N>): JSX.Element {
   const t = usePartsTexts();
-  const chosen = filters.flatMap(({ name }) => (place.query[name] ? [[name, place.query[name]] as const] : []));
+  const chosen = queryIn<QueryOf<N>>(
+    place.query,
+    filters.map(({ name }) => name),
+  );
   const { keep = () => true, everyMs = 0 } = props;
-  const sent = new URLSearchParams({ ...query, ...Object.fromEntries(chosen) }).toString();
-  const { items, fault, more, reload } = usePages<Row>(`${path}${sent && `?${sent}`}`, { everyMs });
+  const { items, fault, more, reload } = usePages(operation, { ...query, ...chosen }, { everyMs });
   const empty = !more && <Empty next={props.next}>{props.empty}</Empty>;
   return (
     <>
       {filters.length > 0 && <Filters rows={filters} place={place} />}
       <Fault fault={fault} onRetry={reload} />
-      <List {...props} title={title} rows={items?.filter(keep)} empty={empty} />
+      <List {...props} rows={items?.filter(keep)} empty={empty} />
       {more && <button onClick={more}>{t.more}</button>}
     </>
   );

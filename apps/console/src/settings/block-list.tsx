@@ -1,4 +1,3 @@
-import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
@@ -21,19 +20,20 @@ export function BlockList({ place }: PageProps): JSX.Element {
   const t = useSettingsTexts();
   const { reason } = useSectionTexts();
   const account = place.query['account'] ?? '';
-  const path = account ? `/v1/admin/block-list/${encodeURIComponent(account)}` : null;
-  const { value: block, fault, reload } = useAnswer<Schemas['BlockedAccount']>(path);
+  const path = { accountId: account };
+  const { value: block, fault, reload } = useAnswer('getBlockedAccount', account !== '' && { path });
   const { run } = useAction();
   const isFree = fault?.code === 'NOT_FOUND';
   const lift = async (): Promise<void> => {
-    if (block && (await run('DELETE', path!)).ok)
-      say(t.lifted, { undo: () => run('PUT', path!, { reason: block.reason ?? undefined, until: block.until }) });
+    if (!block || !(await run('unblockAccount', { path })).ok) return;
+    const body = { reason: block.reason ?? undefined, until: block.until };
+    say(t.lifted, { undo: () => run('blockAccount', { path, body }) });
   };
   return (
     <>
       <Filters rows={[{ name: 'account', label: t.account, required: true }]} place={place} />
       {!isFree && <Fault fault={fault} onRetry={reload} />}
-      {isFree && <Empty next={<BlockAccount account={account} path={path!} />}>{t.notBlocked(account)}</Empty>}
+      {isFree && <Empty next={<BlockAccount account={account} />}>{t.notBlocked(account)}</Empty>}
       {block && !fault && (
         <>
           <Facts
@@ -52,17 +52,14 @@ export function BlockList({ place }: PageProps): JSX.Element {
   );
 }
 
-function BlockAccount({ account, path }: { account: string; path: string }): JSX.Element {
+function BlockAccount({ account }: { account: string }): JSX.Element {
   const t = useSettingsTexts();
   const { reason: reasonLabel } = useSectionTexts();
   const { run } = useAction();
   const [reason, setReason] = useState('');
   const [until, setUntil] = useState('');
-  const block = () =>
-    run('PUT', path, {
-      ...(reason ? { reason } : {}),
-      until: until ? isoOf(until) : null,
-    });
+  const body = () => ({ reason: reason || undefined, until: until ? isoOf(until) : null });
+  const block = () => run('blockAccount', { path: { accountId: account }, body: body() });
   return (
     <Confirm title={t.blockTitle(account)} action={t.block} isDangerous onConfirm={block}>
       <p>{t.blockEffect}</p>

@@ -5,7 +5,7 @@ import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
-import { Field, Input, Options } from '../parts/field.js';
+import { Input, Select } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { say } from '../parts/notice.js';
 import { Time } from '../parts/values.js';
@@ -16,16 +16,16 @@ type Channel = Schemas['Channel'];
 
 const kinds = ['slack', 'mail', 'webhook', 'wecom', 'feishu', 'dingtalk'] as const;
 const topics = ['alerts', 'digests'] as const;
-const pathOf = (name: string): string => `/v1/admin/channels/${encodeURIComponent(name)}`;
 
 /** Where alerts and summaries of sales go. */
 export function Channels({ place }: PageProps): JSX.Element {
   const t = useSettingsTexts();
   return (
     <>
-      <ListSection<Channel>
+      <ListSection
         title={t.channels}
-        path="/v1/admin/channels"
+        operation="listChannels"
+        query={{}}
         place={place}
         empty={t.noChannels}
         next={t.noChannelsNext}
@@ -56,8 +56,9 @@ export function Channels({ place }: PageProps): JSX.Element {
 function ChannelActions({ channel: { name } }: { channel: Channel }): JSX.Element {
   const t = useSettingsTexts();
   const { run, isBusy, fault } = useAction();
+  const path = { name };
   const test = async (): Promise<void> => {
-    const answer = await run<Schemas['ChannelTest']>('POST', `${pathOf(name)}/test`);
+    const answer = await run('testChannel', { path });
     if (answer.ok) say(answer.value.outcome === 'sent' ? t.tested(name) : t.notTested(name, answer.value.error));
   };
   return (
@@ -65,7 +66,12 @@ function ChannelActions({ channel: { name } }: { channel: Channel }): JSX.Elemen
       <button aria-busy={isBusy} onClick={() => void test()}>
         {t.test}
       </button>
-      <Confirm title={t.removeTitle(name)} action={t.remove} isDangerous onConfirm={() => run('DELETE', pathOf(name))}>
+      <Confirm
+        title={t.removeTitle(name)}
+        action={t.remove}
+        isDangerous
+        onConfirm={() => run('removeChannel', { path })}
+      >
         <p>{t.removeEffect}</p>
       </Confirm>
       <Fault fault={fault} />
@@ -79,12 +85,9 @@ function NewChannel(): JSX.Element {
   const [warnings, setWarnings] = useState<readonly string[]>([]);
   const add = async (form: Entered): Promise<void> => {
     const text = (name: string): string => form.text(name).trim();
-    const secret = text('secret');
-    const body = {
-      ...{ kind: form.chosen('kind', kinds)[0]!, url: text('url'), hears: form.chosen('hears', topics) },
-      ...(secret ? { secret } : {}),
-    };
-    const answer = await run<Channel>('PUT', pathOf(text('name')), body);
+    const [kind, hears] = [form.chosen('kind', kinds)[0]!, form.chosen('hears', topics)];
+    const body = { kind, url: text('url'), hears, secret: text('secret') || undefined };
+    const answer = await run('saveChannel', { path: { name: text('name') }, body });
     if (answer.ok) form.reset();
     setWarnings((answer.ok && answer.value.warnings) || []);
   };
@@ -92,11 +95,7 @@ function NewChannel(): JSX.Element {
     <Form class="form card" onSend={add}>
       <h2>{t.addChannel}</h2>
       <Input label={t.name} name="name" required autoComplete="off" />
-      <Field label={t.kind}>
-        <select name="kind">
-          <Options of={kinds.map((kind) => [kind, kind])} />
-        </select>
-      </Field>
+      <Select label={t.kind} name="kind" options={kinds.map((kind) => [kind, kind])} />
       <Input label={t.url} hint={t.urlHint} name="url" required autoComplete="off" spellcheck={false} />
       <Input label={t.secret} name="secret" type="password" autoComplete="new-password" />
       <div class="row">

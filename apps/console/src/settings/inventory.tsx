@@ -1,4 +1,4 @@
-import type { Schemas } from '@floodgate/client';
+import type { UrlInputOf } from '@floodgate/contracts/api';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
@@ -15,9 +15,8 @@ import { useSettingsTexts } from './settings.texts.js';
 export function Inventory({ place }: PageProps): JSX.Element {
   const t = useSettingsTexts();
   const { sku = '', merchant = '' } = place.query;
-  const query = merchant && `?${new URLSearchParams({ merchantId: merchant }).toString()}`;
-  const path = sku ? `/v1/admin/inventory/${encodeURIComponent(sku)}${query}` : null;
-  const { value: stock, fault, reload } = useAnswer<Schemas['Inventory']>(path);
+  const of = { path: { skuId: sku }, query: { merchantId: merchant || undefined } };
+  const { value: stock, fault, reload } = useAnswer('getInventory', sku !== '' && of);
   const filters = [
     { name: 'sku', label: 'SKU', required: true },
     { name: 'merchant', label: `${t.merchant} (${t.merchantHint})` },
@@ -39,19 +38,20 @@ export function Inventory({ place }: PageProps): JSX.Element {
               [t.short, stock.short ? <span class="chip bad">{count(stock.short)}</span> : null],
             ]}
           />
-          <Count key={path} sku={sku} path={path!} onShelf={stock.onShelf ?? stock.units} />
+          <Count key={JSON.stringify(of)} of={of} onShelf={stock.onShelf ?? stock.units} />
         </>
       )}
     </>
   );
 }
 
-function Count({ sku, path, onShelf }: { sku: string; path: string; onShelf: number }): JSX.Element {
+function Count({ of, onShelf }: { of: UrlInputOf<'setInventory'>; onShelf: number }): JSX.Element {
   const t = useSettingsTexts();
   const { run } = useAction();
   const [units, setUnits] = useState(String(onShelf));
+  const count = () => run('setInventory', { ...of, body: { units: Number(units) } });
   return (
-    <Confirm title={t.countTitle(sku)} action={t.count} onConfirm={() => run('PUT', path, { units: Number(units) })}>
+    <Confirm title={t.countTitle(of.path.skuId)} action={t.count} onConfirm={count}>
       <p>{t.countEffect}</p>
       <Input label={t.units} type="number" min={0} value={units} onText={setUnits} />
     </Confirm>

@@ -8,6 +8,7 @@ import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { Input } from '../parts/field.js';
 import { List } from '../parts/list.js';
+import { setSwitch } from '../parts/set-switch.js';
 import { Time } from '../parts/values.js';
 import { Facts } from '../parts/facts.js';
 import { useSettingsTexts } from './settings.texts.js';
@@ -15,7 +16,7 @@ import { useSettingsTexts } from './settings.texts.js';
 /** The waiting lines of all sales, and the pace that they share. */
 export function Lines(): JSX.Element {
   const t = useSettingsTexts();
-  const { value, fault, reload } = useAnswer<Schemas['Lines']>('/v1/admin/lines', { everyMs: 2_000 });
+  const { value, fault, reload } = useAnswer('listLines', {}, { everyMs: 2_000 });
   return (
     <>
       <Fault fault={fault} onRetry={reload} />
@@ -54,23 +55,28 @@ function Controls({ lines }: { lines: Schemas['Lines'] }): JSX.Element {
   const t = useSettingsTexts();
   const { run } = useAction();
   const [pace, setPace] = useState('0');
-  const set = (name: string, value: boolean | number) => run('PUT', `/v1/admin/switches/${name}`, { value });
+
   const waiting = lines.items.reduce((sum, line) => sum + line.waiting, 0);
   return (
     <div class="row">
       {lines.calling ? (
-        <Confirm title={t.stopTitle} action={t.stop} isDangerous onConfirm={() => set('line.calling', false)}>
+        <Confirm
+          title={t.stopTitle}
+          action={t.stop}
+          isDangerous
+          onConfirm={() => setSwitch(run, 'line.calling', false)}
+        >
           <p>{t.stopEffect(waiting)}</p>
         </Confirm>
       ) : (
-        <button class="primary" onClick={() => void set('line.calling', true)}>
+        <button class="primary" onClick={() => void setSwitch(run, 'line.calling', true)}>
           {t.go}
         </button>
       )}
       <Confirm
         title={t.paceAction}
         action={t.paceAction}
-        onConfirm={() => set('line.reservations-per-second', Number(pace))}
+        onConfirm={() => setSwitch(run, 'line.reservations-per-second', Number(pace))}
       >
         <Input label={t.pace} hint={t.paceHint} type="number" min={0} value={pace} onText={setPace} />
       </Confirm>

@@ -1,4 +1,3 @@
-import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { usePages } from '../parts/answer.js';
@@ -10,14 +9,12 @@ import { copy } from '../parts/notice.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { useSettingsTexts } from './settings.texts.js';
 
-type Sale = Schemas['SaleSummary'];
-
 /** Writes the command that plays a sale with virtual buyers. A browser cannot play thousands of them. */
 export function Rehearsal(): JSX.Element {
   const t = useSettingsTexts();
   const language = useLanguage();
-  const planned = usePages<Sale>('/v1/admin/sales?limit=100&brief=true&state=APPROVED');
-  const ready = usePages<Sale>('/v1/admin/sales?limit=100&brief=true&state=ARMED');
+  const planned = usePages('listAdminSales', { limit: 100, brief: true, state: 'APPROVED' });
+  const ready = usePages('listAdminSales', { limit: 100, brief: true, state: 'ARMED' });
   const [chosen, setChosen] = useState('');
   const [buyers, setBuyers] = useState(1_000);
   const [seconds, setSeconds] = useState(30);

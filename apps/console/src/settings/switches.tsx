@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import type { RowOf } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Form } from '../parts/form.js';
@@ -8,26 +9,17 @@ import { Fault } from '../parts/fault.js';
 import { ListSection } from '../sections/list-section.js';
 import { useSettingsTexts } from './settings.texts.js';
 
-/** The contract leaves these fields open. */
-interface Switch {
-  name: string;
-  value: boolean | number;
-  default: boolean | number;
-  min?: number;
-  max?: number;
-  meaning: string;
-  changedBy: string | null;
-}
+type Switch = RowOf<'listSwitches'>;
 
 export function Switches({ place }: PageProps): JSX.Element {
   const t = useSettingsTexts();
   const shown = (value: boolean | number): string =>
     typeof value === 'number' ? value.toLocaleString() : value ? t.on : t.off;
   return (
-    <ListSection<Switch>
+    <ListSection
       title={t.switches}
-      path="/v1/admin/switches"
-      query={{ limit: '100' }}
+      operation="listSwitches"
+      query={{ limit: 100 }}
       place={place}
       empty={t.switches}
       idOf={({ name }) => name}
@@ -61,7 +53,7 @@ function SwitchValue({ one, shown }: { one: Switch; shown: (value: boolean | num
   const [typed, setTyped] = useState(String(one.value));
   const { name, value, min = 0, max = 0 } = one;
   const set = async (next: boolean | number): Promise<void> => {
-    const send = (to: boolean | number) => run('PUT', `/v1/admin/switches/${encodeURIComponent(name)}`, { value: to });
+    const send = (to: boolean | number) => run('setSwitch', { path: { name }, body: { value: to } });
     if ((await send(next)).ok) say(t.isNow(name, shown(next)), { undo: () => send(value) });
   };
   if (typeof value === 'boolean')

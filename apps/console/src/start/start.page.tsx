@@ -1,46 +1,29 @@
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
-import { client } from '../frame/login.js';
 import { addressOf } from '../frame/place.js';
+import { call } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
-import { actionsDone } from '../parts/answer.js';
+import { useLoaded } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
-import { useShared } from '../parts/shared.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import './start.css';
 import { useStartTexts } from './start.texts.js';
-import { readWork, type Task, type Work } from './tasks.js';
+import { readWork, type Task } from './tasks.js';
 
 const lookAgainMs = 60_000;
-/** The work as it was seen last, so that it is there at once when somebody comes back. */
-let last: { of: string; work: Work } | null = null;
 
 /** What waits for this person, the most urgent first. */
 export default function StartPage({ me }: PageProps): JSX.Element {
   const t = useStartTexts();
   const language = useLanguage();
-  const done = useShared(actionsDone);
-  const [work, setWork] = useState(last?.of === me.accountId ? last.work : null);
-  const [turn, setTurn] = useState(0);
-  useEffect(() => {
-    let isHere = true;
-    void readWork(client, me).then((found) => {
-      last = { of: me.accountId, work: found };
-      if (isHere) setWork(found);
-    });
-    const timer = setTimeout(() => setTurn(turn + 1), lookAgainMs);
-    return () => {
-      isHere = false;
-      clearTimeout(timer);
-    };
-  }, [me, turn, done]);
-  const { next } = work ?? { next: null };
+  const read = async () => ({ ok: true, value: await readWork(call, me) }) as const;
+  const { value: work, reload } = useLoaded(`work of ${me.accountId}`, read, { everyMs: lookAgainMs });
+  const next = work?.next;
   const opening = next ? t.nextOpening(next.title, timeText(next.opensAt, language)) : t.noOpening;
   return (
     <>
       <h1>{t.title}</h1>
-      <Fault fault={work?.fault ?? null} onRetry={() => setTurn(turn + 1)} />
+      <Fault fault={work?.fault ?? null} onRetry={reload} />
       {work?.tasks.length === 0 && !work.fault && <Empty next={opening}>{t.nothing}</Empty>}
       {work && work.tasks.length > 0 && (
         <>

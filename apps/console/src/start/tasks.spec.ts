@@ -15,15 +15,15 @@ const sale = (id: string, state: string, opensIn = 24): object => ({
 const page = (...items: object[]): object => ({ items, nextCursor: null });
 
 const answers: Record<string, object> = {
-  sales: page(
+  listAdminSales: page(
     sale('later', 'ARMED', 48),
     sale('next', 'APPROVED'),
     sale('wrong', 'REJECTED'),
     sale('new', 'SUBMITTED'),
   ),
-  'sales/next/preflight': { ok: false, rows: [{ check: 'codes', ok: false, detail: '3 codes are missing' }] },
-  'sales/later/preflight': { ok: true, rows: [{ check: 'codes', ok: true, detail: '' }] },
-  'orders state=PAID': {
+  'getPreflight next': { ok: false, rows: [{ check: 'codes', ok: false, detail: '3 codes are missing' }] },
+  'getPreflight later': { ok: true, rows: [{ check: 'codes', ok: true, detail: '' }] },
+  'listSoldOrders PAID': {
     items: [
       { paidAt: at(-3), sale: { merchantId: 'ann' } },
       { paidAt: at(-30), sale: { merchantId: 'ann' } },
@@ -31,7 +31,7 @@ const answers: Record<string, object> = {
     ],
     nextCursor: 'more',
   },
-  'orders state=REFUNDING': page({
+  'listSoldOrders REFUNDING': page({
     sale: { merchantId: 'ann' },
     refunds: [
       { createdAt: at(-2), madeAt: null },
@@ -39,8 +39,8 @@ const answers: Record<string, object> = {
       { createdAt: at(-9), madeAt: at(-9) },
     ],
   }),
-  'dead-letters': page({ id: '1' }),
-  sagas: page({ since: at(-1) }, { since: at(-2) }),
+  listDeadLetters: page({ id: '1' }),
+  listSagas: page({ since: at(-1) }, { since: at(-2) }),
 };
 
 const allowed = {
@@ -51,14 +51,13 @@ const allowed = {
 
 async function workOf(roles: (keyof typeof allowed)[], given = answers): Promise<Work & { asked: string[] }> {
   const asked: string[] = [];
-  const request = async (path: string): Promise<any> => {
-    const [name = '', query = ''] = path.replace('/v1/admin/', '').split('?');
+  const call = async (name: string, { path, query }: any): Promise<any> => {
     asked.push(name);
-    const value = given[name] ?? given[`${name} ${query.split('&')[0]}`];
+    const value = given[name] ?? given[`${name} ${path?.id ?? query.state}`];
     return value ? { ok: true, value } : { ok: false, code: 'UNAVAILABLE', status: 503, detail: name };
   };
   const operations: Me['operations'] = Object.assign({}, ...roles.map((role) => allowed[role]));
-  return { ...(await readWork({ request }, { accountId: 'ann', merchantId: 'ann', roles, operations }, nowMs)), asked };
+  return { ...(await readWork(call, { accountId: 'ann', merchantId: 'ann', roles, operations }, nowMs)), asked };
 }
 const kinds = ({ tasks }: Work): string[] =>
   tasks.map((task) => ('sale' in task ? `${task.kind} ${task.sale.id}` : `${task.kind} ${task.count}`));
@@ -78,11 +77,11 @@ describe('the work that waits', () => {
   it('for operators: dead letters, stuck orders, and what is missing before the next openings', async () => {
     const work = await workOf(['operator']);
     expect(kinds(work)).toEqual(['dead-letters 1', 'stuck-orders 2', 'not-ready next']);
-    expect(work.asked.filter((name) => name === 'orders')).toEqual([]);
+    expect(work.asked.filter((name) => name === 'listSoldOrders')).toEqual([]);
   });
 
   it('leaves out what cannot be read, and says why', async () => {
-    const { 'orders state=PAID': _, ...others } = answers;
+    const { 'listSoldOrders PAID': _, ...others } = answers;
     const work = await workOf(['merchant'], others);
     expect(kinds(work)).toEqual(['refunds-late 1', 'rejected wrong', 'not-ready next']);
     expect(work.fault).toMatchObject({ code: 'UNAVAILABLE' satisfies Schemas['Code'] });

@@ -1,4 +1,6 @@
-import type { Client, Page, Refusal, Result, Schemas } from '@floodgate/client';
+import type { Page, Refusal, Result, Schemas } from '@floodgate/client';
+import type { QueryOf } from '@floodgate/contracts/api';
+import type { Call } from '../frame/api.js';
 import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 
@@ -31,29 +33,30 @@ const checkedMax = 5;
 /** A refund takes seconds, unless its provider does not answer. */
 const refundLateMs = 3_600_000;
 const endedMax = 5;
+const limit = 100;
 
 /** Reads what waits for a person. What cannot be read is left out, and `fault` says why. */
-export async function readWork(client: Pick<Client, 'request'>, me: Me, nowMs = Date.now()): Promise<Work> {
+export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<Work> {
   let fault: Refusal | null = null;
-  const list = async <T>(path: string): Promise<Page<T>> => {
-    const answer: Result<Page<T>> = await client.request<Page<T>>(`/v1/admin/${path}`);
+  const list = async <Row>(request: Promise<Result<Page<Row>>>): Promise<Page<Row>> => {
+    const answer = await request;
     if (answer.ok) return answer.value;
     fault ??= answer;
     return { items: [], nextCursor: null };
   };
   const isOwn = (sale: { merchantId: string }): boolean => may(me, 'updateSale', sale);
   /** Only a merchant has these tasks, and only for their own orders. With another role, the list has those of all merchants. */
-  const ownOrders = async (query: string): Promise<Page<Order>> => {
-    const page = await list<Order>(`orders?${query}&limit=100`);
+  const ownOrders = async (query: QueryOf<'listSoldOrders'>): Promise<Page<Order>> => {
+    const page = await list(call('listSoldOrders', { query: { ...query, limit } }));
     return { ...page, items: page.items.filter(({ sale }) => isOwn(sale)) };
   };
   const none = Promise.resolve({ items: [], nextCursor: null });
   const [sales, toShip, refunding, letters, sagas] = await Promise.all([
-    list<Sale>('sales?brief=true&limit=100'),
-    may(me, 'updateSale') ? ownOrders('state=PAID&delivery=open') : none,
-    may(me, 'updateSale') ? ownOrders('state=REFUNDING') : none,
-    may(me, 'listDeadLetters') ? list<Schemas['DeadLetter']>('dead-letters?state=waiting&limit=100') : none,
-    may(me, 'listSagas') ? list<Schemas['StuckSaga']>('sagas?limit=100') : none,
+    list(call('listAdminSales', { query: { brief: true, limit } })),
+    may(me, 'updateSale') ? ownOrders({ state: 'PAID', delivery: 'open' }) : none,
+    may(me, 'updateSale') ? ownOrders({ state: 'REFUNDING' }) : none,
+    may(me, 'listDeadLetters') ? list(call('listDeadLetters', { query: { state: 'waiting', limit } })) : none,
+    may(me, 'listSagas') ? list(call('listSagas', { query: { limit } })) : none,
   ]);
   const byOpening = sales.items.toSorted((one, other) => Date.parse(one.opensAt) - Date.parse(other.opensAt));
   const inState = (...states: Sale['state'][]): Sale[] => byOpening.filter(({ state }) => states.includes(state));
@@ -77,7 +80,7 @@ export async function readWork(client: Pick<Client, 'request'>, me: Me, nowMs = 
     ...inState('REJECTED')
       .filter(isOwn)
       .map((sale): Task => ({ kind: 'rejected', sale })),
-    ...(await notReady(client, upcoming.filter((sale) => may(me, 'pauseSale') || isOwn(sale)).slice(0, checkedMax))),
+    ...(await notReady(call, upcoming.filter((sale) => may(me, 'pauseSale') || isOwn(sale)).slice(0, checkedMax))),
     ...counted(
       'to-ship',
       toShip,
@@ -104,10 +107,10 @@ function counted(
 }
 
 /** Sales that open soon, and lack something, such as codes. */
-async function notReady(client: Pick<Client, 'request'>, sales: readonly Sale[]): Promise<Task[]> {
+async function notReady(call: Call, sales: readonly Sale[]): Promise<Task[]> {
   const checked = await Promise.all(
     sales.map(async (sale): Promise<Task | null> => {
-      const answer = await client.request<Schemas['Preflight']>(`/v1/admin/sales/${sale.id}/preflight`);
+      const answer = await call('getPreflight', { path: { id: sale.id } });
       const checks = answer.ok ? answer.value.rows.filter(({ ok }) => !ok) : [];
       return checks.length > 0 ? { kind: 'not-ready', sale, checks } : null;
     }),

@@ -1,20 +1,20 @@
 import { expect, it } from '@jest/globals';
 import { findPersons } from './find-persons.js';
 
-/** Answers by the beginning of the path. */
-const clientOf = (answers: Record<string, unknown>) => ({
-  request: async (path: string) => {
-    const found = Object.entries(answers).find(([start]) => path.startsWith(start));
-    return (found ? { ok: true, value: found[1] } : { ok: false, code: 'NOT_FOUND', status: 404 }) as never;
-  },
-});
-const orders = (...items: object[]) => ({ '/v1/admin/orders?': { items, nextCursor: null } });
+/** @param answers by the operation, and the values in its path */
+async function find(answers: Record<string, unknown>, text: string): Promise<unknown> {
+  const call = async (name: string, { path = {} }: any): Promise<any> => {
+    const value = answers[[name, ...Object.values(path)].join(' ')];
+    return value ? { ok: true, value } : { ok: false, code: 'NOT_FOUND', status: 404 };
+  };
+  const result = await findPersons(call, text);
+  return result.ok ? result.value : result;
+}
+const orders = (...items: object[]) => ({ listSoldOrders: { items, nextCursor: null } });
 
 it('finds each buyer once, with the newest known name', async () => {
-  const client = clientOf(
-    orders({ accountId: 'a' }, { accountId: 'b' }, { accountId: 'a', recipient: { name: 'Ann' } }),
-  );
-  expect(await findPersons(client, 'ann')).toEqual([
+  const answers = orders({ accountId: 'a' }, { accountId: 'b' }, { accountId: 'a', recipient: { name: 'Ann' } });
+  expect(await find(answers, 'ann')).toEqual([
     { accountId: 'a', name: 'Ann' },
     { accountId: 'b', name: null },
   ]);
@@ -22,12 +22,12 @@ it('finds each buyer once, with the newest known name', async () => {
 
 it('finds the buyer of an order that was never paid, and somebody without a paid order', async () => {
   const unpaid = `S1.${'x'.repeat(22)}`;
-  const client = clientOf({
+  const answers = {
     ...orders(),
-    [`/v1/admin/orders/${unpaid}`]: { accountId: 'ann' },
-    '/v1/admin/persons/late/story': { accountId: 'late', events: [{}] },
-  });
-  expect(await findPersons(client, unpaid)).toEqual([{ accountId: 'ann', name: null }]);
-  expect(await findPersons(client, 'late')).toEqual([{ accountId: 'late', name: null }]);
-  expect(await findPersons(client, 'nobody')).toEqual([]);
+    [`getStaffOrder ${unpaid}`]: { accountId: 'ann' },
+    'tellPerson late': { accountId: 'late', events: [{}] },
+  };
+  expect(await find(answers, unpaid)).toEqual([{ accountId: 'ann', name: null }]);
+  expect(await find(answers, 'late')).toEqual([{ accountId: 'late', name: null }]);
+  expect(await find(answers, 'nobody')).toEqual([]);
 });

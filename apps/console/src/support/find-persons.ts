@@ -1,5 +1,5 @@
-import type { Client, Page, Refusal, Schemas } from '@floodgate/client';
-import type { Order } from '../orders/order.js';
+import type { Result } from '@floodgate/client';
+import type { Call } from '../frame/api.js';
 
 export interface Person {
   accountId: string;
@@ -8,22 +8,23 @@ export interface Person {
 }
 
 const isOrderId = (text: string): boolean => /^[\w-]+\.[\w-]{16,}$/.test(text);
+const found = (...value: Person[]): Result<Person[]> => ({ ok: true, value });
 
 /** Finds buyers by anything that they can quote. */
-export async function findPersons(client: Pick<Client, 'request'>, text: string): Promise<Person[] | Refusal> {
-  const orders = await client.request<Page<Order>>(`/v1/admin/orders?limit=50&search=${encodeURIComponent(text)}`);
+export async function findPersons(call: Call, text: string): Promise<Result<Person[]>> {
+  const orders = await call('listSoldOrders', { query: { limit: 50, search: text } });
   if (!orders.ok) return orders;
   const persons = new Map<string, Person>();
   for (const { accountId, recipient } of orders.value.items) {
     const known = persons.get(accountId);
     persons.set(accountId, { accountId, name: known?.name ?? recipient?.name ?? null });
   }
-  if (persons.size > 0) return [...persons.values()];
+  if (persons.size > 0) return found(...persons.values());
   // The list has only orders that were paid.
   if (isOrderId(text)) {
-    const order = await client.request<Order>(`/v1/admin/orders/${encodeURIComponent(text)}`);
-    if (order.ok) return [{ accountId: order.value.accountId, name: order.value.recipient?.name ?? null }];
+    const order = await call('getStaffOrder', { path: { id: text } });
+    if (order.ok) return found({ accountId: order.value.accountId, name: order.value.recipient?.name ?? null });
   }
-  const story = await client.request<Schemas['Story']>(`/v1/admin/persons/${encodeURIComponent(text)}/story`);
-  return story.ok && story.value.events.length > 0 ? [{ accountId: story.value.accountId, name: null }] : [];
+  const story = await call('tellPerson', { path: { accountId: text } });
+  return story.ok && story.value.events.length > 0 ? found({ accountId: story.value.accountId, name: null }) : found();
 }

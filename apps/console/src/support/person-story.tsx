@@ -1,4 +1,4 @@
-import type { Language, Page, Schemas } from '@floodgate/client';
+import type { Language, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { addressOf, type Place } from '../frame/place.js';
@@ -10,7 +10,7 @@ import { StandingChip } from '../orders/standing.js';
 import { itemsText } from '../orders/story.texts.js';
 import { useAnswer } from '../parts/answer.js';
 import { Fault } from '../parts/fault.js';
-import { Field } from '../parts/field.js';
+import { Select } from '../parts/field.js';
 import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/notice.js';
 import { Time, useLanguage } from '../parts/values.js';
@@ -25,13 +25,8 @@ export function PersonStory({ person, place }: { person: Person; place: Place })
   const t = useSupportTexts();
   const pageLanguage = useLanguage();
   const { accountId } = person;
-  const saleId = place.query['saleId'];
-  const query = saleId ? `?saleId=${encodeURIComponent(saleId)}` : '';
-  const {
-    value: story,
-    fault,
-    reload,
-  } = useAnswer<StoryOf>(`/v1/admin/persons/${encodeURIComponent(accountId)}/story${query}`);
+  const saleId = place.query['saleId'] || undefined;
+  const { value: story, fault, reload } = useAnswer('tellPerson', { path: { accountId }, query: { saleId } });
   const orderIds = [...new Set((story?.events ?? []).flatMap(({ orderId }) => orderId ?? []))];
   const reader: Reader = { language: story?.language ?? pageLanguage, timeZone: story?.timeZone };
   return (
@@ -60,7 +55,7 @@ function OrderCard({ id, reader, isFirst }: { id: string; reader: Reader; isFirs
   const language = useLanguage();
   const [isOpen, setOpen] = useState(isFirst);
   const [isRefunding, setRefunding] = useState(false);
-  const { value: order, fault, reload } = useAnswer<Order>(`/v1/admin/orders/${encodeURIComponent(id)}`);
+  const { value: order, fault, reload } = useAnswer('getStaffOrder', { path: { id } });
   const needsRecipient = useNeedsRecipient(order);
   const isPaid = order !== null && order.paidAt !== null && order.state !== 'RELEASED' && !order.refunding;
   return (
@@ -110,8 +105,8 @@ function OrderCard({ id, reader, isFirst }: { id: string; reader: Reader; isFirs
 /** Whether a paid order waits for its recipient. Only the list of the sale knows that. */
 function useNeedsRecipient(order: Order | null): boolean {
   const mayLack = order?.state === 'PAID' && order.recipient === null;
-  const query = mayLack ? new URLSearchParams({ saleId: order.saleId, recipient: 'missing', search: order.id }) : null;
-  const { value } = useAnswer<Page<Order>>(query && `/v1/admin/orders?${query.toString()}`);
+  const query = mayLack && ({ saleId: order.saleId, recipient: 'missing', search: order.id } as const);
+  const { value } = useAnswer('listSoldOrders', query && { query });
   return (value?.items.length ?? 0) > 0;
 }
 
@@ -162,22 +157,15 @@ function SaleChoice({
   isNeeded: boolean;
 }): JSX.Element {
   const t = useSupportTexts();
-  const { value: sales } = useAnswer<Page<Schemas['SaleSummary']>>('/v1/admin/sales?brief=true&limit=100');
+  const { value: sales } = useAnswer('listAdminSales', { query: { brief: true, limit: 100 } });
   const saleId = place.query['saleId'] ?? '';
   const told = story.events.filter(({ orderId, about }) => orderId === null && about);
   const title = sales?.items.find(({ id }) => id === saleId)?.title ?? saleId;
+  const titles = (sales?.items ?? []).map((sale) => [sale.id, sale.title] as const);
+  const choose = (id: string): void => place.go([story.accountId], { saleId: id });
   return (
     <section class={`card case ${isNeeded ? 'needed' : ''}`}>
-      <Field label={t.whichSale}>
-        <select onChange={({ currentTarget }) => place.go([story.accountId], { saleId: currentTarget.value })}>
-          <option value="">{t.chooseSale}</option>
-          {sales?.items.map((sale) => (
-            <option key={sale.id} value={sale.id} selected={sale.id === saleId}>
-              {sale.title}
-            </option>
-          ))}
-        </select>
-      </Field>
+      <Select label={t.whichSale} options={[['', t.chooseSale], ...titles]} value={saleId} onChoose={choose} />
       {saleId && told.length > 0 && (
         <div class="told">
           <ul>

@@ -1,9 +1,9 @@
-import type { Refusal } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
-import { client } from '../frame/login.js';
+import { useEffect, useRef } from 'preact/hooks';
+import { call } from '../frame/api.js';
 import type { PageProps } from '../frame/page.js';
+import { useLoaded } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { Form } from '../parts/form.js';
@@ -19,7 +19,8 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
   const t = useSupportTexts();
   const q = place.query['q'] ?? '';
   const [chosen] = place.parts;
-  const { persons, fault, reload } = usePersons(chosen ? '' : q);
+  const key = chosen || q === '' ? null : `persons ${encodeURIComponent(q)}`;
+  const { value: persons, fault, reload } = useLoaded(key, () => findPersons(call, q));
   const [last, setLast] = useStoredState<readonly Person[]>('floodgate console persons', []);
   const field = useRef<HTMLInputElement>(null);
   const only = persons?.length === 1 ? persons[0]! : null;
@@ -76,20 +77,4 @@ export default function SupportPage({ place }: PageProps): JSX.Element {
       {person && <PersonStory key={person.accountId} person={person} place={place} />}
     </>
   );
-}
-
-function usePersons(text: string): { persons: Person[] | null; fault: Refusal | null; reload: () => void } {
-  const [found, setFound] = useState<{ text: string; persons: Person[] | Refusal } | null>(null);
-  const [turn, setTurn] = useState(0);
-  useEffect(() => {
-    if (text === '') return;
-    let isCurrent = true;
-    void findPersons(client, text).then((persons) => isCurrent && setFound({ text, persons }));
-    return () => {
-      isCurrent = false;
-    };
-  }, [text, turn]);
-  const current = found?.text === text ? found.persons : null;
-  const persons = Array.isArray(current) ? current : null;
-  return { persons, fault: Array.isArray(current) ? null : current, reload: () => setTurn(turn + 1) };
 }

@@ -34,7 +34,7 @@ const unchanged = (sale: Sale): SaleEdit => ({
 
 /** Changes a sale. What was typed survives a reload, and also a change of the same sale by somebody else. */
 export function EditSalePage({ id, ...props }: PageProps & { id: string }): JSX.Element {
-  const { value, fault, reload, isLoading } = useAnswer<Sale>(`/v1/admin/sales/${encodeURIComponent(id)}`);
+  const { value, fault, reload, isLoading } = useAnswer('getAdminSale', { path: { id } });
   const [edit, setEdit] = useStoredState<SaleEdit | null>(`console edit sale ${props.me.accountId} ${id}`, null);
   if (!edit && (!value || isLoading)) return <Fault fault={fault} onRetry={reload} />;
   return <Editor {...props} edit={edit ?? unchanged(value!)} isTouched={edit !== null} onChange={setEdit} />;

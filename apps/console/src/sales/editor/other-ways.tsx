@@ -3,14 +3,12 @@ import type { PageProps } from '../../frame/page.js';
 import { useAnswer } from '../../parts/answer.js';
 import { Time } from '../../parts/values.js';
 import { CopySale } from '../copy-sale.js';
-import type { ListedSale } from '../sale-list.js';
 import { useEditorTexts } from './editor.texts.js';
 
 /** For merchants without a spreadsheet. */
 export function OtherWays({ me, place }: PageProps): JSX.Element {
   const t = useEditorTexts();
-  const own = `/v1/admin/sales?brief=true&limit=5&merchantId=${encodeURIComponent(me.merchantId)}`;
-  const { value } = useAnswer<{ items: ListedSale[] }>(own);
+  const { value } = useAnswer('listAdminSales', { query: { brief: true, limit: 5, merchantId: me.merchantId } });
   return (
     <section class="others" aria-label={t.others}>
       <h2>{t.others}</h2>

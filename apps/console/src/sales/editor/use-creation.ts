@@ -1,4 +1,3 @@
-import type { Schemas } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
@@ -55,8 +54,8 @@ export function useCreation({ assortment, form }: NewSale, { me, place }: PagePr
     if (!areProductsReady) return 'products';
     if (Object.keys(found).length > 0) return 'form';
     const items = itemsFrom([...products.values()], form.kind);
-    const input = { ...fieldsOf(form), merchantId: me.merchantId, mode: 'race', items } as const;
-    const answer = await run<Schemas['Sale']>('POST', '/v1/admin/sales', input satisfies Schemas['SaleInput']);
+    const body = { ...fieldsOf(form), merchantId: me.merchantId, mode: 'race', items } as const;
+    const answer = await run('createSale', { body });
     if (!answer.ok) {
       const cells = refusedCells(answer, list);
       setRefused(cells);

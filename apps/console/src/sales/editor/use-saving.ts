@@ -1,6 +1,6 @@
 import type { Refusal, Schemas } from '@floodgate/client';
 import { useState } from 'preact/hooks';
-import { client } from '../../frame/login.js';
+import { call } from '../../frame/api.js';
 import { useAction } from '../../parts/action.js';
 import type { Product } from '../../spreadsheet/check.js';
 import { conflictOf, patchOf, type Conflict, type SaleEdit } from './sale-edit.js';
@@ -23,20 +23,21 @@ export function useSaving(edit: SaleEdit, products: readonly Product[]): Saving 
   const { run, isBusy, fault, forget } = useAction();
   const [conflict, setConflict] = useState<Conflict | null>(null);
   const [losses, setLosses] = useState<readonly string[]>([]);
-  const path = `/v1/admin/sales/${edit.opened.id}`;
+  const path = { id: edit.opened.id };
   const save: Saving['save'] = async (newest, isSure = false) => {
     setConflict(null);
     setLosses([]);
     const patch = patchOf(edit, products, newest);
-    const send = (options: string) => run<Sale>('PATCH', `${path}?${options}version=${newest.version}`, patch);
-    const tried = isSure || !patch.items ? null : await send('dryRun=true&');
+    const send = (dryRun?: true) =>
+      run('updateSale', { path, query: { dryRun, version: newest.version }, body: patch });
+    const tried = isSure || !patch.items ? null : await send(true);
     const lost = tried?.ok ? (tried.value.warnings ?? []).filter(({ check }) => check === 'lost-data') : [];
     if (lost.length > 0) setLosses(lost.map(({ detail }) => detail));
     if (lost.length > 0) return null;
-    const answer = tried && !tried.ok ? tried : await send('');
+    const answer = tried && !tried.ok ? tried : await send();
     if (answer.ok) return answer.value;
     if (answer.status !== 409) return null;
-    const theirs = await client.request<Sale>(path);
+    const theirs = await call('getAdminSale', { path });
     if (!theirs.ok || theirs.value.version === newest.version) return null;
     const found = conflictOf(edit, patch, theirs.value);
     forget();

@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import { localTime } from '../../parts/local-time.js';
-import { emptyForm, fieldsOf, formFaults } from './sale-form.js';
-import type { FormValues } from './terms.js';
+import type { Sale } from './form-field.js';
+import { emptyForm, fieldNames, fieldsOf, formFaults, formOf } from './sale-form.js';
+import { formFields, type FormValues } from './terms.js';
 
 const nowMs = Date.parse('2030-01-01T09:00:00Z');
 const at = (minutes: number): string => localTime(new Date(nowMs + minutes * 60_000).toISOString());
@@ -37,4 +38,17 @@ describe('the form of a sale', () => {
   it('accepts the opening of a sale that has opened', () => {
     expect(formFaults({ ...form, opensAt: at(-60) }, nowMs, true)).toEqual({});
   });
+});
+
+const switches = fieldNames.filter((name) => formFields[name].input === 'switch');
+const changes: Partial<FormValues>[] = [
+  {},
+  { description: 'Warm', pictures: '/1.jpg\n/2.jpg', paymentMinutes: '3', recipient: 'contact' },
+  { perAccount: '1', perIp: '2', attemptsPerMinute: '3' },
+  ...switches.map((name) => ({ [name]: !emptyForm[name] })),
+];
+
+it.each(changes)('the form reads from a sale what it has sent: %j', (change) => {
+  const values = { ...form, title: 'Autumn', ...change };
+  expect(formOf({ ...fieldsOf(values), items: [] } as unknown as Sale)).toEqual(values);
 });
