@@ -1,13 +1,11 @@
 import { problems } from '@floodgate/contracts';
-import { gaugeFrom, metrics } from '@floodgate/platform';
-import { Counter, Histogram } from 'prom-client';
+import { counter, gaugeFrom, histogram } from '@floodgate/platform';
 
-export const reserveSeconds = new Histogram({
-  name: 'floodgate_reserve_seconds',
-  help: 'Time from the arrival of the oldest attempt of a vector to the answer of seckill.',
-  buckets: [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5],
-  registers: [metrics],
-});
+export const reserveSeconds = histogram(
+  'floodgate_reserve_seconds',
+  'Time from the arrival of the oldest attempt of a vector to the answer of seckill.',
+  [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5],
+);
 export const attemptsWaiting = gaugeFrom('floodgate_attempts_waiting', 'Attempts that wait to be sent to seckill.');
 export const requestsWaiting = gaugeFrom('floodgate_requests_waiting', 'Reservation requests that wait to be read.');
 export const boardCurrent = gaugeFrom(
@@ -18,12 +16,12 @@ export const nextSaleSeconds = gaugeFrom(
   'floodgate_next_sale_seconds',
   'Time until the next sale opens: 0 while one is open, +Inf without one. Missing while the sales are not known.',
 );
-const refusals = new Counter({
-  name: 'floodgate_refusals_total',
-  help: 'Refused requests, by code, and by scope for limits.',
-  labelNames: ['code', 'scope'],
-  registers: [metrics],
-});
+const refusals = counter(
+  'floodgate_refusals_total',
+  'Refused requests, by code, and by scope for limits.',
+  'code',
+  'scope',
+);
 type Series = ReturnType<typeof refusals.labels>;
 const scopes = new Set<unknown>(['ip', 'account', 'sale', 'item']);
 const series = new Map<string, Series>();

@@ -15,14 +15,14 @@ export class ActivityController {
   ) {}
 
   @Operation('createActivity')
-  async createActivity({ actor, headers, body }: Call): Promise<Answer> {
+  async createActivity({ actor, headers, body }: Call<'createActivity'>): Promise<Answer> {
     const ask = { actor, input: body, nowMs: this.clock.nowOrLocalMs(), ...keyIn(headers) };
     return created(await this.services.ask('create-activity', ask));
   }
 
   /** Answers after this gateway's catalogue has the sales, so that the caller's next request finds them. */
   @Operation('approveActivity')
-  async approveActivity({ actor, path }: Call): Promise<Answer> {
+  async approveActivity({ actor, path }: Call<'approveActivity'>): Promise<Answer> {
     const ask = { actor, activityId: path.id, reason: null, nowMs: this.clock.nowOrLocalMs() };
     const approved = await this.services.ask('move-activity', { ...ask, action: 'approve' });
     if (approved.ok) await this.catalogue.refresh();

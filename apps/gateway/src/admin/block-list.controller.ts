@@ -4,8 +4,6 @@ import { BlockListKeeper } from '../entry/block-list.keeper.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
-type BlockBody = { reason?: string; until?: string | null } | undefined;
-
 @Controller()
 export class BlockListController {
   constructor(
@@ -15,7 +13,7 @@ export class BlockListController {
 
   /** Answers after this gateway has applied the block, so that the caller's next request sees it. */
   @Operation('blockAccount')
-  async blockAccount({ actor, path, body }: Call<BlockBody>): Promise<Answer<BlockView>> {
+  async blockAccount({ actor, path, body }: Call<'blockAccount'>): Promise<Answer<BlockView>> {
     const untilMs = body?.until ? Date.parse(body.until) : null;
     const blocked = await this.services.ask('set-block', {
       actor,
@@ -28,7 +26,7 @@ export class BlockListController {
   }
 
   @Operation('unblockAccount')
-  async unblockAccount({ actor, path }: Call): Promise<Answer> {
+  async unblockAccount({ actor, path }: Call<'unblockAccount'>): Promise<Answer> {
     const lifted = await this.services.ask('lift-block', { actor, accountId: path.accountId });
     if (lifted.ok) await this.keeper.catchUp();
     return lifted;

@@ -1,12 +1,36 @@
-import type { Ask, RequestName, SaleAction } from '@floodgate/contracts';
+import type { Answer as AnswerOf, Ask, RequestName, SaleAction } from '@floodgate/contracts';
+import type { OperationName } from '@floodgate/contracts/api';
 import { filtersIn, pageQuery, seenIn } from '../openapi/page-query.js';
-import type { Call } from '../openapi/operation.decorator.js';
+import type { Answer, Call } from '../openapi/operation.decorator.js';
+
+/** A call, and the platform's time. */
+type Timed<N extends OperationName> = Call<N> & { nowMs: number };
+
+/** Requests that are answered with a value or a refusal. */
+type Forwardable = { [N in RequestName]: AnswerOf<N> extends Answer ? N : never }[RequestName];
+
+interface Forwarding<C> {
+  name: Forwardable;
+  bodyOf: (call: C) => Ask<Forwardable>;
+}
 
 /**
  * Operations that copy fields of the call into one request to another service, and return its answer. An operation that does more is a
  * method of a controller.
  */
-export const forwardedOperations = {
+export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> } = {
+  listMyReservations: ask('list-reservations', ({ actor, query }) => ({
+    accountId: actor.accountId,
+    saleId: query.saleId ?? null,
+    ...pageQuery(query),
+  })),
+  // Has the URL at which buyers reserve. When a page of another origin reads this list, the browser sends its CORS preflight for that
+  // URL and caches the result. So it need not send one when the buyer reserves.
+  listSaleReservations: ask('list-reservations', ({ actor, path, query }) => ({
+    accountId: actor.accountId,
+    saleId: path.saleId,
+    ...pageQuery(query),
+  })),
   getMessageSettings: ask('get-message-settings', ({ actor }) => ({ accountId: actor.accountId })),
   setMessageSettings: ask('set-message-settings', ({ actor, body }) => ({ accountId: actor.accountId, ...body })),
   deleteWish: ask('remove-wish', ({ actor, path }) => ({ saleId: path.saleId, accountId: actor.accountId })),
@@ -16,8 +40,8 @@ export const forwardedOperations = {
     nowMs,
     ...pageQuery(query),
     ...filtersIn(query, 'state', 'merchantId', 'brief'),
-    ...(query['opensFrom'] && { opensFromMs: timeIn(query['opensFrom']) }),
-    ...(query['opensUntil'] && { opensUntilMs: timeIn(query['opensUntil']) }),
+    ...(query.opensFrom && { opensFromMs: timeIn(query.opensFrom) }),
+    ...(query.opensUntil && { opensUntilMs: timeIn(query.opensUntil) }),
   })),
   getAdminSale: ask('get-sale', saleIn),
   getPreflight: ask('preflight-sale', saleIn),
@@ -38,13 +62,13 @@ export const forwardedOperations = {
     saleId: path.id,
     fix: { actor, reason: body.reason },
   })),
-  exportSale: ask('export-sale', ({ path, query }) => ({ saleId: path.id, cursor: pageQuery(query).cursor })),
+  exportSale: ask('export-sale', ({ path, query }) => ({ saleId: path.id, cursor: query.cursor ?? null })),
   // The body is the certificate of an export. The order service needs only two members of it.
   purgeSale: ask('purge-sale', ({ actor, path, query, body }) => ({
     actor,
     saleId: path.id,
     proof: body ? { chain: body.chain, files: body.files } : null,
-    ...(query['unfinished'] === 'abandon' ? ({ unfinished: 'abandon' } as const) : {}),
+    ...(query.unfinished === 'abandon' ? ({ unfinished: 'abandon' } as const) : {}),
   })),
   getSaleReport: ask('get-sale-report', ({ actor, path }) => ({ actor, saleId: path.id })),
   listSaleOrders: ask('list-sale-orders', ({ actor, path, query }) => ({
@@ -57,9 +81,9 @@ export const forwardedOperations = {
     actor,
     ...pageQuery(query),
     ...filtersIn(query, 'saleId', 'state', 'delivery', 'itemId', 'recipient', 'search'),
-    ...(query['total'] === true && { isCounted: true }),
-    paidFromMs: timeIn(query['paidFrom']),
-    paidUntilMs: timeIn(query['paidUntil']),
+    ...(query.total && { isCounted: true }),
+    paidFromMs: timeIn(query.paidFrom),
+    paidUntilMs: timeIn(query.paidUntil),
   })),
   startOrderExport: ask('start-order-export', ({ actor, body: { paidFrom, paidUntil, ...body } }) => ({
     ...body,
@@ -71,11 +95,11 @@ export const forwardedOperations = {
   listOrderExports: ask('list-order-exports', ({ actor, query }) => ({ actor, ...pageQuery(query) })),
   listEvents: ask('list-events', ({ actor, query }) => ({
     actor,
-    merchantId: query['merchantId'] ?? null,
-    after: query['after'] ?? null,
-    limit: pageQuery(query).limit,
+    merchantId: query.merchantId ?? null,
+    after: query.after ?? null,
+    limit: query.limit,
   })),
-  listWebhooks: ask('list-webhooks', ({ actor, query }) => ({ actor, merchantId: query['merchantId'] ?? null })),
+  listWebhooks: ask('list-webhooks', ({ actor, query }) => ({ actor, merchantId: query.merchantId ?? null })),
   saveWebhook: ask('save-webhook', ({ body, ...call }) => ({
     ...namedIn(call),
     url: body.url,
@@ -92,10 +116,10 @@ export const forwardedOperations = {
   })),
   listApiKeys: ask('list-api-keys', ({ actor, query }) => ({
     actor,
-    merchantId: query['merchantId'] ?? null,
+    merchantId: query.merchantId ?? null,
     ...pageQuery(query),
   })),
-  listPartners: ask('list-partners', ({ actor, query }) => ({ actor, merchantId: query['merchantId'] ?? null })),
+  listPartners: ask('list-partners', ({ actor, query }) => ({ actor, merchantId: query.merchantId ?? null })),
   savePartner: ask('save-partner', ({ body, ...call }) => ({
     ...{ dialect: 'floodgate', callbackUrl: null, clientKey: null, secret: null },
     ...body,
@@ -111,19 +135,19 @@ export const forwardedOperations = {
 
   getInventory: ask('get-inventory', ({ path, query }) => ({
     skuId: path.skuId,
-    merchantId: query['merchantId'] ?? null,
+    merchantId: query.merchantId ?? null,
   })),
   setInventory: ask('set-inventory', ({ actor, path, query, body }) => ({
     actor,
     skuId: path.skuId,
-    merchantId: query['merchantId'] ?? null,
+    merchantId: query.merchantId ?? null,
     units: body.units,
   })),
 
   checkPaymentProvider: ask('check-provider', ({ actor, path }) => ({ actor, provider: path.provider })),
   compareSettlement: ask('compare-settlement', ({ path, query }) => ({
     provider: path.provider,
-    day: query['day'] ?? null,
+    day: query.day ?? null,
   })),
   getSettlement: ask('get-settlement', ({ path, query }) => ({
     provider: path.provider,
@@ -148,7 +172,7 @@ export const forwardedOperations = {
   replayDeadLetter: ask('replay-dead-letter', ({ actor, path, query }) => ({
     actor,
     id: path.id,
-    dryRun: query['dryRun'] === true,
+    dryRun: query.dryRun,
   })),
   discardDeadLetter: ask('discard-dead-letter', ({ actor, path, body }) => ({
     actor,
@@ -174,31 +198,28 @@ export const forwardedOperations = {
 
 const timeIn = (text: string | undefined): number | null => (text === undefined ? null : Date.parse(text));
 
-/** A validated call, and the platform's time. The OpenAPI document has the types of its query and body. */
-type Validated = Omit<Call<any>, 'query'> & { query: Record<string, any>; nowMs: number };
-
-function saleIn({ actor, path, nowMs }: Validated) {
+function saleIn({ actor, path, nowMs }: Pick<Timed<'getAdminSale'>, 'actor' | 'path' | 'nowMs'>) {
   return { actor, saleId: path.id, nowMs };
 }
 
-function moveSale(action: SaleAction) {
+function moveSale(action: SaleAction): Forwarding<Timed<`${SaleAction}Sale` & OperationName>> {
   return ask('move-sale', (call) => ({
     ...saleIn(call),
     ...seenIn(call.query),
     action,
-    reason: action === 'reject' ? call.body.reason : null,
+    reason: action === 'reject' ? (call.body?.reason ?? null) : null,
   }));
 }
 
-function activityIn({ actor, path, nowMs }: Validated) {
+function activityIn({ actor, path, nowMs }: Pick<Timed<'getActivity'>, 'actor' | 'path' | 'nowMs'>) {
   return { actor, activityId: path.id, nowMs };
 }
 
 /** A webhook or a partner of a merchant. */
-function namedIn({ actor, path, query }: Pick<Validated, 'actor' | 'path' | 'query'>) {
-  return { actor, merchantId: (query['merchantId'] as string | undefined) ?? null, name: path.name };
+function namedIn({ actor, path, query }: Pick<Call<'removeWebhook' | 'removePartner'>, 'actor' | 'path' | 'query'>) {
+  return { actor, merchantId: query.merchantId ?? null, name: path.name };
 }
 
-function ask<N extends RequestName>(name: N, bodyOf: (call: Validated) => Ask<N>) {
+function ask<N extends Forwardable, C>(name: N, bodyOf: (call: C) => Ask<N>): Forwarding<C> {
   return { name, bodyOf };
 }

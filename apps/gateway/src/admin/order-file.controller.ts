@@ -20,7 +20,7 @@ export class OrderFileController {
   constructor(private readonly services: Services) {}
 
   @Operation('downloadOrderExport')
-  async download({ actor, path, reply }: Call): Promise<Answer | typeof writtenByHandler> {
+  async download({ actor, path, reply }: Call<'downloadOrderExport'>): Promise<Answer | typeof writtenByHandler> {
     const first = await this.services.ask('read-order-export', { actor, id: path.id, from: 0 });
     if (!first.ok) return first;
     const { format, createdAt } = first.value;

@@ -10,9 +10,9 @@ export class PersonController {
 
   /** Support answers in the buyer's language. */
   @Operation('tellPerson')
-  async tellPerson({ path, query }: Call): Promise<Answer<StoryView>> {
+  async tellPerson({ path, query }: Call<'tellPerson'>): Promise<Answer<StoryView>> {
     const accountId = path.accountId;
-    const saleId = (query['saleId'] as string | undefined) ?? null;
+    const saleId = query.saleId ?? null;
     const [story, settings] = await Promise.all([
       this.services.ask('tell-person', { accountId, saleId }),
       this.services.ask('get-message-settings', { accountId }),
@@ -21,7 +21,7 @@ export class PersonController {
   }
 
   @Operation('exportPerson')
-  async exportPerson({ actor, path }: Call): Promise<Answer> {
+  async exportPerson({ actor, path }: Call<'exportPerson'>): Promise<Answer> {
     const accountId = path.accountId;
     const buyer = await this.services.ask('find-buyer', { accountId });
     if (!buyer.ok) return buyer;
@@ -32,9 +32,9 @@ export class PersonController {
 
   /** The audit log comes last, because its new entry says that everything else is erased. */
   @Operation('erasePerson')
-  async erasePerson({ actor, path, query }: Call): Promise<Answer> {
+  async erasePerson({ actor, path, query }: Call<'erasePerson'>): Promise<Answer> {
     const accountId = path.accountId;
-    const abandon = query['unfinished'] === 'abandon' ? ({ unfinished: 'abandon', actor } as const) : {};
+    const abandon = query.unfinished === 'abandon' ? ({ unfinished: 'abandon', actor } as const) : {};
     const buyer = await this.services.ask('erase-buyer', { accountId, ...abandon });
     if (!buyer.ok) return buyer;
     const account = await this.services.ask('erase-account', { actor, accountId });

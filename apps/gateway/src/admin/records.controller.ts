@@ -15,7 +15,7 @@ export class RecordsController {
   ) {}
 
   @Operation('getStaffOrder')
-  async getStaffOrder({ actor, path }: Call): Promise<Answer> {
+  async getStaffOrder({ actor, path }: Call<'getStaffOrder'>): Promise<Answer> {
     const unknown = refuse('NOT_FOUND', 'There is no such order.');
     if (saleOfReservation(path.id) === null) return unknown;
     const found = await this.services.ask('describe-orders', { actor, rids: [path.id] });
@@ -31,7 +31,7 @@ export class RecordsController {
   }
 
   @Operation('getWithdrawal')
-  async getWithdrawal({ actor, path }: Call): Promise<Answer> {
+  async getWithdrawal({ actor, path }: Call<'getWithdrawal'>): Promise<Answer> {
     const ask = { actor, saleId: path.id };
     const progress = await this.services.ask('get-withdrawal', ask);
     if (!isRefusal(progress) || progress.code !== 'INVALID_TRANSITION') return progress;

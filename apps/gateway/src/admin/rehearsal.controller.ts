@@ -15,11 +15,7 @@ export class RehearsalController {
 
   /** Answers after this gateway's catalogue has the copied sale. The other gateways have it before it is armed. */
   @Operation('startRehearsal')
-  async startRehearsal({
-    actor,
-    path,
-    body,
-  }: Call<{ buyers: number; seconds: number; besideSales?: boolean }>): Promise<Answer> {
+  async startRehearsal({ actor, path, body }: Call<'startRehearsal'>): Promise<Answer> {
     const started = await this.services.ask('start-rehearsal', {
       actor,
       saleId: path.id,
@@ -33,11 +29,7 @@ export class RehearsalController {
   }
 
   @Operation('endRehearsal')
-  async endRehearsal({
-    actor,
-    path,
-    body: { reservationsPerSecond = null },
-  }: Call<{ reservationsPerSecond?: number | null }>): Promise<Answer> {
+  async endRehearsal({ actor, path, body: { reservationsPerSecond = null } }: Call<'endRehearsal'>): Promise<Answer> {
     const ended = await this.services.ask('end-rehearsal', { actor, saleId: path.id, reservationsPerSecond });
     if (!ended.ok) return ended;
     return reservationsPerSecond === null ? ended : this.services.ask('set-line-pace', { reservationsPerSecond });

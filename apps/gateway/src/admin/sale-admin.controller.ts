@@ -17,48 +17,46 @@ export class SaleAdminController {
   ) {}
 
   @Operation('createSale', { rule: oneCurrency })
-  async createSale({ actor, headers, body }: Call): Promise<Answer> {
+  async createSale({ actor, headers, body }: Call<'createSale'>): Promise<Answer> {
     return created(await this.services.ask('create-sale', { actor, input: body, ...keyIn(headers) }));
   }
 
   @Operation('copySale')
-  async copySale({
-    actor,
-    headers,
-    path,
-    body,
-  }: Call<{ opensAt: string; closesAt: string; collectBy?: string }>): Promise<Answer> {
+  async copySale({ actor, headers, path, body }: Call<'copySale'>): Promise<Answer> {
     const ask = { actor, saleId: path.id, ...body, ...keyIn(headers) };
     return created(await this.services.ask('copy-sale', ask));
   }
 
   @Operation('updateSale', { rule: oneCurrency })
-  async updateSale({ actor, path, query, body }: Call): Promise<Answer> {
+  async updateSale({ actor, path, query, body }: Call<'updateSale'>): Promise<Answer> {
     const ask = { actor, saleId: path.id, patch: body, nowMs: this.clock.nowOrLocalMs(), ...seenIn(query) };
-    if (query['dryRun'] === true) return this.services.ask('preview-sale-update', ask);
+    if (query.dryRun) return this.services.ask('preview-sale-update', ask);
     return this.afterChange(await this.services.ask('update-sale', ask));
   }
 
   @Operation('approveProposal')
-  approveProposal(call: Call<{ proposedAt: string }>): Promise<Answer> {
+  approveProposal(call: Call<'approveProposal'>): Promise<Answer> {
     return this.judgeProposal({ proposedAtMs: Date.parse(call.body.proposedAt) }, call);
   }
 
   @Operation('rejectProposal')
-  rejectProposal(call: Call): Promise<Answer> {
+  rejectProposal(call: Call<'rejectProposal'>): Promise<Answer> {
     return this.judgeProposal(null, call);
   }
 
   /** Answers after this gateway's catalogue has the sale, so that the caller's next request finds it. */
   @Operation('approveSale')
-  async approveSale({ actor, path, query }: Call): Promise<Answer> {
+  async approveSale({ actor, path, query }: Call<'approveSale'>): Promise<Answer> {
     const ask = { actor, saleId: path.id, reason: null, nowMs: this.clock.nowOrLocalMs(), ...seenIn(query) };
     const approved = await this.services.ask('move-sale', { ...ask, action: 'approve' });
     if (approved.ok) await this.catalogue.refresh();
     return approved;
   }
 
-  private async judgeProposal(approves: Ask<'judge-proposal'>['approves'], { actor, path }: Call): Promise<Answer> {
+  private async judgeProposal(
+    approves: Ask<'judge-proposal'>['approves'],
+    { actor, path }: Call<'approveProposal' | 'rejectProposal'>,
+  ): Promise<Answer> {
     const ask = { actor, saleId: path.id, approves, nowMs: this.clock.nowOrLocalMs() };
     return this.afterChange(await this.services.ask('judge-proposal', ask));
   }

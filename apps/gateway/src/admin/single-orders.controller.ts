@@ -1,15 +1,8 @@
-import { refuseField, type ItemQuantity, type Money } from '@floodgate/contracts';
+import { refuseField } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
 import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 import { Switches } from '../switches/switches.js';
-
-interface RefundBody {
-  reason: string;
-  units?: 'sell' | 'missing';
-  amount?: Money;
-  items?: ItemQuantity[];
-}
 
 /** Refunds and cancels single orders. */
 @Controller()
@@ -20,7 +13,7 @@ export class SingleOrdersController {
   ) {}
 
   @Operation('refundOrder')
-  async refundOrder({ actor, path, headers, body }: Call<RefundBody>): Promise<Answer> {
+  async refundOrder({ actor, path, headers, body }: Call<'refundOrder'>): Promise<Answer> {
     const { units, amount, items } = body;
     if ([units, amount, items].filter((one) => one !== undefined).length !== 1)
       return refuseField('', 'needs one of units, amount and items', 'Say what to refund: units, amount or items.');
@@ -30,7 +23,7 @@ export class SingleOrdersController {
   }
 
   @Operation('cancelBuyersOrder')
-  cancelBuyersOrder({ actor, path, body }: Call<{ reason: string }>): Promise<Answer> {
+  cancelBuyersOrder({ actor, path, body }: Call<'cancelBuyersOrder'>): Promise<Answer> {
     return this.services.ask('cancel-buyers-order', { ...body, actor, rid: path.id, dayMax: this.dayMax });
   }
 

@@ -24,7 +24,7 @@ export class StockController {
   ) {}
 
   @Operation('changeStock', { rule: checkDelta })
-  async changeStock({ actor, path, headers, body }: Call<{ delta: number; reason: string }>): Promise<Answer> {
+  async changeStock({ actor, path, headers, body }: Call<'changeStock'>): Promise<Answer> {
     const { id: saleId, itemId } = path;
     const ask = { actor, saleId, itemId, key: headers['idempotency-key'] ?? '', nowMs: this.clock.nowOrLocalMs() };
     const changed = await this.services.ask('change-stock', { ...ask, ...body });
@@ -36,7 +36,11 @@ export class StockController {
   }
 
   /** Finds the exact refusal: the order service knows only armed sales, but promotion also knows sales before that. */
-  private async notFound(refusal: Refusal, actor: Actor, { id: saleId, itemId }: Call['path']): Promise<Refusal> {
+  private async notFound(
+    refusal: Refusal,
+    actor: Actor,
+    { id: saleId, itemId }: Call<'changeStock'>['path'],
+  ): Promise<Refusal> {
     const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
     if (!sale.ok) return sale;
     if (!sale.value.items.some(({ id }) => id === itemId)) return refusal;

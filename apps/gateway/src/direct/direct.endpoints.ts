@@ -3,12 +3,12 @@ import { Injectable } from '@nestjs/common';
 import { refuse, type Refusal } from '@floodgate/contracts';
 import { createLogger, currentSpan, partOf, served, workFor } from '@floodgate/platform';
 import { Admission, invalid } from '../entry/admission.js';
-import type { Answer, DirectCall } from '../openapi/operation.decorator.js';
+import type { Answer } from '../openapi/operation.decorator.js';
 import { AnswerWriter } from './answer.writer.js';
 import type { DirectRequest } from './direct.request.js';
 import type { DirectRoute } from './direct.route.js';
 
-type Handle = (call: DirectCall<never>, request: DirectRequest) => Promise<Answer>;
+type Handle = (call: never, request: DirectRequest) => Promise<Answer>;
 
 /** Makes the function that serves the requests of a route: it admits, reads and validates them as Fastify's hooks do. */
 @Injectable()
@@ -35,8 +35,8 @@ export class DirectEndpoints {
     } as const;
     const answer = async (request: DirectRequest, response: ServerResponse): Promise<void> => {
       const { faults, ...given } = route.validate(request);
-      const call: DirectCall = { ...given, actor: request.actor, request };
-      const result = faults.length > 0 ? invalid(faults) : await handle(call as DirectCall<never>, request);
+      const call = { ...given, actor: request.actor, request };
+      const result = faults.length > 0 ? invalid(faults) : await handle(call as never, request);
       this.answers.answer(request, response, result, operation.status);
       answered(request, result);
       currentSpan()?.set({ 'http.response.status_code': response.statusCode, 'floodgate.request_id': request.id });

@@ -1,13 +1,13 @@
 import { Controller } from '@nestjs/common';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
-import { IssueEntryToken, type EntryTokenBody } from './issue-entry-token.js';
+import { IssueEntryToken } from './issue-entry-token.js';
 
 @Controller()
 export class EntryTokenController {
   constructor(private readonly entryTokens: IssueEntryToken) {}
 
   @Operation('createEntryToken')
-  createEntryToken(call: Call<EntryTokenBody>): Promise<Answer> {
+  createEntryToken(call: Call<'createEntryToken'>): Promise<Answer> {
     return this.entryTokens.issue(call);
   }
 }

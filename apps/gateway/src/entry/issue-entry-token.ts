@@ -11,8 +11,6 @@ import { entryTokenLifeMs } from './entry-token.js';
 import { WaitingLineClient } from './waiting-line/waiting-line.client.js';
 import { Turns } from './waiting-line/turns.js';
 
-export type EntryTokenBody = { solution?: unknown; join?: boolean } | undefined;
-
 /** Gives buyers the token that a reservation needs, with a number in the waiting line if they must wait. */
 @Injectable()
 export class IssueEntryToken {
@@ -28,7 +26,7 @@ export class IssueEntryToken {
    * All buyers request an entry token at the same time, so the gateway makes it from data in memory. It asks seckill
    * only for sales with challenges or a waiting line, in batches.
    */
-  async issue(call: DirectCall<EntryTokenBody>): Promise<Answer> {
+  async issue(call: DirectCall<'createEntryToken'>): Promise<Answer> {
     const { path, actor, body, request } = call;
     const saleId = path.saleId;
     const document = this.sales.catalogue.get(saleId) ?? (await this.sales.catalogue.find(saleId));

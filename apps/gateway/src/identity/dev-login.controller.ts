@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { accept, type Actor } from '@floodgate/contracts';
+import { accept } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { issueJwt } from './jwt.js';
 import { tokenRules } from './token-rules.js';
@@ -15,7 +15,7 @@ export class DevLoginController {
   constructor(@Inject(gatewayConfigToken) private readonly config: GatewayConfig) {}
 
   @Operation('loginDeveloper')
-  loginDeveloper({ body }: Call<Actor>): Answer {
+  loginDeveloper({ body }: Call<'loginDeveloper'>): Answer {
     const nowMs = Date.now();
     const expiresMs = Math.floor((nowMs + tokenLifeMs) / 1_000) * 1_000;
     const [secret = ''] = this.config.JWT_SECRET;

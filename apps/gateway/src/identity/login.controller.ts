@@ -13,7 +13,7 @@ export class LoginController {
   }
 
   @Operation('getLogin')
-  getLogin(call: Call): typeof writtenByHandler {
+  getLogin(call: Call<'getLogin'>): typeof writtenByHandler {
     return sendTagged(call, this.offer, { 'cache-control': 'public, max-age=300' });
   }
 }

@@ -10,7 +10,7 @@ export class MeController {
   constructor(private readonly callers: Callers) {}
 
   @Operation('getMe')
-  async getMe({ actor, request }: Call): Promise<Answer> {
+  async getMe({ actor, request }: Call<'getMe'>): Promise<Answer> {
     // The actor has only roles that the platform knows. The answer names all roles of the token, which shows a misspelt one.
     const caller = await this.callers.of(request);
     const { accountId, roles } = caller && caller !== 'unavailable' ? caller : actor;

@@ -1,3 +1,4 @@
+import type { OperationName } from '@floodgate/contracts/api';
 import type { Operation } from '../openapi/openapi.document.js';
 
 /** Each class has its own limit of requests in flight, so that a flood of one does not block the others. */
@@ -27,7 +28,7 @@ const classes: Record<string, RequestClass> = {
   streamReservation: 'streams',
   getLiveness: 'probes',
   getReadiness: 'probes',
-};
+} satisfies Partial<Record<OperationName, RequestClass>>;
 
 /**
  * Rate limits do not apply to staff, who must be able to undo them, to payment callbacks and sales partners, which share

@@ -1,6 +1,7 @@
 import { Req, RequestMapping, RequestMethod, Res } from '@nestjs/common';
 import { RouteConfig } from '@nestjs/platform-fastify';
 import type { Actor, Refusal } from '@floodgate/contracts';
+import type { BodyOf, OperationName, Operations, PathOf, QueryOf } from '@floodgate/contracts/api';
 import { currentSpan, served } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Incoming } from '../http/incoming.js';
@@ -9,15 +10,25 @@ import { operationOf, type Operation as OperationNode } from './openapi.document
 import type { BodyRule, RequestParameters } from './request-validator.js';
 
 /** A validated request. `actor` is empty on public routes. */
-export interface Call<Body = unknown, Request extends Incoming = FastifyRequest> extends RequestParameters {
+export interface AnyCall<Request extends Incoming = FastifyRequest> extends RequestParameters {
   actor: Actor;
-  body: Body;
+  body: unknown;
   request: Request;
   reply: FastifyReply;
 }
 
+/** A validated request for an operation, with the types of the OpenAPI document. */
+export type Call<N extends OperationName, Request extends Incoming = FastifyRequest> = N extends unknown
+  ? Omit<AnyCall<Request>, 'path' | 'query' | 'body'> & { path: PathOf<N>; query: ReadQuery<N>; body: BodyOf<N> }
+  : never;
+
 /** A call that may have bypassed Fastify. */
-export type DirectCall<Body = unknown> = Omit<Call<Body, Incoming>, 'reply'>;
+export type DirectCall<N extends OperationName> = Omit<Call<N, Incoming>, 'reply'>;
+
+/** Validation has added the defaults. */
+type ReadQuery<N extends OperationName> = Operations[N] extends { defaulted: infer Name extends keyof QueryOf<N> }
+  ? QueryOf<N> & Required<Pick<QueryOf<N>, Name>>
+  : QueryOf<N>;
 
 /** The result of a controller method: a refusal, or a value. Without a `status`, the status is the one in the document. */
 export type Answer<T = unknown> = { ok: true; value: T; status?: number; headers?: Record<string, string> } | Refusal;
@@ -49,34 +60,32 @@ declare module 'fastify' {
   }
   interface FastifyRequest {
     actor: Actor;
-    call: Call;
+    call: AnyCall;
   }
 }
 
-type Handle = (
-  this: unknown,
-  call: Call<never>,
-) => Promise<Answer | typeof writtenByHandler> | Answer | typeof writtenByHandler;
+type Handle<C> = (call: C) => Promise<Answer | typeof writtenByHandler> | Answer | typeof writtenByHandler;
 
 /**
  * Serves an operation of the OpenAPI document, which sets path, method, success status, roles and valid requests. The
  * method gets a validated {@link Call} and returns a value or a refusal. Its logs and requests to other services carry
  * the request's id, and are traced if sampled.
  */
-export const Operation = (id: string, options: OperationOptions = {}) => {
+export const Operation = <N extends OperationName>(id: N, options: OperationOptions = {}) => {
   const operation = operationOf(id);
   const name = `${operation.method} ${operation.url}`;
   const start = () =>
     ({ kind: 'server', attributes: { 'http.request.method': operation.method, 'http.route': operation.url } }) as const;
-  return (target: object, key: string, descriptor: TypedPropertyDescriptor<any>): void => {
-    const handle = descriptor.value as Handle;
+  return (target: object, key: string, method: { value?: Handle<Call<N>> }): void => {
+    const descriptor: PropertyDescriptor = method;
+    const handle: Handle<AnyCall> = descriptor.value;
     descriptor.value = async function serve(
       this: unknown,
       request: FastifyRequest,
       reply: FastifyReply,
     ): Promise<void> {
       await served(request.id, name, start, async () => {
-        const answer = await handle.call(this, request.call as Call<never>);
+        const answer = await handle.call(this, request.call);
         if (answer !== writtenByHandler) sendAnswer(reply, operation, answer);
         currentSpan()?.set({ 'http.response.status_code': reply.statusCode, 'floodgate.request_id': request.id });
       });

@@ -10,16 +10,10 @@ import { StreamedBody } from '../http/streamed-body.js';
 import { textRules, type TextRule } from './text-rules.js';
 import { document, type JsonSchema, type Operation, type Parameter } from './openapi.document.js';
 
-/** The parameters of all paths. A request has those in the path of its operation. */
-type PathParameters = Record<
-  'id' | 'saleId' | 'itemId' | 'skuId' | 'accountId' | 'provider' | 'name' | 'orderId' | 'call',
-  string
->;
-
 /** Parameters, converted to the document's types. Header names are in lower case. */
 export interface RequestParameters {
-  path: PathParameters;
-  query: Record<string, unknown>;
+  path: unknown;
+  query: unknown;
   headers: Record<string, string>;
 }
 
@@ -121,7 +115,7 @@ function compileParameters(
   });
   return (request) => {
     const given = {
-      path: request.params as PathParameters,
+      path: request.params as Record<string, string>,
       query: readQuery(queries, request),
       headers: readHeaders(headers, request),
     };

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
-import { writtenByHandler, type Call } from './operation.decorator.js';
+import { writtenByHandler, type AnyCall } from './operation.decorator.js';
 import { codingsOf } from '../http/codings.js';
 
 /** JSON with its ETag, made once for many requests. */
@@ -28,7 +28,7 @@ function gzipOf(answer: Tagged): Buffer {
 
 /** Sends the text, or 304 if the client has it already. */
 export function sendTagged(
-  { headers, reply }: Pick<Call, 'headers' | 'reply'>,
+  { headers, reply }: Pick<AnyCall, 'headers' | 'reply'>,
   answer: Tagged,
   cached: Readonly<Record<string, string>>,
 ): typeof writtenByHandler {

@@ -25,7 +25,7 @@ export class OrderController {
   ) {}
 
   @Operation('getOrder')
-  async getOrder({ path, actor }: Call): Promise<Answer> {
+  async getOrder({ path, actor }: Call<'getOrder'>): Promise<Answer> {
     const rid = path.id;
     if (!isOrderId(rid)) return notFound();
     const order = await this.services.ask('get-order', { rid, accountId: actor.accountId });
@@ -37,7 +37,7 @@ export class OrderController {
   }
 
   @Operation('startPayment', { rule: returnAddress })
-  async startPayment({ path, headers, body, actor }: Call<{ provider?: string; returnUrl?: string }>): Promise<Answer> {
+  async startPayment({ path, headers, body, actor }: Call<'startPayment'>): Promise<Answer> {
     const rid = path.id;
     if (!isOrderId(rid)) return notFound();
     const started = await this.services.ask('start-payment', {
@@ -53,7 +53,7 @@ export class OrderController {
   }
 
   @Operation('checkPayment')
-  async checkPayment({ path, actor }: Call): Promise<Answer> {
+  async checkPayment({ path, actor }: Call<'checkPayment'>): Promise<Answer> {
     const rid = path.id;
     if (!isOrderId(rid)) return notFound();
     const progress = await this.services.ask('check-payment', { rid, accountId: actor.accountId });
@@ -66,7 +66,7 @@ export class OrderController {
   }
 
   @Operation('cancelOrder')
-  async cancelOrder({ path, headers, actor }: Call): Promise<Answer> {
+  async cancelOrder({ path, headers, actor }: Call<'cancelOrder'>): Promise<Answer> {
     const rid = path.id;
     if (!isOrderId(rid)) return notFound();
     const cancelled = await this.cancel(rid, actor.accountId, headers['idempotency-key'] ?? '');

@@ -26,7 +26,11 @@ export class PaymentCallbackController {
   constructor(private readonly services: Services) {}
 
   @Operation('receivePaymentCallback', { raw: true })
-  async receivePaymentCallback({ path, request, reply }: Call): Promise<Answer | typeof writtenByHandler> {
+  async receivePaymentCallback({
+    path,
+    request,
+    reply,
+  }: Call<'receivePaymentCallback'>): Promise<Answer | typeof writtenByHandler> {
     const answer = await this.notices.ask({ provider: path.provider, ...signedParts(request) });
     const expected = answer.ok ? replySchema.safeParse(answer.value['reply']).data : undefined;
     if (!expected) return answer;

@@ -1,14 +1,7 @@
 import { Controller } from '@nestjs/common';
-import type { PaymentDevice } from '@floodgate/contracts';
 import { ClientAddresses } from '../limits/client-address.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
-
-interface PageRequest {
-  provider?: string;
-  device?: PaymentDevice;
-  code?: string;
-}
 
 /** The page on which buyers choose between the payment providers. */
 @Controller()
@@ -19,7 +12,7 @@ export class PaymentPageController {
   ) {}
 
   @Operation('usePaymentPage')
-  usePaymentPage({ path, body, request }: Call<PageRequest>): Promise<Answer> {
+  usePaymentPage({ path, body, request }: Call<'usePaymentPage'>): Promise<Answer> {
     const { provider = null, device = 'computer', code = null } = body;
     const ip = this.addresses.of(request);
     return this.services.ask('use-payment-page', { paymentId: path.id, provider, device, ip, code });

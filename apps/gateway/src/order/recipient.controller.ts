@@ -28,7 +28,7 @@ export class RecipientController {
   ) {}
 
   @Operation('getRecipient')
-  async getRecipient({ path, actor }: Call): Promise<Answer<RecipientView>> {
+  async getRecipient({ path, actor }: Call<'getRecipient'>): Promise<Answer<RecipientView>> {
     const order = await this.find(path.id, actor);
     if (!order.ok) return order;
     const stored = await this.services.ask('get-recipient', { rid: path.id });
@@ -39,7 +39,7 @@ export class RecipientController {
   }
 
   @Operation('setRecipient')
-  async setRecipient({ path, body: recipient, actor }: Call<Recipient>): Promise<Answer<RecipientView>> {
+  async setRecipient({ path, body: recipient, actor }: Call<'setRecipient'>): Promise<Answer<RecipientView>> {
     const order = await this.find(path.id, actor);
     if (!order.ok) return order;
     const { state, asked, isReplaceable } = order.value;

@@ -2,7 +2,7 @@ import { Controller } from '@nestjs/common';
 import { AttemptCounts } from '../figures/attempt-counts.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { itemsOnce } from './reservation.request.js';
-import { ReserveItems, type ReservationBody } from './reserve-items.js';
+import { ReserveItems } from './reserve-items.js';
 
 /** Receives only the unusual reservations that the rush listener passes on to Fastify. */
 @Controller()
@@ -13,7 +13,7 @@ export class ReservationController {
   ) {}
 
   @Operation('createReservation', { rule: itemsOnce })
-  async createReservation(call: Call<ReservationBody>): Promise<Answer> {
+  async createReservation(call: Call<'createReservation'>): Promise<Answer> {
     const answer = await this.reserveItems.reserve(call);
     this.attempts.count(call.path.saleId, answer.ok ? null : answer);
     return answer;

@@ -17,21 +17,15 @@ import { currentSpan, isoTime } from '@floodgate/platform';
 import QuickLRU from 'quick-lru';
 import { ClientAddresses } from '../limits/client-address.js';
 import { Gates, type GateVerdict } from '../entry/gates.js';
-import type { Incoming } from '../http/incoming.js';
 import { sign, signingKey, writePart } from '../identity/signature.js';
 import { nextUnitsOf, soldOut } from '../board/next-units.js';
 import { Sales } from '../board/sales.js';
-import { withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { withReplayHeader, type Answer, type DirectCall } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
 import { SeckillClient } from './seckill.client.js';
 
-export interface ReservationBody {
-  entryToken: string;
-  items: ItemQuantity[];
-}
-
 /** A validated request, from Fastify or from the rush listener. */
-export type ReservationCall = Omit<Call<ReservationBody, Incoming>, 'reply'>;
+export type ReservationCall = DirectCall<'createReservation'>;
 
 interface ReceiptContent {
   rid: string;

@@ -22,7 +22,7 @@ export class WishController {
 
   /** The same people may wish as may buy. The order service checks the limits. */
   @Operation('createWish', { rule: itemsOnce })
-  async createWish({ path, body, actor, request }: Call<{ items: ItemQuantity[] }>): Promise<Answer> {
+  async createWish({ path, body, actor, request }: Call<'createWish'>): Promise<Answer> {
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const refusal = await this.refusal(document, actor.accountId, body.items);
@@ -34,7 +34,7 @@ export class WishController {
 
   /** A served wish comes with a receipt, like every other reservation. */
   @Operation('getWish')
-  async getWish({ path, actor: { accountId } }: Call): Promise<Answer> {
+  async getWish({ path, actor: { accountId } }: Call<'getWish'>): Promise<Answer> {
     const found = await this.services.ask('get-wish', { saleId: path.saleId, accountId });
     if (!found.ok) return found;
     const { wish, order } = found.value;

@@ -1,20 +1,13 @@
 import { Controller } from '@nestjs/common';
-import { skuSchema, type Money, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import { skuSchema, type Schema, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Sales } from '../board/sales.js';
 import { sendTagged, tagged } from '../openapi/tagged-answer.js';
 import { Operation, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
 import { starting } from './sale-list.controller.js';
 
+type Offer = Schema<'Price'>['offer'];
 type Item = SaleDocument['items'][number];
-
-interface Offer {
-  saleId: string;
-  itemId: string;
-  price: Money;
-  listPrice: Money | null;
-  until: string;
-}
 
 /** The items by SKU, searched once for each version of a sale. */
 const bySku = new WeakMap<SaleDocument, ReadonlyMap<string, Item>>();
@@ -25,10 +18,10 @@ export class PricesController {
   constructor(private readonly sales: Sales) {}
 
   @Operation('getPrices')
-  getPrices(call: Call): Refusal | typeof writtenByHandler {
+  getPrices(call: Call<'getPrices'>): Refusal | typeof writtenByHandler {
     const { catalogue, clock } = this.sales;
     if (clock.nowMs() === null || !catalogue.isLoaded) return starting();
-    const { merchantId, skuIds } = call.query as { merchantId: string; skuIds: string[] };
+    const { merchantId, skuIds } = call.query;
     const open = [...catalogue.all()].filter(
       (sale) => sale.merchantId === merchantId && !sale.audience && this.sales.sellsForSure(sale),
     );
@@ -37,7 +30,7 @@ export class PricesController {
   }
 
   /** The lowest price, if several sales sell the product. */
-  private offerOf(skuId: string, open: readonly SaleDocument[]): Offer | null {
+  private offerOf(skuId: string, open: readonly SaleDocument[]): Offer {
     const offers = open.flatMap((sale) => {
       const item = itemsOf(sale).get(skuId);
       return item && this.sales.hasUnits(sale, item.itemId) ? [{ sale, item }] : [];

@@ -29,16 +29,16 @@ export class SaleListController {
   ) {}
 
   @Operation('listSales')
-  async listSales(call: Call): Promise<Answer | typeof writtenByHandler> {
+  async listSales(call: Call<'listSales'>): Promise<Answer | typeof writtenByHandler> {
     const { query, actor } = call;
     if (this.sales.clock.nowMs() === null || !this.sales.catalogue.isLoaded) return starting();
-    const merchantId = (query['merchantId'] as string | undefined) ?? null;
-    const found = query['q'] === undefined ? null : await this.search.find(query['q'] as string, merchantId);
+    const merchantId = query.merchantId ?? null;
+    const found = query.q === undefined ? null : await this.search.find(query.q, merchantId);
     if (found && isRefusal(found)) return found;
-    const activityId = (query['activityId'] as string | undefined) ?? null;
+    const activityId = query.activityId ?? null;
     const own = this.ownSales(actor.accountId);
     const request = { merchantId, activityId, found, own, ...pageQuery(query) };
-    const answer = own.size > 0 ? this.answerTo(request) : this.sharedAnswer(request, query['q'] ?? null);
+    const answer = own.size > 0 ? this.answerTo(request) : this.sharedAnswer(request, query.q ?? null);
     if (isRefusal(answer)) return answer;
     // Short, because a pause must be visible within a second. Private if the list has sales with an audience.
     return sendTagged(call, answer, {

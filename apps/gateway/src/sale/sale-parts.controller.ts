@@ -34,11 +34,11 @@ export class SalePartsController {
   ) {}
 
   @Operation('getSaleDescription')
-  async getSaleDescription(call: Call): Promise<Answer | typeof writtenByHandler> {
+  async getSaleDescription(call: Call<'getSaleDescription'>): Promise<Answer | typeof writtenByHandler> {
     const document = await this.sales.catalogue.find(call.path.saleId);
     if (isRefusal(document)) return document;
     const description = this.describe(document);
-    const wanted = call.query['revision'] ?? description.revision;
+    const wanted = call.query.revision ?? description.revision;
     // After a failure of the platform, caches may still show what was on offer. This gateway may not know the wanted revision yet.
     const cached = 'public, max-age=60, stale-while-revalidate=600, stale-if-error=86400';
     return sendTagged(call, description, { 'cache-control': wanted === description.revision ? cached : 'no-store' });
@@ -56,10 +56,10 @@ export class SalePartsController {
   }
 
   @Operation('getSaleStock')
-  async getSaleStock(call: Call): Promise<Answer | typeof writtenByHandler> {
+  async getSaleStock(call: Call<'getSaleStock'>): Promise<Answer | typeof writtenByHandler> {
     const document = await this.sales.catalogue.find(call.path.saleId);
     if (isRefusal(document)) return document;
-    const itemIds = call.query['itemIds'] === undefined ? null : new Set(call.query['itemIds'] as string[]);
+    const itemIds = call.query.itemIds === undefined ? null : new Set(call.query.itemIds);
     const stock = await this.stockOf(document, itemIds, this.pace.looked());
     return stock === null
       ? refuse('UNAVAILABLE', 'What is left of the sale is not known at the moment.')

@@ -26,13 +26,13 @@ export class SaleController {
   }
 
   @Operation('getSale')
-  async getSale({ path, query }: Call): Promise<Answer> {
+  async getSale({ path, query }: Call<'getSale'>): Promise<Answer> {
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const lanes = await this.lanes.of(document, remainingAgeMaxMs);
     const nowMs = this.sales.clock.nowMs();
     if (!lanes || nowMs === null) return refuse('UNAVAILABLE', 'What is left of the sale is not known at the moment.');
-    const itemIds = query['itemIds'] === undefined ? null : new Set(query['itemIds'] as string[]);
+    const itemIds = query.itemIds === undefined ? null : new Set(query.itemIds);
     return { ok: true, value: viewOf(document, lanes, nowMs, itemIds) };
   }
 }

@@ -36,7 +36,7 @@ export class ReservationStreams implements OnModuleInit, OnModuleDestroy {
   }
 
   /** Opens a stream on the reply's socket. @returns the refusal, if there is nothing to follow */
-  async open({ path, headers, actor, reply }: Call): Promise<Refusal | null> {
+  async open({ path, headers, actor, reply }: Call<'streamReservation'>): Promise<Refusal | null> {
     const rid = path.id;
     const { accountId } = actor;
     if (this.stopped) return refuse('UNAVAILABLE', 'This gateway is stopping.');

@@ -1,5 +1,12 @@
 import { Controller } from '@nestjs/common';
-import { accept, hasRight, refuse, saleOfReservation, type WaitingLineExplanationView } from '@floodgate/contracts';
+import {
+  accept,
+  hasRight,
+  refuse,
+  saleOfReservation,
+  type Actor,
+  type WaitingLineExplanationView,
+} from '@floodgate/contracts';
 import { pageQuery } from '../openapi/page-query.js';
 import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Parcels } from './parcels.js';
@@ -18,17 +25,17 @@ export class StatusController {
   ) {}
 
   @Operation('getReservation')
-  getReservation({ path, actor }: Call): Promise<Answer> {
+  getReservation({ path, actor }: Call<'getReservation'>): Promise<Answer> {
     return this.reader.read(path.id, actor.accountId);
   }
 
   @Operation('streamReservation')
-  async streamReservation(call: Call): Promise<Answer | typeof writtenByHandler> {
+  async streamReservation(call: Call<'streamReservation'>): Promise<Answer | typeof writtenByHandler> {
     return (await this.streams.open(call)) ?? writtenByHandler;
   }
 
   @Operation('explainReservation')
-  async explainReservation({ path, actor }: Call): Promise<Answer> {
+  async explainReservation({ path, actor }: Call<'explainReservation'>): Promise<Answer> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'There is no such reservation.');
     const explained = await this.services.ask('explain-reservation', { rid, accountId: actor.accountId });
@@ -48,7 +55,7 @@ export class StatusController {
   }
 
   /** Staff also read in words what happened to the order. */
-  private async explainToStaff(rid: string, actor: Call['actor']): Promise<Answer> {
+  private async explainToStaff(rid: string, actor: Actor): Promise<Answer> {
     const told = await this.services.ask('tell-order', { actor, rid });
     if (!told.ok) return told;
     const { accountId, events } = told.value;
@@ -64,24 +71,8 @@ export class StatusController {
     return 'place' in found && found.place ? { line: found.place } : {};
   }
 
-  @Operation('listMyReservations')
-  listMyReservations({ query, actor }: Call): Promise<Answer> {
-    const saleId = (query['saleId'] as string | undefined) ?? null;
-    return this.services.ask('list-reservations', { accountId: actor.accountId, saleId, ...pageQuery(query) });
-  }
-
-  /**
-   * Has the URL at which buyers reserve. When a page of another origin reads this list, the browser sends its CORS
-   * preflight for that URL and caches the result. So it need not send one when the buyer reserves.
-   */
-  @Operation('listSaleReservations')
-  listSaleReservations({ path, query, actor }: Call): Promise<Answer> {
-    const saleId = path.saleId;
-    return this.services.ask('list-reservations', { accountId: actor.accountId, saleId, ...pageQuery(query) });
-  }
-
   @Operation('setReservationReference')
-  async setReservationReference({ path, body, actor }: Call<{ reference: string | null }>): Promise<Answer> {
+  async setReservationReference({ path, body, actor }: Call<'setReservationReference'>): Promise<Answer> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'There is no such reservation.');
     const set = await this.services.ask('set-reference', { actor, rid, reference: body.reference });
@@ -91,7 +82,7 @@ export class StatusController {
   }
 
   @Operation('listMyOrders')
-  async listMyOrders({ query, actor }: Call): Promise<Answer> {
+  async listMyOrders({ query, actor }: Call<'listMyOrders'>): Promise<Answer> {
     const page = await this.services.ask('list-orders', { accountId: actor.accountId, ...pageQuery(query) });
     return page.ok ? accept({ ...page.value, items: await this.parcels.addTo(page.value.items) }) : page;
   }

@@ -8,6 +8,8 @@ import { storeAll, type UploadedList } from '../uploads/upload.js';
 import { Uploads } from '../uploads/uploads.js';
 import { AccountList, EntryCodeList, type Added } from './audience-lists.js';
 
+type AudienceCall = Call<'importAudience' | 'addAudienceCodes'>;
+
 /** Adds accounts and entry codes to audiences, from files of any length or from short JSON lists. */
 @Controller()
 export class AudienceAdminController {
@@ -18,8 +20,8 @@ export class AudienceAdminController {
   ) {}
 
   @Operation('importAudience')
-  async importAudience(call: Call<{ accounts: string[] }>): Promise<Answer<Added & { received: number }>> {
-    const list = new AccountList(this.services, targetOf(call), columnIn(call));
+  async importAudience(call: Call<'importAudience'>): Promise<Answer<Added & { received: number }>> {
+    const list = new AccountList(this.services, targetOf(call), call.query.column);
     const file = streamedBody(call.request);
     if (file) return this.upload(call, list, file);
     const stored = await storeAll(list, call.body.accounts);
@@ -29,8 +31,8 @@ export class AudienceAdminController {
   }
 
   @Operation('addAudienceCodes')
-  async addAudienceCodes(call: Call<{ codes: { code: string; uses?: number }[] }>): Promise<Answer<Added>> {
-    const list = new EntryCodeList(this.services, targetOf(call), columnIn(call));
+  async addAudienceCodes(call: Call<'addAudienceCodes'>): Promise<Answer<Added>> {
+    const list = new EntryCodeList(this.services, targetOf(call), call.query.column);
     const file = streamedBody(call.request);
     if (file) return this.upload(call, list, file);
     const stored = await list.store({ items: call.body.codes.map(({ code, uses = 1 }) => ({ code, uses })) });
@@ -41,11 +43,14 @@ export class AudienceAdminController {
    * Asks promotion first whether the caller may see the sale. Only storing lines checks that too, and a file may have
    * no valid lines.
    */
-  private async upload<Item>(call: Call, list: UploadedList<Item>, file: StreamedBody): Promise<Outcome<UploadView>> {
+  private async upload<Item>(
+    call: AudienceCall,
+    list: UploadedList<Item>,
+    file: StreamedBody,
+  ): Promise<Outcome<UploadView>> {
     const sale = await this.services.ask('get-sale', { ...targetOf(call), nowMs: this.clock.nowOrLocalMs() });
     return sale.ok ? this.uploads.run(list, file) : sale;
   }
 }
 
-const targetOf = ({ actor, path }: Call<any>) => ({ actor, saleId: path.id });
-const columnIn = ({ query }: Call<any>) => query['column'] as string | undefined;
+const targetOf = ({ actor, path }: AudienceCall) => ({ actor, saleId: path.id });

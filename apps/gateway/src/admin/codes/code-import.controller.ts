@@ -20,7 +20,7 @@ export class CodeImportController {
   ) {}
 
   @Operation('importCodes', { raw: true })
-  async importCodes(call: Call): Promise<Answer> {
+  async importCodes(call: Call<'importCodes'>): Promise<Answer> {
     const body = streamedBody(call.request);
     if (!body) return refuse('UNSUPPORTED_MEDIA_TYPE', 'The body must be text/csv or application/x-ndjson.');
     const item = await this.voucherItem(call);
@@ -35,7 +35,7 @@ export class CodeImportController {
   }
 
   @Operation('getCodePool')
-  async getCodePool(call: Call): Promise<Answer> {
+  async getCodePool(call: Call<'getCodePool'>): Promise<Answer> {
     const item = await this.voucherItem(call);
     if (!item.ok) return item;
     const pool = await this.services.ask('get-code-pool', { saleId: call.path.id, itemId: item.value.id });
@@ -43,7 +43,7 @@ export class CodeImportController {
   }
 
   @Operation('setCodePolicy')
-  async setCodePolicy(call: Call<{ onRefund: 'burn' | 'return' }>): Promise<Answer> {
+  async setCodePolicy(call: Call<'setCodePolicy'>): Promise<Answer> {
     const item = await this.voucherItem(call);
     if (!item.ok) return item;
     const pool = await this.services.ask('set-code-policy', {
@@ -59,14 +59,15 @@ export class CodeImportController {
    * Returns the item if it is a voucher of the caller's own sale and may still need codes. An ended sale may need them,
    * because open orders can still be paid.
    */
-  private async voucherItem({ actor, path }: Call<any>): Promise<Outcome<SaleItemView>> {
+  private async voucherItem({
+    actor,
+    path,
+  }: Call<'importCodes' | 'getCodePool' | 'setCodePolicy'>): Promise<Outcome<SaleItemView>> {
     const sale = await this.services.ask('get-sale', { actor, saleId: path.id, nowMs: this.clock.nowOrLocalMs() });
     if (!sale.ok) return sale;
     // A merchant with a staff role may read this sale, but may not add codes to it.
     const item =
-      sale.value.merchantId === merchantOf(actor)
-        ? sale.value.items.find(({ id }) => id === path['itemId'])
-        : undefined;
+      sale.value.merchantId === merchantOf(actor) ? sale.value.items.find(({ id }) => id === path.itemId) : undefined;
     if (!item) return refuse('NOT_FOUND', 'There is no such item.');
     if (item.kind !== 'voucher') return wrongItem('is no voucher');
     return sale.value.state === 'WITHDRAWN' ? wrongItem('belongs to a sale that is WITHDRAWN') : accept(item);

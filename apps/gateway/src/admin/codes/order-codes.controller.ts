@@ -20,7 +20,7 @@ export class OrderCodesController {
   constructor(private readonly services: Services) {}
 
   @Operation('redeemCodes', { rule: checkCodes })
-  async redeemCodes({ actor, path, body }: Call<{ codes: string[] }>): Promise<Answer> {
+  async redeemCodes({ actor, path, body }: Call<'redeemCodes'>): Promise<Answer> {
     const rid = path.id;
     return saleOfReservation(rid) === null
       ? notFound()
@@ -28,12 +28,12 @@ export class OrderCodesController {
   }
 
   @Operation('redeemAtTill', { rule: checkCodes })
-  redeemAtTill({ actor, body }: Call<{ codes: string[] }>): Promise<Answer> {
+  redeemAtTill({ actor, body }: Call<'redeemAtTill'>): Promise<Answer> {
     return this.services.ask('redeem-at-till', { actor, codes: body.codes.map(codeText) });
   }
 
   @Operation('reissueCodes', { rule: checkCodes })
-  async reissueCodes({ actor, path, headers, body }: Call<{ codes: string[]; reason: string }>): Promise<Answer> {
+  async reissueCodes({ actor, path, headers, body }: Call<'reissueCodes'>): Promise<Answer> {
     const rid = path.id;
     if (saleOfReservation(rid) === null) return notFound();
     const answer = await this.services.ask('reissue-codes', {

@@ -10,11 +10,6 @@ const workMs = 10_000;
 const sellingStates = new Set(['SUBMITTED', 'APPROVED', 'ARMED', 'OPEN', 'PAUSED']);
 const overStates = new Set(['ENDED', 'WITHDRAWN']);
 
-interface Item {
-  saleId: string;
-  itemId: string;
-}
-
 /** Removes and moves the codes that no buyer has. Asks promotion who owns the sale. */
 @Controller()
 export class UnsoldCodesController {
@@ -24,7 +19,7 @@ export class UnsoldCodesController {
   ) {}
 
   @Operation('removeCodes')
-  async removeCodes(call: Call): Promise<Answer> {
+  async removeCodes(call: Call<'removeCodes'>): Promise<Answer> {
     const from = itemOf(call);
     const sale = await this.ownSale(call, from.saleId);
     if (!sale.ok) return sale;
@@ -33,7 +28,7 @@ export class UnsoldCodesController {
 
   /** Also moves codes of an item that was removed from its draft, so it does not check that the sale has the old item. */
   @Operation('moveCodes')
-  async moveCodes(call: Call<{ to: Item }>): Promise<Answer> {
+  async moveCodes(call: Call<'moveCodes'>): Promise<Answer> {
     const [from, { to }] = [itemOf(call), call.body];
     const sale = await this.ownSale(call, from.saleId);
     if (!sale.ok) return sale;
@@ -55,7 +50,7 @@ export class UnsoldCodesController {
    * Returns the sale if it belongs to the caller. A merchant with a staff role may read other sales, but has no codes
    * in them.
    */
-  private async ownSale({ actor }: Call<any>, saleId: string): Promise<Outcome<SaleView>> {
+  private async ownSale({ actor }: Call<'removeCodes' | 'moveCodes'>, saleId: string): Promise<Outcome<SaleView>> {
     const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
     return sale.ok && sale.value.merchantId !== merchantOf(actor)
       ? refuse('NOT_FOUND', 'There is no such sale.')
@@ -64,7 +59,7 @@ export class UnsoldCodesController {
 }
 
 const wrongItem = (fault: string) => refuseField('/to/itemId', fault, `The item to move the codes to ${fault}.`);
-const itemOf = ({ path }: Call<any>): Item => ({ saleId: path.id, itemId: path.itemId });
+const itemOf = ({ path }: Call<'removeCodes' | 'moveCodes'>) => ({ saleId: path.id, itemId: path.itemId });
 
 /** Requests one part after the other, and adds up their counts. If a part is refused, the earlier parts stay done. */
 async function repeat<Name extends 'removed' | 'moved'>(

@@ -7,7 +7,7 @@ export class LiveController {
   constructor(private readonly streams: LiveStreams) {}
 
   @Operation('streamLiveSale')
-  async streamLiveSale(call: Call): Promise<Answer | typeof writtenByHandler> {
+  async streamLiveSale(call: Call<'streamLiveSale'>): Promise<Answer | typeof writtenByHandler> {
     return (await this.streams.follow(call)) ?? writtenByHandler;
   }
 }

@@ -1,5 +1,6 @@
-import { idSchema, parcelsMax, type Actor, type ParcelStep, type Refusal } from '@floodgate/contracts';
+import { idSchema, parcelsMax, type Actor, type Refusal } from '@floodgate/contracts';
 import { isRefusal, type Services } from '../../services.js';
+import type { QueryOf, Schemas } from '@floodgate/contracts/api';
 import type { Column, Read } from '@floodgate/contracts/tables';
 import type { Chunk, Stored, UploadedList } from '../uploads/upload.js';
 
@@ -16,30 +17,8 @@ const parcelTextMax = 100;
 /** A cell has room for the 20 parcels of an order. */
 const cellMax = 20 * (parcelTextMax + 2);
 
-export interface ParcelOptions {
-  step: ParcelStep;
-  /** Changes nothing. */
-  preview?: boolean;
-  /** A tracking number that an order does not have yet belongs to a further parcel. Otherwise it corrects the known one. */
-  further?: boolean;
-  /** Refuses orders whose address is missing. Otherwise the answer warns about them. */
-  needsAddress?: boolean;
-  /** Also returns the result of each row. */
-  rows?: boolean;
-  /** The column with the orders, and the carrier of rows without one. */
-  column?: string;
-  carrier?: string;
-}
-
-/** What became of one row. */
-export interface ParcelRow {
-  line: number;
-  orderId: string;
-  trackingNumber: string | null;
-  result: 'moved' | 'unchanged' | 'refused';
-  message?: string;
-  warning?: string;
-}
+type ParcelOptions = QueryOf<'moveParcels'>;
+export type ParcelRow = NonNullable<Schemas['ParcelsMoved']['rows']>[number];
 
 /** The most rows whose results are returned. */
 const rowsMax = 5_000;

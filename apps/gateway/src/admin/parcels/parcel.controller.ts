@@ -5,7 +5,7 @@ import { Operation, type Answer, type Call } from '../../openapi/operation.decor
 import { Services } from '../../services.js';
 import { storeAll } from '../uploads/upload.js';
 import { Uploads } from '../uploads/uploads.js';
-import { ParcelList, type ParcelInput, type ParcelOptions, type ParcelRow } from './parcel-list.js';
+import { ParcelList, type ParcelInput, type ParcelRow } from './parcel-list.js';
 
 /** `rows`: only if they are wanted. */
 type ParcelsView = UploadView & { rows?: ParcelRow[] };
@@ -19,8 +19,7 @@ export class ParcelController {
   ) {}
 
   @Operation('moveParcels')
-  async moveParcels({ actor, query, body, request }: Call<{ parcels: ParcelInput[] }>): Promise<Answer<ParcelsView>> {
-    const options = query as unknown as ParcelOptions;
+  async moveParcels({ actor, query: options, body, request }: Call<'moveParcels'>): Promise<Answer<ParcelsView>> {
     const list = new ParcelList(this.services, actor, options);
     const file = streamedBody(request);
     const withCarrier = (parcel: ParcelInput) => ({ carrier: options.carrier, ...parcel });

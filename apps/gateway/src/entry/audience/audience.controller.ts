@@ -22,7 +22,7 @@ export class AudienceController {
    * for abuse.
    */
   @Operation('joinAudience')
-  async joinAudience({ actor: { accountId }, path, body }: Call<{ code: string }>): Promise<Answer> {
+  async joinAudience({ actor: { accountId }, path, body }: Call<'joinAudience'>): Promise<Answer> {
     const document = await this.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     if (!document.audience?.byCode) return refuse('NOT_ELIGIBLE', 'No code lets anybody into this sale.');

@@ -15,7 +15,7 @@ export class ChallengeController {
 
   /** Also issues puzzles before the opening, so that buyers can solve them in time. */
   @Operation('createChallenge')
-  async createChallenge({ path, actor }: Call): Promise<Answer> {
+  async createChallenge({ path, actor }: Call<'createChallenge'>): Promise<Answer> {
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const nowMs = this.sales.clock.nowMs();

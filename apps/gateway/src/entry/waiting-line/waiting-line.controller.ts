@@ -27,7 +27,7 @@ export class WaitingLineController {
   ) {}
 
   @Operation('getSaleLine')
-  async getSaleLine(call: Call): Promise<Answer | typeof writtenByHandler> {
+  async getSaleLine(call: Call<'getSaleLine'>): Promise<Answer | typeof writtenByHandler> {
     const document = await this.sales.catalogue.find(call.path.saleId);
     if (isRefusal(document)) return document;
     let view = this.views.get(document);

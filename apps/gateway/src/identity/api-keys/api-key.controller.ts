@@ -1,15 +1,9 @@
 import { Controller } from '@nestjs/common';
-import type { ApiKeyView, KeyRight, NewApiKeyView } from '@floodgate/contracts';
+import type { ApiKeyView, NewApiKeyView } from '@floodgate/contracts';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { Services } from '../../services.js';
 import { hashOf, newSecret } from './api-key-secret.js';
 import { ApiKeyVerifier } from './api-key.verifier.js';
-
-interface KeyBody {
-  name: string;
-  rights: KeyRight[];
-  expiresAt?: string | null;
-}
 
 /** Makes and revokes keys for machines. */
 @Controller()
@@ -21,7 +15,10 @@ export class ApiKeyController {
 
   /** The secret leaves the gateway only in this answer, so no message, table or log of another service can have it. */
   @Operation('createApiKey')
-  async createApiKey({ actor, body: { name, rights, expiresAt } }: Call<KeyBody>): Promise<Answer<NewApiKeyView>> {
+  async createApiKey({
+    actor,
+    body: { name, rights, expiresAt },
+  }: Call<'createApiKey'>): Promise<Answer<NewApiKeyView>> {
     const secret = newSecret();
     const created = await this.services.ask('create-api-key', {
       actor,
@@ -36,8 +33,8 @@ export class ApiKeyController {
   }
 
   @Operation('revokeApiKey')
-  async revokeApiKey({ actor, path, query }: Call): Promise<Answer<ApiKeyView>> {
-    const merchantId = (query['merchantId'] as string | undefined) ?? null;
+  async revokeApiKey({ actor, path, query }: Call<'revokeApiKey'>): Promise<Answer<ApiKeyView>> {
+    const merchantId = query.merchantId ?? null;
     const revoked = await this.services.ask('revoke-api-key', { actor, merchantId, id: path.id });
     if (revoked.ok) this.verifier.forget(path.id);
     return revoked;
