@@ -18,7 +18,6 @@ export function FilterBar({ place }: { place: Place }): JSX.Element {
   const filters = filtersIn(place.query);
   const [isOpen, setOpen] = useState(false);
   const textOf = useFilterText(Boolean(filters.saleId));
-
   return (
     <div class="filter-bar">
       <Form role="search" onSend={({ text }) => place.go([], { search: text('search').trim() })}>

@@ -76,7 +76,6 @@ function Decisions({ group, place }: { group: Group; place: PageProps['place'] }
   const { duration } = useSectionTexts();
   const { run } = useAction();
   const [minutes, setMinutes] = useState(60);
-
   const { queue, error, letters, orders } = group;
   const { forecast, why } = forecastOf(group.replay);
   const follow = async (begun: Promise<Result<Run>>) => {

@@ -58,8 +58,9 @@ function BlockAccount({ account }: { account: string }): JSX.Element {
   const { run } = useAction();
   const [reason, setReason] = useState('');
   const [until, setUntil] = useState('');
-  const body = () => ({ reason: reason || undefined, until: until ? isoOf(until) : null });
-  const block = () => run('blockAccount', { path: { accountId: account }, body: body() });
+  const path = { accountId: account };
+  const block = () =>
+    run('blockAccount', { path, body: { reason: reason || undefined, until: until ? isoOf(until) : null } });
   return (
     <Confirm title={t.blockTitle(account)} action={t.block} isDangerous onConfirm={block}>
       <p>{t.blockEffect}</p>

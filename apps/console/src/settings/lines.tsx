@@ -55,7 +55,6 @@ function Controls({ lines }: { lines: Schemas['Lines'] }): JSX.Element {
   const t = useSettingsTexts();
   const { run } = useAction();
   const [pace, setPace] = useState('0');
-
   const waiting = lines.items.reduce((sum, line) => sum + line.waiting, 0);
   return (
     <div class="row">

@@ -102,7 +102,6 @@ function SaleField({ name, values, faults, onChange }: Props & { name: FieldName
       </fieldset>
     );
   const Tag = input === 'lines' ? 'textarea' : 'input';
-
   const onInput = ({ currentTarget }: { currentTarget: { value: string } }): void => set(currentTarget.value);
   return (
     <Field label={label} hint={hint} fault={faults[name] && words.fields[faults[name]]}>
