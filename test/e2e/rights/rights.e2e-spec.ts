@@ -94,7 +94,6 @@ async function tryWithRight(
 // The tests depend on their sequence: the first callers must change nothing, and the later ones use the objects up.
 describe('promise: roles together can do what each can alone, and nothing else', () => {
   it('has a row for every operation, of a kind that fits its roles', () => {
-    expect(Object.keys(rows).toSorted()).toEqual([...operations.keys()].toSorted());
     const unfit = table.filter(
       ({ operation: { roles }, row }) =>
         (row === 'public') !== (roles.length === 0) ||

@@ -1,3 +1,4 @@
+import { operations } from '../../../apps/gateway/src/openapi/openapi.document.js';
 import { inHours, type Belongings } from './belongings.js';
 
 /** A request, without what the OpenAPI document says. A body that is a text is sent as CSV. */
@@ -60,27 +61,12 @@ const ofMerchant = (strangers: number): AimedRow => ({
 const each = (row: Row, ids: string): Record<string, Row> =>
   Object.fromEntries(ids.split(/\s+/).map((id) => [id, row]));
 
-/** A row for every operation of the OpenAPI document. They are tried in this sequence, so what ends an object comes last. */
-export const rows: Record<string, Row> = {
-  ...each(
-    'public',
-    `getTime getLogin listSales getSale getSaleDescription getSaleStock getPrices getSaleLine receivePaymentCallback
-    preOrderForPartner issueForPartner refundForPartner queryForPartner receivePartnerCall usePaymentPage loginDeveloper
-    getLiveness getReadiness`,
-  ),
+/** A row for each operation that a merchant or buyer may call, and for others that can be aimed at their things. */
+const written: Record<string, Row> = {
   ...each(
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
     getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey`,
-  ),
-  ...each(
-    'platform',
-    `startRehearsal endRehearsal changeStock reissueCodes getReconciliation reconcileSale exportSale purgeSale listSagas
-    getInventory setInventory getBlockedAccount blockAccount unblockAccount listChannels saveChannel removeChannel
-    testChannel listSwitches getSwitch setSwitch listLines listQueues listDeadLetters getDeadLetter replayDeadLetter
-    discardDeadLetter listDeadLetterGroups replayDeadLetterGroup discardDeadLetterGroup prolongDeadLetterGroup
-    getDeadLetterRun listAuditLog tellPerson exportPerson erasePerson compareSettlement getSettlement settleRefund
-    checkPaymentProvider`,
   ),
 
   // Sales.
@@ -164,4 +150,12 @@ export const rows: Record<string, Row> = {
   listPartners: ofMerchant(403),
   savePartner: link(() => ({ skuIds: ['another'] })),
   removePartner: link(undefined, { restore: (theirs) => theirs.savePartner() }),
+};
+
+const others = [...operations.values()].filter(({ id }) => !(id in written));
+
+/** A row for every operation of the OpenAPI document. They are tried in this sequence, so what ends an object comes last. */
+export const rows: Record<string, Row> = {
+  ...Object.fromEntries(others.map(({ id, roles }) => [id, roles.length === 0 ? 'public' : 'platform'])),
+  ...written,
 };

@@ -1,4 +1,5 @@
 // The operations of the HTTP API by name. Browsers import this file, so it imports neither zod nor modules of Node.
+import type { ExactAnswers } from './exact-answers.js';
 import { operationRoles, operationRoutes } from './operations.generated.js';
 import type { Operations } from './types.generated.js';
 
@@ -15,7 +16,11 @@ export type PathOf<N extends OperationName> = PartOf<Operations[N]['input'], 'pa
 export type QueryOf<N extends OperationName> = NonNullable<PartOf<Operations[N]['input'], 'query'>>;
 export type BodyOf<N extends OperationName> = PartOf<Operations[N]['input'], 'body'>;
 /** The JSON of a success, or of each event of a stream. Undefined for files, and if there is no content. */
-export type AnswerOf<N extends OperationName> = PartOf<Operations[N], 'answer'>;
+export type AnswerOf<N extends OperationName> = N extends unknown
+  ? Operations[N] extends { answerName: infer Name extends keyof ExactAnswers }
+    ? ExactAnswers[Name]
+    : PartOf<Operations[N], 'answer'>
+  : never;
 
 /** The input as the last argument of a function. It may be left out if the operation requires nothing. */
 export type InputArgument<N extends OperationName> =

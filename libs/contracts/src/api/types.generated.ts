@@ -2435,10 +2435,14 @@ export interface Operations {
     getTime: {
         input: Record<string, never>;
         answer: Schemas["Time"];
+        /** @constant */
+        answerName: "Time";
     };
     getLogin: {
         input: Record<string, never>;
         answer: Schemas["LoginOffer"];
+        /** @constant */
+        answerName: "LoginOffer";
     };
     listSales: {
         input: {
@@ -2452,6 +2456,8 @@ export interface Operations {
             };
         };
         answer: Schemas["PublicSalePage"];
+        /** @constant */
+        answerName: "PublicSalePage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -2465,6 +2471,8 @@ export interface Operations {
             };
         };
         answer: Schemas["PublicSale"];
+        /** @constant */
+        answerName: "PublicSale";
     };
     getSaleDescription: {
         input: {
@@ -2476,6 +2484,8 @@ export interface Operations {
             };
         };
         answer: Schemas["SaleDescription"];
+        /** @constant */
+        answerName: "SaleDescription";
     };
     getSaleStock: {
         input: {
@@ -2487,6 +2497,8 @@ export interface Operations {
             };
         };
         answer: Schemas["SaleStock"];
+        /** @constant */
+        answerName: "SaleStock";
     };
     getPrices: {
         input: {
@@ -2496,6 +2508,8 @@ export interface Operations {
             };
         };
         answer: Schemas["PriceList"];
+        /** @constant */
+        answerName: "PriceList";
     };
     getSaleLine: {
         input: {
@@ -2504,6 +2518,8 @@ export interface Operations {
             };
         };
         answer: Schemas["SaleLine"];
+        /** @constant */
+        answerName: "SaleLine";
     };
     joinAudience: {
         input: {
@@ -2523,6 +2539,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Challenge"];
+        /** @constant */
+        answerName: "Challenge";
     };
     createEntryToken: {
         input: {
@@ -2532,6 +2550,8 @@ export interface Operations {
             body?: Schemas["EntryTokenRequest"];
         };
         answer: Schemas["EntryToken"];
+        /** @constant */
+        answerName: "EntryToken";
     };
     listSaleReservations: {
         input: {
@@ -2545,6 +2565,8 @@ export interface Operations {
             };
         };
         answer: Schemas["ReservationPage"];
+        /** @constant */
+        answerName: "ReservationPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -2556,6 +2578,8 @@ export interface Operations {
             body: Schemas["ReservationRequest"];
         };
         answer: Schemas["ReservationAccepted"];
+        /** @constant */
+        answerName: "ReservationAccepted";
     };
     getWish: {
         input: {
@@ -2564,6 +2588,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Wish"];
+        /** @constant */
+        answerName: "Wish";
     };
     createWish: {
         input: {
@@ -2573,6 +2599,8 @@ export interface Operations {
             body: Schemas["WishRequest"];
         };
         answer: Schemas["Wish"];
+        /** @constant */
+        answerName: "Wish";
     };
     deleteWish: {
         input: {
@@ -2588,6 +2616,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Reservation"];
+        /** @constant */
+        answerName: "Reservation";
     };
     streamReservation: {
         input: {
@@ -2596,6 +2626,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Reservation"];
+        /** @constant */
+        answerName: "Reservation";
     };
     setReservationReference: {
         input: {
@@ -2605,6 +2637,8 @@ export interface Operations {
             body: Schemas["ReferenceInput"];
         };
         answer: Schemas["Reservation"];
+        /** @constant */
+        answerName: "Reservation";
     };
     explainReservation: {
         input: {
@@ -2613,10 +2647,14 @@ export interface Operations {
             };
         };
         answer: Schemas["Explanation"];
+        /** @constant */
+        answerName: "Explanation";
     };
     getMe: {
         input: Record<string, never>;
         answer: Schemas["Me"];
+        /** @constant */
+        answerName: "Me";
     };
     listMyReservations: {
         input: {
@@ -2628,6 +2666,8 @@ export interface Operations {
             };
         };
         answer: Schemas["ReservationPage"];
+        /** @constant */
+        answerName: "ReservationPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -2640,18 +2680,24 @@ export interface Operations {
             };
         };
         answer: Schemas["OrderPage"];
+        /** @constant */
+        answerName: "OrderPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
     getMessageSettings: {
         input: Record<string, never>;
         answer: Schemas["MessageSettings"];
+        /** @constant */
+        answerName: "MessageSettings";
     };
     setMessageSettings: {
         input: {
             body: Schemas["MessageSettings"];
         };
         answer: Schemas["MessageSettings"];
+        /** @constant */
+        answerName: "MessageSettings";
     };
     getOrder: {
         input: {
@@ -2660,6 +2706,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Order"];
+        /** @constant */
+        answerName: "Order";
     };
     getRecipient: {
         input: {
@@ -2668,6 +2716,8 @@ export interface Operations {
             };
         };
         answer: Schemas["OrderRecipient"];
+        /** @constant */
+        answerName: "OrderRecipient";
     };
     setRecipient: {
         input: {
@@ -2677,6 +2727,8 @@ export interface Operations {
             body: Schemas["RecipientInput"];
         };
         answer: Schemas["OrderRecipient"];
+        /** @constant */
+        answerName: "OrderRecipient";
     };
     checkPayment: {
         input: {
@@ -2685,6 +2737,8 @@ export interface Operations {
             };
         };
         answer: Schemas["PaymentProgress"];
+        /** @constant */
+        answerName: "PaymentProgress";
     };
     startPayment: {
         input: {
@@ -2694,6 +2748,8 @@ export interface Operations {
             body: Schemas["PaymentRequest"];
         };
         answer: Schemas["Payment"];
+        /** @constant */
+        answerName: "Payment";
     };
     cancelOrder: {
         input: {
@@ -2702,6 +2758,8 @@ export interface Operations {
             };
         };
         answer: Schemas["OrderCancelled"];
+        /** @constant */
+        answerName: "OrderCancelled";
     };
     receivePaymentCallback: {
         input: {
@@ -2711,6 +2769,8 @@ export interface Operations {
             body: Schemas["SandboxPaymentNotice"];
         };
         answer: Schemas["CallbackHandled"];
+        /** @constant */
+        answerName: "CallbackHandled";
     };
     preOrderForPartner: {
         input: {
@@ -2721,6 +2781,8 @@ export interface Operations {
             body: Schemas["PartnerPreOrderInput"];
         };
         answer: Schemas["PartnerOrder"];
+        /** @constant */
+        answerName: "PartnerOrder";
     };
     issueForPartner: {
         input: {
@@ -2731,6 +2793,8 @@ export interface Operations {
             body: Schemas["PartnerIssueInput"];
         };
         answer: Schemas["PartnerOrder"];
+        /** @constant */
+        answerName: "PartnerOrder";
     };
     refundForPartner: {
         input: {
@@ -2741,6 +2805,8 @@ export interface Operations {
             body: Schemas["PartnerRefundInput"];
         };
         answer: Schemas["PartnerOrder"];
+        /** @constant */
+        answerName: "PartnerOrder";
     };
     queryForPartner: {
         input: {
@@ -2750,6 +2816,8 @@ export interface Operations {
             body: Schemas["PartnerQueryInput"];
         };
         answer: Schemas["PartnerOrderList"];
+        /** @constant */
+        answerName: "PartnerOrderList";
     };
     receivePartnerCall: {
         input: {
@@ -2769,16 +2837,22 @@ export interface Operations {
             body: Schemas["PaymentPageRequest"];
         };
         answer: Schemas["PaymentPage"];
+        /** @constant */
+        answerName: "PaymentPage";
     };
     getShop: {
         input: Record<string, never>;
         answer: Schemas["Shop"];
+        /** @constant */
+        answerName: "Shop";
     };
     saveShop: {
         input: {
             body: Schemas["ShopInput"];
         };
         answer: Schemas["Shop"];
+        /** @constant */
+        answerName: "Shop";
     };
     listAdminSales: {
         input: {
@@ -2794,6 +2868,8 @@ export interface Operations {
             };
         };
         answer: Schemas["SalePage"];
+        /** @constant */
+        answerName: "SalePage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -2802,6 +2878,8 @@ export interface Operations {
             body: Schemas["SaleInput"];
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     getAdminSale: {
         input: {
@@ -2810,6 +2888,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     updateSale: {
         input: {
@@ -2824,6 +2904,8 @@ export interface Operations {
             body: Schemas["SalePatch"];
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
         /** @enum {unknown} */
         defaulted: "dryRun";
     };
@@ -2842,6 +2924,8 @@ export interface Operations {
             body: Schemas["ProposalApproval"];
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     rejectProposal: {
         input: {
@@ -2850,6 +2934,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     copySale: {
         input: {
@@ -2859,12 +2945,16 @@ export interface Operations {
             body: Schemas["SaleCopyRequest"];
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     createActivity: {
         input: {
             body: Schemas["ActivityRequest"];
         };
         answer: Schemas["Activity"];
+        /** @constant */
+        answerName: "Activity";
     };
     getActivity: {
         input: {
@@ -2873,6 +2963,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Activity"];
+        /** @constant */
+        answerName: "Activity";
     };
     submitActivity: {
         input: {
@@ -2881,6 +2973,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Activity"];
+        /** @constant */
+        answerName: "Activity";
     };
     approveActivity: {
         input: {
@@ -2889,6 +2983,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Activity"];
+        /** @constant */
+        answerName: "Activity";
     };
     rejectActivity: {
         input: {
@@ -2898,6 +2994,8 @@ export interface Operations {
             body: Schemas["ReasonRequest"];
         };
         answer: Schemas["Activity"];
+        /** @constant */
+        answerName: "Activity";
     };
     submitSale: {
         input: {
@@ -2909,6 +3007,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     approveSale: {
         input: {
@@ -2920,6 +3020,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     rejectSale: {
         input: {
@@ -2932,6 +3034,8 @@ export interface Operations {
             body: Schemas["ReasonRequest"];
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     getPreflight: {
         input: {
@@ -2940,6 +3044,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Preflight"];
+        /** @constant */
+        answerName: "Preflight";
     };
     getSaleChanges: {
         input: {
@@ -2948,6 +3054,8 @@ export interface Operations {
             };
         };
         answer: Schemas["SaleChanges"];
+        /** @constant */
+        answerName: "SaleChanges";
     };
     startRehearsal: {
         input: {
@@ -2957,6 +3065,8 @@ export interface Operations {
             body: Schemas["RehearsalRequest"];
         };
         answer: Schemas["Rehearsal"];
+        /** @constant */
+        answerName: "Rehearsal";
     };
     endRehearsal: {
         input: {
@@ -2973,6 +3083,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     resumeSale: {
         input: {
@@ -2981,6 +3093,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     closeSale: {
         input: {
@@ -2989,6 +3103,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     withdrawSale: {
         input: {
@@ -2997,6 +3113,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     changeStock: {
         input: {
@@ -3007,6 +3125,8 @@ export interface Operations {
             body: Schemas["StockChangeRequest"];
         };
         answer: Schemas["StockChange"];
+        /** @constant */
+        answerName: "StockChange";
     };
     importCodes: {
         input: {
@@ -3020,6 +3140,8 @@ export interface Operations {
             };
         };
         answer: Schemas["CodeImport"];
+        /** @constant */
+        answerName: "CodeImport";
     };
     removeCodes: {
         input: {
@@ -3029,6 +3151,8 @@ export interface Operations {
             };
         };
         answer: Schemas["CodesRemoved"];
+        /** @constant */
+        answerName: "CodesRemoved";
     };
     moveCodes: {
         input: {
@@ -3039,6 +3163,8 @@ export interface Operations {
             body: Schemas["CodeMoveRequest"];
         };
         answer: Schemas["CodesMoved"];
+        /** @constant */
+        answerName: "CodesMoved";
     };
     getCodePool: {
         input: {
@@ -3048,6 +3174,8 @@ export interface Operations {
             };
         };
         answer: Schemas["CodePool"];
+        /** @constant */
+        answerName: "CodePool";
     };
     setCodePolicy: {
         input: {
@@ -3058,6 +3186,8 @@ export interface Operations {
             body: Schemas["CodePolicy"];
         };
         answer: Schemas["CodePool"];
+        /** @constant */
+        answerName: "CodePool";
     };
     listSoldOrders: {
         input: {
@@ -3079,6 +3209,8 @@ export interface Operations {
             };
         };
         answer: Schemas["OrderDocumentPage"];
+        /** @constant */
+        answerName: "OrderDocumentPage";
         /** @enum {unknown} */
         defaulted: "total" | "limit";
     };
@@ -3092,6 +3224,8 @@ export interface Operations {
             };
         };
         answer: Schemas["EventPage"];
+        /** @constant */
+        answerName: "EventPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -3105,6 +3239,8 @@ export interface Operations {
             };
         };
         answer: Schemas["ApiKeyPage"];
+        /** @constant */
+        answerName: "ApiKeyPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -3113,6 +3249,8 @@ export interface Operations {
             body: Schemas["ApiKeyInput"];
         };
         answer: Schemas["NewApiKey"];
+        /** @constant */
+        answerName: "NewApiKey";
     };
     revokeApiKey: {
         input: {
@@ -3124,6 +3262,8 @@ export interface Operations {
             };
         };
         answer: Schemas["ApiKey"];
+        /** @constant */
+        answerName: "ApiKey";
     };
     listWebhooks: {
         input: {
@@ -3132,6 +3272,8 @@ export interface Operations {
             };
         };
         answer: Schemas["WebhookList"];
+        /** @constant */
+        answerName: "WebhookList";
     };
     saveWebhook: {
         input: {
@@ -3144,6 +3286,8 @@ export interface Operations {
             body: Schemas["WebhookInput"];
         };
         answer: Schemas["Webhook"];
+        /** @constant */
+        answerName: "Webhook";
     };
     removeWebhook: {
         input: {
@@ -3165,6 +3309,8 @@ export interface Operations {
             };
         };
         answer: Schemas["WebhookTest"];
+        /** @constant */
+        answerName: "WebhookTest";
     };
     changeWebhookSecret: {
         input: {
@@ -3176,6 +3322,8 @@ export interface Operations {
             };
         };
         answer: Schemas["WebhookSecret"];
+        /** @constant */
+        answerName: "WebhookSecret";
     };
     listWebhookFailures: {
         input: {
@@ -3187,6 +3335,8 @@ export interface Operations {
             };
         };
         answer: Schemas["WebhookFailureList"];
+        /** @constant */
+        answerName: "WebhookFailureList";
     };
     sendEventsAgain: {
         input: {
@@ -3199,6 +3349,8 @@ export interface Operations {
             body: Schemas["SendAgainRequest"];
         };
         answer: Schemas["Webhook"];
+        /** @constant */
+        answerName: "Webhook";
     };
     listPartners: {
         input: {
@@ -3207,6 +3359,8 @@ export interface Operations {
             };
         };
         answer: Schemas["PartnerList"];
+        /** @constant */
+        answerName: "PartnerList";
     };
     savePartner: {
         input: {
@@ -3219,6 +3373,8 @@ export interface Operations {
             body: Schemas["PartnerInput"];
         };
         answer: Schemas["Partner"];
+        /** @constant */
+        answerName: "Partner";
     };
     removePartner: {
         input: {
@@ -3241,6 +3397,8 @@ export interface Operations {
             body?: Schemas["PartnerSecretInput"];
         };
         answer: Schemas["PartnerSecret"];
+        /** @constant */
+        answerName: "PartnerSecret";
     };
     moveParcels: {
         input: {
@@ -3261,6 +3419,8 @@ export interface Operations {
             body: Schemas["ParcelInputs"];
         };
         answer: Schemas["ParcelsMoved"];
+        /** @constant */
+        answerName: "ParcelsMoved";
         /** @enum {unknown} */
         defaulted: "preview" | "further" | "needsAddress" | "rows";
     };
@@ -3273,6 +3433,8 @@ export interface Operations {
             };
         };
         answer: Schemas["OrderExportPage"];
+        /** @constant */
+        answerName: "OrderExportPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -3281,6 +3443,8 @@ export interface Operations {
             body: Schemas["OrderExportRequest"];
         };
         answer: Schemas["OrderExport"];
+        /** @constant */
+        answerName: "OrderExport";
     };
     getOrderExport: {
         input: {
@@ -3289,6 +3453,8 @@ export interface Operations {
             };
         };
         answer: Schemas["OrderExport"];
+        /** @constant */
+        answerName: "OrderExport";
     };
     downloadOrderExport: {
         input: {
@@ -3304,6 +3470,8 @@ export interface Operations {
             };
         };
         answer: Schemas["OrderDocument"];
+        /** @constant */
+        answerName: "OrderDocument";
     };
     refundOrder: {
         input: {
@@ -3313,6 +3481,8 @@ export interface Operations {
             body: Schemas["OrderRefundRequest"];
         };
         answer: Schemas["RefundedOrder"];
+        /** @constant */
+        answerName: "RefundedOrder";
     };
     reportMoney: {
         input: {
@@ -3322,6 +3492,8 @@ export interface Operations {
             body: Schemas["MoneyReport"];
         };
         answer: Schemas["ReportedMoney"];
+        /** @constant */
+        answerName: "ReportedMoney";
     };
     cancelBuyersOrder: {
         input: {
@@ -3331,6 +3503,8 @@ export interface Operations {
             body: Schemas["OrderCancelRequest"];
         };
         answer: Schemas["OrderCancelled"];
+        /** @constant */
+        answerName: "OrderCancelled";
     };
     handOverOrder: {
         input: {
@@ -3340,12 +3514,16 @@ export interface Operations {
             body: Schemas["HandOver"];
         };
         answer: Schemas["HandedOver"];
+        /** @constant */
+        answerName: "HandedOver";
     };
     redeemAtTill: {
         input: {
             body: Schemas["CodeRedemptionRequest"];
         };
         answer: Schemas["TillRedemption"];
+        /** @constant */
+        answerName: "TillRedemption";
     };
     redeemCodes: {
         input: {
@@ -3355,6 +3533,8 @@ export interface Operations {
             body: Schemas["CodeRedemptionRequest"];
         };
         answer: Schemas["CodeRedemption"];
+        /** @constant */
+        answerName: "CodeRedemption";
     };
     reissueCodes: {
         input: {
@@ -3364,6 +3544,8 @@ export interface Operations {
             body: Schemas["CodeReissueRequest"];
         };
         answer: Schemas["CodeReissue"];
+        /** @constant */
+        answerName: "CodeReissue";
     };
     auditSale: {
         input: {
@@ -3372,6 +3554,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Audit"];
+        /** @constant */
+        answerName: "Audit";
     };
     getReconciliation: {
         input: {
@@ -3380,6 +3564,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Reconciliation"];
+        /** @constant */
+        answerName: "Reconciliation";
     };
     reconcileSale: {
         input: {
@@ -3389,6 +3575,8 @@ export interface Operations {
             body: Schemas["ReconcileInput"];
         };
         answer: Schemas["Reconciliation"];
+        /** @constant */
+        answerName: "Reconciliation";
     };
     exportSale: {
         input: {
@@ -3400,6 +3588,8 @@ export interface Operations {
             };
         };
         answer: Schemas["SaleExport"];
+        /** @constant */
+        answerName: "SaleExport";
     };
     purgeSale: {
         input: {
@@ -3416,6 +3606,8 @@ export interface Operations {
             body?: Schemas["SaleProof"];
         };
         answer: Schemas["SalePurge"];
+        /** @constant */
+        answerName: "SalePurge";
         /** @enum {unknown} */
         defaulted: "unfinished";
     };
@@ -3426,6 +3618,8 @@ export interface Operations {
             };
         };
         answer: Schemas["SaleReport"];
+        /** @constant */
+        answerName: "SaleReport";
     };
     listSaleOrders: {
         input: {
@@ -3443,6 +3637,8 @@ export interface Operations {
             };
         };
         answer: Schemas["OrderPage"];
+        /** @constant */
+        answerName: "OrderPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -3453,6 +3649,8 @@ export interface Operations {
             };
         };
         answer: Schemas["SoldItems"];
+        /** @constant */
+        answerName: "SoldItems";
     };
     getWithdrawal: {
         input: {
@@ -3461,6 +3659,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Withdrawal"];
+        /** @constant */
+        answerName: "Withdrawal";
     };
     listSagas: {
         input: {
@@ -3476,6 +3676,8 @@ export interface Operations {
             };
         };
         answer: Schemas["StuckSagaPage"];
+        /** @constant */
+        answerName: "StuckSagaPage";
         /** @enum {unknown} */
         defaulted: "state" | "limit";
     };
@@ -3489,6 +3691,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Inventory"];
+        /** @constant */
+        answerName: "Inventory";
     };
     setInventory: {
         input: {
@@ -3501,6 +3705,8 @@ export interface Operations {
             body: Schemas["InventoryInput"];
         };
         answer: Schemas["Inventory"];
+        /** @constant */
+        answerName: "Inventory";
     };
     importAudience: {
         input: {
@@ -3513,6 +3719,8 @@ export interface Operations {
             body: Schemas["AudienceImport"];
         };
         answer: Schemas["AudienceImported"];
+        /** @constant */
+        answerName: "AudienceImported";
     };
     addAudienceCodes: {
         input: {
@@ -3525,6 +3733,8 @@ export interface Operations {
             body: Schemas["AudienceCodes"];
         };
         answer: Schemas["AudienceCodesAdded"];
+        /** @constant */
+        answerName: "AudienceCodesAdded";
     };
     getBlockedAccount: {
         input: {
@@ -3533,6 +3743,8 @@ export interface Operations {
             };
         };
         answer: Schemas["BlockedAccount"];
+        /** @constant */
+        answerName: "BlockedAccount";
     };
     blockAccount: {
         input: {
@@ -3542,6 +3754,8 @@ export interface Operations {
             body?: Schemas["BlockRequest"];
         };
         answer: Schemas["BlockedAccount"];
+        /** @constant */
+        answerName: "BlockedAccount";
     };
     unblockAccount: {
         input: {
@@ -3559,6 +3773,8 @@ export interface Operations {
             };
         };
         answer: Schemas["ChannelPage"];
+        /** @constant */
+        answerName: "ChannelPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -3570,6 +3786,8 @@ export interface Operations {
             body: Schemas["ChannelInput"];
         };
         answer: Schemas["Channel"];
+        /** @constant */
+        answerName: "Channel";
     };
     removeChannel: {
         input: {
@@ -3585,6 +3803,8 @@ export interface Operations {
             };
         };
         answer: Schemas["ChannelTest"];
+        /** @constant */
+        answerName: "ChannelTest";
     };
     listSwitches: {
         input: {
@@ -3595,6 +3815,8 @@ export interface Operations {
             };
         };
         answer: Schemas["SwitchPage"];
+        /** @constant */
+        answerName: "SwitchPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -3605,6 +3827,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Switch"];
+        /** @constant */
+        answerName: "Switch";
     };
     setSwitch: {
         input: {
@@ -3614,14 +3838,20 @@ export interface Operations {
             body: Schemas["SwitchInput"];
         };
         answer: Schemas["Switch"];
+        /** @constant */
+        answerName: "Switch";
     };
     listLines: {
         input: Record<string, never>;
         answer: Schemas["Lines"];
+        /** @constant */
+        answerName: "Lines";
     };
     listQueues: {
         input: Record<string, never>;
         answer: Schemas["Queues"];
+        /** @constant */
+        answerName: "Queues";
     };
     streamLiveSale: {
         input: {
@@ -3630,6 +3860,8 @@ export interface Operations {
             };
         };
         answer: Schemas["LiveSale"];
+        /** @constant */
+        answerName: "LiveSale";
     };
     listDeadLetters: {
         input: {
@@ -3644,6 +3876,8 @@ export interface Operations {
             };
         };
         answer: Schemas["DeadLetterPage"];
+        /** @constant */
+        answerName: "DeadLetterPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -3654,6 +3888,8 @@ export interface Operations {
             };
         };
         answer: Schemas["DeadLetter"];
+        /** @constant */
+        answerName: "DeadLetter";
     };
     replayDeadLetter: {
         input: {
@@ -3666,6 +3902,8 @@ export interface Operations {
             };
         };
         answer: Schemas["DeadLetterReplay"];
+        /** @constant */
+        answerName: "DeadLetterReplay";
         /** @enum {unknown} */
         defaulted: "dryRun";
     };
@@ -3677,6 +3915,8 @@ export interface Operations {
             body: Schemas["ReasonRequest"];
         };
         answer: Schemas["DeadLetter"];
+        /** @constant */
+        answerName: "DeadLetter";
     };
     listDeadLetterGroups: {
         input: {
@@ -3687,6 +3927,8 @@ export interface Operations {
             };
         };
         answer: Schemas["DeadLetterGroupPage"];
+        /** @constant */
+        answerName: "DeadLetterGroupPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -3695,18 +3937,24 @@ export interface Operations {
             body: Schemas["DeadLetterGroupRequest"];
         };
         answer: Schemas["DeadLetterRun"];
+        /** @constant */
+        answerName: "DeadLetterRun";
     };
     discardDeadLetterGroup: {
         input: {
             body: Schemas["DeadLetterGroupDiscard"];
         };
         answer: Schemas["DeadLetterRun"];
+        /** @constant */
+        answerName: "DeadLetterRun";
     };
     prolongDeadLetterGroup: {
         input: {
             body: Schemas["DeadLetterGroupProlongation"];
         };
         answer: Schemas["DeadLetterGroupDeadline"];
+        /** @constant */
+        answerName: "DeadLetterGroupDeadline";
     };
     getDeadLetterRun: {
         input: {
@@ -3715,6 +3963,8 @@ export interface Operations {
             };
         };
         answer: Schemas["DeadLetterRun"];
+        /** @constant */
+        answerName: "DeadLetterRun";
     };
     listAuditLog: {
         input: {
@@ -3727,6 +3977,8 @@ export interface Operations {
             };
         };
         answer: Schemas["AuditLogPage"];
+        /** @constant */
+        answerName: "AuditLogPage";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -3740,6 +3992,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Story"];
+        /** @constant */
+        answerName: "Story";
     };
     exportPerson: {
         input: {
@@ -3748,6 +4002,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Person"];
+        /** @constant */
+        answerName: "Person";
     };
     erasePerson: {
         input: {
@@ -3763,6 +4019,8 @@ export interface Operations {
             };
         };
         answer: Schemas["ErasedPerson"];
+        /** @constant */
+        answerName: "ErasedPerson";
         /** @enum {unknown} */
         defaulted: "unfinished";
     };
@@ -3773,6 +4031,8 @@ export interface Operations {
             };
         };
         answer: Schemas["ProviderCheck"];
+        /** @constant */
+        answerName: "ProviderCheck";
     };
     compareSettlement: {
         input: {
@@ -3785,6 +4045,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Settlement"];
+        /** @constant */
+        answerName: "Settlement";
     };
     getSettlement: {
         input: {
@@ -3799,6 +4061,8 @@ export interface Operations {
             };
         };
         answer: Schemas["Settlement"];
+        /** @constant */
+        answerName: "Settlement";
         /** @enum {unknown} */
         defaulted: "limit";
     };
@@ -3810,19 +4074,27 @@ export interface Operations {
             body: Schemas["SettleRefundRequest"];
         };
         answer: Schemas["Refund"];
+        /** @constant */
+        answerName: "Refund";
     };
     loginDeveloper: {
         input: {
             body: Schemas["LoginRequest"];
         };
         answer: Schemas["Login"];
+        /** @constant */
+        answerName: "Login";
     };
     getLiveness: {
         input: Record<string, never>;
         answer: Schemas["Liveness"];
+        /** @constant */
+        answerName: "Liveness";
     };
     getReadiness: {
         input: Record<string, never>;
         answer: Schemas["Readiness"];
+        /** @constant */
+        answerName: "Readiness";
     };
 }

@@ -2,6 +2,7 @@ import type { Always, Schema } from './schema.js';
 
 export interface ExplanationView extends Always<'Explanation', 'id' | 'state' | 'reason' | 'number'> {
   entries: Required<Always<'Explanation'>['entries'][number]>[];
+  events?: StoryEvent[];
 }
 /** The number of an account in a waiting line. `draw` has everything from which it can be computed again; null: it came after the draw. */
 export type WaitingLineExplanationView = Always<'Explanation'>['line'];
