@@ -52,7 +52,7 @@ export type {
   StockCheck,
 } from './requests/lane.requests.js';
 export type { SaleProof } from './requests/operator.requests.js';
-export { attemptResultSchema, attemptSchema, busyFrom, gates, reserveWords } from './requests/reserve.requests.js';
+export { busyFrom, reserveWords } from './requests/reserve.requests.js';
 export type { Attempt, AttemptResult, BuyerAttempt, Gate, SaleAttempts } from './requests/reserve.requests.js';
 export type { SoldOrder, SoldSale, SoldSum } from './requests/sold-order.requests.js';
 export type { CreatedSale } from './requests/sale.requests.js';

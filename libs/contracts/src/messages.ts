@@ -118,15 +118,15 @@ export const syncRowSchema = reservationSchema.extend({
 export type SyncRow = z.infer<typeof syncRowSchema>;
 
 /** Reservations of one lane, by their numbers. */
-export const decidedSchema = z.object({ epoch, numbers: z.array(z.int().min(1)).min(1) });
+const decidedSchema = z.object({ epoch, numbers: z.array(z.int().min(1)).min(1) });
 export type Decided = z.infer<typeof decidedSchema>;
 
 /** The units that a lane has of an item, free and taken, at one version of Postgres. */
-export const allotmentSchema = z.object({ itemId: idSchema, version: z.int().min(1), allotment: units });
+const allotmentSchema = z.object({ itemId: idSchema, version: z.int().min(1), allotment: units });
 export type Allotment = z.infer<typeof allotmentSchema>;
 
 /** Free units of one item that Redis took out of a lane: for an operator, or for another lane (`toLane`). */
-export const takeBackSchema = z.object({
+const takeBackSchema = z.object({
   rid: idSchema,
   itemId: idSchema,
   quantity: z.int().min(1),
@@ -137,7 +137,7 @@ export const takeBackSchema = z.object({
 export type TakeBack = z.infer<typeof takeBackSchema>;
 
 /** The public part of an order at one version. */
-export const orderNoticeSchema = z.object({
+const orderNoticeSchema = z.object({
   rid: idSchema,
   accountId: accountSchema,
   version: z.int().min(1),
@@ -205,7 +205,7 @@ export const blockSchema = z.object({
 export type Block = z.infer<typeof blockSchema>;
 
 /** An entry for the audit log: a change by an operator, or by the platform itself. */
-export const adminActSchema = z.object({
+const adminActSchema = z.object({
   /** Every repetition of the message has the same id. */
   actId: idSchema,
   atMs: timeMs,

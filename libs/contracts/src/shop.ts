@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 /** How a merchant presents itself on the pages of its sales. Everything but the name is optional. */
-export const shopSchema = z.object({
+const shopSchema = z.object({
   name: z.string(),
   logoUrl: z.string().optional(),
   /** Colours are `#rrggbb`. */

@@ -6,14 +6,12 @@ import type { OrderView, ParcelView } from './views.js';
  * RELEASED: the money was given back.
  */
 export const soldStates = ['PAID', 'FULFILLED', 'REFUNDING', 'RELEASED'] as const;
-export type SoldState = (typeof soldStates)[number];
 
 /** What staff can filter by. ORDERED: the buyer has reserved, and pays when collecting the goods. */
 export const listedStates = [...soldStates, 'ORDERED'] as const;
 
 /** How far the delivery of an order is. */
 export const deliveryStates = ['open', 'packed', 'shipped', 'delivered'] as const;
-export type DeliveryState = (typeof deliveryStates)[number];
 
 /** What an order says about its parcels. `parcel` is for programs that know only one: the parcel that is least far. */
 export function parcelsOfOrder(parcels: readonly ParcelView[] = []): Pick<OrderView, 'parcel' | 'parcels'> {

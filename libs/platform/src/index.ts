@@ -6,7 +6,7 @@ export { pauseBetweenBatchesMs } from './batching/pause-between-batches.js';
 export { collectGarbage } from './collect-garbage.js';
 export * from './config/load-config.js';
 export { serviceOptions } from './config/service-options.js';
-export { armFileOf, crashLogOf, crashPoint, crashPoints, type CrashPoint, type CrashPointRow } from './crash-points.js';
+export { armFileOf, crashPoint, crashPoints, type CrashPoint, type CrashPointRow } from './crash-points.js';
 export { cipherKeys, isSecret, secret, secretPair } from './config/secrets.js';
 export { packCursor, pageOf, unpackCursor } from './cursor.js';
 export { hasBearerToken } from './encryption/bearer-token.js';
@@ -23,58 +23,45 @@ export {
 } from './instance/instance.js';
 export { readInstance, writeInstance } from './instance/instance.table.js';
 export { BacklogGauges } from './jobs/backlog.gauges.js';
-export { Job, type JobOptions } from './jobs/job.decorator.js';
+export { Job } from './jobs/job.decorator.js';
 export { Jobs } from './jobs/jobs.js';
 export { JobsModule } from './jobs/jobs.module.js';
 export { LeasedRows, neverSql } from './jobs/leased-rows.js';
-export { AmqpServer, AmqpServerParts } from './messaging/consume/amqp.server.js';
+export { AmqpServerParts } from './messaging/consume/amqp.server.js';
 export { deadLinkMs } from './messaging/connection/amqp.connection.js';
-export { Broker, type MessagingOptions } from './messaging/connection/broker.js';
-export { ConsumerProbes, type Probe } from './messaging/consume/consumer.probes.js';
-export { readReplay, type DeadLetter, type DeadReason } from './messaging/failed/dead.letters.js';
+export { Broker } from './messaging/connection/broker.js';
+export { ConsumerProbes } from './messaging/consume/consumer.probes.js';
+export { readReplay, type DeadLetter } from './messaging/failed/dead.letters.js';
 export { Fallback, type Way } from './messaging/fallback/fallback.js';
 export { causeOf } from './messaging/failed/error-cause.js';
-export { LetterReplayer, type Replayed } from './messaging/failed/letter.replayer.js';
+export { LetterReplayer } from './messaging/failed/letter.replayer.js';
 export {
   Answers,
   Consume,
   ConsumeBoard,
   ConsumeDeadLetters,
   ConsumeInstance,
-  type BatchOptions,
-  type ConsumeOptions,
   type DeliveryOf,
   type InstanceDeliveryOf,
   type Verdict,
 } from './messaging/consume/handler.decorators.js';
 export { encodeBody, type Delivery } from './messaging/message.codec.js';
 export { parseBy } from './messaging/schema.check.js';
-export { PlatformMessagingModule } from './messaging/messaging.module.js';
-export { Publisher, type PublishOptions } from './messaging/publish/publisher.js';
-export { QueueInspector, type QueueDepth, type QueueLook } from './messaging/consume/queue.inspector.js';
+export { Publisher } from './messaging/publish/publisher.js';
+export { QueueInspector } from './messaging/consume/queue.inspector.js';
 export { RetryQueues } from './messaging/failed/retry.queues.js';
 export { RequestClient } from './messaging/request/request.client.js';
-export { BrokerNames } from './messaging/connection/topology.declaration.js';
 export {
   OutboundClient,
   OutboundFailedError,
   OutboundRefusedError,
   type OutboundAnswer,
-  type OutboundOptions,
-  type OutboundRequest,
 } from './outbound/outbound.client.js';
 export { outboundConfig } from './outbound/outbound.config.js';
 export { OutboxModule } from './outbox/outbox.module.js';
-export { OutboxRelay } from './outbox/outbox.relay.js';
 export { outboxOriginSql, outboxTableSql } from './outbox/outbox.sql.js';
 export { Outbox } from './outbox/outbox.js';
-export {
-  Database,
-  Transaction,
-  type DatabaseOptions,
-  type Statement,
-  type TransactionOptions,
-} from './postgres/database.js';
+export { Database, Transaction, type Statement, type TransactionOptions } from './postgres/database.js';
 export {
   columnsOfRule,
   isPerson,
@@ -88,7 +75,7 @@ export { bindPerson, PersonalData, type Person } from './personal-data/personal-
 export { deleteRows } from './postgres/delete-rows.js';
 export { serverTime } from './postgres/entity-source.js';
 export { isMigration, migrateOnly, migrationConfigSchema, postgresConfig } from './postgres/migrate-only.js';
-export { migrate, type MigrationOptions } from './postgres/migrations.js';
+export { migrate } from './postgres/migrations.js';
 export { isRetryable, sqlState } from './postgres/postgres.errors.js';
 export { PostgresModule, type PostgresOptions } from './postgres/postgres.module.js';
 export { numbers, texts } from './postgres/sql-array.js';
@@ -98,21 +85,15 @@ export { RetentionJob } from './retention/retention.job.js';
 export { retention, type RetentionRule } from './retention/retention.js';
 export { searchQuery, searchWords } from './search-words.js';
 export { createRedis, createRedisCluster } from './redis/redis.client.js';
-export {
-  InternalRoutes,
-  type InternalAnswer,
-  type InternalHandler,
-  type InternalRequest,
-} from './shutdown/internal.routes.js';
-export { Readiness, type Check } from './shutdown/readiness.js';
-export { runService, bootService, type BootedService, type ServiceOptions } from './shutdown/run-service.js';
+export { InternalRoutes, type InternalAnswer, type InternalRequest } from './shutdown/internal.routes.js';
+export { Readiness } from './shutdown/readiness.js';
+export { runService } from './shutdown/run-service.js';
 export { ServiceModule } from './shutdown/service.module.js';
 export { Shutdown } from './shutdown/shutdown.js';
-export { createLogger, hashForLog, setLogLevel, type Logger } from './telemetry/logger.js';
+export { createLogger, hashForLog, setLogLevel } from './telemetry/logger.js';
 export { counter, gauge, gaugeFrom, histogram, metrics, type GaugeSource } from './telemetry/metrics.js';
-export type { Span, SpanAttributes, SpanStart, Tracer } from './telemetry/span.js';
-export { currentSpan, served, together, traced, traceWith } from './telemetry/trace.js';
-export { aside, currentWork, partOf, requestIdPattern, wholeOf, workFor, type Work } from './telemetry/work.js';
+export { currentSpan, served, traced } from './telemetry/trace.js';
+export { aside, currentWork, partOf, requestIdPattern, workFor } from './telemetry/work.js';
 export { withTimeLimit } from './time-limit.js';
 export { isoTime } from './time.js';
 export { exchangeMessages } from './warm-up/exchange-messages.js';

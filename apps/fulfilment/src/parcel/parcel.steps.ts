@@ -37,7 +37,7 @@ export type Moved = { parcel: Parcel | null } | 'unchanged' | Fault;
 export const undoMs = 5 * 60_000;
 
 /** The most parcels of an order. */
-export const parcelNumberMax = 20;
+const parcelNumberMax = 20;
 
 const ranks = { packed: 1, shipped: 2, delivered: 3 } as const;
 const nothing: Parcel = {

@@ -19,7 +19,7 @@ export const notificationSchema = z.object({
     )
     .max(1_000),
 });
-export type Notification = z.infer<typeof notificationSchema>;
+type Notification = z.infer<typeof notificationSchema>;
 export type Alert = Notification['alerts'][number];
 
 /** An alert that always fires. While it arrives, Prometheus's alert rules, Alertmanager and the connection from Alertmanager work. */

@@ -9,7 +9,7 @@ export interface TeamMessage {
 }
 
 /** The address that an operator has saved: the https URL of a robot or webhook, or a `mailto:` URL. */
-export interface Target {
+interface Target {
   url: string;
   /** Signs the messages, if the receiver supports that. */
   secret: string | null;
@@ -24,7 +24,7 @@ export interface RateLimit {
 /** The result of sending. `waitMs`: the receiver accepts nothing for this time. */
 export type Sent = { ok: true } | { ok: false; error: string; waitMs?: number };
 
-export interface RobotRequest {
+interface RobotRequest {
   url: string;
   headers: Record<string, string>;
   body: string;

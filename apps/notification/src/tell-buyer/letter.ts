@@ -60,7 +60,7 @@ export interface SaleNews {
 }
 
 /** What the sentences say, already written in the buyer's language and time zone. */
-export interface Wording {
+interface Wording {
   order: OrderNews;
   amount: string;
   /** The money that has just been returned. */

@@ -3,7 +3,7 @@ import type { Misbehaviour } from '../misbehaviour/misbehaviour.js';
 import type { StoredNotice } from './deliveries.js';
 
 /** Kinds of false notices that the provider can send before the true one, as simulated faults. The shop must ignore all of them. */
-export const falseNotices = ['wrongAmount', 'unknownType', 'staleTimestamp', 'forgedSignature'] as const;
+const falseNotices = ['wrongAmount', 'unknownType', 'staleTimestamp', 'forgedSignature'] as const;
 export type FalseNotice = (typeof falseNotices)[number];
 
 /** How old the signature of a stale notice is. Receivers must refuse signatures older than 300 s. */

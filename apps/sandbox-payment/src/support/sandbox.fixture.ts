@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { AppProcess, CallbackReceiver, freePort } from '@floodgate/platform/testing';
 
-export const apiKey = 'the key that the shop has';
+const apiKey = 'the key that the shop has';
 export const secret = 'the secret of the callbacks';
 
 export interface Notice {

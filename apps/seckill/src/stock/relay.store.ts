@@ -7,7 +7,7 @@ import { outage } from './redis.script.js';
 import { scripts } from './scripts.js';
 
 /** The reservations of one request whose message the broker has not confirmed, without those with a version of Postgres. */
-export interface RelayEntry {
+interface RelayEntry {
   relayId: string;
   reservations: Reservation[];
 }

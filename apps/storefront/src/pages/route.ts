@@ -14,7 +14,7 @@ export const linkTo = {
   sale: (saleId: string): string => `#/sale/${saleId}`,
 };
 
-export function readRoute(hash: string): Route {
+function readRoute(hash: string): Route {
   const [, page, id] = /^#\/(sale|activity)\/([A-Za-z0-9._~-]{1,64})$/.exec(hash) ?? [];
   if (id !== undefined) return page === 'sale' ? { page, saleId: id } : { page: 'activity', activityId: id };
   return { page: hash === linkTo.orders ? 'orders' : 'sales' };

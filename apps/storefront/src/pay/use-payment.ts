@@ -16,7 +16,7 @@ const device = /MicroMessenger/i.test(navigator.userAgent)
     : 'computer';
 
 /** What the page tells the buyer beside the ways to pay. `outside`: Alipay does not open inside WeChat. */
-export type Hint = 'outside' | 'unfinished' | null;
+type Hint = 'outside' | 'unfinished' | null;
 
 export interface Payment extends Shown {
   hint: Hint;

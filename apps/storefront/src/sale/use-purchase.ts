@@ -7,7 +7,7 @@ import { beginSteps, type TellStep } from './sale-steps.js';
 type ReservationAction = 'pay' | 'cancel';
 
 /** A press on a button of an item or a reservation, by its id, or of all selected items. */
-export interface Press {
+interface Press {
   of: string;
   action: 'buy' | ReservationAction;
   /** What the buyer wants to reserve. */

@@ -12,7 +12,7 @@ import { toOrder } from './row.js';
 const dayMax = z.int().min(0).optional();
 
 /** The members of an export's certificate that identify its contents. */
-export const saleProofSchema = z.object({
+const saleProofSchema = z.object({
   chain: z.object({ entries: z.int().min(0), head: z.string() }),
   files: z.record(z.string(), z.object({ sha256: z.string() })),
 });

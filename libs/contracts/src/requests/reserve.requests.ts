@@ -9,7 +9,7 @@ import { toReserver, toSeckill } from './row.js';
  * Why the gateway would refuse an attempt. The reserve script applies it only after replay and the sale's state, and a rate limit only
  * after the items (docs/build/api.md has the order of refusals).
  */
-export const gates = [
+const gates = [
   'clear',
   'entry-token-forged',
   'entry-token-expired',
@@ -22,7 +22,7 @@ export const gates = [
 export type Gate = (typeof gates)[number];
 
 /** One attempt to reserve. A request contains a vector of attempts. `items` has the format of {@link packItems}. */
-export const attemptSchema = z.object({
+const attemptSchema = z.object({
   rid,
   accountId: accountSchema,
   ipHash: z.string().max(64),
@@ -53,7 +53,7 @@ export const reserveWords = [
   'unavailable',
   'outcome-unknown',
 ] as const;
-export const attemptResultSchema = z.object({
+const attemptResultSchema = z.object({
   word: z.enum(reserveWords),
   /** reserved, replayed: the number of the admission, and its time by Redis's clock. */
   number: z.int().optional(),
@@ -73,7 +73,7 @@ export type AttemptResult = z.infer<typeof attemptResultSchema>;
  * What came to the gateways for one sale: attempts in the last second, and the refusals of the last ten seconds. The key of a refusal is its
  * code, and for a limit also its scope: `RATE_LIMITED account`.
  */
-export const saleAttemptsSchema = z.object({
+const saleAttemptsSchema = z.object({
   saleId,
   attempts: z.int().min(0),
   refused: z.record(z.string(), z.int().min(0)),

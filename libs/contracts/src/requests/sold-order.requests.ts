@@ -9,7 +9,7 @@ import { toFulfilment, toOrder } from './row.js';
 const timeMs = z.int().min(0);
 
 /** A paid order as the order service stores it, for the list of fulfilment. */
-export const soldOrderSchema = z.object({
+const soldOrderSchema = z.object({
   rid,
   state: z.enum(soldStates),
   version: z.int().min(1),

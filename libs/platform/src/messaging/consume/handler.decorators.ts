@@ -21,7 +21,7 @@ export type InstanceDeliveryOf<Q extends InstanceQueueName> = Delivery<(typeof i
 /** The result of each message of a batch, in its order, if they differ: done, or failed with the error. */
 export type Verdict = 'done' | { failed: unknown };
 
-export interface BatchOptions {
+interface BatchOptions {
   /** Most messages per call; the queue's prefetch limits it too. */
   sizeMax: number;
   /**
