@@ -1,6 +1,5 @@
 import { cleanSettings } from '@floodgate/contracts';
-import type { Connection } from './gateway/connection.js';
-import { localPlatform } from './gateway/local-platform.js';
+import { localPlatform, type Connection } from './gateway/local-platform.js';
 
 /** The settings from the environment. */
 export interface CliConfig {

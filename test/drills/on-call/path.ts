@@ -1,5 +1,5 @@
 import { expect } from '@jest/globals';
-import type { Dashboard } from '../../../tools/local-platform/src/observe/dashboards.js';
+import type { Dashboard } from '../../../tools/local-platform/src/observe/dashboard.js';
 import { dashboards } from '../../../tools/local-platform/src/observe/dashboards.js';
 import { eventually } from '../../support/eventually.js';
 import type { Alert, PrometheusClient } from '../../support/prometheus.client.js';

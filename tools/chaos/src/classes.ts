@@ -1,5 +1,5 @@
 import * as rule from '@floodgate/scenario/verdict/check-rules.js';
-import type { Evidence, Fault } from '@floodgate/scenario/verdict/evidence.js';
+import type { Evidence, Fault, Rule } from '@floodgate/scenario/verdict/evidence.js';
 import { lineRules } from '@floodgate/scenario/verdict/line-rules.js';
 import { isUncertain, outcomeOf } from '@floodgate/scenario/buyers/history.js';
 
@@ -18,7 +18,7 @@ export interface Classified {
 }
 
 /** The class of each rule's faults. A second reservation or order is always `duplicated`. */
-export const classOf: ReadonlyMap<rule.Rule, ClassName> = new Map<rule.Rule, ClassName>([
+export const classOf: ReadonlyMap<Rule, ClassName> = new Map<Rule, ClassName>([
   [rule.eachKeyHasOneReservation, 'duplicated'],
   [rule.acceptedKeyIsNotRefused, 'takenBack'],
   [rule.eachReservationHasOneKey, 'duplicated'],
@@ -31,7 +31,7 @@ export const classOf: ReadonlyMap<rule.Rule, ClassName> = new Map<rule.Rule, Cla
   [rule.limitsHold, 'wrong'],
   [rule.paidOrdersAreCaptured, 'wrong'],
   [rule.lastViewMatchesOrder, 'wrong'],
-  ...lineRules.map((one): [rule.Rule, ClassName] => [one, 'wrong']),
+  ...lineRules.map((one): [Rule, ClassName] => [one, 'wrong']),
 ]);
 
 /** Compares the buyers' answers with the platform's records, by class. */

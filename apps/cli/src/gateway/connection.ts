@@ -1,13 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { CliConfig } from '../config.js';
 import { fileFailure, usageFailure } from '../failure.js';
-
-export interface Connection {
-  readonly url: URL;
-  readonly token: string;
-  /** Makes a token for another account. Only a platform on this machine allows that. */
-  readonly tokenOf?: (accountId: string) => string;
-}
+import type { Connection } from './local-platform.js';
 
 export interface ConnectionOptions {
   readonly url?: string;

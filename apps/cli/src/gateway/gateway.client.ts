@@ -4,7 +4,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { skuRule, skuSchema, type Page } from '@floodgate/contracts';
 import { Failure, usageFailure } from '../failure.js';
-import type { Connection } from './connection.js';
+import type { Connection } from './local-platform.js';
 import { problemOf, refusal } from './refusal.js';
 import { sendFile, type Answer, type FileBody } from './upload.js';
 

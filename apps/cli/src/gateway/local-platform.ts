@@ -1,7 +1,6 @@
 import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Connection } from './connection.js';
 
 /** How long the token is valid: long enough to follow a sale with `tail`. The token is not stored. */
 const lifeSeconds = 86_400;
@@ -33,4 +32,11 @@ function localToken(jwtSecret: string, accountId = 'local-operator'): string {
   const iat = Math.floor(Date.now() / 1_000);
   const unsigned = `${encode({ alg: 'HS256', typ: 'JWT' })}.${encode({ sub: accountId, roles, iat, exp: iat + lifeSeconds })}`;
   return `${unsigned}.${createHmac('sha256', jwtSecret).update(unsigned).digest('base64url')}`;
+}
+
+export interface Connection {
+  readonly url: URL;
+  readonly token: string;
+  /** Makes a token for another account. Only a platform on this machine allows that. */
+  readonly tokenOf?: (accountId: string) => string;
 }

@@ -1,3 +1,4 @@
+import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
@@ -6,8 +7,9 @@ import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
 import { useLanguage } from '../parts/values.js';
 import { daysOf, isMonth, monthOf } from './month.js';
-import type { ListedSale } from './sale-list.js';
 import { useSalesTexts } from './sales.texts.js';
+
+export type ListedSale = Schemas['SaleSummary'];
 
 /** The sales of a month by the day of their opening. On a phone, only days with sales. */
 export function SaleCalendar({ place }: PageProps): JSX.Element {

@@ -1,4 +1,4 @@
-import { formatCount, type Schemas } from '@floodgate/client';
+import { formatCount } from '@floodgate/client';
 import type { QueryOf } from '@floodgate/contracts/api';
 import type { JSX } from 'preact';
 import { may } from '../frame/may.js';
@@ -14,8 +14,6 @@ import { Time } from '../parts/values.js';
 import { SaleCalendar } from './sale-calendar.js';
 import { useSalesTexts } from './sales.texts.js';
 import { StateChip } from './state-chip.js';
-
-export type ListedSale = Schemas['SaleSummary'];
 
 /** All sales that somebody may see, as a list or by month. */
 export function SaleListPage(props: PageProps): JSX.Element {

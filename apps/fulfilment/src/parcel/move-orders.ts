@@ -1,5 +1,6 @@
 import type { Ask, MovedParcelView } from '@floodgate/contracts';
-import { advanced, firstLeaving, moveAll, type Parcels } from './parcel.steps.js';
+import type { Parcels } from './parcel.js';
+import { advanced, firstLeaving, moveAll } from './parcel.steps.js';
 import type { DeliveredOrder } from './parcel.store.js';
 
 export interface MovedOrders {

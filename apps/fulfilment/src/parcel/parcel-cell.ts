@@ -1,4 +1,4 @@
-import type { Parcel, Parcels, Wish } from './parcel.steps.js';
+import type { Parcel, Parcels, Wish } from './parcel.js';
 
 type Label = Pick<Parcel, 'carrier' | 'trackingNumber'>;
 

@@ -1,16 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { cellOf } from './parcel-cell.js';
-import {
-  eventsOf,
-  isDelivered,
-  isShipped,
-  move,
-  moveAll,
-  undoMs,
-  type Parcel,
-  type Parcels,
-  type Wish,
-} from './parcel.steps.js';
+import type { Parcel, Parcels, Wish } from './parcel.js';
+import { eventsOf, isDelivered, isShipped, move, moveAll, undoMs } from './parcel.steps.js';
 
 /** Does the steps one minute after the other, and returns the state, or why the last one is impossible. */
 function after(...steps: (Wish | Wish['step'])[]): string {

@@ -3,7 +3,8 @@ import { Database, numbers, texts, type Transaction } from '@floodgate/platform'
 import { Injectable } from '@nestjs/common';
 import { awaitsAddressSql } from '../recipient/recipient.store.js';
 import { foundMax, inScopeSql, scopeValues, type SearchScope } from '../sold-orders/search-scope.js';
-import { eventsOf, type Parcel, type Parcels } from './parcel.steps.js';
+import type { Parcel, Parcels } from './parcel.js';
+import { eventsOf } from './parcel.steps.js';
 
 /** A paid order that a merchant delivers. */
 export interface DeliveredOrder {

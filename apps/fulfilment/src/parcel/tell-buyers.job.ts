@@ -2,7 +2,7 @@ import type { MessageBody, OrderDocumentView, Recipient } from '@floodgate/contr
 import { Database, Job, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
-import type { Parcel } from './parcel.steps.js';
+import type { Parcel } from './parcel.js';
 import { ParcelStore, type ToldParcel } from './parcel.store.js';
 
 type Notice = MessageBody<'order.shipped'>['orders'][number];

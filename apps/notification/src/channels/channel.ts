@@ -1,5 +1,6 @@
 import type { MessageLanguage } from '@floodgate/contracts';
-import type { Letter, LetterKind, SaleNews } from '../tell-buyer/letter.js';
+import type { LetterKind, SaleNews } from '../tell-buyer/letter-texts.js';
+import type { Letter } from '../tell-buyer/letter.js';
 
 export interface BuyerMessage {
   /** The reservation that it is about, or an id of its own. */

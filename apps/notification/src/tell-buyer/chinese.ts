@@ -1,5 +1,5 @@
 import type { EndCause, ReleaseReason } from '@floodgate/contracts';
-import type { LetterTexts } from './letter.js';
+import type { LetterTexts } from './letter-texts.js';
 
 const reasons: Record<ReleaseReason, string> = {
   'payment-timeout': '付款时间已过，您的预留已失效，无需付款。',

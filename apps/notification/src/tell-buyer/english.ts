@@ -1,5 +1,5 @@
 import type { EndCause, ReleaseReason } from '@floodgate/contracts';
-import type { LetterTexts } from './letter.js';
+import type { LetterTexts } from './letter-texts.js';
 
 const reasons: Record<ReleaseReason, string> = {
   'payment-timeout': 'The time to pay is over, so your reservation has ended. You do not pay anything.',

@@ -1,13 +1,14 @@
-import { describe, expect, it } from '@jest/globals';
 import {
-  messageLanguages,
   endCauses,
+  messageLanguages,
   releaseReasons,
   type MessageLanguage,
   type OrderNotice,
 } from '@floodgate/contracts';
+import { describe, expect, it } from '@jest/globals';
+import type { LetterKind, OrderNews } from './letter-texts.js';
+import { isTimeZone, letterOf, letterTexts } from './letter.js';
 import { html, plainText } from './letter.layout.js';
-import { isTimeZone, letterOf, letterTexts, type LetterKind, type OrderNews } from './letter.js';
 
 const order: OrderNotice = {
   rid: 'S1.abc',

@@ -1,14 +1,9 @@
-import {
-  currencyDecimals,
-  type MessageLanguage,
-  type MessageSettingsView,
-  type OrderNotice,
-} from '@floodgate/contracts';
-import type { DeliveryOf } from '@floodgate/platform';
-import QuickLRU from 'quick-lru';
+import { currencyDecimals, type MessageLanguage, type MessageSettingsView } from '@floodgate/contracts';
 import type { SaleFacts } from '../sale/sale.store.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
+import type { LetterKind, LetterTexts, OrderNews, SaleNews } from './letter-texts.js';
+import QuickLRU from 'quick-lru';
 
 /** A message to a buyer in its parts, from which the mail's text and HTML are made. All of it is plain text. */
 export interface Letter {
@@ -22,73 +17,6 @@ export interface Letter {
   button: { label: string; link: string } | null;
   /** What the buyer shows when collecting the order: its id, as a QR code too. Absent: there is nothing to show. */
   shown?: { label: string; orderId: string };
-}
-
-/** The kind of letter for each event of an order. */
-export const kinds = {
-  'order.created': 'created',
-  'order.paid': 'paid',
-  'order.fulfilled': 'fulfilled',
-  'order.replaced': 'replaced',
-  'payment.returned': 'returned',
-  'order.part-refunded': 'part-refunded',
-  'order.closed': 'closed',
-  'order.kept': 'kept',
-  'order.shipped': 'shipped',
-  'order.delivered': 'delivered',
-} as const satisfies Record<DeliveryOf<'notification.tell-buyer'>['name'], string>;
-export type LetterKind = (typeof kinds)[keyof typeof kinds];
-
-export type OrderNews = OrderNotice & {
-  replacedBy?: string;
-  /** A part of the money that was returned, and all parts so far. */
-  part?: { id: string; amount: number; items?: readonly unknown[] | null };
-  returned?: number;
-  returnedAtMs?: number;
-  parcel?: { carrier: string | null; trackingNumber: string | null; to: string | null };
-};
-
-/** News for everybody in the waiting line of a sale: it opens at another time, or not at all. */
-export interface SaleNews {
-  kind: 'moved' | 'called-off';
-  saleId: string;
-  version: number;
-  title: string;
-  opensAtMs: number;
-  /** The opening time that the buyers know. */
-  toldOpensAtMs: number;
-}
-
-/** What the sentences say, already written in the buyer's language and time zone. */
-interface Wording {
-  order: OrderNews;
-  amount: string;
-  /** The money that has just been returned. */
-  returned: string;
-  /** All money that was returned, if there were several refunds. */
-  returnedInAll: string | null;
-  isFree: boolean;
-  /** The buyer pays when collecting the goods. */
-  isPickup: boolean;
-  /** Null if there is nothing to pay any more. */
-  payBy: string | null;
-  /** The time of the change that the message is about. */
-  at: string;
-}
-
-/** All texts in one language. A missing kind or reason does not compile. */
-export interface LetterTexts {
-  readonly letters: Readonly<Record<LetterKind, (wording: Wording) => { heading: string; sentences: string[] }>>;
-  readonly saleLetters: Readonly<
-    Record<SaleNews['kind'], (times: { opensAt: string; told: string }) => { heading: string; sentences: string[] }>
-  >;
-  readonly goods: (quantity: number, title: string) => string;
-  readonly names: Readonly<Record<'sale' | 'amount' | 'order' | 'to' | 'carrier' | 'trackingNumber', string>>;
-  readonly buttons: Readonly<Record<'pay' | 'codes' | 'order', string>>;
-  /** Where the buyer finds the order, if the platform has no link to it. */
-  readonly noLink: string;
-  /** Above the code that the buyer shows when collecting the order. */
-  readonly show: string;
 }
 
 export const letterTexts: Readonly<Record<MessageLanguage, LetterTexts>> = { en: english, 'zh-CN': chinese };

@@ -3,8 +3,9 @@ import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import type { News } from './buyer-message.store.js';
 import { ContactStore } from './contact.store.js';
+import type { LetterKind, OrderNews } from './letter-texts.js';
+import { letterOf } from './letter.js';
 import { plainText } from './letter.layout.js';
-import { letterOf, type LetterKind, type OrderNews } from './letter.js';
 
 /** A change of an order that its buyer should hear of. */
 export interface OrderChange {

@@ -4,8 +4,9 @@ import { Injectable } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import { BuyerMessageStore, type News } from './buyer-message.store.js';
 import { ContactStore, type Contact } from './contact.store.js';
+import type { SaleNews } from './letter-texts.js';
+import { saleLetterOf } from './letter.js';
 import { plainText } from './letter.layout.js';
-import { saleLetterOf, type SaleNews } from './letter.js';
 
 /** As many accounts as one request may ask about. */
 const contactsAtOnce = 1_000;

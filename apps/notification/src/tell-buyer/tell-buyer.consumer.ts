@@ -1,9 +1,9 @@
-import { Controller } from '@nestjs/common';
 import { isErasedAccount, isRehearsal } from '@floodgate/contracts';
 import { Consume, Shutdown, type DeliveryOf } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import { BuyerMessageStore } from './buyer-message.store.js';
-import { kinds } from './letter.js';
+import { kinds } from './letter-texts.js';
 import { LetterWriter } from './letter.writer.js';
 
 /**

@@ -1,17 +1,16 @@
+import type { AuditLogEntryView } from '@floodgate/contracts';
+import { Database, isoTime, storableJson, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import { LessThan, Raw, type Repository } from 'typeorm';
-import type { AuditLogEntryView } from '@floodgate/contracts';
-import { Database, isoTime, storableJson, type Transaction } from '@floodgate/platform';
+import type { AuditEntry } from './audit-entry.js';
+import { AuditLogEntity } from './audit-log.entity.js';
 import { storeTexts, withTexts } from './audit-texts.js';
 import { accountsIn, renamed } from './named-accounts.js';
 import { PseudonymStore } from './pseudonym.store.js';
-import { AuditLogEntity } from './audit-log.entity.js';
 
 /** The account that the audit log shows for changes that the platform makes by itself. */
 export const platformAccount = 'system';
-
-export type AuditEntry = Pick<AuditLogEntity, 'accountId' | 'action' | 'subject' | 'reason' | 'before' | 'after'>;
 
 /** An entry as callers give it. Absent means null. */
 type NewEntry = Pick<AuditEntry, 'accountId' | 'action' | 'subject'> & Partial<AuditEntry>;

@@ -1,7 +1,7 @@
 import { hash, randomBytes } from 'node:crypto';
 import { erasedText } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
-import type { AuditEntry } from './audit-log.store.js';
+import type { AuditEntry } from './audit-entry.js';
 
 /*
  * What staff write may name a person, but an entry of the audit log never changes. So an entry has a token in place of each free text: the

@@ -1,4 +1,4 @@
-import type { AuditEntry } from './audit-log.store.js';
+import type { AuditEntry } from './audit-entry.js';
 
 type Json = Record<string, unknown>;
 

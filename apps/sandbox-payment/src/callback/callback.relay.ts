@@ -1,13 +1,14 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { backOffDelay, createLogger } from '@floodgate/platform';
+import { Injectable, type BeforeApplicationShutdown, type OnApplicationBootstrap } from '@nestjs/common';
 import { Agent, request } from 'undici';
 import { Book } from '../book/book.js';
 import { NoticeStore, type Notice } from '../book/notice.store.js';
-import { DueTimer } from '../settlement/due-timer.js';
 import { Misbehaviour } from '../misbehaviour/misbehaviour.js';
+import { DueTimer } from '../settlement/due-timer.js';
+import { Deliveries } from './deliveries.js';
 import { falseNotice, type FalseNotice } from './false-notices.js';
-import { Deliveries, type Delivery } from './deliveries.js';
+import type { Delivery } from './notice.js';
 
 /** Real providers send a notice for each payment without waiting for the answers to others. */
 const inFlightMax = 256;

@@ -2,23 +2,8 @@ import { Injectable } from '@nestjs/common';
 import { AlipayNotices } from '../wallets/alipay/alipay.notices.js';
 import { Wallets } from '../wallets/wallets.js';
 import { wechatPayNotice } from '../wallets/wechat-pay.notices.js';
+import type { Delivery, StoredNotice } from './notice.js';
 import { signature } from './signature.js';
-
-/** A notice as it is stored. `refund` is set if it is about a refund at a fake provider. */
-export interface StoredNotice {
-  id: string;
-  type: string;
-  paymentId: string;
-  orderId: string;
-  amount: { amount: number; currency: string };
-  occurredAt: string;
-  refund?: { id: string; amount: number; total: number };
-}
-
-export interface Delivery {
-  headers: Record<string, string>;
-  body: string;
-}
 
 /** Writes and signs notices as the receiver of the address expects them: as this provider, as Alipay, or as WeChat Pay. */
 @Injectable()

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { Misbehaviour } from '../misbehaviour/misbehaviour.js';
-import type { StoredNotice } from './deliveries.js';
+import type { StoredNotice } from './notice.js';
 
 /** Kinds of false notices that the provider can send before the true one, as simulated faults. The shop must ignore all of them. */
 const falseNotices = ['wrongAmount', 'unknownType', 'staleTimestamp', 'forgedSignature'] as const;

@@ -1,4 +1,4 @@
-import type { Delivery, StoredNotice } from '../callback/deliveries.js';
+import type { Delivery, StoredNotice } from '../callback/notice.js';
 import { chinaTime, type Wallets } from './wallets.js';
 import { isOfDashboard, refundNoOf } from './wechat-pay.refund-numbers.js';
 import { signatureHeaders, wechatSdk } from './wechat-pay.sdk.js';

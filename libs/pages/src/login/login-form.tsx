@@ -1,7 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { LoginOffer, LoginStore } from './login-store.js';
+import type { LoginStore } from './login-store.js';
 import { useLoginTexts } from './login-texts.js';
+import type { LoginOffer } from './login.js';
 
 /** The same characters as in the gateway's account ids. */
 const namePattern = '[A-Za-z0-9._~\\-]{1,64}';

@@ -1,16 +1,6 @@
-import { createClient, type Client, type Result, type Schemas } from '@floodgate/client';
+import { createClient, type Client, type Result } from '@floodgate/client';
 import { fetchEarly } from './early.js';
-
-/** How people log in, from the gateway. */
-export type LoginOffer = Schemas['LoginOffer'];
-
-/** A token, and the name to show. */
-export interface Login {
-  token: string;
-  name: string;
-  /** Epoch milliseconds by the platform's clock. */
-  expiresAtMs: number;
-}
+import type { Login, LoginOffer } from './login.js';
 
 /** A token is renewed this long before it expires, so that it does not expire while a request is on its way. */
 const renewMs = 60_000;

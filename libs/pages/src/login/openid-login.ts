@@ -1,13 +1,17 @@
+import type { Client } from '@floodgate/client';
 import { UserManager, WebStorageStateStore, type User } from 'oidc-client-ts';
-import type { Login, LoginOffer, LoginStore } from './login-store.js';
+import type { Login, LoginOffer } from './login.js';
+
+/** What this file needs of the LoginStore. */
+type Logins = { area: string; client: Client };
 
 /** Sends somebody from this page to the identity provider. @param mustAsk also if this browser is logged in there already */
-export async function startLogin(logins: LoginStore, offer: LoginOffer, mustAsk = false): Promise<void> {
+export async function startLogin(logins: Logins, offer: LoginOffer, mustAsk = false): Promise<void> {
   await managerOf(logins, offer).signinRedirect({ state: location.hash, ...(mustAsk ? { prompt: 'login' } : {}) });
 }
 
 /** Reads the result of the login from the page's address, and returns to the page where the login began. */
-export async function finishLogin(logins: LoginStore, offer: LoginOffer): Promise<Login> {
+export async function finishLogin(logins: Logins, offer: LoginOffer): Promise<Login> {
   try {
     const user = await managerOf(logins, offer).signinRedirectCallback();
     history.replaceState(null, '', location.pathname + (typeof user.state === 'string' ? user.state : ''));
@@ -19,7 +23,7 @@ export async function finishLogin(logins: LoginStore, offer: LoginOffer): Promis
 }
 
 /** Null if the provider wants a new login. */
-export async function renewLogin(logins: LoginStore, offer: LoginOffer): Promise<Login | null> {
+export async function renewLogin(logins: Logins, offer: LoginOffer): Promise<Login | null> {
   const manager = managerOf(logins, offer);
   const user = await manager.getUser();
   if (!user?.refresh_token) return null;
@@ -29,7 +33,7 @@ export async function renewLogin(logins: LoginStore, offer: LoginOffer): Promise
   );
 }
 
-function managerOf({ area }: LoginStore, { issuer = '', clientId = '', scope = 'openid' }: LoginOffer): UserManager {
+function managerOf({ area }: Logins, { issuer = '', clientId = '', scope = 'openid' }: LoginOffer): UserManager {
   return new UserManager({
     authority: issuer,
     client_id: clientId,

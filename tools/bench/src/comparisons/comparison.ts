@@ -1,7 +1,7 @@
 import type { Duet } from '../duet/duet.js';
 import type { Measurement } from '../measurement.js';
 import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
-import type { Subject } from '../subjects/subject.js';
+import type { Servers, Subject } from '../subjects/subject.js';
 
 /** How a round is measured. */
 export interface RoundOptions {
@@ -26,14 +26,9 @@ export interface Arena {
   readonly floodgate: FloodgateSubject;
   /** A subject that answers over HTTP. @throws if there is none with this name */
   subject(name: string): Subject;
-  readonly servers: { readonly redis: Server; readonly rabbitmq: Server; readonly postgres: Server };
+  readonly servers: Servers;
   /** The platform of another checkout, if one is measured too. */
   readonly other?: Arena | null;
-}
-
-interface Server {
-  readonly url: string;
-  readonly pid: number;
 }
 
 /** One measurement that is made for several subjects in turn. */

@@ -1,13 +1,11 @@
 import { inRedis } from '@floodgate/local-platform/infra/in-servers.js';
-import type { Client } from 'pg';
-
-import { Entry } from '@floodgate/scenario/buyers/entry.js';
-import { ask, demand } from '@floodgate/scenario/make-sale.js';
-import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
-import type { Stage, StagedSale } from '@floodgate/scenario/stage.js';
 import type { Platform } from '@floodgate/local-platform/supervisor/platform.js';
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
-import type { Arena } from '../comparisons/comparison.js';
+import { Entry } from '@floodgate/scenario/buyers/entry.js';
+import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
+import { ask, demand } from '@floodgate/scenario/make-sale.js';
+import type { Stage, StagedSale } from '@floodgate/scenario/stage.js';
+import type { Client } from 'pg';
 import type { Roots } from '../process-cpu.js';
 import { makeBenchSale, type BenchSale } from './bench-sale.js';
 import { floodgateShop, rowsOfSale } from './floodgate.shop.js';
@@ -22,6 +20,7 @@ import {
   type Grab,
   type Offering,
   type SaleShape,
+  type Servers,
   type Subject,
 } from './subject.js';
 
@@ -80,7 +79,7 @@ export class FloodgateSubject implements Subject {
     };
   }
 
-  get servers(): Arena['servers'] {
+  get servers(): Servers {
     const { redis, rabbitmq, postgres } = this.run;
     return {
       redis: { url: redis.url, pid: redis.pid! },

@@ -79,3 +79,14 @@ export function grabsInTurn(origin: URL, grabs: readonly Grab[]): Offering['requ
     return `${head}idempotency-key: ${key}\r\ncontent-length: ${Buffer.byteLength(content)}\r\n\r\n${content}`;
   };
 }
+
+export interface Server {
+  readonly url: string;
+  readonly pid: number;
+}
+
+export interface Servers {
+  readonly redis: Server;
+  readonly rabbitmq: Server;
+  readonly postgres: Server;
+}

@@ -1,10 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import path from 'node:path';
-
 import { parse } from 'yaml';
-
-import type { Dashboard, Panel } from './dashboards.js';
+import type { Dashboard, Panel } from './dashboard.js';
 import { rulesDir } from './observer.js';
+import path from 'node:path';
 
 const datasource = { type: 'prometheus', uid: '${datasource}' };
 const [columns, width, height] = [2, 12, 8];

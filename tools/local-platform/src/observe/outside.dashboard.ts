@@ -1,4 +1,4 @@
-import type { Dashboard } from './dashboards.js';
+import type { Dashboard } from './dashboard.js';
 
 /** A counter has no series before its first event. The panel then shows 0 instead of "No data". */
 const perSecond = (name: string, by: string): string => `sum by (${by}) (rate(${name}[1m])) or on () vector(0)`;

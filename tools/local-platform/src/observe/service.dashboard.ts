@@ -1,4 +1,4 @@
-import type { Dashboard } from './dashboards.js';
+import type { Dashboard } from './dashboard.js';
 
 /** Processor, memory and requests of one service, and the servers that it needs. */
 export const serviceDashboard: Dashboard = {

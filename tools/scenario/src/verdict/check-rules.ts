@@ -1,10 +1,8 @@
 import type { View } from '@floodgate/contracts';
-
-import { fault, type Evidence, type Fault } from './evidence.js';
-import { lineRules } from './line-rules.js';
 import { isRefusal, isUncertain, outcomeOf, type Purchase } from '../buyers/history.js';
+import { fault, type Evidence, type Fault, type Rule } from './evidence.js';
+import { lineRules } from './line-rules.js';
 
-export type Rule = (evidence: Evidence) => Iterable<Fault>;
 const isPaid = (order: View.OrderView): boolean => order.state === 'PAID' || order.state === 'FULFILLED';
 /** A paid order may only be released if an operator withdrew the sale. */
 const isWithdrawn = (order: View.OrderView, withdrawn: boolean | undefined): boolean =>

@@ -1,6 +1,5 @@
 import type { SaleLine } from '@floodgate/client';
 import type { View } from '@floodgate/contracts';
-
 import type { Attempt, Purchase } from '../buyers/history.js';
 
 export const faultKinds = ['oversold', 'lost', 'duplicated', 'unexplained'] as const;
@@ -69,3 +68,5 @@ export interface Evidence {
   orders: readonly View.OrderView[];
   audit: View.AuditView;
 }
+
+export type Rule = (evidence: Evidence) => Iterable<Fault>;

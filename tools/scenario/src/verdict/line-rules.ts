@@ -1,8 +1,6 @@
-import { drawKey, drawnNumber, joinedDigest, seedHash } from '@floodgate/contracts';
 import type { SaleLine } from '@floodgate/client';
-
-import type { Rule } from './check-rules.js';
-import { fault, type Evidence, type Fault, type SeenLine, type SeenPlace } from './evidence.js';
+import { drawKey, drawnNumber, joinedDigest, seedHash } from '@floodgate/contracts';
+import { fault, type Evidence, type Fault, type Rule, type SeenLine, type SeenPlace } from './evidence.js';
 
 type Draw = NonNullable<SaleLine['draw']>;
 

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import type { Delivery, StoredNotice } from '../../callback/deliveries.js';
+import type { Delivery, StoredNotice } from '../../callback/notice.js';
 import { chinaTime, Wallets, yuanOf } from '../wallets.js';
-import { AlipaySigner } from './alipay.signer.js';
 import { AlipayTradeStore } from './alipay-trade.store.js';
+import { AlipaySigner } from './alipay.signer.js';
 
 /** Writes the notices of the fake Alipay. */
 @Injectable()

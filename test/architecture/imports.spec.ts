@@ -1,0 +1,182 @@
+import path from 'node:path';
+import { describe, expect, it } from '@jest/globals';
+import { files, findAll, isTest, withoutComments, type SourceFile } from './source.js';
+
+/**
+ * The folders of an app's `src`, from top to bottom. A folder imports only from the rows below its own. Tests may import from
+ * any folder.
+ */
+const layers: Record<string, string[][]> = {
+  order: [['records'], ['delivery', 'parked'], ['payment'], ['purchase'], ['stock'], ['common', 'migrations']],
+  seckill: [
+    ['warm-up'],
+    ['reserve', 'sync'],
+    ['board', 'records'],
+    ['gauges', 'relay', 'waiting-line'],
+    ['codes', 'fence'],
+    ['challenge', 'stock'],
+  ],
+  storefront: [['pages'], ['pay', 'sale'], ['look', 'pickup', 'recipient'], ['login', 'texts']],
+};
+
+const order = 'apps/order/src/';
+const providers = 'libs/payment-providers/src/';
+
+/** Each rule returns its violations. `broken` has an example for each way to break it: the text of each file, by its path. */
+const rules: Record<string, { broken: Record<string, string>[]; check: (code: SourceFile[]) => string[] }> = {
+  'imports go only down the layers of an app': {
+    broken: [
+      { [`${order}stock/a.ts`]: "import type { B } from '../purchase/b.js';" },
+      { [`${order}parked/a.ts`]: "const b = await import('../delivery/b.js');" },
+    ],
+    check: (code) =>
+      importsIn(shipped(code))
+        .filter(({ from, to }) => {
+          const [one, other] = [placeOf(from), placeOf(to)];
+          return one && other && one.folder !== other.folder && one.row >= other.row;
+        })
+        .map(({ from, to }) => `${from} imports ${to}`),
+  },
+  'each folder of these apps is in a layer': {
+    broken: [{ [`${order}new/a.ts`]: '' }],
+    check: (code) => shipped(code).flatMap((file) => (placeOf(file.path)?.row === -1 ? [file.path] : [])),
+  },
+  'no files import each other in a circle, not even for types': {
+    broken: [
+      {
+        'tools/a/a.ts': "import type { B } from './b.js';",
+        'tools/a/b.tsx': "export * from './c.mjs';",
+        'tools/a/c.mjs': "import './a.js';",
+      },
+    ],
+    check: (code) => circles(importsIn(code)),
+  },
+  'no folders of the order service or of the providers import each other in a circle': {
+    broken: [
+      {
+        [`${order}stock/a/one.ts`]: "import { b } from '../b/one.js';",
+        [`${order}stock/b/deep/two.ts`]: "import { a } from '../../a/two.js';",
+      },
+    ],
+    check: (code) => circles(importsIn([...shipped(code, order), ...shipped(code, providers)]).map(betweenSiblings)),
+  },
+  // Nest refuses to inject such a class, but would allow `new`, or a second entry in `providers`.
+  'a module of the order service imports only those injectable classes that the other module exports': {
+    broken: [
+      {
+        [`${order}stock/stock.module.ts`]: 'const exported = [Open];',
+        [`${order}stock/a.ts`]: '@Injectable()\nexport class Open {}\n@Injectable()\nexport class Hidden {}',
+        [`${order}payment/b.ts`]: "import { Hidden, Open } from '../stock/a.js';",
+      },
+    ],
+    check: (code) =>
+      code
+        .filter((file) => /^apps\/order\/src\/(\w+)\/\1\.module\.ts$/.test(file.path))
+        .flatMap((module) => hiddenImports(shipped(code, order), module)),
+  },
+  'the providers import no app, no framework and no database': {
+    broken: [
+      { [`${providers}a.ts`]: "import type { A } from '../../../apps/order/src/a.js';" },
+      { [`${providers}a.ts`]: "import { A } from '@floodgate/order';" },
+      { [`${providers}a.ts`]: "import { Injectable } from '@nestjs/common';" },
+      { [`${providers}a.ts`]: "import { Database } from '@floodgate/platform';" },
+    ],
+    check: (code) =>
+      found(shipped(code, providers), /(\/apps\/|@floodgate\/order|@nestjs|\b(?:Database|Transaction)\b)/g),
+  },
+  // Every provider's API wants an `orderId`. To the library, it is a text without a meaning.
+  'the providers name no order, reservation or sale': {
+    broken: [
+      { [`${providers}a.ts`]: 'export const isPaid = (order: OrderRow) => true;' },
+      { [`${providers}a.ts`]: "export const isPaid = state === 'FULFILLED';" },
+      { [`${providers}a.ts`]: "const [saleId] = orderId.split('.');" },
+    ],
+    check: (code) =>
+      found(
+        shipped(code, providers),
+        /\b(Order(?:Row|State|Store|View)|rid|saleId|lane|Reservation|FULFILLED|REFUNDING)\b/g,
+      ),
+  },
+};
+
+const repository = files('{apps,libs,tools}/**/*.{ts,tsx,mjs}');
+
+describe.each(Object.entries(rules))('%s', (_rule, { broken, check }) => {
+  it('has no violation', () => {
+    expect(check(repository)).toEqual([]);
+  });
+
+  it.each(broken)('finds its example %#', (example) => {
+    expect(check(Object.entries(example).map(([name, text]) => ({ path: name, text })))).toHaveLength(1);
+  });
+});
+
+it('each folder in the layers exists', () => {
+  const named = Object.entries(layers).flatMap(([app, rows]) => rows.flat().map((name) => `apps/${app}/src/${name}/`));
+  expect([...named, providers].filter((folder) => shipped(repository, folder).length === 0)).toEqual([]);
+});
+
+/** Two paths without their extensions. */
+interface Import {
+  from: string;
+  to: string;
+}
+
+function shipped(code: SourceFile[], folder = ''): SourceFile[] {
+  return code.filter((file) => file.path.startsWith(folder) && !isTest(file));
+}
+
+function found(code: SourceFile[], pattern: RegExp): string[] {
+  return findAll(code, pattern).map((one) => `${one.path}: ${one.found}`);
+}
+
+/** The relative imports. The linter checks those between workspaces. */
+function importsIn(code: SourceFile[]): Import[] {
+  const bare = (name: string): string => name.replace(/\.(?:tsx?|m?js)$/, '');
+  return findAll(code, /\b(?:from|import)\s*\(?\s*'(\.[^']+)'/g).map((one) => ({
+    from: bare(one.path),
+    to: bare(path.posix.join(one.path, '..', one.found)),
+  }));
+}
+
+/** Null: the app has no layers, or the file is in none of its folders. `row` is -1 if the table lacks the folder. */
+function placeOf(file: string): { folder: string; row: number } | null {
+  const [, app = '', folder = ''] = /^apps\/([^/]+)\/src\/([^/]+)\//.exec(file) ?? [];
+  return layers[app] ? { folder, row: layers[app].findIndex((row) => row.includes(folder)) } : null;
+}
+
+/** An import as one between two entries of the deepest folder that contains both files. */
+function betweenSiblings({ from, to }: Import): Import {
+  const [one, other] = [from.split('/'), to.split('/')];
+  const depth = one.findIndex((name, index) => name !== other[index]) + 1;
+  return { from: one.slice(0, depth).join('/'), to: other.slice(0, depth).join('/') };
+}
+
+function circles(imports: Import[]): string[] {
+  const byFile = Map.groupBy(imports, ({ from }) => from);
+  const [visited, all] = [new Set<string>(), new Set<string>()];
+  const visit = (file: string, trail: string[]): void => {
+    if (trail.includes(file)) all.add([...trail.slice(trail.indexOf(file)), file].join(' → '));
+    if (visited.has(file)) return;
+    visited.add(file);
+    for (const { to } of byFile.get(file) ?? []) visit(to, [...trail, file]);
+  };
+  for (const file of byFile.keys()) visit(file, []);
+  return [...all];
+}
+
+/** The places outside of a module that name one of its classes which it does not export. */
+function hiddenImports(code: SourceFile[], module: SourceFile): string[] {
+  const isInside = (file: SourceFile): boolean => file.path.startsWith(`${path.posix.dirname(module.path)}/`);
+  const lists = withoutComments(module).match(/(?:exported =|exports:) \[[^\]]*\]/g) ?? [];
+  const exported = new Set(lists.join().match(/\w+/g));
+  const hidden = findAll(code.filter(isInside), /@(?:Injectable|Controller)\(\)\s+export class (\w+)/g)
+    .map((one) => one.found)
+    .filter((name) => !exported.has(name));
+  return findAll(
+    code.filter((file) => !isInside(file)),
+    /import (?:type )?\{([^}]*)\} from '\./g,
+  ).flatMap((one) =>
+    hidden.filter((name) => one.found.split(/\W+/).includes(name)).map((name) => `${one.path}: ${name}`),
+  );
+}
