@@ -11,8 +11,10 @@ it('a person may call what the gateway lists, and with the scope `own` only for 
   expect([may(me, 'updateSale', other), may(me, 'pauseSale')]).toEqual([false, false]);
 });
 
+it('wrong names, inputs and fields do not compile', () => expect(mistakes).toBeDefined());
+
 /** Only the compiler checks this. */
-export async function mistakes(call: Call): Promise<unknown> {
+async function mistakes(call: Call): Promise<unknown> {
   // @ts-expect-error No operation has this name.
   may(me, 'pauseSales');
   // @ts-expect-error The id is missing.

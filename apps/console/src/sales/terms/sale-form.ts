@@ -9,6 +9,10 @@ export const fieldNames = keysOf(formFields);
 const formWith = (valueOf: (name: FieldName) => FormValues[FieldName]): FormValues =>
   Object.fromEntries(fieldNames.map((name) => [name, valueOf(name)])) as FormValues;
 
+const faultOf = <Name extends FieldName>(name: Name, value: FormValues[Name]) => formFields[name].fault?.(value);
+const sentBy = <Name extends FieldName>(name: Name, value: FormValues[Name], before: Partial<Terms>) =>
+  formFields[name].send(value, before);
+
 export const emptyForm = formWith((name) => formFields[name].empty);
 
 /** The form of an existing sale. */
@@ -17,11 +21,10 @@ export const formOf = (sale: Sale): FormValues => formWith((name) => formFields[
 /** What is missing or cannot be. @param openedBefore whether the sale has opened, so that its opening may be over */
 export function formFaults(values: FormValues, nowMs: number, openedBefore = false): FormFaults {
   const faults: FormFaults = {};
-  const check = <Name extends FieldName>(name: Name): void => {
-    const fault = formFields[name].fault?.(values[name]);
+  for (const name of fieldNames) {
+    const fault = faultOf(name, values[name]);
     if (fault) faults[name] = fault;
-  };
-  fieldNames.forEach(check);
+  }
   if (faults.opensAt || faults.closesAt) return faults;
   const [opens, closes] = [new Date(values.opensAt).getTime(), new Date(values.closesAt).getTime()];
   if (closes <= opens) faults.closesAt = 'before-opening';
@@ -32,11 +35,7 @@ export function formFaults(values: FormValues, nowMs: number, openedBefore = fal
 
 /** The fields that the API gets. `values` has no faults. */
 export function fieldsOf(values: FormValues): Terms {
-  const add = <Name extends FieldName>(sent: Partial<Terms>, name: Name): Partial<Terms> => ({
-    ...sent,
-    ...formFields[name].send(values[name], sent),
-  });
-  return fieldNames.reduce(add, {}) as Terms;
+  return fieldNames.reduce((sent, name) => ({ ...sent, ...sentBy(name, values[name], sent) }), {}) as Terms;
 }
 
 /** The fields that somebody has changed. The others are not sent, so they keep what another person has changed meanwhile. */
