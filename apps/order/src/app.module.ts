@@ -2,6 +2,7 @@ import { JobsModule, OutboxModule, PostgresModule, type PostgresOptions } from '
 import { Module, type DynamicModule } from '@nestjs/common';
 import type { Config } from './config.js';
 import { DeliveryModule, type DeliveryConfig } from './delivery/delivery.module.js';
+import { PartnerEntity } from './delivery/partner/account/partner.entity.js';
 import { migrations } from './migrations/migrations.js';
 import { ParkedModule } from './parked/parked.module.js';
 import { PaymentModule, type PaymentConfig } from './payment/payment.module.js';
@@ -10,7 +11,12 @@ import { RecordsModule, type RecordsConfig } from './records/records.module.js';
 import { StockModule, type StockConfig } from './stock/stock.module.js';
 
 /** The Postgres schema that this app owns. */
-export const postgres: Omit<PostgresOptions, 'url'> = { schema: 'orders', migrations, applicationName: 'order' };
+export const postgres: Omit<PostgresOptions, 'url'> = {
+  schema: 'orders',
+  migrations,
+  entities: [PartnerEntity],
+  applicationName: 'order',
+};
 
 /** Everything after a reservation. Each module gets the modules below it, and can use only what they export. */
 @Module({})

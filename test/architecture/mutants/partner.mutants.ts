@@ -50,8 +50,8 @@ export const partnerMutants: readonly Mutant[] = [
     name: 'partner-name-taken-over',
     guard: "a merchant cannot take the name, and so the orders, of another one's partner",
     file: `${folder}/account/partner.store.ts`,
-    find: 'WHERE p.merchant_id = $2 RETURNING name',
-    replace: 'RETURNING name',
+    find: 'update({ name, merchantId }, values)',
+    replace: 'update({ name }, values)',
     test: { path: signatures, name: 'belongs to one merchant' },
   },
   {

@@ -1,5 +1,6 @@
 import { OutboundClient } from '@floodgate/platform';
 import { Module, type DynamicModule } from '@nestjs/common';
+import { TypeOrmModule } from '@nestjs/typeorm';
 import { AdminActs } from '../common/admin-acts.js';
 import type { Config } from '../config.js';
 import { CodeFinder } from './codes/code-finder.js';
@@ -14,6 +15,7 @@ import { CodeIssuer } from './issue/code-issuer.js';
 import { CodeStores, IssueCodes } from './issue/issue-codes.js';
 import { PartnerController } from './partner/account/partner.controller.js';
 import { PartnerSecrets } from './partner/account/partner.secrets.js';
+import { PartnerEntity } from './partner/account/partner.entity.js';
 import { PartnerStore } from './partner/account/partner.store.js';
 import { TokenStore } from './partner/account/token.store.js';
 import { NonceStore } from './partner/call/nonce.store.js';
@@ -35,6 +37,7 @@ export type DeliveryConfig = Pick<Config, 'CODE_KEYS'> & Partial<Pick<Config, 'N
 
 /** What a paid order gets: its codes, a hand-over or a parcel. Partners sell vouchers here: start with partner/order/next-step.ts. */
 @Module({
+  imports: [TypeOrmModule.forFeature([PartnerEntity])],
   controllers: [
     CodePolicy,
     ManageCodes,

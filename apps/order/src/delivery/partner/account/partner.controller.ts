@@ -35,7 +35,7 @@ export class PartnerController {
   @Answers('list-partners')
   async list(ask: Ask<'list-partners'>): Promise<Answer<'list-partners'>> {
     const owner = merchantFor(ask.actor, ask.merchantId);
-    return typeof owner === 'string' ? accept({ items: await this.partners.list(this.database, owner) }) : owner;
+    return typeof owner === 'string' ? accept({ items: await this.partners.list(owner) }) : owner;
   }
 
   @Answers('save-partner')
@@ -58,7 +58,7 @@ export class PartnerController {
         return refuseField('/path/name', 'belongs to another merchant', 'This name is taken. Choose another one.');
       if (canSettle(partner) && !canSettle(before)) await addSettlementTasks(tx, name);
       await this.note(tx, ask, 'save-partner', before, partner);
-      const saved = (await this.partners.list(tx, merchantId)).find((one) => one.name === name)!;
+      const saved = (await this.partners.list(merchantId, tx)).find((one) => one.name === name)!;
       return accept(before || secret ? saved : { ...saved, secret: secrets.now });
     });
   }
@@ -93,7 +93,7 @@ export class PartnerController {
     merchantId: string,
     { dialect, secret }: Ask<'save-partner'>,
   ): Promise<Refusal | null> {
-    if ((await this.partners.list(tx, merchantId)).length < partnersMax) return givenFault(dialect, '/secret', secret);
+    if ((await this.partners.list(merchantId, tx)).length < partnersMax) return givenFault(dialect, '/secret', secret);
     const detail = `A merchant can have at most ${partnersMax} partners. Remove one first.`;
     return refuseField('/path/name', 'is one too many', detail);
   }
