@@ -66,7 +66,11 @@ const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => s
   // The shutdown does not wait for other timers, and would close the database while they run.
   'repeated work is declared with @Job': {
     broken: { path: 'apps/a/src/b.job.ts', text: '@Interval(1_000)' },
-    check: (file) => found(file, /(@(?:Interval|Cron|Timeout)\()/g),
+    check: (file) => found(file, /(@(?:Interval|Timeout)\()/g),
+  },
+  'a @Cron method has a time zone, and only wakes a job': {
+    broken: { path: 'apps/a/src/b.job.ts', text: "@Cron('0 3 * * *', cronOptions('b'))\nrun() {\nthis.work();\n}" },
+    check: (file) => found(file, /(@Cron\((?!.*, cronOptions\(.*\n.*\n\s*this\.jobs\.wake\(.*\n\s*\}))/g),
   },
   'contracts imports no framework': {
     broken: { path: 'libs/contracts/src/b.ts', text: "import { Injectable } from '@nestjs/common';" },

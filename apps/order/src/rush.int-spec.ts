@@ -21,8 +21,8 @@ beforeEach(async () => {
   at = await OrderHarness.start();
   // The test runs the jobs itself, so that it knows which one has read the rows.
   const timers = at.service.get(SchedulerRegistry);
-  jobs = timers.getIntervals();
-  for (const job of jobs) timers.deleteInterval(job);
+  jobs = [...new Set([...timers.getIntervals(), ...timers.getCronJobs().keys()])];
+  for (const job of timers.getIntervals()) timers.deleteInterval(job);
   // As in a rush, Postgres has no time for new statistics.
   for (const table of ['orders', 'payment', 'refund', 'reacquisition', 'code_claim'])
     await at.database.query(`ALTER TABLE ${table} SET (autovacuum_enabled = false)`);

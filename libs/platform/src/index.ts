@@ -23,7 +23,7 @@ export {
 } from './instance/instance.js';
 export { readInstance, writeInstance } from './instance/instance.table.js';
 export { BacklogGauges } from './jobs/backlog.gauges.js';
-export { Job } from './jobs/job.decorator.js';
+export { cronOptions, Job } from './jobs/job.decorator.js';
 export { Jobs } from './jobs/jobs.js';
 export { JobsModule } from './jobs/jobs.module.js';
 export { LeasedRows, neverSql } from './jobs/leased-rows.js';
@@ -81,7 +81,7 @@ export { PostgresModule, type PostgresOptions } from './postgres/postgres.module
 export { numbers, texts } from './postgres/sql-array.js';
 export { stateIs, stateIsAny } from './postgres/state-is.js';
 export { storableJson } from './postgres/storable-json.js';
-export { RetentionJob } from './retention/retention.job.js';
+export { deleteOldRows } from './retention/retention.job.js';
 export { retention, type RetentionRule } from './retention/retention.js';
 export { searchQuery, searchWords } from './search-words.js';
 export { createRedis, createRedisCluster } from './redis/redis.client.js';

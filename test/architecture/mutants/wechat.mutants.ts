@@ -17,8 +17,8 @@ export const wechatMutants: readonly Mutant[] = [
     name: 'wechat-comparison-before-bill',
     guard: "the daily comparison waits for WeChat Pay's bill",
     file: 'apps/order/src/payment/settlement/settlement.days.ts',
-    find: '3 * 3_600_000',
-    replace: '3_600_000',
+    find: 'comparedFromHour = 3',
+    replace: 'comparedFromHour = 1',
     test: { path: 'apps/order/src/payment/settlement/settlement.days.spec.ts', name: 'compares a day only when' },
   },
   {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import { Database, migrate, retention, RetentionJob, type RetentionRule } from '@floodgate/platform';
+import { Database, deleteOldRows, migrate, retention, type RetentionRule } from '@floodgate/platform';
 import { createDatabase } from '@floodgate/platform/testing';
 import { postgres as fulfilment } from '../../../apps/fulfilment/src/app.module.js';
 import { postgres as notification } from '../../../apps/notification/src/app.module.js';
@@ -113,7 +113,7 @@ describe.each(retention.map((rule) => [`${rule.schema}.${rule.table}`, rule] as 
     const [old, young] = [`${rule.table} ${rule.old}-old`, `${rule.table} ${rule.old}-young`];
     await add(old, rule.keepMinutes + 5);
     await add(young, rule.keepMinutes - 5);
-    await new RetentionJob(database).run(new AbortController().signal);
+    await deleteOldRows(database);
     const rows = await database.query<{ name: string }>(
       `SELECT ${name} AS name FROM ${rule.table} WHERE ${name} = ANY($1)`,
       [[old, young]],
@@ -132,7 +132,7 @@ it('keeps the answers of idempotency keys until their sale is archived', async (
     `INSERT INTO idempotency_key (account_id, route, subject, key, fingerprint, status, body, created_at) VALUES ('a', 'cancel-order', 'Live.x', 'k', 'f', 200, '{}', '2020-01-01')`,
   );
   const left = async () => {
-    await new RetentionJob(database).run(new AbortController().signal);
+    await deleteOldRows(database);
     return (await database.query(`SELECT FROM idempotency_key WHERE subject = 'Live.x'`)).length;
   };
   expect(await left()).toBe(1);

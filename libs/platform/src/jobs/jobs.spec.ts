@@ -1,12 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { Injectable, type INestApplicationContext, type Type } from '@nestjs/common';
+import { Cron } from '@nestjs/schedule';
 import { Test } from '@nestjs/testing';
 import { InfrastructureError } from '../errors.js';
 import { noteChanges } from '../postgres/table-changes.js';
 import { Shutdown } from '../shutdown/shutdown.js';
 import { gate } from '../support/eventually.js';
 import { setLogLevel } from '../telemetry/logger.js';
-import { Job } from './job.decorator.js';
+import { cronOptions, Job } from './job.decorator.js';
 import { JobsModule } from './jobs.module.js';
 import { Jobs } from './jobs.js';
 
@@ -111,6 +112,27 @@ describe('a job', () => {
     expect(await runsIn(10_000)).toBe(100);
     expectsWork = true;
     expect(await runsIn(15_000)).toBe(101);
+  });
+
+  it('without an interval runs at the time of its @Cron in UTC, but not just after the start of the service', async () => {
+    @Injectable()
+    class Nightly {
+      constructor(private readonly jobs: Jobs) {}
+
+      @Cron('0 3 * * *', cronOptions('nightly'))
+      onTime(): void {
+        this.jobs.wake('nightly');
+      }
+
+      @Job({ name: 'nightly' })
+      async run(): Promise<void> {
+        log.push(new Date().toISOString());
+      }
+    }
+    jest.setSystemTime(new Date('2030-01-01T02:59:00Z'));
+    await start(Nightly);
+    await jest.advanceTimersByTimeAsync(49 * 3_600_000);
+    expect(log).toEqual(['2030-01-02T03:00:00.000Z', '2030-01-03T03:00:00.000Z']);
   });
 
   it('needs a unique name', async () => {

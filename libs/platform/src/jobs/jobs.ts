@@ -42,11 +42,13 @@ export class Jobs implements OnModuleInit, OnApplicationBootstrap {
 
   onApplicationBootstrap(): void {
     for (const [name, job] of this.jobs) {
-      this.timers.addInterval(
-        name,
-        setInterval(() => job.beat(), job.options.everyMs),
-      );
-      if (job.options.atStart) job.wake();
+      const { everyMs, atStart } = job.options;
+      if (everyMs !== undefined)
+        this.timers.addInterval(
+          name,
+          setInterval(() => job.beat(everyMs), everyMs),
+        );
+      if (atStart) job.wake();
     }
   }
 

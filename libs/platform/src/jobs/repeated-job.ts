@@ -35,8 +35,8 @@ export class RepeatedJob {
   }
 
   /** Called every `everyMs`. Starts a run, unless the job is idle, or still waits after a failure. */
-  beat(): void {
-    const isSkipped = ++this.beats % Math.ceil(idleEveryMs / this.options.everyMs) !== 0 && this.isIdle;
+  beat(everyMs: number): void {
+    const isSkipped = ++this.beats % Math.ceil(idleEveryMs / everyMs) !== 0 && this.isIdle;
     if (!isSkipped && performance.now() >= this.restsUntilMs) void this.run();
   }
 
@@ -86,7 +86,7 @@ export class RepeatedJob {
     } catch (error) {
       this.busyAtMs = performance.now();
       // No extra wait after the first failure; then it doubles.
-      const { everyMs } = this.options;
+      const { everyMs = 0 } = this.options;
       const restMs = backOffDelay(++this.failures, everyMs, everyMs + restMaxMs) - everyMs;
       this.restsUntilMs = performance.now() + restMs;
       if (classifyFailure(error) === 'infrastructure') this.log.warn(errorText(error));

@@ -2,12 +2,13 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as wait } from 'node:timers/promises';
 import { View } from '@floodgate/contracts';
 import { ProviderUnavailableError, type PaymentProvider, type Span } from '@floodgate/payment-providers';
-import { createLogger, errorText, Job, metrics, Shutdown } from '@floodgate/platform';
+import { createLogger, cronOptions, errorText, Job, Jobs, metrics, Shutdown } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { Cron } from '@nestjs/schedule';
 import { Counter, Gauge } from 'prom-client';
 import { PaymentProviders } from '../provider/payment-providers.js';
 import { SettlementComparison } from './settlement.comparison.js';
-import { daysToCompare } from './settlement.days.js';
+import { comparedFromHour, daysToCompare } from './settlement.days.js';
 import { SettlementStore } from './settlement.store.js';
 
 const differencesGauge = new Gauge({
@@ -34,6 +35,7 @@ export class SettlementDesk {
     private readonly settlements: SettlementStore,
     private readonly comparison: SettlementComparison,
     private readonly providers: PaymentProviders,
+    private readonly jobs: Jobs,
     shutdown: Shutdown,
   ) {
     shutdown.onDrain('settlement', async () => void (await Promise.all(this.running.values())));
@@ -47,7 +49,15 @@ export class SettlementDesk {
     return id;
   }
 
-  /** Runs the daily comparisons with every provider, except those that are finished or running in any instance. */
+  @Cron(`0 ${comparedFromHour} * * *`, cronOptions('settlement-timer'))
+  onTime(): void {
+    this.jobs.wake('settlement-timer');
+  }
+
+  /**
+   * Runs the daily comparisons with every provider, except those that are finished or running in any instance. The runs in between repeat
+   * a comparison that failed, whose process died, or that was missed while the service was down.
+   */
   @Job({ name: 'settlement-timer', everyMs: 300_000 })
   async daily(): Promise<void> {
     await this.settlements.dropFailedDaily();
