@@ -20,10 +20,10 @@ const declared = globSync('*/src/**/*.ts', { cwd: apps }).flatMap((file) =>
   })),
 );
 
-/** One line for each column and each key of a table. */
+/** One line for each column and each key of a table. TypeORM has no type for the ids of transactions. */
 const tableSql = `
   SELECT attname || ' ' || format_type(atttypid, NULL) || CASE WHEN attnotnull THEN ' not null' ELSE '' END AS line
-  FROM pg_attribute WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped
+  FROM pg_attribute WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped AND atttypid <> 'xid8'::regtype
   UNION ALL
   SELECT CASE contype WHEN 'p' THEN 'primary key ' ELSE 'unique ' END || string_agg(attname, ', ' ORDER BY attname)
   FROM pg_constraint JOIN pg_attribute ON attrelid = conrelid AND attnum = ANY(conkey)

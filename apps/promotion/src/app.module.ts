@@ -2,6 +2,7 @@ import { Module, type DynamicModule } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { JobsModule, OutboxModule, PostgresModule, type PostgresOptions } from '@floodgate/platform';
 import { ActivityController } from './activity/activity.controller.js';
+import { ActivityEntity } from './activity/activity.entity.js';
 import { ActivityStore } from './activity/activity.store.js';
 import { ApprovalController } from './activity/approval.controller.js';
 import { ApiKeyController } from './api-keys/api-key.controller.js';
@@ -47,6 +48,7 @@ import { Recipient1769000046001 } from './migrations/1769000046001-recipient.mig
 import { AddCollectBy1770000047001 } from './migrations/1770000047001-collect-by.migration.js';
 import { CopiedFrom1769000047001 } from './migrations/1769000047001-copied-from.migration.js';
 import { ApiKey1772000059201 } from './migrations/1772000059201-api-key.migration.js';
+import { MoreTerms1773000063001 } from './migrations/1773000063001-more-terms.migration.js';
 import { RehearsalController } from './rehearsal/rehearsal.controller.js';
 import { RehearsalJob } from './rehearsal/rehearsal.job.js';
 import { RehearsalStore } from './rehearsal/rehearsal.store.js';
@@ -63,6 +65,8 @@ import { LostData } from './sale/draft/lost-data.js';
 import { LineController } from './sale/line.controller.js';
 import { SaleController } from './sale/sale.controller.js';
 import { lanesMaxToken } from './sale/sale.lanes.js';
+import { SaleEntity } from './sale/sale.entity.js';
+import { SaleNews } from './sale/sale-news.js';
 import { SaleStore } from './sale/sale.store.js';
 import { StockConsumer } from './sale/stock.consumer.js';
 import { ShopController } from './shop/shop.controller.js';
@@ -75,7 +79,16 @@ import { SwitchEntity } from './switches/switch.entity.js';
 import { productionToken, SwitchStore } from './switches/switch.store.js';
 
 /** The tables that have a repository. */
-const entities = [ApiKeyEntity, AuditLogEntity, BlockListEntity, PseudonymEntity, SwitchEntity, ShopEntity];
+const entities = [
+  SaleEntity,
+  ActivityEntity,
+  ApiKeyEntity,
+  AuditLogEntity,
+  BlockListEntity,
+  PseudonymEntity,
+  SwitchEntity,
+  ShopEntity,
+];
 const migrations = [
   Sale1764000000000,
   Switch1765000007000,
@@ -104,6 +117,7 @@ const migrations = [
   CopiedFrom1769000047001,
   ApiKey1772000059201,
   AuditText1772000059303,
+  MoreTerms1773000063001,
 ];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {
@@ -153,6 +167,7 @@ export class AppModule {
       ],
       providers: [
         SaleStore,
+        SaleNews,
         ActivityStore,
         RehearsalStore,
         RehearsalJob,

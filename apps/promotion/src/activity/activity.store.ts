@@ -1,9 +1,14 @@
-import { accept, refuse, type Activity, type Outcome, type Refusal } from '@floodgate/contracts';
-import { Database, type Transaction } from '@floodgate/platform';
+import { accept, type Activity, type Outcome, type Refusal } from '@floodgate/contracts';
+import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { InjectRepository } from '@nestjs/typeorm';
+import { In, type Repository } from 'typeorm';
+import { madeEarlier, type KeyedRequest } from '../sale/keyed-request.js';
+import { SaleEntity } from '../sale/sale.entity.js';
 import type { Sale } from '../sale/sale.js';
-import { selectSales } from '../sale/sale.rows.js';
-import { SaleStore, type Change, type KeyedRequest } from '../sale/sale.store.js';
+import { findSales, lockSales, type SaleRepository } from '../sale/sale.rows.js';
+import { SaleStore, type Change } from '../sale/sale.store.js';
+import { ActivityEntity } from './activity.entity.js';
 
 /** The sales of a new activity. */
 export interface Members {
@@ -18,12 +23,14 @@ export interface Members {
 export class ActivityStore {
   constructor(
     private readonly database: Database,
+    @InjectRepository(ActivityEntity) private readonly activities: Repository<ActivityEntity>,
+    @InjectRepository(SaleEntity) private readonly rows: SaleRepository,
     private readonly sales: SaleStore,
   ) {}
 
   /** The sales of an activity. Empty if there is no such activity. */
   find(activityId: string): Promise<Sale[]> {
-    return selectSales(this.database, 'activity_id = $1', [activityId]);
+    return findSales(this.rows, { where: { activityId } });
   }
 
   /**
@@ -39,21 +46,14 @@ export class ActivityStore {
     judge: (drafts: readonly Sale[]) => Refusal | null,
   ): Promise<Outcome<{ sales: Sale[]; isNew: boolean }>> {
     return this.database.transaction(async (tx) => {
-      const earlier = request && (await this.madeBy(tx, request));
-      if (earlier) return earlier;
-      const drafts = await locked(tx, 'id = ANY($1)', saleIds);
+      const rows = tx.with(this.rows);
+      const earlier = request && (await madeEarlier(tx, this.activities, request));
+      if (earlier && !earlier.ok) return earlier;
+      if (earlier) return accept({ sales: await lockSales(rows, { activityId: earlier.value }), isNew: false });
+      const drafts = await lockSales(rows, { id: In(saleIds) });
       const refusal = judge(drafts);
       if (refusal) return refusal;
-      await tx.query(
-        'INSERT INTO activity (id, title, one_session_per_buyer, request_key, request_body) VALUES ($1, $2, $3, $4, $5)',
-        [
-          activity.id,
-          activity.title,
-          activity.oneSessionPerBuyer ?? false,
-          request?.key ?? null,
-          request?.body ?? null,
-        ],
-      );
+      await tx.with(this.activities).insert({ ...activity, ...request });
       const sales: Sale[] = copies.map((copy) => ({ ...copy, activity }));
       for (const copy of sales) await this.sales.add(tx, copy);
       const change = { accountId, action: 'join-activity' };
@@ -72,7 +72,7 @@ export class ActivityStore {
     decide: (sales: readonly Sale[]) => Outcome<(Partial<Sale> | null)[]>,
   ): Promise<Outcome<Sale[]>> {
     return this.database.transaction(async (tx) => {
-      const before = await locked(tx, 'activity_id = $1', activityId);
+      const before = await lockSales(tx.with(this.rows), { activityId });
       const decision = decide(before);
       if (!decision.ok) return decision;
       const after: Sale[] = [];
@@ -83,24 +83,4 @@ export class ActivityStore {
       return accept(after);
     });
   }
-
-  private async madeBy(
-    tx: Transaction,
-    { key, body }: KeyedRequest,
-  ): Promise<Outcome<{ sales: Sale[]; isNew: false }> | null> {
-    // The same request may be running at this moment.
-    await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [key]);
-    const [row] = await tx.query<{ id: string; request_body: string }>(
-      'SELECT id, request_body FROM activity WHERE request_key = $1',
-      [key],
-    );
-    if (!row) return null;
-    if (row.request_body !== body)
-      return refuse('IDEMPOTENCY_KEY_REUSED', 'This key was used to make another activity.');
-    return accept({ sales: await locked(tx, 'activity_id = $1', row.id), isNew: false });
-  }
 }
-
-/** Locks the rows in the order of their ids, so that concurrent changes cannot wait for each other. */
-const locked = (tx: Transaction, condition: string, value: unknown): Promise<Sale[]> =>
-  selectSales(tx, `${condition} ORDER BY id FOR UPDATE`, [value]);

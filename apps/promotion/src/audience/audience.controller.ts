@@ -1,5 +1,6 @@
 import { createHmac } from 'node:crypto';
 import { Controller } from '@nestjs/common';
+import { InjectRepository } from '@nestjs/typeorm';
 import {
   accept,
   audienceHash,
@@ -16,7 +17,8 @@ import {
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import type { Sale } from '../sale/sale.js';
-import { lockSale, selectSales } from '../sale/sale.rows.js';
+import { SaleEntity } from '../sale/sale.entity.js';
+import { findSales, lockSale, publicState, type SaleRepository } from '../sale/sale.rows.js';
 import { isRunningFor, judgeEditor, notFound } from '../sale/draft/edit-sale.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { AudienceMembers } from './audience.members.js';
@@ -36,6 +38,7 @@ interface Added {
 export class AudienceController {
   constructor(
     private readonly database: Database,
+    @InjectRepository(SaleEntity) private readonly rows: SaleRepository,
     private readonly auditLog: AuditLogStore,
     private readonly members: AudienceMembers,
     private readonly sales: SaleStore,
@@ -76,7 +79,7 @@ export class AudienceController {
   @Answers('join-audience')
   async join({ saleId, accountId, code }: Ask<'join-audience'>): Promise<Answer<'join-audience'>> {
     return this.database.transaction(async (tx) => {
-      const [sale] = await selectSales(tx, `id = $1 AND state NOT IN ('DRAFT', 'SUBMITTED', 'REJECTED')`, [saleId]);
+      const [sale] = await findSales(tx.with(this.rows), { where: { id: saleId, state: publicState } });
       if (!sale) return refuse('SALE_NOT_FOUND', 'There is no such sale.');
       const hash = audienceHash(sale.ridSecret, accountId);
       // Admits one guest of a sale at a time, so that guests are numbered in the order of the commits. Gateways ask for the guests after
@@ -136,7 +139,7 @@ export class AudienceController {
     const opened = await this.openToGuests(actor, saleId, action);
     if (!opened.ok) return opened;
     return this.database.transaction(async (tx) => {
-      const sale = await lockSale(tx, saleId);
+      const sale = await lockSale(tx.with(this.rows), saleId);
       if (!sale) return notFound();
       const isApproved = canGrow(sale, actor);
       const editable = judgeEditor(sale, actor, Date.now());
@@ -144,11 +147,10 @@ export class AudienceController {
       const { byCode, ...result } = await work(tx, sale);
       const audience = { accounts: sale.audience?.accounts ?? [], byCode };
       if (!isApproved)
-        await tx.query(
-          `UPDATE sale SET audience = $2, edited_by = $3, state = 'DRAFT', submitted_by = NULL, version = version + 1,
-             updated_at = clock_timestamp() WHERE id = $1`,
-          [saleId, JSON.stringify(audience), authorOf(actor)],
-        );
+        await tx.with(this.rows).update(saleId, {
+          ...{ audience, editedBy: authorOf(actor), state: 'DRAFT', submittedBy: null },
+          ...{ version: sale.version + 1, updatedAtMs: () => 'clock_timestamp()' },
+        });
       await this.auditLog.add(tx, { accountId: actor.accountId, action, subject: saleId, after: { ...result } });
       return accept(result);
     });

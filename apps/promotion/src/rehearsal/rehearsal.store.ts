@@ -1,9 +1,12 @@
 import { Injectable } from '@nestjs/common';
+import { InjectRepository } from '@nestjs/typeorm';
+import { In, LessThan, MoreThan, Not, Raw } from 'typeorm';
 import { accept, isRehearsal, isRehearsalSql, refuse, saleStateAt, type Outcome } from '@floodgate/contracts';
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
+import { SaleEntity } from '../sale/sale.entity.js';
 import type { Sale } from '../sale/sale.js';
-import { insertSale, lockSale, selectSales } from '../sale/sale.rows.js';
+import { findSales, insertSale, lockSale, type SaleRepository } from '../sale/sale.rows.js';
 
 /** Who ended a rehearsal, and the measured reservations per second, or null if they are unknown. */
 export interface End {
@@ -19,6 +22,7 @@ export interface End {
 export class RehearsalStore {
   constructor(
     private readonly database: Database,
+    @InjectRepository(SaleEntity) private readonly rows: SaleRepository,
     private readonly auditLog: AuditLogStore,
     private readonly outbox: Outbox,
   ) {}
@@ -37,7 +41,7 @@ export class RehearsalStore {
           : `The sale ${other.id} is open during the rehearsal, which would take its capacity.`;
         return refuse('INVALID_TRANSITION', detail, { state: saleStateAt(other, copy.createdAtMs) });
       }
-      await tx.query(insertSale(copy));
+      await insertSale(tx.with(this.rows), copy);
       const after = { rehearsal: copy.id, besideSales };
       await this.auditLog.add(tx, { accountId: copy.editedBy, action: 'start-rehearsal', subject: of.id, after });
       await this.announce(tx, copy, true);
@@ -48,13 +52,14 @@ export class RehearsalStore {
   /** Ends the rehearsal. Refuses with `NOT_FOUND` if there is no such rehearsal, and with `INVALID_TRANSITION` if it has already ended. */
   async end(id: string, { accountId, reservationsPerSecond }: End): Promise<Outcome<null>> {
     return this.database.transaction(async (tx) => {
-      const sale = isRehearsal(id) ? await lockSale(tx, id) : undefined;
+      const rows = tx.with(this.rows);
+      const sale = isRehearsal(id) ? await lockSale(rows, id) : undefined;
       if (!sale) return refuse('NOT_FOUND', 'There is no such rehearsal.');
       if (sale.state === 'ENDED') return refuse('INVALID_TRANSITION', 'The rehearsal has ended.', { state: 'ENDED' });
       const ended: Sale = { ...sale, state: 'ENDED', version: sale.version + 1 };
       // If the arming was never requested, the order service does not know the copy. Then only the row here has to be deleted.
-      if (!sale.isCopied) await tx.query('DELETE FROM sale WHERE id = $1', [id]);
-      else await tx.query("UPDATE sale SET state = 'ENDED', version = $2 WHERE id = $1", [id, ended.version]);
+      if (!sale.isCopied) await rows.delete(id);
+      else await rows.update(id, { state: ended.state, version: ended.version });
       await this.auditLog.add(tx, {
         accountId,
         action: 'end-rehearsal',
@@ -68,20 +73,20 @@ export class RehearsalStore {
 
   /** Rehearsals that closed at least `afterMs` ago but were not ended, because the command that started them has crashed. */
   async forgotten(afterMs: number): Promise<string[]> {
-    const rows = await this.database.query<{ id: string }>(
-      `SELECT id FROM sale WHERE ${isRehearsalSql('id')} AND state <> 'ENDED' AND closes_at < clock_timestamp() - $1 * interval '1 millisecond'`,
-      [afterMs],
-    );
+    const closesAtMs = Raw((at) => `${at} < clock_timestamp() - :afterMs * interval '1 millisecond'`, { afterMs });
+    const where = { id: Raw(isRehearsalSql), state: Not('ENDED' as const), closesAtMs };
+    const rows = await this.rows.find({ select: { id: true }, where });
     return rows.map(({ id }) => id);
   }
 
   private openDuring(tx: Transaction, copy: Sale, besideSales: boolean): Promise<Sale[]> {
-    return selectSales(
-      tx,
-      `state IN ('APPROVED', 'ARMED', 'PAUSED') AND opens_at < $2 AND closes_at > $1
-         AND (${isRehearsalSql('id')} OR NOT $3) ORDER BY opens_at LIMIT 1`,
-      [new Date(copy.createdAtMs), new Date(copy.closesAtMs), besideSales],
-    );
+    const where = {
+      state: In(['APPROVED', 'ARMED', 'PAUSED']),
+      opensAtMs: LessThan(copy.closesAtMs),
+      closesAtMs: MoreThan(copy.createdAtMs),
+      ...(besideSales ? { id: Raw(isRehearsalSql) } : {}),
+    };
+    return findSales(tx.with(this.rows), { where, order: { opensAtMs: 'ASC' }, take: 1 });
   }
 
   private async announce(tx: Transaction, { id, version, state }: Sale, beforeArming: boolean): Promise<void> {

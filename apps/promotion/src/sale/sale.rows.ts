@@ -1,190 +1,78 @@
-import type { Activity, Shop, StoredSaleState } from '@floodgate/contracts';
-import { isoTime, type Database, type Statement, type Transaction } from '@floodgate/platform';
-import type { Proposal, Sale, SaleContent } from './sale.js';
+import { getMetadataArgsStorage, In, Not, type FindManyOptions, type FindOptionsWhere, type Repository } from 'typeorm';
+import { namesOf, saleTerms, termDefaults, type StoredSaleState } from '@floodgate/contracts';
+import { isoTime } from '@floodgate/platform';
+import type { KeyedRequest } from './keyed-request.js';
+import { SaleEntity } from './sale.entity.js';
+import type { Sale } from './sale.js';
 
-/** A row of the table `sale`, as the Postgres driver returns it. */
-export interface SaleRow {
-  id: string;
-  position: number;
-  merchant_id: string;
-  state: StoredSaleState;
-  version: number;
-  title: string;
-  description: string | null;
-  image_urls: string[] | null;
-  mode: SaleContent['mode'];
-  opens_at: Date;
-  closes_at: Date;
-  payment_window_seconds: number;
-  collect_by: Date | null;
-  late_payment: SaleContent['latePayment'];
-  after_decline: SaleContent['afterDecline'];
-  returns: SaleContent['returns'];
-  recipient: SaleContent['recipient'];
-  limits: SaleContent['limits'];
-  challenge: SaleContent['challenge'];
-  codes: SaleContent['codes'];
-  audience: SaleContent['audience'];
-  /** In rows that older versions have written, items have no `number`. */
-  items: (Omit<Sale['items'][number], 'number'> & { number?: number })[];
-  former_items: Sale['formerItems'];
-  rid_secret: string;
-  lanes: number;
-  edited_by: string;
-  submitted_by: string | null;
-  approved_by: string | null;
-  arm_error: string | null;
-  rejection_reason: string | null;
-  never_opened: boolean;
-  ended_at: Date | null;
-  proposal: Proposal | null;
-  arm_asks: number;
-  archived: boolean;
-  purged_at: Date | null;
-  shop: Shop | null;
-  activity: Activity | null;
-  copied_from: string | null;
-  created_at: Date;
-  updated_at: Date;
+export type SaleRepository = Repository<SaleEntity>;
+
+/** States in which only staff can see a sale. */
+export const unpublished: readonly StoredSaleState[] = ['DRAFT', 'SUBMITTED', 'REJECTED'];
+export const publicState = Not(In(unpublished));
+
+const columns = getMetadataArgsStorage().filterColumns(SaleEntity);
+const termsWithoutColumn = namesOf(saleTerms).filter((name) => !columns.some((one) => one.propertyName === name));
+
+export const findSales = async (rows: SaleRepository, options: FindManyOptions<SaleEntity>): Promise<Sale[]> =>
+  (await rows.find(options)).map(saleOf);
+
+/** Locks the rows until the transaction ends, in the order of their ids, so that concurrent changes cannot wait for each other. */
+export const lockSales = (rows: SaleRepository, where: FindOptionsWhere<SaleEntity>): Promise<Sale[]> =>
+  findSales(rows, { where, order: { id: 'ASC' }, lock: { mode: 'pessimistic_write' } });
+
+export const lockSale = async (rows: SaleRepository, id: string): Promise<Sale | undefined> =>
+  (await lockSales(rows, { id }))[0];
+
+export async function insertSale(rows: SaleRepository, sale: Sale, request: KeyedRequest | null = null): Promise<void> {
+  await rows.insert({ ...rowOf(rows, sale), ...request });
 }
 
-/**
- * The columns that are written only when a sale is created. {@link changing} has the columns that every change writes. Each column has a
- * function that returns its value, so that statements cannot mix up the order.
- */
-const bornWith = {
-  id: (sale: Sale) => sale.id,
-  merchant_id: (sale: Sale) => sale.merchantId,
-  rid_secret: (sale: Sale) => sale.ridSecret,
-  created_at: (sale: Sale) => new Date(sale.createdAtMs),
-  copied_from: (sale: Sale) => sale.copiedFrom ?? null,
-};
-const changing = {
-  state: (sale: Sale) => sale.state,
-  version: (sale: Sale) => sale.version,
-  title: (sale: Sale) => sale.title,
-  description: (sale: Sale) => sale.description ?? null,
-  image_urls: (sale: Sale) => sale.imageUrls ?? null,
-  mode: (sale: Sale) => sale.mode,
-  opens_at: (sale: Sale) => new Date(sale.opensAtMs),
-  closes_at: (sale: Sale) => new Date(sale.closesAtMs),
-  payment_window_seconds: (sale: Sale) => sale.paymentWindowSeconds,
-  collect_by: (sale: Sale) => (sale.collectByMs === null ? null : new Date(sale.collectByMs)),
-  late_payment: (sale: Sale) => sale.latePayment,
-  after_decline: (sale: Sale) => sale.afterDecline,
-  returns: (sale: Sale) => sale.returns,
-  recipient: (sale: Sale) => sale.recipient,
-  limits: (sale: Sale) => JSON.stringify(sale.limits),
-  challenge: (sale: Sale) => sale.challenge,
-  codes: (sale: Sale) => sale.codes,
-  audience: (sale: Sale) => sale.audience && JSON.stringify(sale.audience),
-  items: (sale: Sale) => JSON.stringify(sale.items),
-  former_items: (sale: Sale) => JSON.stringify(sale.formerItems),
-  edited_by: (sale: Sale) => sale.editedBy,
-  submitted_by: (sale: Sale) => sale.submittedBy,
-  approved_by: (sale: Sale) => sale.approvedBy,
-  arm_error: (sale: Sale) => sale.armError,
-  rejection_reason: (sale: Sale) => sale.rejectionReason,
-  never_opened: (sale: Sale) => sale.neverOpened,
-  proposal: (sale: Sale) => sale.proposal && JSON.stringify(sale.proposal),
-  ended_at: (sale: Sale) => (sale.endedAtMs === undefined ? null : new Date(sale.endedAtMs)),
-  lanes: (sale: Sale) => sale.lanes,
-  activity_id: (sale: Sale) => sale.activity?.id ?? null,
-  updated_at: (sale: Sale) => new Date(sale.updatedAtMs),
-};
-
-export const selectSaleSql = `SELECT position, arm_asks, archived, purged_at, ${Object.keys({ ...bornWith, ...changing }).join(', ')},
-  (SELECT profile FROM shop WHERE shop.merchant_id = sale.merchant_id) AS shop,
-  (SELECT json_strip_nulls(json_build_object('id', a.id, 'title', a.title, 'oneSessionPerBuyer', nullif(a.one_session_per_buyer, false)))
-   FROM activity a WHERE a.id = sale.activity_id) AS activity FROM sale`;
-
-/** Without the texts, prices and pictures of the items, so that a list of large sales is quick. */
-export const briefSaleSql = selectSaleSql.replace(
-  ' items,',
-  ` (SELECT jsonb_agg(jsonb_build_object('quota', item -> 'quota')) FROM jsonb_array_elements(items) AS item) AS items,`,
-);
-
-export const publishedSql = `${selectSaleSql}
-WHERE state NOT IN ('DRAFT', 'SUBMITTED', 'REJECTED') AND id > $1 AND closes_at > $2 AND changed_in >= $4::text::xid8
-ORDER BY id LIMIT $3`;
-
-/** The sales that a `WHERE` clause selects. It may go on with `ORDER BY`, `LIMIT` and `FOR UPDATE`. */
-export async function selectSales(from: Database | Transaction, where: string, values?: unknown[]): Promise<Sale[]> {
-  const rows = await from.query<SaleRow>(`${selectSaleSql} WHERE ${where}`, values);
-  return rows.map(saleOf);
+/** Keeps the terms that this release does not know: during a rolling update, the next release may have written some. */
+export async function updateSale(rows: SaleRepository, sale: Sale): Promise<void> {
+  const { moreTerms, ...row } = rowOf(rows, sale);
+  await rows
+    .createQueryBuilder()
+    .update({ ...row, moreTerms: () => 'more_terms || :moreTerms' })
+    .where({ id: sale.id })
+    .setParameter('moreTerms', JSON.stringify(moreTerms))
+    .execute();
 }
 
-/** Reads a sale, and locks its row until the transaction ends. */
-export const lockSale = async (tx: Transaction, id: string): Promise<Sale | undefined> =>
-  (await selectSales(tx, 'id = $1 FOR UPDATE', [id]))[0];
+/** TypeORM does not write what is undefined, so fields that can be removed become null. */
+function rowOf(rows: SaleRepository, sale: Sale) {
+  const { shop: _shop, activity, archived: _archived, purgedAtMs: _purge, ...fields } = sale;
+  return rows.create({
+    ...fields,
+    description: sale.description ?? null,
+    imageUrls: sale.imageUrls ?? null,
+    moreTerms: Object.fromEntries(termsWithoutColumn.map((name) => [name, sale[name] ?? null])),
+    activityId: activity?.id ?? null,
+  });
+}
 
-export function insertSale(sale: Sale): Statement {
-  const columns = { ...bornWith, ...changing };
-  const places = Object.keys(columns).map((_, index) => `$${index + 1}`);
+export function saleOf(row: SaleEntity): Sale {
+  const { position: _position, moreTerms, armAsks, quotas, ...fields } = row;
+  const stored = termsWithoutColumn
+    .map((name) => [name, moreTerms[name]] as const)
+    .filter(([, value]) => value != null);
+  const isOver = row.state === 'ENDED' || row.state === 'WITHDRAWN';
   return {
-    text: `INSERT INTO sale (${Object.keys(columns).join(', ')}) VALUES (${places.join(', ')})`,
-    values: Object.values(columns).map((value) => value(sale)),
-  };
-}
-
-export function updateSale(sale: Sale): Statement {
-  const settings = Object.keys(changing).map((column, index) => `${column} = $${index + 2}`);
-  return {
-    text: `UPDATE sale SET ${settings.join(', ')} WHERE id = $1`,
-    values: [sale.id, ...Object.values(changing).map((value) => value(sale))],
-  };
-}
-
-export function saleOf(row: SaleRow): Sale {
-  return {
-    id: row.id,
-    state: row.state,
-    version: row.version,
-    title: row.title,
-    ...(row.description === null ? {} : { description: row.description }),
-    ...(row.image_urls === null ? {} : { imageUrls: row.image_urls }),
-    merchantId: row.merchant_id,
-    mode: row.mode,
-    opensAtMs: row.opens_at.getTime(),
-    closesAtMs: row.closes_at.getTime(),
-    paymentWindowSeconds: row.payment_window_seconds,
-    collectByMs: row.collect_by && row.collect_by.getTime(),
-    latePayment: row.late_payment,
-    afterDecline: row.after_decline,
-    returns: row.returns,
-    recipient: row.recipient,
-    limits: row.limits,
-    challenge: row.challenge,
-    codes: row.codes,
-    audience: row.audience,
+    ...termDefaults,
+    ...Object.fromEntries(stored),
+    ...fields,
+    description: row.description ?? undefined,
+    imageUrls: row.imageUrls ?? undefined,
     // An item without a number gets the number of its position, from which older versions made its id.
-    items: row.items.map((item, index) => ({ ...item, number: item.number ?? index + 1 })),
-    formerItems: row.former_items,
-    editedBy: row.edited_by,
-    submittedBy: row.submitted_by,
-    approvedBy: row.approved_by,
-    armError: row.arm_error,
-    rejectionReason: row.rejection_reason,
-    neverOpened: row.never_opened,
-    ...endOf(row),
-    ...(row.proposal ? { proposal: row.proposal } : {}),
-    ...(row.arm_asks > 0 ? { isCopied: true } : {}),
-    ...(row.archived ? { archived: true } : {}),
-    ...(row.shop ? { shop: row.shop } : {}),
-    ...(row.activity ? { activity: row.activity } : {}),
-    ...(row.copied_from ? { copiedFrom: row.copied_from } : {}),
-    ...(row.purged_at ? { purgedAtMs: row.purged_at.getTime() } : {}),
-    ridSecret: row.rid_secret,
-    lanes: row.lanes,
-    createdAtMs: row.created_at.getTime(),
-    updatedAtMs: row.updated_at.getTime(),
+    items: (quotas ?? row.items).map((item, index) => ({ ...item, number: item.number ?? index + 1 })),
+    // For a sale that an older version has ended, the time of its last change stands for the end.
+    endedAtMs: row.endedAtMs ?? (isOver ? row.updatedAtMs : undefined),
+    isCopied: armAsks > 0,
+    shop: row.shop ?? undefined,
+    activity: row.activity ?? undefined,
+    copiedFrom: row.copiedFrom ?? undefined,
+    purgedAtMs: row.purgedAtMs ?? undefined,
   };
-}
-
-/** For a sale that an older version has ended, the time of its last change stands for the end. */
-function endOf({ state, ended_at: endedAt, updated_at: updatedAt }: SaleRow): Pick<Sale, 'endedAtMs'> {
-  const end = endedAt ?? (state === 'ENDED' || state === 'WITHDRAWN' ? updatedAt : null);
-  return end ? { endedAtMs: end.getTime() } : {};
 }
 
 /** The fields of a sale that the audit log records. The secret must not be among them. */

@@ -1,36 +1,25 @@
 import { Injectable } from '@nestjs/common';
-import {
-  accept,
-  isRehearsalSql,
-  namesOf,
-  refuse,
-  saleTerms,
-  type Ask,
-  type ChangedPrice,
-  type MessageBody,
-  type Outcome,
-  type Refusal,
-  type StoredSaleState,
-} from '@floodgate/contracts';
-import { Database, Outbox, type Transaction } from '@floodgate/platform';
+import { InjectRepository } from '@nestjs/typeorm';
+import { LessThan, MoreThan, MoreThanOrEqual } from 'typeorm';
+import { accept, isRehearsalSql, type Ask, type Outcome, type Refusal } from '@floodgate/contracts';
+import { Database, type Transaction } from '@floodgate/platform';
 import { AudienceMembers } from '../audience/audience.members.js';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { notFound } from './draft/edit-sale.js';
 import { judgeSale } from './judge/judge-sale.js';
-import { hasSameWords, SaleWords } from './search/sale-words.store.js';
-import { idOfItem, type Sale } from './sale.js';
-import { saleDocument } from './sale.view.js';
+import { madeEarlier, type KeyedRequest } from './keyed-request.js';
+import { SaleNews } from './sale-news.js';
+import { SaleEntity } from './sale.entity.js';
+import type { Sale } from './sale.js';
 import {
   auditedPart,
-  briefSaleSql,
+  findSales,
   insertSale,
   lockSale,
-  publishedSql,
+  publicState,
   saleOf,
-  selectSales,
-  selectSaleSql,
   updateSale,
-  type SaleRow,
+  type SaleRepository,
 } from './sale.rows.js';
 
 /**
@@ -42,15 +31,6 @@ const charactersPerPageMax = 2_000_000;
 const publishedPerPage = 20;
 /** How long gateways show a sale after its end. */
 const publishedAfterEndMs = 2 * 24 * 3_600_000;
-/** States in which only staff can see a sale. */
-const unpublished: readonly StoredSaleState[] = ['DRAFT', 'SUBMITTED', 'REJECTED'];
-const isPublic = ({ state }: Sale): boolean => !unpublished.includes(state);
-
-/** A request that has an idempotency key. Both texts are hashes; `key` also covers the account and the route. */
-export interface KeyedRequest {
-  key: string;
-  body: string;
-}
 
 /** Which sales a list has. */
 type SaleFilter = Omit<Ask<'list-sales'>, 'actor' | 'limit' | 'cursor'>;
@@ -67,10 +47,10 @@ export interface Change {
 export class SaleStore {
   constructor(
     private readonly database: Database,
+    @InjectRepository(SaleEntity) private readonly rows: SaleRepository,
     private readonly auditLog: AuditLogStore,
-    private readonly outbox: Outbox,
     private readonly members: AudienceMembers,
-    private readonly words: SaleWords,
+    private readonly news: SaleNews,
   ) {}
 
   /**
@@ -79,45 +59,24 @@ export class SaleStore {
    */
   async insert(sale: Sale, request: KeyedRequest | null = null): Promise<Outcome<{ sale: Sale; isNew: boolean }>> {
     return this.database.transaction(async (tx) => {
-      const earlier = request && (await this.madeBy(tx, request));
-      if (earlier) return earlier;
-      await this.add(tx, sale);
-      if (request)
-        await tx.query('UPDATE sale SET request_key = $2, request_body = $3 WHERE id = $1', [
-          sale.id,
-          request.key,
-          request.body,
-        ]);
-      return accept({ sale, isNew: true });
+      const earlier = request && (await madeEarlier(tx, this.rows, request));
+      if (earlier && !earlier.ok) return earlier;
+      const made = earlier && (await lockSale(tx.with(this.rows), earlier.value));
+      if (!made) await this.add(tx, sale, request);
+      return accept({ sale: made ?? sale, isNew: !made });
     });
   }
 
   /** Stores a new sale in the caller's transaction. */
-  async add(tx: Transaction, sale: Sale): Promise<void> {
-    await tx.query(insertSale(sale));
+  async add(tx: Transaction, sale: Sale, request: KeyedRequest | null = null): Promise<void> {
+    await insertSale(tx.with(this.rows), sale, request);
     if (sale.audience) await this.members.add(tx, sale, sale.audience.accounts);
     const after = auditedPart(sale);
     await this.auditLog.add(tx, { accountId: sale.merchantId, action: 'create', subject: sale.id, after });
   }
 
-  private async madeBy(
-    tx: Transaction,
-    { key, body }: KeyedRequest,
-  ): Promise<Outcome<{ sale: Sale; isNew: false }> | null> {
-    // The same request may be running at this moment.
-    await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [key]);
-    const [row] = await tx.query<SaleRow & { request_body: string }>(
-      `${selectSaleSql.replace('SELECT ', 'SELECT request_body, ')} WHERE request_key = $1`,
-      [key],
-    );
-    if (!row) return null;
-    return row.request_body === body
-      ? accept({ sale: saleOf(row), isNew: false })
-      : refuse('IDEMPOTENCY_KEY_REUSED', 'This key was used to make another sale.');
-  }
-
   async find(id: string): Promise<Sale | null> {
-    const [sale] = await selectSales(this.database, 'id = $1', [id]);
+    const [sale] = await findSales(this.rows, { where: { id } });
     return sale ?? null;
   }
 
@@ -132,12 +91,20 @@ export class SaleStore {
     before: string | null,
     limit: number,
   ): Promise<{ sales: Sale[]; next: string | null }> {
-    const rows = await this.database.query<SaleRow>(
-      `${brief ? briefSaleSql : selectSaleSql} WHERE ($1::text IS NULL OR merchant_id = $1) AND ($2::bigint IS NULL OR position < $2)
-         AND ($4::text IS NULL OR ${stateAtSql('$5::timestamptz')} = $4)
-         AND ($6::timestamptz IS NULL OR opens_at >= $6) AND ($7::timestamptz IS NULL OR opens_at < $7) AND NOT ${isRehearsalSql('id')} ORDER BY position DESC LIMIT $3`,
-      [merchantId, before, limit + 1, state, new Date(nowMs), dateOf(opensFromMs), dateOf(opensUntilMs)],
-    );
+    const query = this.rows.createQueryBuilder('sale').where(`NOT ${isRehearsalSql('id')}`);
+    if (merchantId !== null) query.andWhere({ merchantId });
+    if (before !== null) query.andWhere('position < :before', { before });
+    if (state !== null) query.andWhere(`${stateAtSql} = :state`, { state, now: new Date(nowMs) });
+    if (opensFromMs !== null) query.andWhere({ opensAtMs: MoreThanOrEqual(opensFromMs) });
+    if (opensUntilMs !== null) query.andWhere({ opensAtMs: LessThan(opensUntilMs) });
+    if (brief) {
+      const columns = this.rows.metadata.columns.filter((one) => one.isSelect && one.propertyName !== 'items');
+      query.select([...columns.map((one) => `sale.${one.propertyName}`), 'sale.quotas']);
+    }
+    const rows = await query
+      .orderBy('sale.position', 'DESC')
+      .limit(limit + 1)
+      .getMany();
     return cut(rows, limit, (row) => String(row.position), brief ? Infinity : itemsPerPageMax);
   }
 
@@ -154,12 +121,13 @@ export class SaleStore {
     const [now] = await this.database.query<{ mark: string }>(
       'SELECT pg_snapshot_xmin(pg_current_snapshot())::text AS mark',
     );
-    const rows = await this.database.query<SaleRow>(publishedSql, [
-      after ?? '',
-      new Date(nowMs - publishedAfterEndMs),
-      publishedPerPage + 1,
-      since ?? '0',
-    ]);
+    const rows = await this.rows
+      .createQueryBuilder('sale')
+      .where({ state: publicState, id: MoreThan(after ?? ''), closesAtMs: MoreThan(nowMs - publishedAfterEndMs) })
+      .andWhere('changed_in >= CAST(:since AS xid8)', { since: since ?? '0' })
+      .orderBy('sale.id')
+      .limit(publishedPerPage + 1)
+      .getMany();
     return { ...cut(rows, publishedPerPage, (row) => row.id), mark: now!.mark };
   }
 
@@ -170,50 +138,45 @@ export class SaleStore {
    */
   async change(id: string, change: Change, decide: (sale: Sale) => Outcome<Partial<Sale>>): Promise<Outcome<Sale>> {
     return this.database.transaction(async (tx) => {
-      const sale = await lockSale(tx, id);
+      const sale = await lockSale(tx.with(this.rows), id);
       if (!sale) return notFound();
       const decision = decide(sale);
       if (!decision.ok) return decision;
       // Two sessions that change at the same moment must see each other.
       if (sale.activity?.oneSessionPerBuyer)
         await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`sessions of ${sale.activity.id}`]);
-      const refusal = await this.judge(sale, decision.value, tx);
+      const refusal = await this.judge(sale, decision.value, tx.with(this.rows));
       return refusal ?? accept(await this.write(tx, sale, change, decision.value));
     });
   }
 
   /** Why {@link change} would refuse these new fields; null if it would not. */
-  async judge(
-    sale: Sale,
-    changes: Partial<Sale>,
-    from: Database | Transaction = this.database,
-  ): Promise<Refusal | null> {
+  async judge(sale: Sale, changes: Partial<Sale>, rows = this.rows): Promise<Refusal | null> {
     const { activity } = sale;
-    const sessions = activity?.oneSessionPerBuyer ? await selectSales(from, 'activity_id = $1', [activity.id]) : [];
+    const sessions = activity?.oneSessionPerBuyer ? await findSales(rows, { where: { activityId: activity.id } }) : [];
     return judgeSale(sale, changes, sessions, Date.now());
   }
 
   /** Changes a sale whose row the caller's transaction has locked. */
   async write(tx: Transaction, before: Sale, change: Change, changes: Partial<Sale>): Promise<Sale> {
     const after = changed(before, changes);
-    await tx.query(updateSale(after));
-    if (isPublic(after) && (!isPublic(before) || !hasSameWords(before, after))) await this.words.note(tx, after);
+    await updateSale(tx.with(this.rows), after);
     if (after.audience !== before.audience) await this.members.change(tx, after, before.audience);
     const entry = { ...change, subject: after.id, before: auditedPart(before), after: auditedPart(after) };
     await this.auditLog.add(tx, entry);
-    await this.announce(tx, after, before.isCopied ?? false, isReworded(before, after));
+    await this.news.announce(tx, before, after);
     return after;
   }
 
   /** Deletes a sale with its audience, unless `judge` refuses. Refuses with `NOT_FOUND` if there is no such sale. */
   async delete(id: string, accountId: string, judge: (sale: Sale) => Outcome<null>): Promise<Outcome<null>> {
     return this.database.transaction(async (tx) => {
-      const sale = await lockSale(tx, id);
+      const sale = await lockSale(tx.with(this.rows), id);
       if (!sale) return notFound();
       const judged = judge(sale);
       if (!judged.ok) return judged;
       await this.members.remove(tx, id);
-      await tx.query('DELETE FROM sale WHERE id = $1', [id]);
+      await tx.with(this.rows).delete(id);
       if (sale.activity)
         await tx.query('DELETE FROM activity WHERE id = $1 AND NOT EXISTS (SELECT FROM sale WHERE activity_id = $1)', [
           sale.activity.id,
@@ -223,67 +186,11 @@ export class SaleStore {
     });
   }
 
-  /**
-   * Requests the arming of these sales: publishes `sale.approved`, and stores the time of the request. Repeated requests do no harm.
-   * @param nowMs the time that is stored
-   */
-  async askToArm(tx: Transaction, sales: readonly Sale[], nowMs: number): Promise<void> {
-    await tx.query(
-      'UPDATE sale SET arm_asked_at = $2, arm_asks = arm_asks + 1, held_back_at = NULL WHERE id = ANY($1)',
-      [sales.map((sale) => sale.id), new Date(nowMs)],
-    );
-    await this.outbox.add(tx, 'sale.approved', sales.map(saleDocument));
-  }
-
   /** Stores why an approved sale is not armed. The version does not change, because other services do not need the error. */
   async noteArmError(id: string, error: string): Promise<void> {
-    await this.database.query("UPDATE sale SET arm_error = $2 WHERE id = $1 AND state = 'APPROVED'", [
-      id,
-      error.replaceAll('\u0000', '').slice(0, 500),
-    ]);
-  }
-
-  /** Publishes a change of a public sale. This includes approved sales that are not armed yet, because gateways show upcoming sales. */
-  private async announce(tx: Transaction, after: Sale, askedBefore: boolean, reworded: boolean): Promise<void> {
-    if (!isPublic(after)) return;
-    await this.outbox.add(tx, 'sale.changed', [
-      {
-        saleId: after.id,
-        version: after.version,
-        state: after.state,
-        beforeArming: !askedBefore,
-        ...(after.neverOpened ? { neverOpened: true } : {}),
-        ...(after.endedAtMs === undefined ? {} : { endedAtMs: after.endedAtMs }),
-        opensAtMs: after.opensAtMs,
-        closesAtMs: after.closesAtMs,
-        paymentWindowMs: after.paymentWindowSeconds * 1_000,
-        ...(after.collectByMs === null ? {} : { collectByMs: after.collectByMs }),
-        recipient: after.recipient,
-        ...changedPrices(after),
-        ...(reworded ? { reworded } : {}),
-      },
-    ]);
+    await this.rows.update({ id, state: 'APPROVED' }, { armError: error.replaceAll('\u0000', '').slice(0, 500) });
   }
 }
-
-/** The prices that have changed since the order service copied the sale. */
-function changedPrices(sale: Sale): Pick<MessageBody<'sale.changed'>, 'prices'> {
-  const prices = sale.items.flatMap((item): ChangedPrice[] => {
-    const { price, listPrice, priceFromMs: fromMs } = item;
-    if (fromMs === undefined) return [];
-    return [{ itemId: idOfItem(sale, item), price: price.amount, listPrice: listPrice?.amount ?? null, fromMs }];
-  });
-  return prices.length > 0 ? { prices } : {};
-}
-
-/** The terms that gateways use, without those that `sale.changed` has itself. */
-const rereadTerms = namesOf(saleTerms).filter(
-  (name) => saleTerms[name].buyers !== 'hidden' && !['opensAtMs', 'closesAtMs', 'recipient'].includes(name),
-);
-
-/** Whether gateways must read a public sale again. */
-const isReworded = (before: Sale, after: Sale): boolean =>
-  isPublic(before) && ([...rereadTerms, 'items', 'audience'] as const).some((field) => before[field] !== after[field]);
 
 function changed(before: Sale, changes: Partial<Sale>): Sale {
   const nowMs = Date.now();
@@ -292,18 +199,17 @@ function changed(before: Sale, changes: Partial<Sale>): Sale {
   return ends ? { ...after, endedAtMs: nowMs } : after;
 }
 
-const dateOf = (ms: number | null): Date | null => (ms === null ? null : new Date(ms));
-
 function cut(
-  rows: SaleRow[],
+  rows: SaleEntity[],
   limit: number,
-  key: (row: SaleRow) => string,
+  key: (row: SaleEntity) => string,
   itemsMax = itemsPerPageMax,
 ): { sales: Sale[]; next: string | null } {
   let [itemCount, characters] = [0, 0];
   const fitting = rows.slice(0, limit).filter((row, index) => {
-    itemCount += row.items.length;
-    characters += described(row) + row.items.reduce((sum, item) => sum + described(item), 0);
+    const items = row.quotas ?? row.items;
+    itemCount += items.length;
+    characters += described(row) + items.reduce((sum, item) => sum + described(item), 0);
     return index === 0 || (itemCount <= itemsMax && characters <= charactersPerPageMax);
   });
   const last = fitting.at(-1);
@@ -312,8 +218,6 @@ function cut(
 
 const described = ({ description }: { description?: string | null }): number => description?.length ?? 0;
 
-/** The state of a sale at a time, as an SQL expression. It must have the same rules as `saleStateAt`. */
-const stateAtSql = (
-  now: string,
-): string => `CASE WHEN state = 'ARMED' AND ${now} >= opens_at AND ${now} < closes_at THEN 'OPEN'
-  WHEN state IN ('APPROVED', 'ARMED', 'PAUSED') AND ${now} >= closes_at THEN 'ENDED' ELSE state END`;
+/** The state of a sale at the time `:now`. It must have the same rules as `saleStateAt`. */
+const stateAtSql = `CASE WHEN state = 'ARMED' AND opens_at <= :now AND closes_at > :now THEN 'OPEN'
+  WHEN state IN ('APPROVED', 'ARMED', 'PAUSED') AND closes_at <= :now THEN 'ENDED' ELSE state END`;

@@ -37,8 +37,8 @@ export interface SaleContent extends SaleTerms {
 export interface FieldChange {
   field: TermName;
   skuId?: string;
-  from?: unknown;
-  to?: unknown;
+  from?: {} | null;
+  to?: {} | null;
 }
 
 export interface Proposal {

@@ -1,15 +1,18 @@
 import type { MessageBody } from '@floodgate/contracts';
 import { Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { InjectRepository } from '@nestjs/typeorm';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { idOfItem } from './sale.js';
-import { lockSale } from './sale.rows.js';
+import { SaleEntity } from './sale.entity.js';
+import { lockSale, type SaleRepository } from './sale.rows.js';
 
 /** Stores changes of a sale's stock, by operators or because a wave has come: updates the quota that the API shows, and adds an entry to the audit log. */
 @Controller()
 export class StockConsumer {
   constructor(
     private readonly database: Database,
+    @InjectRepository(SaleEntity) private readonly rows: SaleRepository,
     private readonly auditLog: AuditLogStore,
   ) {}
 
@@ -18,7 +21,7 @@ export class StockConsumer {
   async note([message]: DeliveryOf<'promotion.note-stock'>[]): Promise<void> {
     const change = message!.body;
     await this.database.transaction(async (tx) => {
-      const sale = await lockSale(tx, change.saleId);
+      const sale = await lockSale(tx.with(this.rows), change.saleId);
       if (!sale) throw new Error(`stock of the unknown sale ${change.saleId} has changed`);
       const newer = sale.items.map((item) =>
         idOfItem(sale, item) === change.itemId && change.stockVersion > (item.stockVersion ?? 0)
@@ -33,11 +36,7 @@ export class StockConsumer {
           : item,
       );
       // The sale's version does not change, because its approved fields are unchanged. Services that read the quota compare `stockVersion`.
-      await tx.query('UPDATE sale SET items = $2, updated_at = greatest(updated_at, $3) WHERE id = $1', [
-        change.saleId,
-        JSON.stringify(newer),
-        new Date(change.atMs),
-      ]);
+      await tx.with(this.rows).update(sale.id, { items: newer, updatedAtMs: Math.max(sale.updatedAtMs, change.atMs) });
       await this.auditLog.noteTold(
         {
           sourceId: change.changeId,

@@ -1,11 +1,14 @@
 import { Injectable } from '@nestjs/common';
-import { Database, Job } from '@floodgate/platform';
+import { InjectRepository } from '@nestjs/typeorm';
+import { In } from 'typeorm';
+import { Database, Job, Outbox, type Transaction } from '@floodgate/platform';
 import { armAgainAfterMs, armLeadMs, checkAgainAfterMs } from './arm-time.js';
 import { PreflightFacts } from '../preflight/preflight.facts.js';
 import { armFault } from '../preflight/preflight.js';
 import type { Sale } from '../sale.js';
-import { selectSales } from '../sale.rows.js';
-import { SaleStore } from '../sale.store.js';
+import { SaleEntity } from '../sale.entity.js';
+import { saleOf, type SaleRepository } from '../sale.rows.js';
+import { saleDocument } from '../sale.view.js';
 
 const everyMs = 1_000;
 
@@ -23,7 +26,8 @@ export interface ArmRound {
 export class ArmJob {
   constructor(
     private readonly database: Database,
-    private readonly sales: SaleStore,
+    @InjectRepository(SaleEntity) private readonly rows: SaleRepository,
+    private readonly outbox: Outbox,
     private readonly facts: PreflightFacts,
   ) {}
 
@@ -45,25 +49,36 @@ export class ArmJob {
    */
   async armDue(atMs?: number): Promise<ArmRound> {
     const nowMs = atMs ?? (await this.database.query<{ atMs: number }>(clockSql))[0]!.atMs;
-    const times = [new Date(nowMs), new Date(nowMs + armLeadMs)];
-    const due = await selectSales(this.database, `${isDue} ORDER BY held_back_at NULLS FIRST, opens_at LIMIT 5`, times);
+    const first = dueSales(this.rows, nowMs).orderBy('held_back_at', 'ASC', 'NULLS FIRST').addOrderBy('opens_at');
+    const due = (await first.limit(5).getMany()).map(saleOf);
     if (due.length === 0) return { lookedAt: 0, asked: [] };
     const faults = new Map(
       await Promise.all(due.map(async (sale) => [sale.id, await this.faultOf(sale, nowMs)] as const)),
     );
     const versions = new Map(due.map(({ id, version }) => [id, version]));
     return this.database.transaction(async (tx) => {
-      const values = [...times, [...versions.keys()]];
-      const locked = await selectSales(tx, `${isDue} AND id = ANY($3) ORDER BY id FOR UPDATE SKIP LOCKED`, values);
-      const same = locked.filter(({ id, version }) => versions.get(id) === version);
+      const locked = await dueSales(tx.with(this.rows), nowMs)
+        .andWhereInIds([...versions.keys()])
+        .orderBy('id')
+        .setLock('pessimistic_write')
+        .setOnLocked('skip_locked')
+        .getMany();
+      const same = locked.filter(({ id, version }) => versions.get(id) === version).map(saleOf);
       for (const { id } of same) {
-        if (faults.get(id)) await tx.query(holdBackSql, [id, faults.get(id), new Date(nowMs)]);
+        if (faults.get(id)) await tx.with(this.rows).update(id, { armError: faults.get(id), heldBackAtMs: nowMs });
         else await tx.query(passSql, [id, silenceNote]);
       }
       const passed = same.filter(({ id }) => faults.get(id) === null);
-      if (passed.length > 0) await this.sales.askToArm(tx, passed, nowMs);
+      if (passed.length > 0) await this.askToArm(tx, passed, nowMs);
       return { lookedAt: same.length, asked: passed.map(({ id }) => id) };
     });
+  }
+
+  /** Publishes `sale.approved`, and stores the time of the request. Repeated requests do no harm. */
+  private async askToArm(tx: Transaction, sales: readonly Sale[], nowMs: number): Promise<void> {
+    const asked = { armAskedAtMs: nowMs, armAsks: () => 'arm_asks + 1', heldBackAtMs: null };
+    await tx.with(this.rows).update({ id: In(sales.map(({ id }) => id)) }, asked);
+    await this.outbox.add(tx, 'sale.approved', sales.map(saleDocument));
   }
 
   private async faultOf(sale: Sale, nowMs: number): Promise<string | null> {
@@ -78,9 +93,10 @@ const silenceNote = 'Nobody has confirmed the arming yet; it was asked for again
 const waits = [1, 2, 3, 4]
   .map((asks) => `WHEN ${asks} THEN interval '${armAgainAfterMs(asks)} milliseconds'`)
   .join(' ');
-const isDue = `state = 'APPROVED' AND opens_at <= $2 AND closes_at > $1
-  AND (held_back_at IS NULL OR held_back_at <= $1::timestamptz - interval '${checkAgainAfterMs} milliseconds')
-  AND (arm_asked_at IS NULL OR arm_asked_at <= $1::timestamptz - CASE arm_asks ${waits} ELSE interval '${armAgainAfterMs(5)} milliseconds' END)`;
-const holdBackSql = 'UPDATE sale SET arm_error = $2, held_back_at = $3 WHERE id = $1';
+const isDue = `state = 'APPROVED' AND opens_at <= :until AND closes_at > :now
+  AND (held_back_at IS NULL OR held_back_at <= CAST(:now AS timestamptz) - interval '${checkAgainAfterMs} milliseconds')
+  AND (arm_asked_at IS NULL OR arm_asked_at <= CAST(:now AS timestamptz) - CASE arm_asks ${waits} ELSE interval '${armAgainAfterMs(5)} milliseconds' END)`;
+const dueSales = (rows: SaleRepository, nowMs: number) =>
+  rows.createQueryBuilder('sale').where(isDue, { now: new Date(nowMs), until: new Date(nowMs + armLeadMs) });
 // Clears the stored fault of a sale that passes its checklist. If an earlier request was not confirmed, stores a note about that.
 const passSql = `UPDATE sale SET arm_error = CASE WHEN arm_error IS NULL AND arm_asks > 0 THEN $2 WHEN held_back_at IS NULL THEN arm_error END WHERE id = $1`;

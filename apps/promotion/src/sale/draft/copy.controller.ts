@@ -1,12 +1,13 @@
 import { accept, hasRight, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { keyedRequest } from '../keyed-request.js';
 import { SaleStore } from '../sale.store.js';
 import { isOwner } from '../sale.transitions.js';
 import { notAMerchant } from './draft.controller.js';
 import { notFound } from './edit-sale.js';
 import { LostData } from './lost-data.js';
-import { copiedContent, createdView, keyedRequest, newDraft } from './new-draft.js';
+import { copiedContent, createdView, newDraft } from './new-draft.js';
 
 /** Copies sales, for merchants who sell every week. */
 @Controller()

@@ -15,12 +15,13 @@ import { pictureWarnings } from '../pictures.js';
 import { unpayable } from '../preflight/payable-prices.js';
 import { PreflightFacts } from '../preflight/preflight.facts.js';
 import type { Sale } from '../sale.js';
+import { keyedRequest } from '../keyed-request.js';
 import { SaleStore } from '../sale.store.js';
 import { saleView } from '../sale.view.js';
 import { DraftCodes } from './draft-codes.js';
 import { editSale, ifSeen, judgeEditor, notFound } from './edit-sale.js';
 import { LostData } from './lost-data.js';
-import { createdView, keyedRequest, newDraft } from './new-draft.js';
+import { createdView, newDraft } from './new-draft.js';
 import { readSaleInput } from './sale-input.js';
 
 /** Lets merchants create, change and delete sales that were never approved. */

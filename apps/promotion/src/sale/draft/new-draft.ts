@@ -1,4 +1,4 @@
-import { createHash, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import {
   authorOf,
   itemTerms,
@@ -11,7 +11,6 @@ import {
 import { pictureWarnings } from '../pictures.js';
 import type { Sale, SaleContent } from '../sale.js';
 import { newSaleId } from '../sale-id.js';
-import type { KeyedRequest } from '../sale.store.js';
 import { saleView } from '../sale.view.js';
 import { numberItems } from './item-numbers.js';
 import { inputOf, readSalePatch } from './sale-input.js';
@@ -67,9 +66,3 @@ export function createdView({ sale, isNew }: { sale: Sale; isNew: boolean }): Cr
     ...(isNew ? {} : { replayed: true }),
   };
 }
-
-/** @param scope account and route, for which the key is valid */
-export const keyedRequest = (key: string | undefined, scope: readonly string[], body: unknown): KeyedRequest | null =>
-  key === undefined ? null : { key: hashOf([...scope, key]), body: hashOf(body) };
-
-const hashOf = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('base64url');

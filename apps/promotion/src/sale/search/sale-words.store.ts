@@ -1,8 +1,10 @@
 import { Injectable } from '@nestjs/common';
+import { InjectRepository } from '@nestjs/typeorm';
 import { foundMax, isRehearsalSql } from '@floodgate/contracts';
 import { Database, Job, searchQuery, searchWords, type Transaction } from '@floodgate/platform';
 import type { Sale } from '../sale.js';
-import { selectSales } from '../sale.rows.js';
+import { SaleEntity } from '../sale.entity.js';
+import { publicState, saleOf, type SaleRepository } from '../sale.rows.js';
 
 /** Postgres accepts less than a megabyte of words. In a sale with more, the last items are found only by the words of earlier ones. */
 const wordsLengthMax = 250_000;
@@ -10,7 +12,10 @@ const wordsLengthMax = 250_000;
 /** The words by which buyers find the public sales. */
 @Injectable()
 export class SaleWords {
-  constructor(private readonly database: Database) {}
+  constructor(
+    private readonly database: Database,
+    @InjectRepository(SaleEntity) private readonly rows: SaleRepository,
+  ) {}
 
   async note(tx: Transaction | Database, sale: Sale): Promise<void> {
     await tx.query(
@@ -40,13 +45,15 @@ export class SaleWords {
       `DELETE FROM sale_words WHERE sale_id IN (SELECT id FROM sale WHERE closes_at < clock_timestamp() - interval '2 days')`,
     );
     while (!stopping.aborted) {
-      const sales = await selectSales(
-        this.database,
-        `state NOT IN ('DRAFT', 'SUBMITTED', 'REJECTED') AND closes_at > clock_timestamp() - interval '1 day'
-           AND NOT ${isRehearsalSql('id')} AND NOT EXISTS (SELECT FROM sale_words WHERE sale_id = id) LIMIT 20`,
-      );
-      if (sales.length === 0) return;
-      for (const sale of sales) await this.note(this.database, sale);
+      const missing = await this.rows
+        .createQueryBuilder('sale')
+        .where({ state: publicState })
+        .andWhere(`closes_at > clock_timestamp() - interval '1 day' AND NOT ${isRehearsalSql('id')}`)
+        .andWhere('NOT EXISTS (SELECT FROM sale_words WHERE sale_id = id)')
+        .limit(20)
+        .getMany();
+      if (missing.length === 0) return;
+      for (const row of missing) await this.note(this.database, saleOf(row));
     }
   }
 }

@@ -1,0 +1,67 @@
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { namesOf, saleTerms, sampleInputs, termDefaults } from '@floodgate/contracts';
+import { Database } from '@floodgate/platform';
+import { MoreTerms1773000063001 } from '../migrations/1773000063001-more-terms.migration.js';
+import { fromNow, merchant, minuteMs, PromotionFixture } from '../support/promotion.fixture.js';
+import { saleInput } from '../support/sale.samples.js';
+import { SaleStore } from './sale.store.js';
+
+let at: PromotionFixture;
+beforeAll(async () => {
+  at = await PromotionFixture.start();
+});
+afterAll(() => at?.service.stop());
+
+const update = (saleId: string, patch: object) =>
+  at.client.ask('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
+const shown = async (saleId: string): Promise<Record<string, unknown>> => {
+  const answer = await at.get(saleId);
+  return answer.ok ? { ...answer.value } : {};
+};
+
+const defaults: Record<string, unknown> = { ...saleInput(), ...termDefaults };
+const samples = namesOf(saleTerms)
+  .filter((name) => saleTerms[name].change.DRAFT !== 'refused')
+  .map((name) => ({ name, value: sampleInputs(saleTerms[name]).find((value) => value !== defaults[name]) }))
+  .filter(({ value }) => value !== undefined);
+
+describe('a term', () => {
+  it.each(samples)('such as $name is stored, shown, copied and reset', async ({ name, value }) => {
+    const { id } = await at.draft({ [name]: value });
+    expect((await shown(id))[name]).toBe(value);
+
+    const times = { opensAt: fromNow(minuteMs), closesAt: fromNow(2 * minuteMs) };
+    const copy = await at.client.ask('copy-sale', { actor: merchant, saleId: id, ...times });
+    if (!copy.ok) throw new Error(copy.detail);
+    expect((await shown(copy.value.id))[name]).toBe(saleTerms[name].copy === 'same' ? value : defaults[name]);
+
+    await update(id, { [name]: defaults[name] ?? null });
+    expect((await shown(id))[name]).toBe(defaults[name]);
+  });
+
+  it('of a later release stays when this release changes the sale', async () => {
+    const database = at.service.get(Database);
+    const { id } = await at.draft();
+    await database.query(`UPDATE sale SET more_terms = '{"later": 1}' WHERE id = $1`, [id]);
+    expect(await update(id, { title: 'Other' })).toMatchObject({ ok: true });
+    expect(await database.query(`SELECT more_terms -> 'later' AS later FROM sale WHERE id = $1`, [id])).toEqual([
+      { later: 1 },
+    ]);
+    expect(await shown(id)).not.toHaveProperty('later');
+  });
+});
+
+it('the migration of `more_terms` keeps old rows, and does not rewrite the table', async () => {
+  const [database, sales] = [at.service.get(Database), at.service.get(SaleStore)];
+  const { id } = await at.draft({ afterDecline: 'retry' });
+  const before = await sales.find(id);
+  await database.transaction(async (tx) => {
+    const [migration, runner] = [new MoreTerms1773000063001(), database.dataSource.managerIn(tx).queryRunner!];
+    const file = () => tx.query("SELECT pg_relation_filenode('sale')");
+    await migration.down(runner);
+    const old = await file();
+    await migration.up(runner);
+    expect(await file()).toEqual(old);
+  });
+  expect(await sales.find(id)).toEqual(before);
+});

@@ -1,0 +1,92 @@
+import { Column, Entity, PrimaryColumn, VirtualColumn, type ColumnOptions } from 'typeorm';
+import type { Activity, Shop } from '@floodgate/contracts';
+import type { Proposal, Sale, SaleItem } from './sale.js';
+
+const nullable: ColumnOptions = { nullable: true };
+const writtenOnce: ColumnOptions = { update: false };
+/** A column of the type `timestamptz`, as epoch milliseconds. */
+const time = (name: string, options?: ColumnOptions): ColumnOptions => ({
+  ...options,
+  name,
+  type: 'timestamptz',
+  transformer: {
+    from: (date: Date | null) => date && date.getTime(),
+    to: (ms?: number | null) => (typeof ms === 'number' ? new Date(ms) : ms),
+  },
+});
+
+const shopSql = (sale: string): string => `SELECT profile FROM shop WHERE shop.merchant_id = ${sale}.merchant_id`;
+const activitySql = (sale: string): string => `
+  SELECT json_strip_nulls(json_build_object('id', a.id, 'title', a.title, 'oneSessionPerBuyer', nullif(a.one_session_per_buyer, false)))
+  FROM activity a WHERE a.id = ${sale}.activity_id`;
+const quotasSql = (sale: string): string =>
+  `SELECT jsonb_agg(jsonb_build_object('quota', item -> 'quota')) FROM jsonb_array_elements(${sale}.items) AS item`;
+
+/** In rows that older versions have written, items have no `number`. */
+type StoredItem = Omit<SaleItem, 'number'> & { number?: number };
+
+/** A row of the table `sale`. {@link Sale} explains the fields. The column `changed_in` is missing, because TypeORM has no type for it. */
+@Entity('sale')
+export class SaleEntity {
+  @PrimaryColumn('text', { update: false }) id: string;
+  /** The order of creation, for paging. */
+  @Column({ type: 'bigint', unique: true, insert: false, update: false }) position: number;
+  @Column('text') state: Sale['state'];
+  @Column('integer') version: number;
+
+  // A term has its own column if a query filters by it, or if a released version reads it there.
+  @Column('text', writtenOnce) merchantId: string;
+  @Column('text') title: string;
+  @Column('text', nullable) description: string | null;
+  @Column('text', { ...nullable, array: true }) imageUrls: string[] | null;
+  @Column('text') mode: Sale['mode'];
+  @Column(time('opens_at')) opensAtMs: number;
+  @Column(time('closes_at')) closesAtMs: number;
+  @Column(time('collect_by', nullable)) collectByMs: number | null;
+  @Column('integer') paymentWindowSeconds: number;
+  @Column('text') latePayment: Sale['latePayment'];
+  @Column('text') afterDecline: Sale['afterDecline'];
+  @Column('text') returns: Sale['returns'];
+  @Column('text') recipient: Sale['recipient'];
+  @Column('jsonb') limits: Sale['limits'];
+  @Column('text') challenge: Sale['challenge'];
+  @Column('text', nullable) codes: Sale['codes'];
+  @Column('jsonb', nullable) audience: Sale['audience'];
+  /** All other terms, by their names. */
+  @Column('jsonb') moreTerms: Record<string, {} | null>;
+  @Column('jsonb') items: StoredItem[];
+  @Column('jsonb') formerItems: Sale['formerItems'];
+
+  @Column('text') editedBy: string;
+  @Column('text', nullable) submittedBy: string | null;
+  @Column('text', nullable) approvedBy: string | null;
+  @Column('text', nullable) rejectionReason: string | null;
+  @Column('jsonb', nullable) proposal: Proposal | null;
+
+  @Column('integer') lanes: number;
+  @Column('text', writtenOnce) ridSecret: string;
+  @Column('text', nullable) armError: string | null;
+  /** How often the arming was requested, and when last. */
+  @Column('integer') armAsks: number;
+  @Column(time('arm_asked_at', { ...nullable, select: false })) armAskedAtMs?: number | null;
+  /** When the sale last failed its checklist. */
+  @Column(time('held_back_at', { ...nullable, select: false })) heldBackAtMs?: number | null;
+
+  @Column('boolean') neverOpened: boolean;
+  @Column(time('ended_at', nullable)) endedAtMs: number | null;
+  @Column('boolean') archived: boolean;
+  @Column(time('purged_at', nullable)) purgedAtMs: number | null;
+
+  @Column('text', { ...nullable, select: false }) activityId?: string | null;
+  @Column('text', { ...nullable, ...writtenOnce }) copiedFrom: string | null;
+  @Column('text', { ...nullable, ...writtenOnce, select: false }) requestKey?: string | null;
+  @Column('text', { ...nullable, ...writtenOnce, select: false }) requestBody?: string | null;
+  @Column(time('created_at', writtenOnce)) createdAtMs: number;
+  @Column(time('updated_at')) updatedAtMs: number;
+
+  // Subqueries instead of relations, so that a sale is read and locked with one statement without joins.
+  @VirtualColumn('jsonb', { query: shopSql }) shop: Shop | null;
+  @VirtualColumn('json', { query: activitySql }) activity: Activity | null;
+  /** The items without their texts, prices and pictures, so that a list of large sales is quick. */
+  @VirtualColumn('jsonb', { query: quotasSql, select: false }) quotas?: StoredItem[];
+}
