@@ -199,8 +199,8 @@ export const gatewayMutants: readonly Mutant[] = [
     name: 'held-back-come-first',
     guard: 'a sale is armed in time, even if many other sales cannot be armed',
     file: 'apps/promotion/src/sale/arming/arm.job.ts',
-    find: 'ORDER BY held_back_at NULLS FIRST, opens_at',
-    replace: 'ORDER BY opens_at',
+    find: ".orderBy('held_back_at', 'ASC', 'NULLS FIRST')",
+    replace: '',
     test: {
       path: 'apps/promotion/src/sale/arming/arming.int-spec.ts',
       name: 'no fault of another sale, however many faulty sales open earlier',

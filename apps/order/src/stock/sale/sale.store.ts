@@ -35,7 +35,7 @@ export interface SaleCopy {
   /** Until when the units are kept for buyers who pay when they collect them. Null: buyers pay online. */
   collectByMs: number | null;
   /** Who gets units that come back: the buyers on the page, or those who wished for them. */
-  returns: 'line' | 'list';
+  returns: NonNullable<SaleDocument['returns']>;
   armed: boolean;
   /** The sale is over, and its unsold units are free for other sales. */
   stockFreed: boolean;

@@ -1,0 +1,85 @@
+import { describe, expect, it } from '@jest/globals';
+import { z } from 'zod';
+import { apiName, itemTerms, saleTerms, type Term, type Terms } from '@floodgate/contracts';
+import { document } from './openapi.document.js';
+
+const fieldSchema = z.object({
+  $ref: z.string().optional(),
+  enum: z.array(z.unknown()).optional(),
+  description: z.string().optional(),
+});
+const objectSchema = z.object({
+  required: z.array(z.string()).default([]),
+  properties: z.record(z.string(), fieldSchema),
+});
+
+function schemaOf(name: string) {
+  const { schemas } = document.components;
+  const { required, properties } = objectSchema.parse(schemas[name]);
+  const fields = Object.entries(properties).map(([field, own]) => {
+    const type = own.$ref?.split('/').at(-1);
+    return { field, type, ...(type ? fieldSchema.parse(schemas[type]) : own) };
+  });
+  return { required, fields };
+}
+
+const isRequired = (term: Term): boolean => !term.input.safeParse(undefined).success;
+const namesIn = (terms: Terms, test: (term: Term) => boolean = () => true): Set<string> =>
+  new Set(Object.entries(terms).flatMap(([name, term]) => (test(term) ? [apiName(name)] : [])));
+
+/** The values of a choice and its default. */
+function choiceOf(term: Term) {
+  const { enum: words, anyOf } = z.toJSONSchema(term.input, { io: 'input' });
+  const values = words ?? anyOf?.[0]?.enum;
+  const fallback = values && !isRequired(term) ? term.read(undefined, { opensAtMs: 0 }) : null;
+  return { values, fallback };
+}
+
+/** The same for a field of the document, whose description names the default. */
+const choiceIn = (field: z.infer<typeof fieldSchema>) => ({
+  values: field.enum?.filter((value) => value !== null),
+  fallback: /`([\w-]+)` \(the default\)/.exec(field.description ?? '')?.[1] ?? null,
+});
+
+/** `payment` follows from `collectBy`. */
+const noTerms = ['items', 'payment'];
+const setByPlatform = ['SaleInput', 'SaleItemInput']
+  .flatMap((name) => schemaOf(name).fields)
+  .flatMap(({ field, type }) => (type === 'SetByPlatform' ? [field] : []));
+
+describe.each<[string, Terms]>([
+  ['SaleInput', saleTerms],
+  ['SalePatch', saleTerms],
+  ['Sale', saleTerms],
+  ['SaleSummary', saleTerms],
+  ['SaleItemInput', itemTerms],
+  ['SaleItem', itemTerms],
+])('the schema %s', (name, terms) => {
+  const fields = schemaOf(name).fields.filter(({ field }) => ![...noTerms, ...setByPlatform].includes(field));
+
+  it('has the declared terms, with their values and defaults', () => {
+    const declared = Object.entries(terms).map(([field, term]) => [apiName(field), choiceOf(term)] as const);
+    expect(new Map(fields.map((one) => [one.field, choiceIn(one)]))).toEqual(new Map(declared));
+  });
+});
+
+it.each<[string, Terms]>([
+  ['SaleInput', saleTerms],
+  ['SaleItemInput', itemTerms],
+])('the schema %s requires the terms without a default', (name, terms) => {
+  const required = schemaOf(name).required.filter((field) => !noTerms.includes(field));
+  expect(new Set(required)).toEqual(namesIn(terms, isRequired));
+});
+
+it.each([
+  ['PublicSaleSummary', ['list']],
+  ['PublicSale', ['list', 'page']],
+  ['SaleDescription', ['list', 'page']],
+])('the schema %s has the terms that buyers see in: %s', (name, places) => {
+  const seen = Object.entries(saleTerms).flatMap(([field, { buyers }]) =>
+    places.includes(buyers) ? [apiName(field)] : [],
+  );
+  const fields = schemaOf(name).fields.map(({ field }) => field);
+  const terms = namesIn(saleTerms).difference(new Set(['merchantId']));
+  expect(new Set(fields).intersection(terms)).toEqual(new Set(seen));
+});
