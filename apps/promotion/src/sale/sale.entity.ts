@@ -2,8 +2,6 @@ import { Column, Entity, PrimaryColumn, VirtualColumn, type ColumnOptions } from
 import type { Activity, Shop } from '@floodgate/contracts';
 import type { Proposal, Sale, SaleItem } from './sale.js';
 
-const nullable: ColumnOptions = { nullable: true };
-const writtenOnce: ColumnOptions = { update: false };
 /** A column of the type `timestamptz`, as epoch milliseconds. */
 const time = (name: string, options?: ColumnOptions): ColumnOptions => ({
   ...options,
@@ -35,14 +33,14 @@ export class SaleEntity {
   @Column('integer') version: number;
 
   // A term has its own column if a query filters by it, or if a released version reads it there.
-  @Column('text', writtenOnce) merchantId: string;
+  @Column({ type: 'text', update: false }) merchantId: string;
   @Column('text') title: string;
-  @Column('text', nullable) description: string | null;
-  @Column('text', { ...nullable, array: true }) imageUrls: string[] | null;
+  @Column('text', { nullable: true }) description: string | null;
+  @Column('text', { nullable: true, array: true }) imageUrls: string[] | null;
   @Column('text') mode: Sale['mode'];
   @Column(time('opens_at')) opensAtMs: number;
   @Column(time('closes_at')) closesAtMs: number;
-  @Column(time('collect_by', nullable)) collectByMs: number | null;
+  @Column(time('collect_by', { nullable: true })) collectByMs: number | null;
   @Column('integer') paymentWindowSeconds: number;
   @Column('text') latePayment: Sale['latePayment'];
   @Column('text') afterDecline: Sale['afterDecline'];
@@ -50,38 +48,38 @@ export class SaleEntity {
   @Column('text') recipient: Sale['recipient'];
   @Column('jsonb') limits: Sale['limits'];
   @Column('text') challenge: Sale['challenge'];
-  @Column('text', nullable) codes: Sale['codes'];
-  @Column('jsonb', nullable) audience: Sale['audience'];
+  @Column('text', { nullable: true }) codes: Sale['codes'];
+  @Column('jsonb', { nullable: true }) audience: Sale['audience'];
   /** All other terms, by their names. */
   @Column('jsonb') moreTerms: Record<string, {} | null>;
   @Column('jsonb') items: StoredItem[];
   @Column('jsonb') formerItems: Sale['formerItems'];
 
   @Column('text') editedBy: string;
-  @Column('text', nullable) submittedBy: string | null;
-  @Column('text', nullable) approvedBy: string | null;
-  @Column('text', nullable) rejectionReason: string | null;
-  @Column('jsonb', nullable) proposal: Proposal | null;
+  @Column('text', { nullable: true }) submittedBy: string | null;
+  @Column('text', { nullable: true }) approvedBy: string | null;
+  @Column('text', { nullable: true }) rejectionReason: string | null;
+  @Column('jsonb', { nullable: true }) proposal: Proposal | null;
 
   @Column('integer') lanes: number;
-  @Column('text', writtenOnce) ridSecret: string;
-  @Column('text', nullable) armError: string | null;
+  @Column({ type: 'text', update: false }) ridSecret: string;
+  @Column('text', { nullable: true }) armError: string | null;
   /** How often the arming was requested, and when last. */
   @Column('integer') armAsks: number;
-  @Column(time('arm_asked_at', { ...nullable, select: false })) armAskedAtMs?: number | null;
+  @Column(time('arm_asked_at', { nullable: true, select: false })) armAskedAtMs?: number | null;
   /** When the sale last failed its checklist. */
-  @Column(time('held_back_at', { ...nullable, select: false })) heldBackAtMs?: number | null;
+  @Column(time('held_back_at', { nullable: true, select: false })) heldBackAtMs?: number | null;
 
   @Column('boolean') neverOpened: boolean;
-  @Column(time('ended_at', nullable)) endedAtMs: number | null;
+  @Column(time('ended_at', { nullable: true })) endedAtMs: number | null;
   @Column('boolean') archived: boolean;
-  @Column(time('purged_at', nullable)) purgedAtMs: number | null;
+  @Column(time('purged_at', { nullable: true })) purgedAtMs: number | null;
 
-  @Column('text', { ...nullable, select: false }) activityId?: string | null;
-  @Column('text', { ...nullable, ...writtenOnce }) copiedFrom: string | null;
-  @Column('text', { ...nullable, ...writtenOnce, select: false }) requestKey?: string | null;
-  @Column('text', { ...nullable, ...writtenOnce, select: false }) requestBody?: string | null;
-  @Column(time('created_at', writtenOnce)) createdAtMs: number;
+  @Column('text', { nullable: true, select: false }) activityId?: string | null;
+  @Column({ type: 'text', nullable: true, update: false }) copiedFrom: string | null;
+  @Column({ type: 'text', nullable: true, update: false, select: false }) requestKey?: string | null;
+  @Column({ type: 'text', nullable: true, update: false, select: false }) requestBody?: string | null;
+  @Column(time('created_at', { update: false })) createdAtMs: number;
   @Column(time('updated_at')) updatedAtMs: number;
 
   // Subqueries instead of relations, so that a sale is read and locked with one statement without joins.
