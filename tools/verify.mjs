@@ -18,6 +18,7 @@ const quicknet = {
   publicKey:
     '83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb90022d3e760183c8c4b450b6a0a6c3ac6a5776a2d1064510d1fec758c921cc22b0e17e63aaf4bcb5ed66304de9cf809bd274ca73bab4af5a6e9c76a4bc09e76eae8991ef5ece45a',
 };
+const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 const sha256 = (text) => createHash('sha256').update(text).digest('hex');
 
 /** Thrown if the export cannot be read, so no verification is possible. */
@@ -347,7 +348,9 @@ const changedPrice = ({ terms = [] }, { createdAt, reservedAt }, itemId) =>
 /** How many orders have seen each version of the sale's times and prices. */
 function versionsSeen({ terms = [] }, orders) {
   const seen = [...orders.values()].map(({ createdAt }) => terms.findLast(({ knownAt }) => knownAt <= createdAt));
-  return terms.map((one) => `version ${one.version}: ${seen.filter((version) => version === one).length} orders`);
+  return terms.map(
+    (one) => `version ${one.version}: ${counted(seen.filter((version) => version === one).length, 'order')}`,
+  );
 }
 
 /** Adds an entry that puts units in or takes them out to its operation. The operation's id ends with `#LANE` in further lanes. */
@@ -498,7 +501,7 @@ async function readLines(dir, certificate, name, report, take) {
   const stated = certificate.files[name];
   if (stated.lines !== lines || stated.bytes !== bytes || stated.sha256 !== digest.digest('hex'))
     report(
-      `${name} is not the file of the certificate: ${lines} lines, ${bytes} bytes; by the certificate ${stated.lines} lines, ${stated.bytes} bytes, or as many with another content`,
+      `${name} is not the file of the certificate: ${counted(lines, 'line')}, ${bytes} bytes; by the certificate ${counted(stated.lines, 'line')}, ${stated.bytes} bytes, or as many with another content`,
     );
 }
 
@@ -513,17 +516,20 @@ async function main(args) {
   )
     throw new Unreadable('say what: node verify.mjs DIR [--earlier CERTIFICATE] [--with DIR]');
   const { findings, certificate, fates, draw, versions } = await verify(args[0], earlier[0], sessions);
-  const lines = Object.entries(certificate.files).map(([name, { lines }]) => `${lines} ${name.replace('.ndjson', '')}`);
+  const lines = Object.entries(certificate.files).map(
+    ([name, { lines }]) => `${lines} ${name.replace(lines === 1 ? /s?\.ndjson/ : '.ndjson', '')}`,
+  );
   console.log(
     `sale ${certificate.saleId} as of ${certificate.exportedAt}: ${lines.join(', ')}; chain head ${certificate.chain.head}`,
   );
-  if (draw) console.log(`draw of ${certificate.line.joined} accounts, list ${certificate.line.digest}: ${draw}`);
+  if (draw)
+    console.log(`draw of ${counted(certificate.line.joined, 'account')}, list ${certificate.line.digest}: ${draw}`);
   if (versions.length > 0) console.log(versions.join(', '));
   for (const { itemId, stock, free, held, sold, burned } of fates.slice(0, 40))
     console.log(`${itemId}: ${stock} units put in = ${free} free + ${held} held + ${sold} sold + ${burned} burned`);
   for (const finding of findings) console.log(`- ${finding}`);
   if (findings.length === findingsMax) console.log('- and perhaps more');
-  console.log(findings.length === 0 ? 'verified' : `NOT verified: ${findings.length} findings`);
+  console.log(findings.length === 0 ? 'verified' : `NOT verified: ${counted(findings.length, 'finding')}`);
   return findings.length === 0 ? 0 : 1;
 }
 
