@@ -2,7 +2,7 @@ import { expect, it } from '@jest/globals';
 import { files, findAll, type SourceFile } from './source.js';
 
 /** Programs that call the operations of the API by name. */
-const callers = ['apps/console'];
+const callers = ['apps/console', 'apps/cli'];
 
 const pathsIn = (sources: readonly SourceFile[]): object[] => findAll(sources, /(\/v1\/[\w/-]*)/g);
 

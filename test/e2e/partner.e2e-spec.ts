@@ -37,7 +37,7 @@ describe("promise: a sales partner's signed calls reach the platform unchanged, 
       { code: codes[1], state: 'ISSUED' },
     ]);
     await eventually(async () =>
-      expect((await shop.ask('merchant', 'GET', `/orders?search=${id}`)).items).toHaveLength(2),
+      expect((await shop.merchant.call('listSoldOrders', { query: { search: id } })).items).toHaveLength(2),
     );
     expect(await shop.audit(sale)).toMatchObject({ verdict: 'clean' });
   });
@@ -53,12 +53,8 @@ describe("promise: a sales partner's signed calls reach the platform unchanged, 
     const douyin = new FakeDouyin();
     const { clientKey, secret } = douyin;
     const name = `douyin-${randomUUID().slice(0, 8)}`;
-    await shop.ask('merchant', 'PUT', `/partners/${name}`, {
-      dialect: 'douyin',
-      skuIds: sale.skuIds,
-      clientKey,
-      secret,
-    });
+    const body = { dialect: 'douyin', skuIds: sale.skuIds, clientKey, secret } as const;
+    await shop.merchant.call('savePartner', { path: { name }, body });
     await eventually(async () => {
       const body = { order_id: '1', count: 1, sku: { sku_name: '晚餐', third_sku_id: sale.skuIds[0] } };
       const { url, ...request } = douyin.signed(name, 'issue', body);

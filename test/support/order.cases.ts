@@ -31,7 +31,7 @@ export const orderCases = (
     const { dir, ended } = stage();
     const id = await listed(stage());
     const file = path.join(dir, 'orders.csv');
-    expect((await ended(0, `orders export ${file} --search ${id}`)).out).toMatch(/^1 orders in 1 rows, in /m);
+    expect((await ended(0, `orders export ${file} --search ${id}`)).out).toMatch(/^1 order in 1 row, in /m);
     expect(readFileSync(file, 'utf8')).toContain(`${id},`);
     expect((await ended(2, `orders export ${file}`)).err).toContain('exists already');
     expect((await ended(2, `orders export ${dir}/orders.pdf`)).err).toContain('.csv or .xlsx');

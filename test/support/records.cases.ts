@@ -89,7 +89,9 @@ export const recordCases = (stage: () => RecordsStage): Record<string, () => Pro
     const { stories, ended, dir } = stage();
     const { id } = await stories.keptSale();
     const out = path.join(dir, 'export');
-    expect((await ended(0, `sale export ${id} --out ${out}`)).out).toContain('certificate.json in ');
+    expect((await ended(0, `sale export ${id} --out ${out}`)).out).toMatch(
+      /orders\.ndjson: 1 line, .*certificate\.json in /,
+    );
     expect(readdirSync(out)).toContain('certificate.json');
     expect((await ended(2, `sale export ${id} --out ${out}`)).err).toContain('is not empty');
   },
@@ -127,10 +129,10 @@ export const recordCases = (stage: () => RecordsStage): Record<string, () => Pro
     const out = path.join(dir, 'verified');
     await ended(0, `sale export ${id} --out ${out}`);
     const apart = { apart: true }; // Only the built command has the verifier.
-    await ended(0, `sale verify ${out}`, apart);
+    expect((await ended(0, `sale verify ${out}`, apart)).out).toMatch(/ ledger, 1 order, 1 payment; /);
     const file = readdirSync(out).find((name) => name.endsWith('.ndjson'))!;
     writeFileSync(path.join(out, file), '{}\n');
-    await ended(1, `sale verify ${out}`, apart);
+    expect((await ended(1, `sale verify ${out}`, apart)).out).toContain('of the certificate: 1 line, 3 bytes');
     await ended(3, `sale verify ${path.join(dir, 'nowhere')}`, apart);
   },
 });

@@ -32,8 +32,7 @@ export async function crash(arena: Arena, staging: Staging, step: Step): Promise
   const hit = (): boolean => arena.crashes.hits(point) > before;
   const arm = (quietMs?: number): Promise<void> => arena.crashes.arm(target, point, step.nth, quietMs);
   await stories[storyOf(point)](arena, { arm, hit, step, staging });
-  const untilMs = Date.now() + hitWithinMs;
-  while (!hit() && Date.now() < untilMs && !arena.pauses.stopped) await arena.pauses.sleep(pollMs);
+  await arena.pauses.poll(hit, Boolean, { everyMs: pollMs, withinMs: hitWithinMs });
   await back(arena, target);
   return hit();
 }

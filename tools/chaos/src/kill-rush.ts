@@ -1,14 +1,14 @@
 import { Entry } from '@floodgate/scenario/buyers/entry.js';
 import type { Press } from '@floodgate/scenario/plan/attempt-rules.js';
 import { isUncertain, outcomeOf, type Attempt, type Purchase } from '@floodgate/scenario/buyers/history.js';
-import { makeSale, openTerms, staff, staffTokens, waitForOpening } from '@floodgate/scenario/make-sale.js';
+import { makeSale, openTerms, accounts, logInStaff, waitForOpening } from '@floodgate/scenario/make-sale.js';
 import type { Listener } from '@floodgate/scenario/buyers/http-client.js';
 import { press } from '@floodgate/scenario/buyers/press.js';
 import { planOf } from '@floodgate/scenario/plan/plan.js';
 import { readRecords } from '@floodgate/scenario/verdict/records.js';
-import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
 import { Stage, type StagedSale } from '@floodgate/scenario/stage.js';
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
+import { signedIn } from '@floodgate/scenario/caller.js';
 import type { SaleFacts } from './chaos-verdict.js';
 
 /** No buyer pays, and no time to pay ends during the run, so all units stay held and can be counted. */
@@ -34,7 +34,7 @@ export class KillRush {
 
   async start(): Promise<void> {
     const offer = { title: `Sale: ${this.name}`, sale: { ...openTerms, paymentWindowSeconds } };
-    this.sale = await makeSale(this.stage, offer, await staffTokens(this.stage));
+    this.sale = await makeSale(this.stage, offer, await logInStaff(this.stage));
     await waitForOpening(this.stage, this.sale);
     this.entry = new Entry(this.stage, this.sale, 'none');
   }
@@ -83,8 +83,7 @@ export class KillRush {
 
   /** The answers that buyers got, and the platform's records. All orders stay open, because no buyer pays. */
   async facts(): Promise<SaleFacts> {
-    const token = signToken(this.stage.run.jwtSecret, staff.auditor, ['auditor']);
-    const records = await readRecords(this.stage, this.sale, token);
+    const records = await readRecords(this.stage, this.sale, signedIn(this.stage, accounts.auditor, 'auditor'));
     const items = this.stage.itemsOf(this.sale);
     return {
       name: this.name,

@@ -1,4 +1,4 @@
-import { ask, makeSale, openTerms, staff, staffTokens, waitForOpening } from '@floodgate/scenario/make-sale.js';
+import { makeSale, openTerms, accounts, logInStaff, waitForOpening } from '@floodgate/scenario/make-sale.js';
 import type { Press } from '@floodgate/scenario/plan/attempt-rules.js';
 import type { Evidence } from '@floodgate/scenario/verdict/evidence.js';
 import { Entry } from '@floodgate/scenario/buyers/entry.js';
@@ -9,9 +9,9 @@ import { press } from '@floodgate/scenario/buyers/press.js';
 import { purchase } from '@floodgate/scenario/buyers/purchase.js';
 import { Chance, cumulate } from '@floodgate/scenario/plan/random.js';
 import { readRecords, type Records } from '@floodgate/scenario/verdict/records.js';
-import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
 import { Stage, type StagedSale } from '@floodgate/scenario/stage.js';
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
+import { signedIn } from '@floodgate/scenario/caller.js';
 import type { Terms } from './terms.js';
 
 /** How many successful buyers repeat their request at the end; more would prove nothing new. */
@@ -62,7 +62,7 @@ export class Market {
     const { stage } = this;
     const { title, paymentWindowSeconds, latePayment } = this.terms;
     const offer = { title, sale: { ...openTerms, paymentWindowSeconds, latePayment } };
-    this.sale = await makeSale(stage, offer, await staffTokens(stage));
+    this.sale = await makeSale(stage, offer, await logInStaff(stage));
     await waitForOpening(stage, this.sale);
     this.entry = new Entry(stage, this.sale, 'none');
     this.loading = this.load();
@@ -78,10 +78,7 @@ export class Market {
 
   async withdraw(): Promise<void> {
     this.withdrawn = true;
-    const token = signToken(this.stage.run.jwtSecret, 'chaos-operator', ['operator']);
-    const answer = await ask(this.stage, { method: 'POST', path: `/v1/admin/sales/${this.id}/withdraw`, token });
-    if (answer.status !== 200 && answer.body.state !== 'WITHDRAWN')
-      throw new Error(`the sale could not be withdrawn: ${answer.status}`);
+    await signedIn(this.stage, 'chaos-operator', 'operator').move('withdrawSale', this.id, 'WITHDRAWN');
   }
 
   /** Stops new buyers, and resolves when the others have finished their purchases. */
@@ -108,7 +105,7 @@ export class Market {
   }
 
   async records(): Promise<Records> {
-    return await readRecords(this.stage, this.sale, signToken(this.stage.run.jwtSecret, staff.auditor, ['auditor']));
+    return await readRecords(this.stage, this.sale, signedIn(this.stage, accounts.auditor, 'auditor'));
   }
 
   /** The buyers' answers, for the checker. */

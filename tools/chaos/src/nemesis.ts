@@ -78,11 +78,9 @@ export class Nemesis implements Staging {
     return {};
   }
 
-  private async untilItSells(sinceMs: number): Promise<number | null> {
-    for (let ms = this.shop.sellsAfterMs(sinceMs); ; ms = this.shop.sellsAfterMs(sinceMs)) {
-      if (ms !== null || this.arena.pauses.stopped || Date.now() - sinceMs > sellsWithinMs) return ms;
-      await this.arena.pauses.sleep(pollMs);
-    }
+  private untilItSells(sinceMs: number): Promise<number | null> {
+    const read = (): number | null => this.shop.sellsAfterMs(sinceMs);
+    return this.arena.pauses.poll(read, (ms) => ms !== null, { everyMs: pollMs, withinMs: sellsWithinMs });
   }
 }
 

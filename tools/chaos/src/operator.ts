@@ -1,7 +1,6 @@
-import { persist } from '@floodgate/scenario/buyers/persist.js';
-import type { Answered, Call } from '@floodgate/scenario/buyers/http-client.js';
+import type { SaleState } from '@floodgate/contracts';
 import { Chance } from '@floodgate/scenario/plan/random.js';
-import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
+import { signedIn, type Caller } from '@floodgate/scenario/caller.js';
 import type { Market } from './market.js';
 import { few } from './terms.js';
 
@@ -16,7 +15,7 @@ export class Operator {
   /** Requests without an answer, or with an unexpected one. */
   readonly doubts: string[] = [];
   private readonly chance: Chance;
-  private readonly token: string;
+  private readonly caller: Caller;
   private open = true;
   private working: Promise<void> = Promise.resolve();
 
@@ -25,7 +24,7 @@ export class Operator {
     seed: number,
   ) {
     this.chance = new Chance(seed);
-    this.token = signToken(market.stage.run.jwtSecret, 'chaos-operator', ['operator']);
+    this.caller = signedIn(market.stage, 'chaos-operator', 'operator', patienceMs);
   }
 
   start(): void {
@@ -36,7 +35,7 @@ export class Operator {
   async close(): Promise<void> {
     this.open = false;
     await this.working;
-    await this.move('close', 'ENDED');
+    await this.move('closeSale', 'ENDED');
   }
 
   private async work(): Promise<void> {
@@ -45,9 +44,9 @@ export class Operator {
       await this.changeStock(item, few - quota, `first-${item}`);
     for (let nth = 0; this.open && !pauses.stopped; nth++) {
       if (this.chance.happens(`pause|${nth}`, 0.4)) {
-        await this.move('pause', 'PAUSED');
+        await this.move('pauseSale', 'PAUSED');
         await pauses.sleep(this.chance.between(`paused|${nth}`, pausedMs));
-        await this.move('resume', 'OPEN', 'ARMED');
+        await this.move('resumeSale', 'OPEN', 'ARMED');
       } else {
         const item = this.chance.between(`item|${nth}`, [0, this.market.terms.items.length - 1]);
         await this.changeStock(
@@ -60,40 +59,19 @@ export class Operator {
     }
   }
 
-  /** After a lost answer, the repeated request is refused because the step is already done; this counts as success. */
-  private async move(step: 'pause' | 'resume' | 'close', ...done: string[]): Promise<void> {
-    const answer = await this.insist({
-      method: 'POST',
-      path: `/v1/admin/sales/${this.market.id}/${step}`,
-      token: this.token,
-    });
-    if (answer && answer.status !== 200 && !(answer.status === 409 && done.includes(String(answer.body.state))))
-      this.doubts.push(
-        `${step} was answered ${answer.status} ${String(answer.body.code)}, the sale is ${String(answer.body.state)}`,
-      );
+  private move(name: `${'pause' | 'resume' | 'close'}Sale`, ...done: SaleState[]): Promise<void> {
+    return this.caller.move(name, this.market.id, ...done).catch(this.doubt);
   }
 
   private async changeStock(item: number, units: number, key: string): Promise<void> {
     const { market } = this;
-    const answer = await this.insist({
-      method: 'POST',
-      path: `/v1/admin/sales/${market.id}/items/${market.itemId(item)}/stock`,
-      token: this.token,
-      key,
-      body: { delta: units, reason: 'stock was counted again' },
-    });
+    const path = { id: market.id, itemId: market.itemId(item) };
+    const body = { delta: units, reason: 'stock was counted again' };
+    const answer = await this.caller.ask('changeStock', { path, body }, key).catch(this.doubt);
     if (answer?.status === 200) market.changeQuota(item, units);
     else if (answer && answer.body.code !== 'INSUFFICIENT_STOCK')
       this.doubts.push(`${units} units were answered ${answer.status} ${String(answer.body.code)}`);
   }
 
-  private async insist(call: Call): Promise<Answered | null> {
-    const { stage } = this.market;
-    const answer = await persist(() => stage.calm.call(call), {
-      pauses: stage.pauses,
-      untilMs: Date.now() + patienceMs,
-    });
-    if (!answer) this.doubts.push(`${call.path} had no answer`);
-    return answer;
-  }
+  private readonly doubt = ({ message }: Error): undefined => void this.doubts.push(message);
 }

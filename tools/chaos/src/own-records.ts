@@ -15,13 +15,12 @@ export async function countLetters(
   arena: Arena,
   poisoned: number,
 ): Promise<{ poisoned: number; others: readonly string[] }> {
-  for (const untilMs = Date.now() + settleMs; ;) {
+  const read = async () => {
     const rows = await arena.query<{ messageId: string; text: string }>(
       `SELECT message_id AS "messageId", queue || ' ' || name || ': ' || last_error AS text FROM orders.dead_letter ORDER BY seq`,
     );
     const others = rows.filter(({ messageId }) => !messageId.startsWith(poisonPrefix)).map(({ text }) => text);
-    const mine = rows.length - others.length;
-    if (mine >= poisoned || Date.now() > untilMs || arena.pauses.stopped) return { poisoned: mine, others };
-    await arena.pauses.sleep(pollMs);
-  }
+    return { poisoned: rows.length - others.length, others };
+  };
+  return arena.pauses.poll(read, (found) => found.poisoned >= poisoned, { everyMs: pollMs, withinMs: settleMs });
 }

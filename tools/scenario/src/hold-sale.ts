@@ -1,6 +1,6 @@
 import { Entry } from './buyers/entry.js';
 import { playLine } from './line/play-line.js';
-import { demand, makeSale, staffTokens, waitForOpening } from './make-sale.js';
+import { makeSale, logInStaff, waitForOpening } from './make-sale.js';
 import { press } from './buyers/press.js';
 import { Progress } from './report/progress.js';
 import { Purchases } from './buyers/purchase.js';
@@ -41,9 +41,9 @@ export async function holdSale(
   }: { name: string; note: (line: string) => void; startedAtMs: number; visitors?: boolean },
   besiege?: Besiege,
 ): Promise<Report> {
-  const tokens = await staffTokens(stage);
-  if (visitors) await demand(stage, 200, { method: 'PUT', path: '/v1/admin/shop', token: tokens.merchant, body: shop });
-  const sale = await makeSale(stage, scenario, tokens);
+  const staff = await logInStaff(stage);
+  if (visitors) await staff.merchant.call('saveShop', { body: shop });
+  const sale = await makeSale(stage, scenario, staff);
   const entry = new Entry(stage, sale, scenario.sale.challenge);
   note(
     `sale ${sale.id}: ${sale.items.length} items, ${sale.items.reduce((sum, item) => sum + item.quota, 0)} units; approved and armed, opens at ${new Date(sale.opensAtMs).toISOString()}`,
@@ -61,7 +61,7 @@ export async function holdSale(
     await siege?.end();
     progress.phase = 'all buyers have finished; waiting until no messages are under way';
     if (visitors) await visitorsHaveFinished(stage, sale);
-    const records = await readRecords(stage, sale, tokens.auditor);
+    const records = await readRecords(stage, sale, staff.auditor);
     const { attempts, purchases } = stage;
     const { perAccount } = scenario.sale;
     const judgement = judge({ items: stage.itemsOf(sale), perAccount, visitors, line, attempts, purchases }, records);

@@ -1,16 +1,13 @@
-import type { View } from '@floodgate/contracts';
+import type { SaleState, View } from '@floodgate/contracts';
+import type { InputOf } from '@floodgate/contracts/api';
 
-import { codeOf, type Answered, type Call } from './buyers/http-client.js';
-import { persist } from './buyers/persist.js';
 import { pictureOf, shopTitle } from './plan/presentation.js';
 import type { Scenario } from './plan/scenario-file.js';
-import { signToken } from './buyers/sign-token.js';
+import { Caller, signedIn } from './caller.js';
 import type { StagedSale, Stage } from './stage.js';
 
-const patienceMs = 45_000;
-
 /** Staff accounts by role. */
-export const staff = {
+export const accounts = {
   merchant: 'shop-merchant',
   approver: 'shop-approver',
   auditor: 'shop-auditor',
@@ -33,46 +30,37 @@ export const openTerms = {
   challenge: 'none',
 } as const;
 
-/** Tokens of the staff, from the development log-in if it is enabled, otherwise signed here. */
-export async function staffTokens(stage: Stage): Promise<Record<keyof typeof staff, string>> {
-  const entries = await Promise.all(
-    Object.entries(staff).map(async ([role, accountId]) => {
-      const answer = await ask(stage, { method: 'POST', path: '/v1/dev/login', body: { accountId, roles: [role] } });
-      const token =
-        answer.status === 200 ? String(answer.body.token) : signToken(stage.run.jwtSecret, accountId, [role]);
-      return [role, token];
-    }),
-  );
-  return Object.fromEntries(entries) as Record<keyof typeof staff, string>;
+export type Staff = Record<keyof typeof accounts, Caller>;
+
+/** The staff, with tokens from the development log-in if it is enabled, otherwise signed here. */
+export async function logInStaff(stage: Stage): Promise<Staff> {
+  const logIn = async (role: keyof Staff): Promise<Caller> => {
+    const accountId = accounts[role];
+    const { status, body } = await new Caller(stage).ask('loginDeveloper', { body: { accountId, roles: [role] } });
+    return status === 200 ? new Caller(stage, { token: String(body.token) }) : signedIn(stage, accountId, role);
+  };
+  const [merchant, approver, auditor, operator] = await Promise.all([
+    logIn('merchant'),
+    logIn('approver'),
+    logIn('auditor'),
+    logIn('operator'),
+  ]);
+  return { merchant, approver, auditor, operator };
 }
 
 /**
  * Creates the sale as a merchant, approves it as another account, and waits until it is armed.
  * Throws a one-sentence error if the platform refuses a step.
  */
-export async function makeSale(
-  stage: Stage,
-  scenario: Offer,
-  tokens: Record<keyof typeof staff, string>,
-): Promise<StagedSale> {
-  const nowMs = await platformTime(stage);
-  const opensAtMs = nowMs + scenario.sale.opensInSeconds * 1000;
-  const created = await demand(stage, 201, {
-    method: 'POST',
-    path: '/v1/admin/sales',
-    token: tokens.merchant,
-    body: saleInput(stage, scenario, opensAtMs),
-  });
-  const sale = created.body as unknown as View.SaleView;
-  const path = `/v1/admin/sales/${sale.id}`;
-  await move(stage, `${path}/submit`, tokens.merchant);
-  await move(stage, `${path}/approve`, tokens.approver);
-  await armed(stage, path, tokens.merchant);
+export async function makeSale(stage: Stage, scenario: Offer, staff: Staff): Promise<StagedSale> {
+  const opensAtMs = (await platformTime(stage)) + scenario.sale.opensInSeconds * 1000;
+  const sale = await staff.merchant.call('createSale', { body: saleInput(stage, scenario, opensAtMs) });
+  await armSale(staff, sale.id);
   const bySku = new Map(sale.items.map((item) => [item.skuId, item]));
   const items = stage.plan.items.map((item) => bySku.get(skuOf(item.sku, opensAtMs)) ?? missingItem(item.sku));
   return {
     id: sale.id,
-    merchant: tokens.merchant,
+    merchant: staff.merchant,
     paymentWindowMs: Math.max(scenario.sale.paymentWindowSeconds, scenario.sale.collect?.withinSeconds ?? 0) * 1000,
     isPickup: scenario.sale.collect !== undefined,
     opensAtMs,
@@ -89,58 +77,25 @@ export async function waitForOpening(stage: Stage, sale: StagedSale): Promise<vo
   }
 }
 
-/** Repeats a call until it is answered. Throws after a time limit. */
-export async function ask(stage: Stage, call: Call): Promise<Answered> {
-  const answer = await persist(() => stage.calm.call(call), { pauses: stage.pauses, untilMs: Date.now() + patienceMs });
-  if (!answer)
-    throw new Error(
-      stage.pauses.stopped ? 'stopped' : `${call.method} ${call.path} had no answer for ${patienceMs / 1000} s`,
-    );
-  return answer;
+/** Submits and approves a draft, and waits until it is armed. */
+export async function armSale({ merchant, approver }: Pick<Staff, 'merchant' | 'approver'>, id: string): Promise<void> {
+  await merchant.move('submitSale', id, 'SUBMITTED');
+  await approver.move('approveSale', id, 'APPROVED', 'ARMED', 'OPEN');
+  const isArmed = ({ state }: { state: SaleState }): boolean => state === 'ARMED' || state === 'OPEN';
+  const sale = await merchant.until('getAdminSale', { path: { id } }, isArmed);
+  if (!isArmed(sale))
+    throw new Error(`the sale was not armed within ${merchant.patienceMs / 1000} s: ${sale.armError ?? sale.state}`);
 }
 
-/** The answer, if it has this status. Otherwise throws a one-sentence error. */
-export async function demand(stage: Stage, status: number, call: Call): Promise<Answered> {
-  const answer = await ask(stage, call);
-  if (answer.status === status) return answer;
-  throw refusedStep(call, answer);
-}
+const platformTime = async (stage: Stage): Promise<number> =>
+  Date.parse((await new Caller(stage).call('getTime', {})).now);
 
-/**
- * Moves the sale to its next state. After a lost answer, the repeated call is refused because the step is already done; this
- * counts as success.
- */
-async function move(stage: Stage, path: string, token: string): Promise<void> {
-  const call = { method: 'POST', path, token } as const;
-  const answer = await ask(stage, call);
-  if (answer.status === 200) return;
-  const done = path.endsWith('/submit') ? ['SUBMITTED'] : ['APPROVED', 'ARMED', 'OPEN'];
-  if (answer.status !== 409 || !done.includes(String(answer.body.state))) throw refusedStep(call, answer);
-}
-
-async function armed(stage: Stage, path: string, token: string): Promise<void> {
-  const untilMs = Date.now() + patienceMs;
-  for (let last = 'APPROVED'; ;) {
-    const { body } = await demand(stage, 200, { method: 'GET', path, token });
-    if (body.state === 'ARMED' || body.state === 'OPEN') return;
-    last = typeof body.armError === 'string' ? body.armError : String(body.state);
-    if (Date.now() > untilMs || stage.pauses.stopped)
-      throw new Error(`the sale was not armed within ${patienceMs / 1000} s: ${last}`);
-    await stage.pauses.sleep(250);
-  }
-}
-
-async function platformTime(stage: Stage): Promise<number> {
-  const { body } = await demand(stage, 200, { method: 'GET', path: '/v1/time' });
-  return Date.parse(String(body.now));
-}
-
-function saleInput(stage: Stage, scenario: Offer, opensAtMs: number): unknown {
+function saleInput(stage: Stage, scenario: Offer, opensAtMs: number): InputOf<'createSale'>['body'] {
   const { sale } = scenario;
   const limits = { perAccount: sale.perAccount, perIp: sale.perIp, attemptsPerMinute: sale.attemptsPerMinute };
   return {
     title: scenario.title,
-    merchantId: staff.merchant,
+    merchantId: accounts.merchant,
     mode: 'race',
     opensAt: new Date(opensAtMs).toISOString(),
     closesAt: new Date(opensAtMs + sale.closesAfterSeconds * 1000).toISOString(),
@@ -170,12 +125,6 @@ function saleInput(stage: Stage, scenario: Offer, opensAtMs: number): unknown {
 
 /** Each run sells new SKUs, because warehouse stock outlives a sale: a second run would find it empty. */
 const skuOf = (sku: string, opensAtMs: number): string => `${sku}.${opensAtMs.toString(36)}`;
-
-function refusedStep(call: Call, answer: Answered): Error {
-  const detail = typeof answer.body.detail === 'string' ? answer.body.detail : '';
-  const faults = Array.isArray(answer.body.errors) ? ` ${JSON.stringify(answer.body.errors.slice(0, 3))}` : '';
-  return new Error(`${call.method} ${call.path} was answered ${answer.status} ${codeOf(answer)}: ${detail}${faults}`);
-}
 
 function missingItem(sku: string): never {
   throw new Error(`the sale was made without product ${sku}`);

@@ -1,6 +1,6 @@
 import { Entry } from './buyers/entry.js';
 import { press } from './buyers/press.js';
-import { demand, makeSale, openTerms, staffTokens, waitForOpening } from './make-sale.js';
+import { makeSale, openTerms, logInStaff, waitForOpening } from './make-sale.js';
 import { planOf } from './plan/plan.js';
 import type { PlayOptions } from './play-options.js';
 import type { Scene } from './hold-sale.js';
@@ -16,14 +16,13 @@ const item = { sku: 'warm-up', title: 'Warm-up', price: 100, quota: 1_000_000, p
 export function measureMachine({ run, signal }: Pick<PlayOptions, 'run' | 'signal'>): Promise<number> {
   const stage = new Stage(run, planOf([item]));
   return onStage(stage, signal, async () => {
-    const tokens = await staffTokens(stage);
-    const sale = await makeSale(stage, { title: 'Warm-up', sale: { ...openTerms, paymentWindowSeconds: 900 } }, tokens);
+    const staff = await logInStaff(stage);
+    const sale = await makeSale(stage, { title: 'Warm-up', sale: { ...openTerms, paymentWindowSeconds: 900 } }, staff);
     await waitForOpening(stage, sale);
     const scene = { stage, sale, entry: new Entry(stage, sale, 'none') };
     await buyFor(scene, warmUpMs);
     const ordersPerSecond = await buyFor(scene, measuredMs);
-    const path = `/v1/admin/sales/${sale.id}/withdraw`;
-    await demand(stage, 200, { method: 'POST', path, token: tokens.operator });
+    await staff.operator.move('withdrawSale', sale.id, 'WITHDRAWN');
     return ordersPerSecond;
   });
 }

@@ -7,13 +7,14 @@ import { Pauses } from './buyers/pauses.js';
 import type { Press } from './plan/attempt-rules.js';
 import type { Plan } from './plan/plan.js';
 import { signToken } from './buyers/sign-token.js';
+import type { Caller } from './caller.js';
 import { Tally } from './report/tally.js';
 import type { CheckedItem } from './verdict/evidence.js';
 
 /** The created sale, with the data that buyers need. */
 export interface StagedSale {
   id: string;
-  merchant: string;
+  merchant: Caller;
   /** How long a buyer can have to pay. */
   paymentWindowMs: number;
   /** Buyers pay when they collect the goods. */

@@ -1,4 +1,4 @@
-import { demand, staffTokens } from './make-sale.js';
+import { logInStaff } from './make-sale.js';
 import type { PlayOptions } from './play-options.js';
 import type { Plan } from './plan/plan.js';
 import type { SwitchValues } from './plan/scenario-file.js';
@@ -26,12 +26,10 @@ export async function withSwitches<T>(
 /** @returns the earlier values */
 async function setSwitches(stage: Stage, values: SwitchValues): Promise<SwitchValues> {
   const before: SwitchValues = {};
-  const { operator: token } = await staffTokens(stage);
+  const { operator } = await logInStaff(stage);
   for (const [name, value] of Object.entries(values)) {
-    const path = `/v1/admin/switches/${name}`;
-    const known = await demand(stage, 200, { method: 'GET', path, token });
-    before[name] = known.body.value as boolean | number;
-    await demand(stage, 200, { method: 'PUT', path, token, body: { value } });
+    before[name] = (await operator.call('getSwitch', { path: { name } })).value;
+    await operator.call('setSwitch', { path: { name }, body: { value } });
   }
   return before;
 }

@@ -1,32 +1,29 @@
 import type { AuditView } from '@floodgate/contracts';
-import type { Call, Command, Result } from '../command/command.js';
+import { command, type Command } from '../command/command.js';
 import { saleId } from '../command/options.js';
 import type { Ending } from '../exit-codes.js';
-import { salePath } from '../gateway/gateway.client.js';
 import { pairs, table } from '../output/table.js';
 
 export const auditCommands: readonly Command[] = [
-  {
+  command({
     name: 'audit',
     about: 'whether every unit of a sale is accounted for; exit 0 only if the verdict is clean',
     details: ['Exit code 0: `clean`, 1: `broken`, 3: `unknown`.'],
     role: 'auditor',
     parameters: [saleId],
-    run: audit,
-  },
+    async run({ gateway, args: [id] }) {
+      const found = await gateway.call('auditSale', { path: { id } });
+      return { value: found, lines: auditLines(found), ending: verdictEnding(found.verdict) };
+    },
+  }),
 ];
 
 /** The exit code of each verdict. `unknown` is never a success. */
 export const verdictEnding = (verdict: string): Ending =>
   verdict === 'clean' ? 'done' : verdict === 'broken' ? 'refused' : 'unknown';
 
-async function audit({ gateway, args: [id = ''] }: Call): Promise<Result> {
-  const found = await gateway.get<AuditView>(`${salePath(id)}/audit`);
-  return { value: found, lines: auditLines(found), ending: verdictEnding(found.verdict) };
-}
-
 /** The printed lines of an audit: all items, then totals and findings, and the verdict last. */
-export function auditLines(found: AuditView): string[] {
+function auditLines(found: AuditView): string[] {
   return [
     ...table(
       [

@@ -22,7 +22,7 @@ describe('an export', () => {
     { certificate, file: '../b.ndjson', text: '', nextCursor: null },
   ];
   const asked = (all: ReturnType<typeof pages>) => async (cursor: string | null) =>
-    all[cursor === null ? 0 : Number(cursor.slice(2)) - 1];
+    all[cursor === null ? 0 : Number(cursor.slice(2)) - 1]!;
 
   it('is written into the folder, even if a file name contains a path', async () => {
     const dir = path.join(root, 'whole');

@@ -2,16 +2,15 @@ import { createHash } from 'node:crypto';
 import { createWriteStream, existsSync, mkdirSync, readdirSync, writeFileSync, type WriteStream } from 'node:fs';
 import { once } from 'node:events';
 import path from 'node:path';
+import type { AnswerOf } from '@floodgate/contracts/api';
 
-interface Page {
-  certificate: { files: Record<string, { sha256: string; lines: number }>; [member: string]: unknown };
-  file: string;
-  text: string;
-  nextCursor: string | null;
+/** The members of a certificate that say whether the files are complete. The API leaves its form open. */
+interface Certificate {
+  files: Record<string, { sha256: string; lines: number }>;
 }
-
-/** Requests a page of the export from the gateway. Throws a one-sentence error if it refuses. */
-export type AskPage = (cursor: string | null) => Promise<unknown>;
+type AskPage = (
+  cursor: string | null,
+) => Promise<Omit<AnswerOf<'exportSale'>, 'certificate'> & { certificate: object }>;
 
 /** Throws if the folder is not empty, so that no file is overwritten. */
 export function prepareFolder(dir: string): void {
@@ -25,7 +24,7 @@ export function prepareFolder(dir: string): void {
  * complete.
  * @throws if a file does not match its digest in the certificate
  */
-export async function exportSale(ask: AskPage, dir: string): Promise<Page['certificate']> {
+export async function exportSale(ask: AskPage, dir: string): Promise<Certificate> {
   let open = null as { name: string; stream: WriteStream; hash: ReturnType<typeof createHash> } | null;
   const digests = new Map<string, string>();
   const close = async (): Promise<void> => {
@@ -35,7 +34,7 @@ export async function exportSale(ask: AskPage, dir: string): Promise<Page['certi
     await once(open.stream, 'close');
   };
   for (let cursor: string | null = null; ;) {
-    const page = (await ask(cursor)) as Page;
+    const page = await ask(cursor);
     const name = path.basename(page.file);
     if (open?.name !== name) {
       await close();
@@ -46,9 +45,10 @@ export async function exportSale(ask: AskPage, dir: string): Promise<Page['certi
     cursor = page.nextCursor;
     if (cursor !== null) continue;
     await close();
-    for (const [file, { sha256 }] of Object.entries(page.certificate.files))
+    const certificate = page.certificate as Certificate;
+    for (const [file, { sha256 }] of Object.entries(certificate.files))
       if (digests.get(file) !== sha256) throw new Error(`${file} did not arrive as it was made: export the sale again`);
-    writeFileSync(path.join(dir, 'certificate.json'), `${JSON.stringify(page.certificate, null, 2)}\n`);
-    return page.certificate;
+    writeFileSync(path.join(dir, 'certificate.json'), `${JSON.stringify(certificate, null, 2)}\n`);
+    return certificate;
   }
 }

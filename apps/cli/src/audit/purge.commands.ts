@@ -1,16 +1,15 @@
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
-import type { SaleProof, SalePurgeView } from '@floodgate/contracts';
-import type { Call, Command, Result } from '../command/command.js';
+import type { SaleProof } from '@floodgate/contracts';
+import { command, type Command } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
-import { Failure, usageFailure } from '../failure.js';
-import { salePath } from '../gateway/gateway.client.js';
+import { pause } from '../command/pause.js';
+import { usageFailure } from '../failure.js';
 
 const pollMs = 500;
 
 export const purgeCommands: readonly Command[] = [
-  {
+  command({
     name: 'sale purge',
     about: 'delete all records of a sale that has left Redis; from then on only its export proves it',
     details: ['See docs/operate/audit.md.'],
@@ -30,31 +29,27 @@ export const purgeCommands: readonly Command[] = [
       },
     ],
     confirm: ([id]) => `Delete all orders, payments and codes of the sale ${id} for good?`,
-    run: purge,
-  },
+    async run({ gateway, args: [id], options, stop }) {
+      const { certificate: file, wait, abandon } = options;
+      const proof = file === undefined ? undefined : readCertificate(path.resolve(file), id);
+      const deadline = Date.now() + wait * 1_000;
+      const ask = () =>
+        gateway.call('purgeSale', { path: { id }, query: { unfinished: abandon && 'abandon' }, body: proof });
+      let found = await ask();
+      while (found.state === 'purging' && Date.now() < deadline) {
+        await pause(pollMs, stop, `stopped while rows of ${id} were left; the platform goes on deleting them`);
+        found = await ask();
+      }
+      return found.state === 'purged'
+        ? { value: found, lines: [`every record of ${id} is deleted; keep its export`] }
+        : {
+            value: found,
+            lines: [`the records of ${id} are being deleted: ask again, or give --wait more seconds`],
+            ending: 'unknown',
+          };
+    },
+  }),
 ];
-
-async function purge({ gateway, args: [id = ''], options, stop }: Call): Promise<Result> {
-  const file = options['certificate'] as string | undefined;
-  const proof = file === undefined ? undefined : readCertificate(path.resolve(file), id);
-  const deadline = Date.now() + (options['wait'] as number) * 1_000;
-  const ask = () =>
-    gateway.post<SalePurgeView>(`${salePath(id)}/purge`, proof, options['abandon'] ? { unfinished: 'abandon' } : {});
-  let found = await ask();
-  while (found.state === 'purging' && Date.now() < deadline) {
-    await pause(pollMs, undefined, { signal: stop }).catch(() => {
-      throw new Failure('interrupted', `stopped while rows of ${id} were left; the platform goes on deleting them`);
-    });
-    found = await ask();
-  }
-  return found.state === 'purged'
-    ? { value: found, lines: [`every record of ${id} is deleted; keep its export`] }
-    : {
-        value: found,
-        lines: [`the records of ${id} are being deleted: ask again, or give --wait more seconds`],
-        ending: 'unknown',
-      };
-}
 
 /** The members of the certificate that the platform compares with its records. */
 function readCertificate(given: string, id: string): SaleProof {

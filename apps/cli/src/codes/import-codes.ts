@@ -1,26 +1,28 @@
-import type { UploadView } from '@floodgate/contracts';
+import type { AnswerOf } from '@floodgate/contracts/api';
 import type { Call, Result } from '../command/command.js';
-import { salePath, segment } from '../gateway/gateway.client.js';
 import { fileBody, type Progress } from '../gateway/upload.js';
+import { counted } from '../output/plain-text.js';
 
-/** The gateway's answer to an import. */
-interface Imported extends UploadView {
-  places?: { saleId: string; itemId: string; codes: number; line: number }[];
-}
+type Imported = AnswerOf<'importCodes'>;
+type ImportCall = Call<readonly [string, string, string], Record<'column' | 'pin' | 'charset', string | undefined>>;
 
 const progressEveryMs = 1_000;
 
 /** Sends a file of codes, and shows the progress. Neither this command nor the gateway keeps the whole file in memory. */
-export async function importCodes({ gateway, args, options, json, screen }: Call): Promise<Result> {
-  const [saleId = '', itemId = '', file = ''] = args;
-  const { column, pin } = options as { column?: string; pin?: string };
+export async function importCodes({
+  gateway,
+  args: [id, itemId, file],
+  options,
+  json,
+  screen,
+}: ImportCall): Promise<Result> {
   const startedAt = performance.now();
   const body = fileBody(file, {
-    charset: options['charset'] as string | undefined,
+    charset: options.charset,
     ...(json ? {} : { progress: progressLines(startedAt, (line) => screen.print(`${line}\n`)) }),
   });
-  const path = `${salePath(saleId)}/items/${segment(itemId)}/codes`;
-  const imported = await gateway.upload<Imported>(path, body, { ...(column && { column }), ...(pin && { pin }) });
+  const query = { column: options.column || undefined, pin: options.pin || undefined };
+  const imported = await gateway.upload('importCodes', { path: { id, itemId }, query }, body);
   return {
     value: imported,
     lines: [...resultLines(imported), summary(imported, performance.now() - startedAt)],
@@ -47,7 +49,7 @@ function resultLines({ errors, invalid, ignored = [], warnings = [], places = []
     ...(ignored.length > 0 ? [`ignored columns: ${ignored.join(', ')}`] : []),
     ...warnings,
     ...errors.map(({ line, message }) => `line ${line}: ${message}`),
-    ...(invalid > errors.length ? [`and ${invalid - errors.length} lines more`] : []),
+    ...(invalid > errors.length ? [`and ${counted(invalid - errors.length, 'line')} more`] : []),
     ...places.map(
       ({ saleId, itemId, codes, line }) =>
         `line ${line}${codes > 1 ? ` and ${codes - 1} more` : ''}: already a code of item ${itemId} in sale ${saleId}`,

@@ -22,9 +22,9 @@ export interface Option {
 }
 
 /** The input of a command. */
-export interface Call {
-  readonly args: readonly string[];
-  readonly options: Readonly<Record<string, unknown>>;
+export interface Call<Args = unknown, Options = unknown> {
+  readonly args: Args;
+  readonly options: Options;
   readonly gateway: Gateway;
   readonly json: boolean;
   readonly stop: AbortSignal;
@@ -65,3 +65,36 @@ export interface Command {
   readonly offline?: true;
   run(call: Call): Promise<Result>;
 }
+
+/** Declares a command. Its `run` gets the arguments and options with the types that follow from their declarations. */
+export function command<const P extends readonly Parameter[] = [], const O extends readonly Option[] = []>(
+  row: Omit<Command, 'parameters' | 'options' | 'run'> & {
+    readonly parameters?: P;
+    readonly options?: O;
+    run(call: Call<ArgsOf<P>, OptionsOf<O>>): Promise<Result>;
+  },
+): Command {
+  return row;
+}
+
+type ArgsOf<P> = { readonly [At in keyof P]: P[At] extends { optional: true } ? string | undefined : string };
+
+/** The values of these options, by commander's names: `--dry-run` is `dryRun`. */
+export type OptionsOf<O extends readonly Option[]> = {
+  readonly [One in O[number] as NameOf<One['flags']>]:
+    | ValueOf<One>
+    | (One extends { required: true } | { default: unknown } ? never : undefined);
+};
+type NameOf<Flags> = Flags extends `${infer Flag} <${string}`
+  ? NameOf<Flag>
+  : Flags extends `--${infer Name}`
+    ? CamelCase<Name>
+    : never;
+type CamelCase<Name extends string> = Name extends `${infer First}-${infer Rest}`
+  ? `${First}${Capitalize<CamelCase<Rest>>}`
+  : Name;
+type ValueOf<One> = One extends { parse: (text: string) => infer Value } | { choices: readonly (infer Value)[] }
+  ? Value
+  : One extends { flags: `${string}>` }
+    ? string
+    : true;

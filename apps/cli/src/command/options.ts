@@ -1,5 +1,6 @@
 import { usageFailure } from '../failure.js';
-import type { Option, Parameter } from './command.js';
+import { checkedId } from '../gateway/checked-input.js';
+import type { Parameter } from './command.js';
 
 /** A parser for integers between two bounds. */
 export const integer =
@@ -10,13 +11,24 @@ export const integer =
     throw usageFailure(`${name} must be a whole number from ${least} to ${most}`);
   };
 
-export const limitOption: Option = {
+export const limitOption = {
   flags: '--limit <n>',
   about: 'the largest number of rows',
   parse: integer('--limit', 1, 10_000),
   default: 20,
-};
+} as const;
 /** Added to the output if the same command was carried out before, and not again. */
 export const repeatedLines = (isRepeated: boolean): string[] =>
   isRepeated ? ['(this was done before, and not again: to repeat it, give another reason)'] : [];
 export const saleId: Parameter = { name: 'sale-id', about: 'the sale' };
+export const auditReason = {
+  flags: '--reason <text>',
+  about: 'the reason, for the audit log',
+  required: true,
+} as const;
+export const ofMerchant = { flags: '--merchant <id>', about: 'the merchant; only operators need it' } as const;
+
+/** The query for `--merchant`. */
+export const merchantQuery = ({ merchant }: { merchant: string | undefined }) => ({
+  merchantId: merchant === undefined ? undefined : checkedId(merchant),
+});

@@ -1,18 +1,9 @@
-import type { DeadLetterGroupView, DeadLetterView } from '@floodgate/contracts';
-import type { Call, Command, Parameter, Result } from '../command/command.js';
-import { integer, limitOption } from '../command/options.js';
+import { command, type Command, type Parameter } from '../command/command.js';
+import { auditReason, integer, limitOption } from '../command/options.js';
 import type { Ending } from '../exit-codes.js';
-import { segment } from '../gateway/gateway.client.js';
 import { pagedTable } from '../output/list.js';
 import { pairs } from '../output/table.js';
-import { groupOf, groupOptions, groupsPath, runGroup } from './letter-group.js';
-
-/** The gateway's answer to a replay. The first word of `outcome` is the result. */
-interface Replay {
-  readonly id: string;
-  readonly dryRun: boolean;
-  readonly outcome: string;
-}
+import { followRun, groupOf, groupOptions, letterOrGroup } from './letter-group.js';
 
 const letterId: Parameter = { name: 'letter-id', about: 'the dead letter, or a message that is tried again later' };
 const replayDetails = [
@@ -27,12 +18,11 @@ const replayDetails = [
   ].join('\n'),
   'The prediction is valid only at the time of the command.',
 ];
-const replayId: Parameter = { ...letterId, about: `${letterId.about}; "retrying" for all of these`, optional: true };
-const states: readonly DeadLetterView['state'][] = ['waiting', 'replayed', 'discarded', 'retrying'];
-const letterPath = (id = ''): string => `/v1/admin/dead-letters/${segment(id)}`;
+const replayId = { ...letterId, about: `${letterId.about}; "retrying" for all of these`, optional: true } as const;
+const states = ['waiting', 'replayed', 'discarded', 'retrying'] as const;
 
 export const deadLetterCommands: readonly Command[] = [
-  {
+  command({
     name: 'dead-letters list',
     about: 'messages that could not be processed, newest first',
     role: 'operator',
@@ -44,51 +34,122 @@ export const deadLetterCommands: readonly Command[] = [
         choices: states,
       },
     ],
-    run: list,
-  },
-  {
+    run: (call) =>
+      pagedTable(call, 'listDeadLetters', { query: { state: call.options.state } }, [
+        { head: 'id', cell: (one) => one.id },
+        { head: 'state', cell: (one) => one.state },
+        { head: 'queue', cell: (one) => one.queue },
+        { head: 'message', cell: (one) => one.message, widthMax: 24 },
+        { head: 'attempts', cell: (one) => one.attempts },
+        { head: 'orders', cell: (one) => one.reservationIds.length },
+        { head: 'sent', cell: (one) => one.occurredAt },
+        { head: 'last error', cell: (one) => one.lastError, widthMax: 80 },
+      ]),
+  }),
+  command({
     name: 'dead-letters show',
     about: 'one dead letter, with its errors and its body',
     role: 'operator',
     parameters: [letterId],
-    run: show,
-  },
-  {
+    async run({ gateway, args: [id] }) {
+      const letter = await gateway.call('getDeadLetter', { path: { id } });
+      const body = typeof letter.body === 'string' ? letter.body : JSON.stringify(letter.body);
+      return {
+        value: letter,
+        lines: pairs([
+          ['letter', letter.id],
+          ['state', letter.state],
+          ['queue', letter.queue],
+          ['message', letter.message],
+          ['sent', letter.occurredAt],
+          ['attempts', letter.attempts],
+          ['given up because', letter.reason],
+          ['first error', letter.firstError],
+          ['last error', letter.lastError],
+          ['orders', letter.reservationIds.join(' ')],
+          ['body', body],
+        ]),
+      };
+    },
+  }),
+  command({
     name: 'dead-letters groups',
     about: 'waiting messages by queue and error: how many orders wait, until when, and what a replay would do',
     details: ['Errors that differ only in ids, numbers and names are one group.'],
     role: 'operator',
     options: [limitOption],
-    run: listGroups,
-  },
-  {
+    run: (call) =>
+      pagedTable(call, 'listDeadLetterGroups', {}, [
+        { head: 'queue', cell: (one) => one.queue },
+        { head: 'letters', cell: (one) => one.letters },
+        { head: 'orders', cell: (one) => one.orders },
+        { head: 'since', cell: (one) => one.since },
+        { head: 'orders close', cell: (one) => one.closesAt },
+        { head: 'a replay', cell: (one) => one.replay?.split(':')[0] },
+        { head: 'error', cell: (one) => one.error, widthMax: 200 },
+      ]),
+  }),
+  command({
     name: 'dead-letters replay',
     about: 'send a message to its queue again, or with --queue all that have the same error',
     details: replayDetails,
     role: 'operator',
     parameters: [replayId],
     options: [...groupOptions, { flags: '--dry-run', about: 'only predict the result' }],
-    run: replay,
-  },
-  {
+    async run(call) {
+      const { gateway, options } = call;
+      const chosen = await letterOrGroup(call);
+      if (typeof chosen === 'string') {
+        const answer = await gateway.call('replayDeadLetter', {
+          path: { id: chosen },
+          query: { dryRun: options.dryRun },
+        });
+        return { value: answer, lines: [`${answer.id}: ${answer.outcome}`], ending: replayEnding(answer.outcome) };
+      }
+      const { queue, error, letters, orders } = chosen;
+      if (!options.dryRun)
+        return followRun(call, await gateway.call('replayDeadLetterGroup', { body: { queue, error } }));
+      const outcome = chosen.replay ?? 'unknown';
+      const lines = [`${letters} dead letters, ${orders} orders; the first: ${outcome}`];
+      return { value: chosen, lines, ending: replayEnding(outcome) };
+    },
+  }),
+  command({
     name: 'dead-letters discard',
     about:
       'discard a message, or with --queue all that have the same error: their orders are closed, and the units are free again',
     role: 'operator',
     parameters: [{ ...letterId, optional: true }],
-    options: [...groupOptions, { flags: '--reason <text>', about: 'the reason, for the audit log', required: true }],
+    options: [...groupOptions, auditReason],
     confirm: ([id]) =>
       id === undefined
         ? 'Give all these messages up, and close the orders that wait for them?'
         : `Give the message ${id} up, and close the orders that wait for it?`,
-    run: discard,
-  },
-  {
+    async run(call) {
+      const { gateway, options } = call;
+      const chosen = await letterOrGroup(call);
+      if (typeof chosen !== 'string') {
+        const body = { queue: chosen.queue, error: chosen.error, reason: options.reason };
+        return followRun(call, await gateway.call('discardDeadLetterGroup', { body }));
+      }
+      const letter = await gateway.call('discardDeadLetter', {
+        path: { id: chosen },
+        body: { reason: options.reason },
+      });
+      return {
+        value: letter,
+        lines: [`${letter.id} is ${letter.state}`],
+        ending: letter.state === 'discarded' ? 'done' : 'refused',
+      };
+    },
+  }),
+  command({
     name: 'dead-letters prolong',
     about: 'close the orders of these messages later than 30 minutes after the failure',
     role: 'operator',
     options: [
-      ...groupOptions.map((option, index) => (index === 0 ? { ...option, required: true as const } : option)),
+      { ...groupOptions[0], required: true },
+      groupOptions[1],
       {
         flags: '--minutes <n>',
         about: 'from now, at most a day',
@@ -96,70 +157,16 @@ export const deadLetterCommands: readonly Command[] = [
         required: true,
       },
     ],
-    run: prolong,
-  },
+    async run({ gateway, options }) {
+      const { queue, error } = await groupOf(gateway, options.queue, options.error);
+      const answer = await gateway.call('prolongDeadLetterGroup', { body: { queue, error, minutes: options.minutes } });
+      return {
+        value: answer,
+        lines: [`the orders of ${answer.letters} dead letters stay open until ${answer.closesAt}`],
+      };
+    },
+  }),
 ];
-
-function list(call: Call): Promise<Result> {
-  const state = call.options['state'] as DeadLetterView['state'] | undefined;
-  return pagedTable<DeadLetterView>(call, `/v1/admin/dead-letters${state === undefined ? '' : `?state=${state}`}`, [
-    { head: 'id', cell: (one) => one.id },
-    { head: 'state', cell: (one) => one.state },
-    { head: 'queue', cell: (one) => one.queue },
-    { head: 'message', cell: (one) => one.message, widthMax: 24 },
-    { head: 'attempts', cell: (one) => one.attempts },
-    { head: 'orders', cell: (one) => one.reservationIds.length },
-    { head: 'sent', cell: (one) => one.occurredAt },
-    { head: 'last error', cell: (one) => one.lastError, widthMax: 80 },
-  ]);
-}
-
-async function show({ gateway, args: [id = ''] }: Call): Promise<Result> {
-  const letter = await gateway.get<DeadLetterView>(letterPath(id));
-  const body = typeof letter.body === 'string' ? letter.body : JSON.stringify(letter.body);
-  return {
-    value: letter,
-    lines: pairs([
-      ['letter', letter.id],
-      ['state', letter.state],
-      ['queue', letter.queue],
-      ['message', letter.message],
-      ['sent', letter.occurredAt],
-      ['attempts', letter.attempts],
-      ['given up because', letter.reason],
-      ['first error', letter.firstError],
-      ['last error', letter.lastError],
-      ['orders', letter.reservationIds.join(' ')],
-      ['body', body],
-    ]),
-  };
-}
-
-function listGroups(call: Call): Promise<Result> {
-  return pagedTable<DeadLetterGroupView>(call, groupsPath, [
-    { head: 'queue', cell: (one) => one.queue },
-    { head: 'letters', cell: (one) => one.letters },
-    { head: 'orders', cell: (one) => one.orders },
-    { head: 'since', cell: (one) => one.since },
-    { head: 'orders close', cell: (one) => one.closesAt },
-    { head: 'a replay', cell: (one) => one.replay?.split(':')[0] },
-    { head: 'error', cell: (one) => one.error, widthMax: 200 },
-  ]);
-}
-
-async function replay(call: Call): Promise<Result> {
-  const { gateway, args, options } = call;
-  const dryRun = options['dryRun'] === true;
-  const group = await groupOf(call);
-  if (group && !dryRun) return runGroup(call, 'replay', group);
-  if (group) {
-    const outcome = group.replay ?? 'unknown';
-    const lines = [`${group.letters} dead letters, ${group.orders} orders; the first: ${outcome}`];
-    return { value: group, lines, ending: replayEnding(outcome) };
-  }
-  const answer = await gateway.post<Replay>(`${letterPath(args[0])}/replay`, undefined, dryRun ? { dryRun } : {});
-  return { value: answer, lines: [`${answer.id}: ${answer.outcome}`], ending: replayEnding(answer.outcome) };
-}
 
 /**
  * The exit code of a replay. It is a success if the letter was replayed, by this command or earlier. A dry run without a definite result is
@@ -168,23 +175,4 @@ async function replay(call: Call): Promise<Result> {
 export function replayEnding(outcome: string): Ending {
   if (/^(?:republished|already-replayed|would-be-(?:processed|acknowledged))\b/.test(outcome)) return 'done';
   return /^(?:would-die-again|already-discarded)\b/.test(outcome) ? 'refused' : 'unknown';
-}
-
-async function discard(call: Call): Promise<Result> {
-  const { gateway, args, options } = call;
-  const group = await groupOf(call);
-  if (group) return runGroup(call, 'discard', group, { reason: options['reason'] });
-  const letter = await gateway.post<DeadLetterView>(`${letterPath(args[0])}/discard`, { reason: options['reason'] });
-  return {
-    value: letter,
-    lines: [`${letter.id} is ${letter.state}`],
-    ending: letter.state === 'discarded' ? 'done' : 'refused',
-  };
-}
-
-async function prolong(call: Call): Promise<Result> {
-  const { queue, error } = (await groupOf(call))!;
-  const body = { queue, error, minutes: call.options['minutes'] };
-  const answer = await call.gateway.post<{ letters: number; closesAt: string }>(`${groupsPath}/prolong`, body);
-  return { value: answer, lines: [`the orders of ${answer.letters} dead letters stay open until ${answer.closesAt}`] };
 }

@@ -1,32 +1,36 @@
 import type { DeadLetterGroupView, DeadLetterRunView } from '@floodgate/contracts';
-import type { Call, Option, Result } from '../command/command.js';
+import type { Call, OptionsOf, Result } from '../command/command.js';
 import { Failure, usageFailure } from '../failure.js';
 import { watch } from '../output/watch.js';
 
-export const groupsPath = '/v1/admin/dead-letter-groups';
 const groupsMax = 10_000;
 
 /** Select the dead letters of a queue with the same cause. */
-export const groupOptions: readonly Option[] = [
+export const groupOptions = [
   { flags: '--queue <queue>', about: 'all letters of this queue that have the same error' },
   { flags: '--error <text>', about: 'the error, or a part of it; needed if the queue has letters with several errors' },
-];
+] as const;
 
 /**
- * The group that the options name, or null if they name none.
- * @throws Failure usage if an id is given too, if nothing is named, or if several groups match
+ * The id of the letter that the argument names, or the group that the options name.
+ * @throws Failure usage if both or neither are named, or if several groups match
  */
-export async function groupOf({ gateway, args, options }: Call): Promise<DeadLetterGroupView | null> {
-  const queue = options['queue'] as string | undefined;
-  const error = options['error'] as string | undefined;
+export async function letterOrGroup({
+  gateway,
+  args: [id],
+  options: { queue, error },
+}: Call<readonly [string | undefined], OptionsOf<typeof groupOptions>>): Promise<string | DeadLetterGroupView> {
   if (queue === undefined) {
     if (error !== undefined) throw usageFailure('--error needs --queue');
-    if (args[0] === undefined) throw usageFailure('name a letter, or a queue with --queue');
-    return null;
+    if (id === undefined) throw usageFailure('name a letter, or a queue with --queue');
+    return id;
   }
-  if (args[0] !== undefined) throw usageFailure('name either a letter or a queue');
-  return chooseGroup((await gateway.list<DeadLetterGroupView>(groupsPath, groupsMax)).items, queue, error ?? '');
+  if (id !== undefined) throw usageFailure('name either a letter or a queue');
+  return groupOf(gateway, queue, error);
 }
+
+export const groupOf = async (gateway: Call['gateway'], queue: string, error = ''): Promise<DeadLetterGroupView> =>
+  chooseGroup((await gateway.list('listDeadLetterGroups', {}, groupsMax)).items, queue, error);
 
 /** @throws Failure refused if no group matches, usage if several do */
 export function chooseGroup(groups: readonly DeadLetterGroupView[], queue: string, error: string): DeadLetterGroupView {
@@ -43,21 +47,14 @@ export function chooseGroup(groups: readonly DeadLetterGroupView[], queue: strin
   return found[0]!;
 }
 
-/** Begins a replay or a discard, and waits for its end. It continues if the command is interrupted. A terminal shows the progress. */
-export async function runGroup(
-  call: Call,
-  action: DeadLetterRunView['action'],
-  { queue, error }: DeadLetterGroupView,
-  more: { reason?: unknown } = {},
-): Promise<Result> {
-  const { gateway, json, screen, stop } = call;
-  let run = await gateway.post<DeadLetterRunView>(`${groupsPath}/${action}`, { queue, error, ...more });
+/** Waits for the end of a replay or a discard, which continues if the command is interrupted. A terminal shows the progress. */
+export async function followRun({ gateway, json, screen, stop }: Call, run: DeadLetterRunView): Promise<Result> {
   const isShown = screen.columns !== null && !json;
   const { ending } = await watch(
     { json, stop, screen: isShown ? screen : { print: () => undefined, columns: null } },
     { everySeconds: 1 },
     async () => {
-      run = await gateway.get<DeadLetterRunView>(`/v1/admin/dead-letter-runs/${run.id}`);
+      run = await gateway.call('getDeadLetterRun', { path: { id: run.id } });
       const line = progressOf(run);
       return { value: run, line, frame: () => [line], over: run.state !== 'running' };
     },

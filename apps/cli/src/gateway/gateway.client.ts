@@ -2,8 +2,17 @@ import { createHash } from 'node:crypto';
 import { createWriteStream, rmSync } from 'node:fs';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { skuRule, skuSchema, type Page } from '@floodgate/contracts';
-import { Failure, usageFailure } from '../failure.js';
+import type { Page } from '@floodgate/contracts';
+import {
+  requestOf,
+  type AnswerOf,
+  type InputArgument,
+  type InputOf,
+  type OperationName,
+  type UrlInputOf,
+} from '@floodgate/contracts/api';
+import { Failure } from '../failure.js';
+import { checkedPath } from './checked-input.js';
 import type { Connection } from './local-platform.js';
 import { problemOf, refusal } from './refusal.js';
 import { sendFile, type Answer, type FileBody } from './upload.js';
@@ -17,9 +26,20 @@ export interface AnsweredOnce<T> {
   value: T;
   isRepeated: boolean;
 }
-type Query = Readonly<Record<string, string | number | boolean>>;
+export type PagedOperation = { [N in OperationName]: AnswerOf<N> extends Page<unknown> ? N : never }[OperationName];
+export type ItemOf<N extends OperationName> = AnswerOf<N> extends { items: (infer Item)[] } ? Item : never;
+
+/** The input of any operation. */
+interface Input {
+  readonly path?: Readonly<Record<string, string>>;
+  readonly query?: object;
+  readonly body?: unknown;
+}
+interface Target {
+  readonly method: string;
+  readonly url: URL;
+}
 interface Sending {
-  body?: unknown;
   headers?: Record<string, string>;
   /** Absent: the time-out, or the interruption of the command. */
   signal?: AbortSignal;
@@ -45,7 +65,7 @@ const notSent = new Set([
   'ERR_TLS_CERT_ALTNAME_INVALID',
 ]);
 
-/** Calls the gateway with one token. All calls throw a {@link Failure} unless they succeed. */
+/** Calls the gateway's operations by name, with one token. All calls throw a {@link Failure} unless they succeed. */
 export class Gateway {
   /** @param timeoutMs for each answer, until its last byte */
   constructor(
@@ -70,7 +90,7 @@ export class Gateway {
    */
   async asMerchantOf(saleId: string): Promise<Gateway> {
     if (!this.connection.tokenOf) return this;
-    const { merchantId } = await this.get<{ merchantId: string }>(salePath(saleId));
+    const { merchantId } = await this.call('getAdminSale', { path: { id: saleId } });
     return this.asAccount(merchantId);
   }
 
@@ -80,79 +100,57 @@ export class Gateway {
     return tokenOf ? new Gateway({ ...this.connection, token: tokenOf(accountId) }, this.timeoutMs, this.stop) : this;
   }
 
-  get<T>(path: string, query: Query = {}): Promise<T> {
-    return this.call('GET', path, query);
+  call<N extends OperationName>(name: N, ...input: InputArgument<N>): Promise<AnswerOf<N>>;
+  async call(name: OperationName, input?: Input): Promise<unknown> {
+    return (await this.send(name, input)).value;
+  }
+
+  /** Sends an idempotency key made from the body, so the same command again gets the first answer. */
+  callOnce<N extends OperationName>(name: N, input: InputOf<N>): Promise<AnsweredOnce<AnswerOf<N>>>;
+  callOnce(name: OperationName, input: Input): Promise<AnsweredOnce<unknown>> {
+    const key = createHash('sha256').update(JSON.stringify(input.body)).digest('base64url');
+    return this.send(name, input, { headers: { 'idempotency-key': key } });
   }
 
   /** Returns the first event of a stream, and closes the stream. */
-  async firstEvent<T>(path: string, query: Query): Promise<T> {
-    const url = this.urlOf(path, query);
-    const answer = await this.send('GET', url, { headers: { accept: 'text/event-stream' }, read: firstEventIn });
-    return valueOf('GET', url, answer) as T;
-  }
-
-  post<T>(path: string, body?: unknown, query: Query = {}): Promise<T> {
-    return this.call('POST', path, query, body);
-  }
-
-  /** Sends an idempotency key made from the content, so the same command again gets the first answer. */
-  async postOnce<T>(path: string, body: unknown): Promise<AnsweredOnce<T>> {
-    const key = createHash('sha256').update(JSON.stringify(body)).digest('base64url');
-    const url = this.urlOf(path);
-    const answer = await this.send('POST', url, { body, headers: { 'idempotency-key': key } });
-    return { value: valueOf('POST', url, answer) as T, isRepeated: answer.isRepeated ?? false };
-  }
-
-  put<T>(path: string, body: unknown): Promise<T> {
-    return this.call('PUT', path, {}, body);
-  }
-
-  patch<T>(path: string, body: unknown): Promise<T> {
-    return this.call('PATCH', path, {}, body);
-  }
-
-  delete<T = void>(path: string, query: Query = {}): Promise<T> {
-    return this.call('DELETE', path, query);
+  firstEvent<N extends OperationName>(name: N, input: InputOf<N>): Promise<AnswerOf<N>>;
+  async firstEvent(name: OperationName, input: Input): Promise<unknown> {
+    return (await this.send(name, input, { headers: { accept: 'text/event-stream' }, read: firstEventIn })).value;
   }
 
   /** The first `limit` items, from as many pages as needed. `more`: there may be further ones. */
-  async list<T>(path: string, limit: number): Promise<Listed<T>> {
-    const items: T[] = [];
-    let cursor: string | null = null;
+  list<N extends PagedOperation>(name: N, input: InputOf<N>, limit: number): Promise<Listed<ItemOf<N>>>;
+  async list(name: PagedOperation, input: Input, limit: number): Promise<Listed<unknown>> {
+    const items: unknown[] = [];
+    let cursor: string | undefined;
     do {
-      const page: Page<T> = await this.get(path, {
-        limit: Math.min(pageMax, limit),
-        ...(cursor === null ? {} : { cursor }),
-      });
+      const query = { ...input.query, limit: Math.min(pageMax, limit), cursor };
+      const page = (await this.send(name, { ...input, query })).value as Page<unknown>;
       items.push(...page.items);
-      cursor = page.nextCursor;
-    } while (cursor !== null && items.length < limit);
-    return { items: items.slice(0, limit), more: items.length > limit || cursor !== null };
+      cursor = page.nextCursor ?? undefined;
+    } while (cursor !== undefined && items.length < limit);
+    return { items: items.slice(0, limit), more: items.length > limit || cursor !== undefined };
   }
 
   /** Sends a file. It may take any time, because the gateway reads only as fast as it can store. */
-  async upload<T>(path: string, file: FileBody, query: Query = {}): Promise<T> {
-    const url = this.urlOf(path, query);
-    const answer = await this.answerTo('POST', url, () => sendFile(url, this.headers(), file, this.stop));
-    return valueOf('POST', url, answer) as T;
+  upload<N extends OperationName>(name: N, input: UrlInputOf<N>, file: FileBody): Promise<AnswerOf<N>>;
+  async upload(name: OperationName, input: Input, file: FileBody): Promise<unknown> {
+    const target = this.targetOf(name, input);
+    return (await this.answerTo(target, () => sendFile(target.url, this.headers(), file, this.stop))).value;
   }
 
   /** Writes an answer of any length into a new file. An incomplete answer leaves no file. */
-  async download(path: string, file: string): Promise<void> {
-    const url = this.urlOf(path);
-    valueOf('GET', url, await this.send('GET', url, { signal: this.stop, read: (body) => writeNewFile(file, body) }));
+  download<N extends OperationName>(name: N, input: InputOf<N>, file: string): Promise<void>;
+  async download(name: OperationName, input: Input, file: string): Promise<void> {
+    await this.send(name, input, { signal: this.stop, read: (body) => writeNewFile(file, body) });
   }
 
-  private async call<T>(method: string, path: string, query: Query, body?: unknown): Promise<T> {
-    const url = this.urlOf(path, query);
-    return valueOf(method, url, await this.send(method, url, { body })) as T;
-  }
-
-  private send(method: string, url: URL, { body, headers, signal, read }: Sending): Promise<Answer> {
-    return this.answerTo(method, url, async () => {
+  private send(name: OperationName, { body, ...input }: Input = {}, { headers, signal, read }: Sending = {}) {
+    const target = this.targetOf(name, input);
+    return this.answerTo(target, async () => {
       // The gateway sends no redirects, and one could send the token to another host.
-      const response = await fetch(url, {
-        method,
+      const response = await fetch(target.url, {
+        method: target.method,
         headers: {
           ...this.headers(),
           ...headers,
@@ -171,27 +169,22 @@ export class Gateway {
     });
   }
 
-  private urlOf(path: string, query: Query = {}): URL {
-    const url = new URL(path.replace(/^\//, ''), this.connection.url);
-    for (const [name, value] of Object.entries(query)) url.searchParams.set(name, String(value));
-    return url;
+  private targetOf(name: OperationName, input: Input): Target {
+    const { method, url } = requestOf(name, { ...input, path: checkedPath(input.path) });
+    return { method, url: new URL(url.slice(1), this.connection.url) }; // The gateway's address may have a path.
   }
 
   private headers(): Record<string, string> {
     return { authorization: `Bearer ${this.connection.token}`, accept: 'application/json' };
   }
 
-  private async answerTo(method: string, url: URL, ask: () => Promise<Answer>): Promise<Answer> {
-    try {
-      return await ask();
-    } catch (error) {
-      if (this.stop.aborted)
-        throw new Failure(
-          'interrupted',
-          method === 'GET' ? 'stopped' : 'stopped before the answer: it may have been done; look before you ask again',
-        );
-      throw unreachable(method, url, error, this.timeoutMs);
-    }
+  private async answerTo({ method, url }: Target, ask: () => Promise<Answer>): Promise<AnsweredOnce<unknown>> {
+    const answer = await ask().catch((error: unknown) => {
+      if (!this.stop.aborted) throw unreachable(method, url, error, this.timeoutMs);
+      const maybe = method === 'GET' ? '' : ' before the answer: it may have been done; look before you ask again';
+      throw new Failure('interrupted', `stopped${maybe}`);
+    });
+    return { value: valueOf(method, url, answer), isRepeated: answer.isRepeated ?? false };
   }
 }
 
@@ -221,22 +214,6 @@ function valueOf(method: string, url: URL, { status, retryAfter, text }: Answer)
   if (status < 200 || status >= 300) throw refusal(method, problemOf(status, value), retryAfter);
   if (value !== undefined || text === '') return value;
   throw new Failure('unknown', `${url.origin} answered ${status} with something else than JSON: is it the gateway?`);
-}
-
-/** Encodes a name or id for a path. Without this, `..` or a slash would lead to another resource. */
-export function segment(text: string): string {
-  if (/^[\w.~-]{1,128}$/.test(text) && !/^\.{1,2}$/.test(text)) return text;
-  throw usageFailure(`${JSON.stringify(text)} is no id: letters, digits and . _ ~ - only`);
-}
-
-export const salePath = (saleId = ''): string => `/v1/admin/sales/${segment(saleId)}`;
-
-/** Encodes a SKU, which may have any visible characters, for a path. */
-export function skuSegment(text: string): string {
-  const sku = skuSchema.safeParse(text);
-  // `.` and `..` cannot be a segment of a URL, even if they are encoded.
-  if (sku.success && !/^\.{1,2}$/.test(sku.data)) return encodeURIComponent(sku.data);
-  throw usageFailure(`${JSON.stringify(text)} is no SKU: it ${skuRule}`);
 }
 
 function parse(text: string): unknown {

@@ -1,6 +1,13 @@
 import { describe, expect, it } from '@jest/globals';
-import { segment, skuSegment } from './gateway.client.js';
+import { requestOf } from '@floodgate/contracts/api';
+import { checkedPath } from './checked-input.js';
 import { problemOf, refusal } from './refusal.js';
+
+const segment = (id: string) => checkedPath({ id })['id'];
+const skuSegment = (skuId: string) =>
+  requestOf('getInventory', { path: { skuId: checkedPath({ skuId })['skuId']! } })
+    .url.split('/')
+    .at(-1);
 
 describe('a refusal', () => {
   it.each([

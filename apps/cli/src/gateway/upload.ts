@@ -1,7 +1,7 @@
 import { createReadStream, statSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
-import { Transform } from 'node:stream';
+import { Transform, type Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { fileFailure, usageFailure } from '../failure.js';
 
@@ -11,7 +11,7 @@ export type Progress = (share: number, bytes: number) => void;
 /** A file that is sent to the gateway. The gateway limits the speed, so the progress shows what it has really received. */
 export interface FileBody {
   readonly type: string;
-  readonly stream: Transform;
+  readonly stream: Readable;
 }
 
 /** What the gateway answered. */

@@ -1,41 +1,36 @@
 import type { InventoryView } from '@floodgate/contracts';
-import type { Call, Command, Option, Parameter, Result } from '../command/command.js';
-import { integer } from '../command/options.js';
-import { segment, skuSegment } from '../gateway/gateway.client.js';
+import { command, type Command, type Parameter, type Result } from '../command/command.js';
+import { integer, merchantQuery } from '../command/options.js';
 import { pairs } from '../output/table.js';
 
 const sku: Parameter = { name: 'sku', about: 'the product; in quotes if it has spaces' };
-const merchantOption: Option = {
+const merchantOption = {
   flags: '--merchant <id>',
   about: 'whose product; needed only if several merchants have the SKU',
-};
+} as const;
 
 export const inventoryCommands: readonly Command[] = [
-  {
+  command({
     name: 'inventory show',
     about: 'the real stock of a product: on the shelf, set aside by sales, and free',
     role: 'operator',
     parameters: [sku],
     options: [merchantOption],
-    run: async (call) => shown(await call.gateway.get<InventoryView>(pathOf(call))),
-  },
-  {
+    run: async ({ gateway, args: [skuId], options }) =>
+      shown(await gateway.call('getInventory', { path: { skuId }, query: merchantQuery(options) })),
+  }),
+  command({
     name: 'inventory set',
     about: 'store the number of units that are on the shelf now',
     role: 'operator',
     parameters: [sku, { name: 'units', about: 'a whole number' }],
     options: [merchantOption],
-    run: async (call) =>
-      shown(await call.gateway.put<InventoryView>(pathOf(call), { units: unitsOf(call.args[1] ?? '') })),
-  },
+    async run({ gateway, args: [skuId, units], options }) {
+      const body = { units: integer('the number of units', 0, 999_999_999)(units) };
+      return shown(await gateway.call('setInventory', { path: { skuId }, query: merchantQuery(options), body }));
+    },
+  }),
 ];
-
-const unitsOf = integer('the number of units', 0, 999_999_999);
-
-function pathOf({ args: [text = ''], options }: Call): string {
-  const merchant = options['merchant'] as string | undefined;
-  return `/v1/admin/inventory/${skuSegment(text)}${merchant === undefined ? '' : `?merchantId=${segment(merchant)}`}`;
-}
 
 const shown = (stock: InventoryView): Result => ({
   value: stock,

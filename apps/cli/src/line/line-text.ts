@@ -1,21 +1,20 @@
-import type { WaitingLinesView, WaitingLineState, WaitingLineStatusView } from '@floodgate/contracts';
+import type { WaitingLinesView, WaitingLineStatusView } from '@floodgate/contracts';
+import type { AnswerOf } from '@floodgate/contracts/api';
 import type { Cell } from '../output/table.js';
 
-/** The fields of `GET /v1/sales/{saleId}/line` that are used here. */
-export interface PublicLine {
-  readonly saleId: string;
-  readonly at: string;
-  readonly state: WaitingLineState;
-  readonly drawAt: string;
-  readonly opensAt: string;
-  readonly joined: number;
-  readonly counter: number;
-  readonly last: number;
-  readonly perSecond: number | null;
-  readonly unitsLeft: number;
-}
+type UsedField =
+  | 'saleId'
+  | 'at'
+  | 'state'
+  | 'drawAt'
+  | 'opensAt'
+  | 'joined'
+  | 'counter'
+  | 'last'
+  | 'perSecond'
+  | 'unitsLeft';
 
-export type LineLook = PublicLine &
+export type LineLook = Pick<AnswerOf<'getSaleLine'>, UsedField> &
   Pick<WaitingLineStatusView, 'waiting' | 'stillSince'> &
   Omit<WaitingLinesView, 'items'>;
 

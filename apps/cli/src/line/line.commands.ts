@@ -1,16 +1,26 @@
-import type { WaitingLinesView, WaitingLineStatusView, SwitchName, SwitchView } from '@floodgate/contracts';
-import type { Call, Command, Result } from '../command/command.js';
+import type { WaitingLineStatusView, SwitchName } from '@floodgate/contracts';
+import { command, type Command, type Result } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
-import { segment, type Gateway } from '../gateway/gateway.client.js';
+import { checkedId } from '../gateway/checked-input.js';
+import type { Gateway } from '../gateway/gateway.client.js';
 import { pairs, table } from '../output/table.js';
 import { watch } from '../output/watch.js';
-import { lineText, paceText, rowsOf, type LineLook, type PublicLine } from './line-text.js';
+import { lineText, paceText, rowsOf, type LineLook } from './line-text.js';
 
 const pace = integer('the pace', 0, 1_000_000);
 
 export const lineCommands: readonly Command[] = [
-  { name: 'line list', about: 'the waiting lines of all sales, and their pace', role: 'operator', run: list },
-  {
+  command({
+    name: 'line list',
+    about: 'the waiting lines of all sales, and their pace',
+    role: 'operator',
+    async run({ gateway }) {
+      const lines = await gateway.call('listLines');
+      if (lines.items.length > 0) return { value: lines, lines: [...linesTable(lines.items), '', paceText(lines)] };
+      return { value: lines, lines: ['no sale has a waiting line', ...(lines.calling ? [] : [paceText(lines)])] };
+    },
+  }),
+  command({
     name: 'line show',
     about: 'the waiting line of one sale, and what limits its pace',
     role: 'operator',
@@ -22,43 +32,53 @@ export const lineCommands: readonly Command[] = [
         parse: integer('--watch', 1, 3_600),
       },
     ],
-    run: show,
-  },
-  {
+    async run(call) {
+      const { gateway, options } = call;
+      const [name, everySeconds] = [checkedId(call.args[0]), options.watch];
+      if (everySeconds === undefined) {
+        const line = await lookAt(gateway, name);
+        return { value: line, lines: pairs(rowsOf(line)) };
+      }
+      return watch(call, { everySeconds }, async () => {
+        const line = await lookAt(gateway, name);
+        return {
+          value: line,
+          line: lineText(line),
+          frame: (columns) => pairs(rowsOf(line)).map((row) => row.slice(0, Math.max(1, columns - 1))),
+          over: line.state === 'over',
+        };
+      });
+    },
+  }),
+  command({
     name: 'line pace',
     about: 'set the pace of all lines by hand, or 0 for the measured one',
     role: 'operator',
     parameters: [
       { name: 'reservations', about: 'per second, for all sales together; 0: the pace that the platform measures' },
     ],
-    run: async ({ gateway, args: [text = ''] }) => {
+    async run({ gateway, args: [text] }) {
       const value = pace(text);
       const done = value === 0 ? 'the pace is measured' : `the pace is ${value} reservations a second`;
       return set(gateway, 'line.reservations-per-second', value, done);
     },
-  },
-  {
+  }),
+  command({
     name: 'line stop',
     about: 'stop calling numbers in all sales; called numbers stay valid',
     role: 'operator',
     run: ({ gateway }) => set(gateway, 'line.calling', false, 'no further numbers are called'),
-  },
-  {
+  }),
+  command({
     name: 'line go',
     about: 'call numbers again after a stop',
     role: 'operator',
     run: ({ gateway }) => set(gateway, 'line.calling', true, 'numbers are called'),
-  },
+  }),
 ];
 
-async function list({ gateway }: Call): Promise<Result> {
-  const lines = await gateway.get<WaitingLinesView>('/v1/admin/lines');
-  if (lines.items.length > 0) return { value: lines, lines: [...linesTable(lines.items), '', paceText(lines)] };
-  return { value: lines, lines: ['no sale has a waiting line', ...(lines.calling ? [] : [paceText(lines)])] };
-}
-
 const linesTable = (items: readonly WaitingLineStatusView[]): string[] =>
-  table<WaitingLineStatusView>(
+  table(
     [
       { head: 'sale', cell: (one) => one.saleId },
       { head: 'state', cell: (one) => one.state },
@@ -73,35 +93,16 @@ const linesTable = (items: readonly WaitingLineStatusView[]): string[] =>
     items,
   );
 
-async function show(call: Call): Promise<Result> {
-  const { gateway, args, options } = call;
-  const name = segment(args[0] ?? '');
-  const everySeconds = options['watch'] as number | undefined;
-  if (everySeconds === undefined) {
-    const line = await lookAt(gateway, name);
-    return { value: line, lines: pairs(rowsOf(line)) };
-  }
-  return watch(call, { everySeconds }, async () => {
-    const line = await lookAt(gateway, name);
-    return {
-      value: line,
-      line: lineText(line),
-      frame: (columns) => pairs(rowsOf(line)).map((row) => row.slice(0, Math.max(1, columns - 1))),
-      over: line.state === 'over',
-    };
-  });
-}
-
 /** Reads the public state of a waiting line, and the details that only operators can see. */
 async function lookAt(gateway: Gateway, saleName: string): Promise<LineLook> {
   const [line, { items, ...shared }] = await Promise.all([
-    gateway.get<PublicLine>(`/v1/sales/${saleName}/line`),
-    gateway.get<WaitingLinesView>('/v1/admin/lines'),
+    gateway.call('getSaleLine', { path: { saleId: saleName } }),
+    gateway.call('listLines'),
   ]);
   const status = items.find((one) => one.saleId === line.saleId);
   return { waiting: 0, stillSince: null, ...line, ...status, ...shared };
 }
 
 async function set(gateway: Gateway, name: SwitchName, value: boolean | number, done: string): Promise<Result> {
-  return { value: await gateway.put<SwitchView>(`/v1/admin/switches/${name}`, { value }), lines: [done] };
+  return { value: await gateway.call('setSwitch', { path: { name }, body: { value } }), lines: [done] };
 }

@@ -1,19 +1,7 @@
 import { deliveryStates, listedStates } from '@floodgate/contracts';
-import type { Option } from '../command/command.js';
+import type { OptionsOf } from '../command/command.js';
 
-/** The gateway's filters for paid orders, by option. */
-const filters = {
-  sale: 'saleId',
-  state: 'state',
-  delivery: 'delivery',
-  item: 'itemId',
-  recipient: 'recipient',
-  from: 'paidFrom',
-  until: 'paidUntil',
-  search: 'search',
-} as const;
-
-export const filterOptions: readonly Option[] = [
+export const filterOptions = [
   { flags: '--sale <sale-id>', about: 'only those of this sale' },
   {
     flags: '--state <state>',
@@ -34,11 +22,10 @@ export const filterOptions: readonly Option[] = [
     about:
       "the id or short number of an order, the number of a payment or parcel, a voucher's code, a receipt, the shop's reference, an account, or the recipient's name, mail address or phone number",
   },
-];
+] as const;
 
-export const filtersIn = (options: Readonly<Record<string, unknown>>): Record<string, string> =>
-  Object.fromEntries(
-    Object.entries(filters)
-      .filter(([option]) => options[option] !== undefined)
-      .map(([option, name]) => [name, String(options[option])]),
-  );
+/** The gateway's filters for paid orders. */
+export function filtersIn(options: OptionsOf<typeof filterOptions>) {
+  const { sale, state, delivery, item, recipient, from, until, search } = options;
+  return { saleId: sale, state, delivery, itemId: item, recipient, paidFrom: from, paidUntil: until, search };
+}

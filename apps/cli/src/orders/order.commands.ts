@@ -3,103 +3,105 @@ import {
   moneyText,
   type ItemQuantity,
   type Money,
-  type OrderDocumentView,
   type OrderLineView,
-  OrderRefundView,
-  type OrderView,
-  type RefundedOrderView,
-  type StoryView,
+  type OrderRefundView,
 } from '@floodgate/contracts';
 import { usageFailure } from '../failure.js';
-import type { Call, Command, Option, Parameter, Result } from '../command/command.js';
-import { limitOption, repeatedLines } from '../command/options.js';
-import { segment } from '../gateway/gateway.client.js';
+import { command, type Call, type Command, type Parameter } from '../command/command.js';
+import { auditReason, limitOption, repeatedLines } from '../command/options.js';
 import { pagedTable } from '../output/list.js';
 import { pairs } from '../output/table.js';
 import { storyLines } from '../persons/story.lines.js';
 import { filterOptions, filtersIn } from './order-filters.js';
 
 const orderId: Parameter = { name: 'order-id', about: 'the number that the buyer sees' };
-const reason: Option = { flags: '--reason <text>', about: 'the reason, for the audit log', required: true };
-const pathOf = ([id = '']: readonly string[]): string => `/v1/admin/orders/${segment(id)}`;
 
 export const orderCommands: readonly Command[] = [
-  {
+  command({
     name: 'orders list',
     about: 'paid orders, the newest payment first',
     role: 'merchant (own sales), operator or support',
     options: [...filterOptions, limitOption],
-    run: list,
-  },
-  {
+    run: (call) =>
+      pagedTable(call, 'listSoldOrders', { query: filtersIn(call.options) }, [
+        { head: 'order', cell: (order) => order.id },
+        { head: 'paid', cell: (order) => order.paidAt },
+        { head: 'state', cell: ({ state, refunding }) => (refunding ? 'REFUNDING' : state) },
+        { head: 'amount', cell: (order) => moneyText(order.amount) },
+        { head: 'items', cell: ({ items }) => items.map(({ quantity, title }) => `${quantity} x ${title}`).join(', ') },
+        { head: 'buyer', cell: (order) => order.accountId, widthMax: 40 },
+        { head: 'reference', cell: (order) => order.reference, widthMax: 30 },
+      ]),
+  }),
+  command({
     name: 'orders show',
     about: 'one order: its state, items and refund',
     role: 'merchant (own sales), approver, operator, auditor or support',
     parameters: [orderId],
-    run: show,
-  },
-  {
+    async run({ gateway, args: [id] }) {
+      const order = await gateway.call('getStaffOrder', { path: { id } });
+      const lines = pairs([
+        ['order', order.id],
+        ['sale', order.saleId],
+        ['buyer', order.accountId ?? ''],
+        ['state', order.reason === null ? order.state : `${order.state} (${order.reason})`],
+        ...(order.cause && order.cause !== order.reason ? [['cause', order.cause] as const] : []),
+        ['amount', moneyText(order.amount)],
+        ...order.items.map(({ itemId, quantity, title }) => ['item', `${quantity} x ${title} (${itemId})`] as const),
+        ...(order.lines ?? []).filter(({ out, dropped }) => out + dropped > 0).map(linePair),
+        ['ordered', order.createdAt],
+        ...(order.refund ? [refundPair(order.refund)] : []),
+      ]);
+      return { value: order, lines };
+    },
+  }),
+  command({
     name: 'orders explain',
     about: 'what happened to an order and why, from the waiting line to the refund',
     role: 'merchant (own sales), operator or support',
     parameters: [orderId],
-    run: explain,
-  },
-  {
+    async run({ gateway, args: [id] }) {
+      const story = await gateway.call('explainReservation', { path: { id } });
+      return { value: story, lines: storyLines(story) };
+    },
+  }),
+  command({
     name: 'orders refund',
     about: 'refund a paid order and take back its units and codes, or refund a part of its money',
     details: ['After a time-out, repeat the same command: it refunds only once.'],
     role: 'merchant (own sales), operator or support',
     parameters: [orderId],
     options: [
-      reason,
+      auditReason,
       { flags: '--missing', about: 'the units do not exist any more: do not sell them again' },
       { flags: '--amount <money>', about: 'return only this amount, such as 12.50; the buyer keeps the order' },
       { flags: '--items <items>', about: 'return only what these units cost: ITEM=UNITS,…' },
     ],
     confirm: ([id]) => `Refund the order ${id}?`,
-    run: refund,
-  },
-  {
+    async run({ gateway, args: [id], options }) {
+      const body = { reason: options.reason, ...(await wishOf(gateway, id, options)) };
+      const { value: refunded, isRepeated } = await gateway.callOnce('refundOrder', { path: { id }, body });
+      const { orderId, amount, left, units, redeemed } = refunded;
+      const used = redeemed ? [`The buyer has redeemed ${redeemed} of its vouchers. These are not sold again`] : [];
+      const line = units
+        ? `${orderId} is being refunded: ${moneyText(amount)}. Its units are ${units === 'sell' ? 'sold again' : 'written off'}`
+        : `${moneyText(amount)} of ${orderId} go back to the buyer, who keeps the order. ${moneyText(left!)} can still be refunded`;
+      return { value: refunded, lines: [line, ...used, ...repeatedLines(units === undefined && isRepeated)] };
+    },
+  }),
+  command({
     name: 'orders cancel',
     about: 'cancel an unpaid order for its buyer',
     role: 'merchant (own sales), operator or support',
     parameters: [orderId],
-    options: [reason],
+    options: [auditReason],
     confirm: ([id]) => `Cancel the order ${id}?`,
-    run: cancel,
-  },
+    async run({ gateway, args: [id], options: { reason } }) {
+      const cancelled = await gateway.call('cancelBuyersOrder', { path: { id }, body: { reason } });
+      return { value: cancelled, lines: [`${cancelled.id} is cancelled`] };
+    },
+  }),
 ];
-
-function list(call: Call): Promise<Result> {
-  const query = new URLSearchParams(filtersIn(call.options));
-  return pagedTable<OrderDocumentView>(call, `/v1/admin/orders?${query.toString()}`, [
-    { head: 'order', cell: (order) => order.id },
-    { head: 'paid', cell: (order) => order.paidAt },
-    { head: 'state', cell: ({ state, refunding }) => (refunding ? 'REFUNDING' : state) },
-    { head: 'amount', cell: (order) => moneyText(order.amount) },
-    { head: 'items', cell: ({ items }) => items.map(({ quantity, title }) => `${quantity} x ${title}`).join(', ') },
-    { head: 'buyer', cell: (order) => order.accountId, widthMax: 40 },
-    { head: 'reference', cell: (order) => order.reference, widthMax: 30 },
-  ]);
-}
-
-async function show({ gateway, args }: Call): Promise<Result> {
-  const order = await gateway.get<OrderView>(pathOf(args));
-  const lines = pairs([
-    ['order', order.id],
-    ['sale', order.saleId],
-    ['buyer', order.accountId ?? ''],
-    ['state', order.reason === null ? order.state : `${order.state} (${order.reason})`],
-    ...(order.cause && order.cause !== order.reason ? [['cause', order.cause] as const] : []),
-    ['amount', moneyText(order.amount)],
-    ...order.items.map(({ itemId, quantity, title }) => ['item', `${quantity} x ${title} (${itemId})`] as const),
-    ...(order.lines ?? []).filter(({ out, dropped }) => out + dropped > 0).map(linePair),
-    ['ordered', order.createdAt],
-    ...(order.refund ? [refundPair(order.refund)] : []),
-  ]);
-  return { value: order, lines };
-}
 
 const linePair = ({ itemId, kind, out, dropped, owed }: OrderLineView) =>
   ['units', `${itemId}: ${out} ${kind === 'voucher' ? 'redeemed' : 'out'}, ${dropped} dropped, ${owed} owed`] as const;
@@ -107,33 +109,19 @@ const linePair = ({ itemId, kind, out, dropped, owed }: OrderLineView) =>
 const refundPair = ({ isPart, amount, madeAt }: OrderRefundView) =>
   [isPart ? 'partial refund' : 'refund', `${moneyText(amount)}, ${madeAt ?? 'not made yet'}`] as const;
 
-async function explain({ gateway, args: [id = ''] }: Call): Promise<Result> {
-  const story = await gateway.get<StoryView>(`/v1/reservations/${segment(id)}/explain`);
-  return { value: story, lines: storyLines(story) };
-}
-
-async function refund(call: Call): Promise<Result> {
-  const { gateway, args, options } = call;
-  const body = { reason: options['reason'], ...(await wishOf(call)) };
-  const { value: refunded, isRepeated } = await gateway.postOnce<RefundedOrderView>(`${pathOf(args)}/refund`, body);
-  const { orderId, amount, left, units, redeemed } = refunded;
-  const used = redeemed ? [`The buyer has redeemed ${redeemed} of its vouchers. These are not sold again`] : [];
-  const line = units
-    ? `${orderId} is being refunded: ${moneyText(amount)}. Its units are ${units === 'sell' ? 'sold again' : 'written off'}`
-    : `${moneyText(amount)} of ${orderId} go back to the buyer, who keeps the order. ${moneyText(left!)} can still be refunded`;
-  return { value: refunded, lines: [line, ...used, ...repeatedLines(units === undefined && isRepeated)] };
-}
-
 /** What to refund: the whole order, an amount in its currency, or some of its units. */
 type Wish = { units: 'sell' | 'missing' } | { amount: Money } | { items: ItemQuantity[] };
 
-async function wishOf({ gateway, args, options }: Call): Promise<Wish> {
-  const { missing, amount, items } = options as { missing?: true; amount?: string; items?: string };
+async function wishOf(
+  gateway: Call['gateway'],
+  id: string,
+  { missing, amount, items }: { missing?: true; amount?: string; items?: string },
+): Promise<Wish> {
   if ([missing, amount, items].filter((one) => one !== undefined).length > 1)
     throw usageFailure('--missing, --amount and --items exclude each other');
   if (items !== undefined) return { items: items.split(',').map(itemIn) };
   if (amount === undefined) return { units: missing ? 'missing' : 'sell' };
-  const { currency } = (await gateway.get<OrderView>(pathOf(args))).amount;
+  const { currency } = (await gateway.call('getStaffOrder', { path: { id } })).amount;
   const minor = minorUnits(amount, currency);
   if (minor === null) throw usageFailure(`${JSON.stringify(amount)} is no amount in ${currency}: write 12.50`);
   return { amount: { amount: minor, currency } };
@@ -143,9 +131,4 @@ function itemIn(text: string): ItemQuantity {
   const [, itemId, units] = /^([^=]+)=([1-9]\d{0,2})$/.exec(text) ?? [];
   if (itemId === undefined) throw usageFailure(`${JSON.stringify(text)} is no item: write ITEM=UNITS`);
   return { itemId, quantity: Number(units) };
-}
-
-async function cancel({ gateway, args, options }: Call): Promise<Result> {
-  const cancelled = await gateway.post<{ id: string }>(`${pathOf(args)}/cancel`, { reason: options['reason'] });
-  return { value: cancelled, lines: [`${cancelled.id} is cancelled`] };
 }

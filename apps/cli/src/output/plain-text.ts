@@ -11,3 +11,6 @@ export function plainText(text: string): string {
 export function jsonText(value: unknown, indent = 2): string {
   return `${JSON.stringify(value, null, indent).replaceAll(/[\u007f-\u009f]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)}\n`;
 }
+
+/** A number with its noun: `1 line`, `2 lines`. */
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -1,5 +1,5 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import type { Call, Result, Screen } from '../command/command.js';
+import { pause } from '../command/pause.js';
 import { Failure } from '../failure.js';
 import { jsonText, plainText } from './plain-text.js';
 
@@ -34,7 +34,7 @@ export async function watch(
       show(error);
     }
     if (over || looks >= looksMax) return { value: undefined, lines: [] };
-    await pause(everySeconds * 1_000, undefined, { signal: stop }).catch(() => undefined); // Rejects if it is aborted.
+    await pause(everySeconds * 1_000, stop);
     if (stop.aborted) return { value: undefined, lines: [], ending: 'interrupted' };
   }
 }

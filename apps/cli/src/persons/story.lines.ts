@@ -2,7 +2,7 @@ import type { StoryView } from '@floodgate/contracts';
 import { table } from '../output/table.js';
 
 /** What happened to a person, one event a line. */
-export const storyLines = ({ accountId, events }: StoryView): string[] => [
+export const storyLines = ({ accountId, events = [] }: Partial<StoryView>): string[] => [
   `buyer ${accountId}`,
   ...table(
     [

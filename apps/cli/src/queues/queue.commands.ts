@@ -1,24 +1,20 @@
-import type { QueueView } from '@floodgate/contracts';
-import type { Call, Command, Result } from '../command/command.js';
+import { command, type Command } from '../command/command.js';
 import { wholeTable } from '../output/list.js';
 
 export const queueCommands: readonly Command[] = [
-  {
+  command({
     name: 'queues list',
     about: 'the messages in each queue: their number and age, the time to drain them, failures and consumers',
     role: 'operator',
-    run: list,
-  },
+    run: async ({ gateway }) =>
+      wholeTable(await gateway.call('listQueues'), [
+        { head: 'queue', cell: (one) => one.name },
+        { head: 'waiting', cell: (one) => one.waiting },
+        { head: 'oldest s', cell: (one) => one.oldestSeconds },
+        { head: 'empty in s', cell: (one) => one.drainSeconds },
+        { head: 'retrying', cell: (one) => one.retrying },
+        { head: 'dead letters', cell: (one) => one.deadLetters },
+        { head: 'consumers', cell: (one) => one.consumers },
+      ]),
+  }),
 ];
-
-function list(call: Call): Promise<Result> {
-  return wholeTable<QueueView>(call, '/v1/admin/queues', [
-    { head: 'queue', cell: (one) => one.name },
-    { head: 'waiting', cell: (one) => one.waiting },
-    { head: 'oldest s', cell: (one) => one.oldestSeconds },
-    { head: 'empty in s', cell: (one) => one.drainSeconds },
-    { head: 'retrying', cell: (one) => one.retrying },
-    { head: 'dead letters', cell: (one) => one.deadLetters },
-    { head: 'consumers', cell: (one) => one.consumers },
-  ]);
-}

@@ -1,12 +1,11 @@
 import type { DifferenceView, ReconciliationView } from '@floodgate/contracts';
-import type { Call, Command, Result } from '../command/command.js';
+import { command, type Command } from '../command/command.js';
 import { saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
-import { salePath } from '../gateway/gateway.client.js';
 import { table } from '../output/table.js';
 
 export const reconcileCommands: readonly Command[] = [
-  {
+  command({
     name: 'reconcile',
     about: 'list the differences between Redis and Postgres, or repair them; exit 0 only if none is left',
     role: 'operator (auditor without --fix)',
@@ -15,26 +14,22 @@ export const reconcileCommands: readonly Command[] = [
       { flags: '--fix', about: 'repair: send overdue reservations and the state in Postgres again; writes no counter' },
       { flags: '--reason <text>', about: 'with --fix: the reason, for the audit log' },
     ],
-    run: reconcile,
-  },
+    async run({ gateway, args: [id], options: { fix, reason } }) {
+      if (reason !== undefined && fix !== true) throw usageFailure('--reason belongs to --fix');
+      const found = fix
+        ? await gateway.call('reconcileSale', { path: { id }, body: { reason: reason ?? 'floodgate reconcile --fix' } })
+        : await gateway.call('getReconciliation', { path: { id } });
+      return {
+        value: found,
+        lines: reconciliationLines(found),
+        ending: found.differences.length + found.more === 0 ? 'done' : 'refused',
+      };
+    },
+  }),
 ];
 
-async function reconcile({ gateway, args: [id = ''], options: { fix, reason } }: Call): Promise<Result> {
-  if (reason !== undefined && fix !== true) throw usageFailure('--reason belongs to --fix');
-  const path = `${salePath(id)}/reconciliation`;
-  const found =
-    fix === true
-      ? await gateway.post<ReconciliationView>(path, { reason: reason ?? 'floodgate reconcile --fix' })
-      : await gateway.get<ReconciliationView>(path);
-  return {
-    value: found,
-    lines: reconciliationLines(found),
-    ending: found.differences.length + found.more === 0 ? 'done' : 'refused',
-  };
-}
-
 /** The printed lines of a reconciliation: repairs, differences, and what each repair does. The total comes last. */
-export function reconciliationLines({ asOf, settling, mended, differences, more }: ReconciliationView): string[] {
+function reconciliationLines({ asOf, settling, mended, differences, more }: ReconciliationView): string[] {
   const listed = (rows: readonly DifferenceView[]): string[] =>
     rows.length === 0
       ? []

@@ -1,9 +1,8 @@
-import type { RefundView } from '@floodgate/contracts';
-import type { Call, Command, Result } from '../command/command.js';
-import { segment } from '../gateway/gateway.client.js';
+import { command, type Command } from '../command/command.js';
+import { auditReason } from '../command/options.js';
 
 export const refundCommands: readonly Command[] = [
-  {
+  command({
     name: 'refunds settle',
     about: "settle a refund that the buyer's bank sent back",
     role: 'operator',
@@ -15,15 +14,14 @@ export const refundCommands: readonly Command[] = [
         choices: ['provider', 'staff'],
         required: true,
       },
-      { flags: '--reason <text>', about: 'the reason, for the audit log', required: true },
+      auditReason,
     ],
-    run: settle,
-  },
+    async run({ gateway, args: [id], options: { by, reason } }) {
+      const refund = await gateway.call('settleRefund', { path: { id }, body: { by, reason } });
+      const lines = [
+        `the refund of ${refund.paymentId} is ${refund.state === 'DONE' ? 'settled' : 'being made again'}`,
+      ];
+      return { value: refund, lines };
+    },
+  }),
 ];
-
-async function settle({ gateway, args: [id = ''], options }: Call): Promise<Result> {
-  const { by, reason } = options;
-  const refund = await gateway.post<RefundView>(`/v1/admin/refunds/${segment(id)}/settle`, { by, reason });
-  const lines = [`the refund of ${refund.paymentId} is ${refund.state === 'DONE' ? 'settled' : 'being made again'}`];
-  return { value: refund, lines };
-}

@@ -1,14 +1,7 @@
-import { setTimeout as pause } from 'node:timers/promises';
-import {
-  virtualBuyerToken,
-  type WaitingLinesView,
-  type ReconciliationView,
-  type RehearsalView,
-  type ReportView,
-  type SaleView,
-} from '@floodgate/contracts';
+import { virtualBuyerToken, type RehearsalView, type ReportView, type SaleView } from '@floodgate/contracts';
 import { Crowd } from '@floodgate/platform/load';
 import type { Call } from '../command/command.js';
+import { pause } from '../command/pause.js';
 import { Failure } from '../failure.js';
 import type { Gateway } from '../gateway/gateway.client.js';
 import type { Figures } from './verdict.js';
@@ -84,19 +77,19 @@ export async function play(call: Call, rehearsal: Rehearsal): Promise<Figures> {
 /** @throws Failure if the copy cannot be sold */
 async function untilArmed({ gateway, stop }: Call, { id, opensAt }: RehearsalView): Promise<void> {
   for (;;) {
-    const { state, armError } = await gateway.get<SaleView>(`/v1/admin/sales/${id}`);
+    const { state, armError } = await gateway.call('getAdminSale', { path: { id } });
     if (state !== 'APPROVED') return;
-    const { now } = await gateway.get<{ now: string }>('/v1/time');
+    const { now } = await gateway.call('getTime');
     if (now > opensAt)
       throw new Failure('refused', `the copy of the sale is not armed: ${armError ?? 'no reason is known'}`);
-    await pause(pollMs, undefined, { signal: stop }).catch(() => undefined); // The next request says that it was stopped.
+    await pause(pollMs, stop);
   }
 }
 
 /** The times of the copy by this machine's clock. */
 async function localTimes(gateway: Gateway, { opensAt, drawAt }: RehearsalView) {
   const sentAtMs = Date.now();
-  const { now } = await gateway.get<{ now: string }>('/v1/time');
+  const { now } = await gateway.call('getTime');
   const aheadMs = Date.parse(now) - (sentAtMs + Date.now()) / 2;
   return { opensAtMs: Date.parse(opensAt) - aheadMs, drawAtMs: Date.parse(drawAt) - aheadMs };
 }
@@ -115,7 +108,7 @@ function itemOf({ items }: RehearsalView): (buyer: number) => string {
 function watchPace(gateway: Gateway): { seen: Figures['pace']; stop: () => void } {
   const seen: Figures['pace'] = { reservationsPerSecond: 0, limitedBy: 'demand' };
   const look = async (): Promise<void> => {
-    const { reservationsPerSecond, limitedBy } = await gateway.get<WaitingLinesView>('/v1/admin/lines');
+    const { reservationsPerSecond, limitedBy } = await gateway.call('listLines');
     seen.reservationsPerSecond = Math.round(reservationsPerSecond ?? seen.reservationsPerSecond);
     if (limitedBy !== null && limitedBy !== 'demand') seen.limitedBy = limitedBy;
   };
@@ -130,15 +123,14 @@ async function recorded(
   id: string,
   reserved: number,
 ): Promise<Pick<Figures, 'ordered' | 'sellingSeconds' | 'ordersPerSecond' | 'differences'>> {
-  const path = `/v1/admin/sales/${id}`;
   const untilMs = performance.now() + settleMs;
   for (;;) {
-    const report = await gateway.get<ReportView>(`${path}/report`);
-    const { settling, differences, more } = await gateway.get<ReconciliationView>(`${path}/reconciliation`);
+    const report = await gateway.call('getSaleReport', { path: { id } });
+    const { settling, differences, more } = await gateway.call('getReconciliation', { path: { id } });
     const ordered = report.funnel['reserved'] ?? 0;
     if ((ordered >= reserved && settling === 0) || performance.now() > untilMs)
       return { ordered, ...rateOf(report), differences: settling === 0 ? differences.length + more : 0 };
-    await pause(pollMs, undefined, { signal: stop }).catch(() => undefined); // The next request says that it was stopped.
+    await pause(pollMs, stop);
   }
 }
 

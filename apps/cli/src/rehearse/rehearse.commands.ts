@@ -1,8 +1,6 @@
-import type { RehearsalView, SaleView } from '@floodgate/contracts';
-import type { Call, Command, Result } from '../command/command.js';
+import { command, type Call, type Command, type Result } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
 import type { Ending } from '../exit-codes.js';
-import { salePath } from '../gateway/gateway.client.js';
 import { pairs } from '../output/table.js';
 import { play } from './rehearsal.js';
 import { judge, type Figures, type Judgement } from './verdict.js';
@@ -13,7 +11,7 @@ const buyersDefaultMin = 100;
 const buyersPerUnit = 3;
 
 export const rehearseCommands: readonly Command[] = [
-  {
+  command({
     name: 'rehearse',
     about:
       'play a copy of a sale with virtual buyers, and say whether the platform is ready for it; exit 0: go, 1: no go',
@@ -35,28 +33,26 @@ export const rehearseCommands: readonly Command[] = [
       { flags: '--beside-sales', about: 'also while another sale is open, which then has less capacity' },
     ],
     run: rehearse,
-  },
+  }),
 ];
 
 const endings: Record<Judgement['verdict'], Ending> = { go: 'done', 'no go': 'refused', unknown: 'unknown' };
 
-async function rehearse(call: Call): Promise<Result> {
+type Options = { buyers: number | undefined; seconds: number; besideSales: true | undefined };
+
+async function rehearse(call: Call<readonly [string], Options>): Promise<Result> {
   const { gateway, args, options, json, screen } = call;
-  const path = salePath(args[0]);
-  const sale = await gateway.get<SaleView>(path);
+  const path = { id: args[0] };
+  const sale = await gateway.call('getAdminSale', { path });
   const units = sale.items.reduce((sum, { quota }) => sum + quota, 0);
   const usualBuyers = Math.min(buyersDefaultMax, Math.max(buyersDefaultMin, buyersPerUnit * units));
-  const { buyers = usualBuyers, seconds } = options as { buyers?: number; seconds: number };
+  const { buyers = usualBuyers, seconds, besideSales = false } = options;
   const print = (text: string): void => {
     if (!json) screen.print(`${text}\n`);
   };
-  const copy = await gateway.post<RehearsalView>(`${path}/rehearsal`, {
-    buyers,
-    seconds,
-    besideSales: options['besideSales'] === true,
-  });
+  const copy = await gateway.call('startRehearsal', { path, body: { buyers, seconds, besideSales } });
   const end = (reservationsPerSecond: number | null): Promise<void> =>
-    gateway.evenIfStopped().post(`/v1/admin/rehearsals/${copy.id}/end`, { reservationsPerSecond });
+    gateway.evenIfStopped().call('endRehearsal', { path: { id: copy.id }, body: { reservationsPerSecond } });
   let figures: Figures;
   try {
     print(`${copy.id}, a copy of ${sale.id}, opens at ${copy.opensAt} for ${buyers} virtual buyers`);

@@ -1,16 +1,15 @@
 import { writeFileSync } from 'node:fs';
-import { moneyText, type AuditView, type ReportView, type SaleView } from '@floodgate/contracts';
+import { moneyText } from '@floodgate/contracts';
 import { verdictEnding } from '../audit/audit.commands.js';
-import type { Call, Command, Result } from '../command/command.js';
+import { command, type Command } from '../command/command.js';
 import { saleId } from '../command/options.js';
 import { fileFailure } from '../failure.js';
-import { salePath } from '../gateway/gateway.client.js';
 import { pairs } from '../output/table.js';
 import { reportPage, type ReportParts } from './report-page.js';
 import { readBuyerAnswers } from './buyer-answers.js';
 
 export const reportCommands: readonly Command[] = [
-  {
+  command({
     name: 'report',
     about: 'how a sale went; with --out as a page for a browser, with plots',
     details: [
@@ -25,35 +24,23 @@ export const reportCommands: readonly Command[] = [
         about: 'what the buyers of a scenario were told (npm start -- --report FILE): adds refusals by reason',
       },
     ],
-    run: report,
-  },
-];
-
-/** Writes the report. Its exit code is that of the audit, so that scripts notice a sale with errors. */
-async function report({ gateway, args: [id = ''], options }: Call): Promise<Result> {
-  const answers = options['told'] === undefined ? null : readBuyerAnswers(options['told'] as string, id);
-  const path = salePath(id);
-  const [sale, figures, audit] = await Promise.all([
-    gateway.get<SaleView>(path),
-    gateway.get<ReportView>(`${path}/report`),
-    gateway.get<AuditView>(`${path}/audit`),
-  ]);
-  const parts: ReportParts = { sale, report: figures, audit, answers };
-  const out = options['out'] as string | undefined;
-  if (out !== undefined) write(out, reportPage(parts));
-  const lines = out === undefined ? figureLines(parts) : [`${out} is written; the audit says ${audit.verdict}`];
-  return {
-    value: {
-      sale,
-      report: figures,
-      audit,
-      ...(answers === null ? {} : { told: answers }),
-      ...(out === undefined ? {} : { out }),
+    // Writes the report. Its exit code is that of the audit, so that scripts notice a sale with errors.
+    async run({ gateway, args: [id], options: { out, told } }) {
+      const answers = told === undefined ? null : readBuyerAnswers(told, id);
+      const input = { path: { id } };
+      const [sale, figures, audit] = await Promise.all([
+        gateway.call('getAdminSale', input),
+        gateway.call('getSaleReport', input),
+        gateway.call('auditSale', input),
+      ]);
+      const parts: ReportParts = { sale, report: figures, audit, answers };
+      if (out !== undefined) write(out, reportPage(parts));
+      const lines = out === undefined ? figureLines(parts) : [`${out} is written; the audit says ${audit.verdict}`];
+      const value = { sale, report: figures, audit, told: answers ?? undefined, out };
+      return { value, lines, ending: verdictEnding(audit.verdict) };
     },
-    lines,
-    ending: verdictEnding(audit.verdict),
-  };
-}
+  }),
+];
 
 const figureLines = ({ sale, report, audit, answers }: ReportParts): string[] =>
   pairs([

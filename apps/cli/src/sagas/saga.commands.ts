@@ -1,27 +1,23 @@
-import type { StuckSagaView } from '@floodgate/contracts';
-import type { Call, Command, Result } from '../command/command.js';
+import { command, type Command } from '../command/command.js';
 import { limitOption } from '../command/options.js';
 import { pagedTable } from '../output/list.js';
 
 export const sagaCommands: readonly Command[] = [
-  {
+  command({
     name: 'sagas stuck',
     about: 'orders that wait between two steps, oldest first: for what, how often it was tried, and when next',
     role: 'operator',
     options: [limitOption],
-    run: stuck,
-  },
+    run: (call) =>
+      pagedTable(call, 'listSagas', {}, [
+        { head: 'order', cell: (one) => one.orderId },
+        { head: 'waits', cell: (one) => one.kind },
+        { head: 'since', cell: (one) => one.since },
+        { head: 'attempts', cell: (one) => one.attempts },
+        { head: 'next', cell: (one) => one.nextAttemptAt },
+        { head: 'reason', cell: (one) => one.reason },
+        { head: 'payment', cell: (one) => one.refundId ?? one.paymentId },
+        { head: 'last error', cell: (one) => one.lastError, widthMax: 80 },
+      ]),
+  }),
 ];
-
-function stuck(call: Call): Promise<Result> {
-  return pagedTable<StuckSagaView>(call, '/v1/admin/sagas', [
-    { head: 'order', cell: (one) => one.orderId },
-    { head: 'waits', cell: (one) => one.kind },
-    { head: 'since', cell: (one) => one.since },
-    { head: 'attempts', cell: (one) => one.attempts },
-    { head: 'next', cell: (one) => one.nextAttemptAt },
-    { head: 'reason', cell: (one) => one.reason },
-    { head: 'payment', cell: (one) => one.refundId ?? one.paymentId },
-    { head: 'last error', cell: (one) => one.lastError, widthMax: 80 },
-  ]);
-}

@@ -1,21 +1,19 @@
 import type { ActivityView, SaleView } from '@floodgate/contracts';
-import type { Call, Command, Parameter, Result } from '../command/command.js';
+import { command, type Call, type Command, type OptionsOf, type Parameter, type Result } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
-import { salePath, segment } from '../gateway/gateway.client.js';
 import { table } from '../output/table.js';
 
 const activityId: Parameter = { name: 'activity-id', about: 'the activity' };
-const title = { flags: '--title <text>', about: 'its name for buyers; without it, the title of the sale' };
+const title = { flags: '--title <text>', about: 'its name for buyers; without it, the title of the sale' } as const;
 const oneSession = {
   flags: '--one-session-per-buyer',
   about: 'buyers of one session cannot buy in another',
-};
-const pathOf = (id: string): string => `/v1/admin/activities/${segment(id)}`;
+} as const;
 const minuteMs = 60_000;
 
 export const activityCommands: readonly Command[] = [
-  {
+  command({
     name: 'activity create',
     about: 'copy a sale to several times, as the sessions of an activity',
     details: [
@@ -40,72 +38,67 @@ export const activityCommands: readonly Command[] = [
       { flags: '--every <minutes>', about: 'from one opening to the next', parse: integer('--every', 1, 525_600) },
       { flags: '--count <n>', about: 'number of sessions, with --every', parse: integer('--count', 2, 100) },
     ],
-    run: create,
-  },
-  {
+    async run({ gateway, options, args: [id, openings] }) {
+      const opensAtMs = series(openings.split(',').map(timeOf), options);
+      const sale = await gateway.call('getAdminSale', { path: { id } });
+      const { minutes } = options;
+      const lengthMs =
+        minutes === undefined ? Date.parse(sale.closesAt) - Date.parse(sale.opensAt) : minutes * minuteMs;
+      const iso = (ms: number): string => new Date(ms).toISOString();
+      const sessions = opensAtMs.map((ms) => ({ opensAt: iso(ms), closesAt: iso(ms + lengthMs) }));
+      const body = { ...settingsOf(sale, options), copyOf: id, sessions };
+      return shown(gateway, (await gateway.callOnce('createActivity', { body })).value);
+    },
+  }),
+  command({
     name: 'activity group',
     about: 'make an activity of drafts',
     role: 'merchant',
     parameters: [saleId, { name: 'others', about: 'the ids of the other drafts, with commas' }],
     options: [title, oneSession],
-    run: group,
-  },
-  {
+    async run({ gateway, options, args: [id, others] }) {
+      const sale = await gateway.call('getAdminSale', { path: { id } });
+      const body = { ...settingsOf(sale, options), saleIds: [id, ...others.split(',')] };
+      return shown(gateway, (await gateway.callOnce('createActivity', { body })).value);
+    },
+  }),
+  command({
     name: 'activity show',
     about: 'the sessions of an activity',
     role: 'merchant (own sales), approver, operator or auditor',
     parameters: [activityId],
-    run: async ({ gateway, args: [id = ''] }) => shown(gateway, await gateway.get(pathOf(id))),
-  },
-  {
+    run: async ({ gateway, args: [id] }) => shown(gateway, await gateway.call('getActivity', { path: { id } })),
+  }),
+  command({
     name: 'activity submit',
     about: 'submit all drafts of an activity for approval',
     role: 'merchant of the activity',
     parameters: [activityId],
-    run: submit,
-  },
-  {
+    async run({ gateway, args: [id] }) {
+      const { merchantId } = await gateway.call('getActivity', { path: { id } });
+      return shown(gateway, await gateway.asAccount(merchantId).call('submitActivity', { path: { id } }));
+    },
+  }),
+  command({
     name: 'activity approve',
     about: 'approve all submitted sessions of an activity, or none',
     role: 'approver',
     parameters: [activityId],
-    run: async ({ gateway, args: [id = ''] }) => shown(gateway, await gateway.post(`${pathOf(id)}/approve`)),
-  },
+    run: async ({ gateway, args: [id] }) => shown(gateway, await gateway.call('approveActivity', { path: { id } })),
+  }),
 ];
 
-async function create({ gateway, options, args: [id = '', openings = ''] }: Call): Promise<Result> {
-  const opensAtMs = series(openings.split(',').map(timeOf), options);
-  const sale = await gateway.get<SaleView>(salePath(id));
-  const minutes = options['minutes'] as number | undefined;
-  const lengthMs = minutes === undefined ? Date.parse(sale.closesAt) - Date.parse(sale.opensAt) : minutes * minuteMs;
-  const iso = (ms: number): string => new Date(ms).toISOString();
-  const sessions = opensAtMs.map((ms) => ({ opensAt: iso(ms), closesAt: iso(ms + lengthMs) }));
-  const body = { ...settingsOf(sale, options), copyOf: id, sessions };
-  return shown(gateway, (await gateway.postOnce<ActivityView>('/v1/admin/activities', body)).value);
-}
-
-async function group({ gateway, options, args: [id = '', others = ''] }: Call): Promise<Result> {
-  const sale = await gateway.get<SaleView>(salePath(id));
-  const body = { ...settingsOf(sale, options), saleIds: [id, ...others.split(',')] };
-  return shown(gateway, (await gateway.postOnce<ActivityView>('/v1/admin/activities', body)).value);
-}
-
-const settingsOf = (sale: SaleView, options: Call['options']) => ({
-  title: options['title'] ?? sale.title,
-  oneSessionPerBuyer: options['oneSessionPerBuyer'] === true,
+const settingsOf = (sale: SaleView, options: OptionsOf<[typeof title, typeof oneSession]>) => ({
+  title: options.title ?? sale.title,
+  oneSessionPerBuyer: options.oneSessionPerBuyer === true,
 });
 
-async function submit({ gateway, args: [id = ''] }: Call): Promise<Result> {
-  const { merchantId } = await gateway.get<ActivityView>(pathOf(id));
-  return shown(gateway, await gateway.asAccount(merchantId).post(`${pathOf(id)}/submit`));
-}
-
 /** The openings of all sessions: as given, or repeated at equal distances from the first. */
-function series(given: number[], { every, count }: Call['options']): number[] {
+function series(given: number[], { every, count }: { every?: number; count?: number }): number[] {
   if (every === undefined && count === undefined) return given;
   if (every === undefined || count === undefined || given.length > 1)
     throw usageFailure('a series needs one opening, --every and --count');
-  return Array.from({ length: count as number }, (_, at) => given[0]! + at * (every as number) * minuteMs);
+  return Array.from({ length: count }, (_, at) => given[0]! + at * every * minuteMs);
 }
 
 function timeOf(text: string): number {

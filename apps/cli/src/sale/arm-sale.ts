@@ -1,17 +1,16 @@
-import { setTimeout as pause } from 'node:timers/promises';
 import type { PreflightView, SaleView } from '@floodgate/contracts';
-import type { Call, Option, Result } from '../command/command.js';
+import type { Call, Result } from '../command/command.js';
 import { integer } from '../command/options.js';
+import { pause } from '../command/pause.js';
 import type { Ending } from '../exit-codes.js';
-import { Failure } from '../failure.js';
 import { checkWarnings } from '../output/warnings.js';
 
-export const armSeconds: Option = {
+export const armSeconds = {
   flags: '--wait <seconds>',
   about: 'how long to wait for it',
   parse: integer('--wait', 0, 3_600),
   default: 15,
-};
+} as const;
 
 const pollMs = 500;
 /** A sale is armed at its approval, but not earlier than this before it opens. */
@@ -19,18 +18,22 @@ const armsBeforeOpeningMs = 600_000;
 const armed: readonly SaleView['state'][] = ['ARMED', 'OPEN', 'PAUSED'];
 
 /** Approves a sale if necessary, then waits until the platform has armed it, and prints the result. */
-export async function armSale({ gateway, options, stop }: Call, path: string): Promise<Result> {
-  const deadline = Date.now() + (options['wait'] as number) * 1_000;
-  let sale = await gateway.get<SaleView>(path);
-  if (sale.state === 'SUBMITTED') sale = await gateway.post<SaleView>(`${path}/approve`);
+export async function armSale({
+  gateway,
+  args: [id],
+  options,
+  stop,
+}: Call<readonly [string], { wait: number }>): Promise<Result> {
+  const path = { id };
+  const deadline = Date.now() + options.wait * 1_000;
+  let sale = await gateway.call('getAdminSale', { path });
+  if (sale.state === 'SUBMITTED') sale = await gateway.call('approveSale', { path });
   while (isWaiting(sale) && !isLater(sale) && Date.now() < deadline) {
-    await pause(pollMs, undefined, { signal: stop }).catch(() => {
-      throw new Failure('interrupted', `stopped while ${sale.id} was not armed yet; the platform goes on trying`);
-    });
-    sale = await gateway.get<SaleView>(path);
+    await pause(pollMs, stop, `stopped while ${sale.id} was not armed yet; the platform goes on trying`);
+    sale = await gateway.call('getAdminSale', { path });
   }
   return isWaiting(sale) && isLater(sale)
-    ? forecast(sale, await gateway.get<PreflightView>(`${path}/preflight`))
+    ? forecast(sale, await gateway.call('getPreflight', { path }))
     : resultOf(sale);
 }
 

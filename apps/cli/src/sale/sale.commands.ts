@@ -1,8 +1,7 @@
-import { moneyText, type PreflightView, type SaleAction, type SaleItemView, type SaleView } from '@floodgate/contracts';
-import type { Call, Command, Result } from '../command/command.js';
+import { moneyText, type SaleView } from '@floodgate/contracts';
+import { command, type Call, type Command, type Result } from '../command/command.js';
 import { limitOption, saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
-import { salePath } from '../gateway/gateway.client.js';
 import { pagedTable } from '../output/list.js';
 import { pairs, table } from '../output/table.js';
 import { checkWarnings } from '../output/warnings.js';
@@ -11,15 +10,30 @@ import { armSale, armSeconds } from './arm-sale.js';
 const staff = 'merchant (own sales), approver, operator or auditor';
 
 export const saleCommands: readonly Command[] = [
-  { name: 'sale list', about: 'sales, newest first', role: staff, options: [limitOption], run: list },
-  {
+  command({
+    name: 'sale list',
+    about: 'sales, newest first',
+    role: staff,
+    options: [limitOption],
+    run: (call) =>
+      pagedTable(call, 'listAdminSales', {}, [
+        { head: 'id', cell: (sale) => sale.id },
+        { head: 'state', cell: (sale) => sale.state },
+        { head: 'title', cell: (sale) => sale.title, widthMax: 40 },
+        { head: 'merchant', cell: (sale) => sale.merchantId, widthMax: 24 },
+        { head: 'opens', cell: (sale) => sale.opensAt },
+        { head: 'closes', cell: (sale) => sale.closesAt },
+        { head: 'not armed because', cell: (sale) => sale.armError },
+      ]),
+  }),
+  command({
     name: 'sale show',
     about: 'one sale, its items, and the results of the preflight checks',
     role: staff,
     parameters: [saleId],
     run: show,
-  },
-  {
+  }),
+  command({
     name: 'sale copy',
     about: 'make a draft with the same items, limits, texts and pictures, at another time',
     role: 'merchant',
@@ -28,9 +42,14 @@ export const saleCommands: readonly Command[] = [
       { flags: '--opens <time>', about: 'such as 2026-11-27T10:00:00+01:00', required: true },
       { flags: '--closes <time>', about: 'in the same form', required: true },
     ],
-    run: copy,
-  },
-  {
+    async run({ gateway, options, args: [id] }) {
+      const body = { opensAt: options.opens, closesAt: options.closes };
+      const sale = await gateway.call('copySale', { path: { id }, body });
+      const warnings = (sale.warnings ?? []).map(({ detail }) => detail);
+      return { value: sale, lines: [`${sale.id} is a draft that opens at ${sale.opensAt}`, ...warnings] };
+    },
+  }),
+  command({
     name: 'sale waves',
     about: 'release the units of an item in parts, at planned times; the quota becomes their sum',
     role: 'merchant',
@@ -39,9 +58,20 @@ export const saleCommands: readonly Command[] = [
       { name: 'sku', about: 'the item' },
       { name: 'waves', about: 'such as 2026-11-27T10:00:00Z=40,2026-11-27T12:00:00Z=60' },
     ],
-    run: planWaves,
-  },
-  {
+    async run({ gateway, args: [id, sku, text] }) {
+      const waves = text.split(',').map((wave) => {
+        const [, at, units] = /^([^=]+)=(\d{1,10})$/.exec(wave) ?? [];
+        if (at === undefined) throw usageFailure(`${JSON.stringify(wave)} is no wave: write TIME=UNITS`);
+        return { at, units: Number(units) };
+      });
+      const before = await gateway.call('getAdminSale', { path: { id } });
+      if (!before.items.some(({ skuId }) => skuId === sku)) throw usageFailure(`${id} has no item with the SKU ${sku}`);
+      const items = before.items.map((item) => (item.skuId === sku ? { ...item, quota: undefined, waves } : item));
+      const sale = await gateway.call('updateSale', { path: { id }, body: { items } });
+      return { value: sale, lines: waveLines(sale) };
+    },
+  }),
+  command({
     name: 'sale arm',
     about: 'approve a submitted sale if necessary, and wait until it is armed',
     details: [
@@ -50,49 +80,36 @@ export const saleCommands: readonly Command[] = [
     role: 'approver (to approve), operator (to wait)',
     parameters: [saleId],
     options: [armSeconds],
-    run: (call) => armSale(call, salePath(call.args[0])),
-  },
-  {
+    run: armSale,
+  }),
+  command({
     name: 'sale pause',
     about: 'stop selling, at every gateway within a second; orders stay payable',
     role: 'operator',
     parameters: [saleId],
-    run: (call) => move('pause', call),
-  },
-  {
+    run: (call) => move('pauseSale', call),
+  }),
+  command({
     name: 'sale resume',
     about: 'continue selling after a pause',
     role: 'operator',
     parameters: [saleId],
-    run: (call) => move('resume', call),
-  },
-  {
+    run: (call) => move('resumeSale', call),
+  }),
+  command({
     name: 'sale close',
     about: 'end a sale before its time; orders stay payable',
     role: 'operator',
     parameters: [saleId],
     confirm: ([id]) => `End the sale ${id} for good?`,
-    run: (call) => move('close', call),
-  },
+    run: (call) => move('closeSale', call),
+  }),
 ];
 
-function list(call: Call): Promise<Result> {
-  return pagedTable<Omit<SaleView, 'items'>>(call, '/v1/admin/sales', [
-    { head: 'id', cell: (sale) => sale.id },
-    { head: 'state', cell: (sale) => sale.state },
-    { head: 'title', cell: (sale) => sale.title, widthMax: 40 },
-    { head: 'merchant', cell: (sale) => sale.merchantId, widthMax: 24 },
-    { head: 'opens', cell: (sale) => sale.opensAt },
-    { head: 'closes', cell: (sale) => sale.closesAt },
-    { head: 'not armed because', cell: (sale) => sale.armError },
-  ]);
-}
-
-async function show({ gateway, args: [id = ''] }: Call): Promise<Result> {
-  const path = salePath(id);
+async function show({ gateway, args: [id] }: Call<readonly [string]>): Promise<Result> {
   const [sale, preflight] = await Promise.all([
-    gateway.get<SaleView>(path),
-    gateway.get<PreflightView>(`${path}/preflight`),
+    gateway.call('getAdminSale', { path: { id } }),
+    gateway.call('getPreflight', { path: { id } }),
   ]);
   const failing = preflight.rows.filter(({ ok }) => !ok);
   return {
@@ -100,7 +117,7 @@ async function show({ gateway, args: [id = ''] }: Call): Promise<Result> {
     lines: [
       ...saleLines(sale),
       '',
-      ...table<SaleItemView>(
+      ...table(
         [
           { head: 'item', cell: (item) => item.id },
           { head: 'sku', cell: (item) => item.skuId },
@@ -128,26 +145,6 @@ async function show({ gateway, args: [id = ''] }: Call): Promise<Result> {
   };
 }
 
-async function copy({ gateway, options, args: [id = ''] }: Call): Promise<Result> {
-  const times = { opensAt: options['opens'], closesAt: options['closes'] };
-  const sale = await gateway.post<SaleView>(`${salePath(id)}/copy`, times);
-  const warnings = (sale.warnings ?? []).map(({ detail }) => detail);
-  return { value: sale, lines: [`${sale.id} is a draft that opens at ${sale.opensAt}`, ...warnings] };
-}
-
-async function planWaves({ gateway, args: [id = '', sku = '', text = ''] }: Call): Promise<Result> {
-  const waves = text.split(',').map((wave) => {
-    const [, at, units] = /^([^=]+)=(\d{1,10})$/.exec(wave) ?? [];
-    if (at === undefined) throw usageFailure(`${JSON.stringify(wave)} is no wave: write TIME=UNITS`);
-    return { at, units: Number(units) };
-  });
-  const before = await gateway.get<SaleView>(salePath(id));
-  if (!before.items.some(({ skuId }) => skuId === sku)) throw usageFailure(`${id} has no item with the SKU ${sku}`);
-  const items = before.items.map((item) => (item.skuId === sku ? { ...item, quota: undefined, waves } : item));
-  const sale = await gateway.patch<SaleView>(salePath(id), { items });
-  return { value: sale, lines: waveLines(sale) };
-}
-
 const waveLines = ({ items }: SaleView): string[] =>
   table(
     [
@@ -159,8 +156,11 @@ const waveLines = ({ items }: SaleView): string[] =>
     items.flatMap(({ id, waves = [] }) => waves.map((wave, index) => ({ id, number: index + 1, ...wave }))),
   );
 
-async function move(action: SaleAction, { gateway, args: [id = ''] }: Call): Promise<Result> {
-  const sale = await gateway.post<SaleView>(`${salePath(id)}/${action}`);
+async function move(
+  name: 'pauseSale' | 'resumeSale' | 'closeSale',
+  { gateway, args: [id] }: Call<readonly [string]>,
+): Promise<Result> {
+  const sale = await gateway.call(name, { path: { id } });
   return { value: sale, lines: [`${sale.id} is ${sale.state}`] };
 }
 

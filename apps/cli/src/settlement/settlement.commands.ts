@@ -1,24 +1,37 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import type { View } from '@floodgate/contracts';
-import type { Call, Command, Result } from '../command/command.js';
+import { command, type Call, type Command } from '../command/command.js';
+import { pause } from '../command/pause.js';
 import type { Ending } from '../exit-codes.js';
 import { Failure, usageFailure } from '../failure.js';
-import { segment } from '../gateway/gateway.client.js';
 
 type Settlement = View.SettlementView;
 
+export const realProviders = ['alipay', 'wechat-pay', 'stripe'];
+
 export const settlementCommands: readonly Command[] = [
-  {
+  command({
     name: 'payments reconcile',
     about: "compare the payment provider's book with ours; exit 0 only if they are equal",
     details: ['Exit code 0: equal, 1: different, 3: unknown.'],
     role: 'auditor',
     options: [
-      { flags: '--provider <name>', about: 'the payment provider', default: 'sandbox' },
+      {
+        flags: '--provider <name>',
+        about: "the payment provider; without it, the platform's only real one, or sandbox if it has none",
+      },
       { flags: '--day <day>', about: 'only this day, as 2026-11-27 (UTC)', parse: readDay },
     ],
-    run: compareBooks,
-  },
+    async run(call) {
+      const { provider, day } = call.options;
+      const begin = (name: string) =>
+        call.gateway.call('compareSettlement', { path: { provider: name }, query: { day } });
+      const settlement = await complete(
+        call,
+        await (provider === undefined ? withOwnProvider(begin) : begin(provider)),
+      );
+      return { value: settlement, lines: settlementLines(settlement), ending: settlementEnding(settlement.state) };
+    },
+  }),
 ];
 
 /** Pause between requests for the state of a running comparison. */
@@ -29,23 +42,28 @@ const pageSize = 100;
 export const settlementEnding = (state: Settlement['state']): Ending =>
   state === 'equal' ? 'done' : state === 'different' ? 'refused' : 'unknown';
 
-async function compareBooks(call: Call): Promise<Result> {
-  const { provider, day } = call.options as { provider: string; day?: string };
-  const settlement = await compare(call, `/v1/admin/settlements/${segment(provider)}`, day);
-  return { value: settlement, lines: settlementLines(settlement), ending: settlementEnding(settlement.state) };
+/** No operation lists the providers, so this asks for each real one. The platform refuses those that are not set up. */
+async function withOwnProvider(begin: (provider: string) => Promise<Settlement>): Promise<Settlement> {
+  const unlessAbsent = (error: unknown): [] => {
+    if (error instanceof Failure && error.problem?.code === 'NOT_FOUND') return [];
+    throw error;
+  };
+  const begun = (await Promise.all(realProviders.map((name) => begin(name).catch(unlessAbsent)))).flat();
+  if (begun.length <= 1) return begun[0] ?? begin('sandbox');
+  const names = begun.map(({ provider }) => provider).join(', ');
+  throw new Failure('unknown', `the platform has several providers (${names}): name one with --provider`);
 }
 
-async function compare({ gateway, stop }: Call, base: string, day: string | undefined): Promise<Settlement> {
-  let settlement = await gateway.get<Settlement>(base, day === undefined ? {} : { day });
+/** Waits for the end of a comparison, and reads all its differences. */
+async function complete({ gateway, stop }: Call, settlement: Settlement): Promise<Settlement> {
+  const path = { provider: settlement.provider, id: settlement.id };
   while (settlement.state === 'running') {
-    await delay(pollMs, undefined, { signal: stop }).catch(() => {
-      throw new Failure('interrupted', 'stopped before the comparison had ended');
-    });
-    settlement = await gateway.get<Settlement>(`${base}/${settlement.id}`, { limit: pageSize });
+    await pause(pollMs, stop, 'stopped before the comparison had ended');
+    settlement = await gateway.call('getSettlement', { path, query: { limit: pageSize } });
   }
   const differences = [...settlement.differences];
   for (let cursor = settlement.nextCursor; cursor !== null;) {
-    const page = await gateway.get<Settlement>(`${base}/${settlement.id}`, { limit: pageSize, cursor });
+    const page = await gateway.call('getSettlement', { path, query: { limit: pageSize, cursor } });
     differences.push(...page.differences);
     cursor = page.nextCursor;
   }

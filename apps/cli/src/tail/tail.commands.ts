@@ -1,12 +1,11 @@
-import type { LiveSaleView } from '@floodgate/contracts';
-import type { Call, Command, Result } from '../command/command.js';
+import { command, type Command } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
-import { segment } from '../gateway/gateway.client.js';
+import { checkedId } from '../gateway/checked-input.js';
 import { isOver, sampleFrame, sampleLine, sampleOf, type Sample } from './funnel.js';
 import { watch } from '../output/watch.js';
 
 export const tailCommands: readonly Command[] = [
-  {
+  command({
     name: 'tail',
     about: 'watch the live figures of a sale until it has ended and no order is open',
     details: [
@@ -23,24 +22,22 @@ export const tailCommands: readonly Command[] = [
       },
       { flags: '--count <n>', about: 'end after this many updates', parse: integer('--count', 1, 1_000_000) },
     ],
-    run: tail,
-  },
+    // Reads the first event of the live page's stream at each look. The gateway has everything in it in memory.
+    run(call) {
+      const { gateway, args, options } = call;
+      const query = { saleId: checkedId(args[0]) };
+      const { every, count } = options;
+      let last: Sample | null = null;
+      return watch(call, { everySeconds: every, ...(count ? { looksMax: count } : {}) }, async () => {
+        const [sample, before] = [sampleOf(await gateway.firstEvent('streamLiveSale', { query })), last];
+        last = sample;
+        return {
+          value: sample,
+          line: sampleLine(sample, before),
+          frame: (columns) => sampleFrame(sample, before, columns),
+          over: isOver(sample),
+        };
+      });
+    },
+  }),
 ];
-
-/** Reads the first event of the live page's stream at each look. The gateway has everything in it in memory. */
-function tail(call: Call): Promise<Result> {
-  const { gateway, args, options } = call;
-  const query = { saleId: segment(args[0] ?? '') };
-  const { every, count } = options as { every: number; count?: number };
-  let last: Sample | null = null;
-  return watch(call, { everySeconds: every, ...(count ? { looksMax: count } : {}) }, async () => {
-    const [sample, before] = [sampleOf(await gateway.firstEvent<LiveSaleView>('/v1/admin/live', query)), last];
-    last = sample;
-    return {
-      value: sample,
-      line: sampleLine(sample, before),
-      frame: (columns) => sampleFrame(sample, before, columns),
-      over: isOver(sample),
-    };
-  });
-}

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { Gateway } from '@floodgate/cli/gateway/gateway.client.js';
 
-import type { OrderExportView } from '@floodgate/contracts';
+import { requestOf } from '@floodgate/contracts/api';
 import { inPostgres } from '@floodgate/local-platform/infra/in-servers.js';
 import { startMeter } from '../measurement.js';
 import { readMemory } from '../process-cpu.js';
@@ -9,8 +10,8 @@ import type { FloodgateSubject } from '../subjects/floodgate.subject.js';
 import { atMost, extraOf, type Comparison } from './comparison.js';
 import { warmUp } from './sales.js';
 
-const path = '/v1/admin/order-exports';
 const pollMs = 1_000;
+const answerWithinMs = 300_000;
 /** The services that work for an export. */
 const services = ['gateway', 'order', 'fulfilment'] as const;
 const mostMemory = 'most additional memory';
@@ -54,26 +55,20 @@ export const exported: Comparison = {
 };
 
 async function exportAll(subject: FloodgateSubject, signal: AbortSignal): Promise<{ orders: number; bytes: number }> {
-  const call = async (place: string, body?: object): Promise<Response> => {
-    const headers = {
-      authorization: `Bearer ${subject.staffToken('operator', 'exporter')}`,
-      'content-type': 'application/json',
-    };
-    const answer = await fetch(new URL(`${path}${place}`, subject.origin), {
-      headers,
-      signal,
-      ...(body ? { method: 'POST', body: JSON.stringify(body) } : {}),
-    });
-    if (!answer.ok) throw new Error(`${path}${place} was answered ${answer.status}: ${await answer.text()}`);
-    return answer;
-  };
-  let view = (await (await call('', { format: 'csv' })).json()) as OrderExportView;
+  const token = subject.staffToken('operator', 'exporter');
+  const gateway = new Gateway({ url: subject.origin, token }, answerWithinMs, signal);
+  let view = await gateway.call('startOrderExport', { body: { format: 'csv' } });
+  const place = { path: { id: view.id } };
   while (view.state === 'WAITING') {
     await sleep(pollMs, undefined, { signal });
-    view = (await (await call(`/${view.id}`)).json()) as OrderExportView;
+    view = await gateway.call('getOrderExport', place);
   }
   if (view.orders < paidOrders) throw new Error(`the export is ${view.state}, and has only ${view.orders} orders`);
+  // The file is only counted, so that the speed of the disk is not measured.
+  const url = new URL(requestOf('downloadOrderExport', place).url, subject.origin);
+  const file = await fetch(url, { headers: { authorization: `Bearer ${token}` }, signal });
+  if (!file.ok) throw new Error(`the download was answered ${file.status}: ${await file.text()}`);
   let bytes = 0;
-  for await (const piece of (await call(`/${view.id}/file`)).body as AsyncIterable<Uint8Array>) bytes += piece.length;
+  for await (const piece of file.body as AsyncIterable<Uint8Array>) bytes += piece.length;
   return { orders: view.orders, bytes };
 }

@@ -1,13 +1,13 @@
 import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
-import { demand, makeSale, openTerms, staffTokens, waitForOpening } from '@floodgate/scenario/make-sale.js';
+import { logInStaff, makeSale, openTerms, waitForOpening, type Staff } from '@floodgate/scenario/make-sale.js';
 import { planOf } from '@floodgate/scenario/plan/plan.js';
 import { Stage, type StagedSale } from '@floodgate/scenario/stage.js';
 import { settledAudit } from '@floodgate/scenario/verdict/records.js';
 import { addressOf, type SaleShape } from './subject.js';
 
-/** A sale that is measured, with the tokens of its staff and the connections of its buyers. */
+/** A sale that is measured, with its staff and the connections of its buyers. */
 export interface BenchSale {
-  readonly tokens: Awaited<ReturnType<typeof staffTokens>>;
+  readonly staff: Staff;
   readonly stage: Stage;
   readonly sale: StagedSale;
   /** The verdict of the audit, after all orders were stored. */
@@ -36,17 +36,16 @@ export async function makeBenchSale(
   const stage = new Stage(run, planOf(items), {
     addressOf: (buyer) => addressOf(Number(buyer.split('-').at(-1)) || 0),
   });
-  const tokens = await staffTokens(stage);
+  const staff = await logInStaff(stage);
   // The time to pay is long, so that orders stay unpaid until the measurement is over.
   const terms = { ...openTerms, opensInSeconds: opensInSeconds || 1, paymentWindowSeconds: 86_400 };
-  const sale = await makeSale(stage, { title: 'Bench', sale: terms }, tokens);
+  const sale = await makeSale(stage, { title: 'Bench', sale: terms }, staff);
   if (opensInSeconds === 0) await waitForOpening(stage, sale);
   return {
-    tokens,
+    staff,
     stage,
     sale,
-    audit: async () => (await settledAudit(stage, sale, tokens.auditor))?.verdict ?? 'unknown',
-    closeSale: () =>
-      demand(stage, 200, { method: 'POST', path: `/v1/admin/sales/${sale.id}/close`, token: tokens.operator }),
+    audit: async () => (await settledAudit(stage, sale, staff.auditor))?.verdict ?? 'unknown',
+    closeSale: () => staff.operator.call('closeSale', { path: { id: sale.id } }),
   };
 }

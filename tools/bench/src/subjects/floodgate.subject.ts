@@ -1,11 +1,14 @@
 import { inRedis } from '@floodgate/local-platform/infra/in-servers.js';
-import type { Platform } from '@floodgate/local-platform/supervisor/platform.js';
-import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
+import type { Client } from 'pg';
+
 import { Entry } from '@floodgate/scenario/buyers/entry.js';
 import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
-import { ask, demand } from '@floodgate/scenario/make-sale.js';
 import type { Stage, StagedSale } from '@floodgate/scenario/stage.js';
-import type { Client } from 'pg';
+import type { Platform } from '@floodgate/local-platform/supervisor/platform.js';
+import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
+import { mapAtOnce } from '@floodgate/scenario/buyers/at-once.js';
+import { codeOf, type Answer } from '@floodgate/scenario/buyers/http-client.js';
+import { Caller, signedIn } from '@floodgate/scenario/caller.js';
 import type { Roots } from '../process-cpu.js';
 import { makeBenchSale, type BenchSale } from './bench-sale.js';
 import { floodgateShop, rowsOfSale } from './floodgate.shop.js';
@@ -112,9 +115,8 @@ export class FloodgateSubject implements Subject {
 
   /** Closes the sales that were offered, so that the platform no longer compares their orders with Redis. */
   async closeOffered(): Promise<void> {
-    const token = this.staffToken('operator', 'bench-operator');
     for (const id of this.offeredIds)
-      await demand(this.stage!, 200, { method: 'POST', path: `/v1/admin/sales/${id}/close`, token });
+      await signedIn(this.stage!, 'bench-operator', 'operator').call('closeSale', { path: { id } });
     this.offeredIds.clear();
   }
 
@@ -125,10 +127,10 @@ export class FloodgateSubject implements Subject {
   /** Announces a sale with a waiting line that buyers can join at once. Their numbers are drawn `drawSeconds` before the opening. */
   async announce(opensInSeconds: number, drawSeconds: number): Promise<AnnouncedSale> {
     await this.stage?.close();
-    const { tokens, stage, sale, audit, closeSale } = await this.makeSale(unlimitedUnits, { opensInSeconds });
+    const { staff, stage, sale, audit, closeSale } = await this.makeSale(unlimitedUnits, { opensInSeconds });
     this.stage = stage;
     const drawAtMs = sale.opensAtMs - drawSeconds * 1_000;
-    await this.setDraw(stage, { sale, drawSeconds, token: tokens.operator });
+    await this.setDraw(stage, sale, drawSeconds, staff.operator);
     return {
       origin: this.origin,
       id: sale.id,
@@ -198,19 +200,11 @@ export class FloodgateSubject implements Subject {
     const { stage, sale, closeSale } = await this.makeSale(orders);
     const entry = new Entry(stage, sale, 'none');
     const buyers = Array.from({ length: orders }, (_, nth) => `bench-${nth}`);
-    const buy = async (): Promise<void> => {
-      for (let buyer = buyers.pop(); buyer !== undefined && !signal.aborted; buyer = buyers.pop())
-        await buyAndPay(stage, sale, entry, buyer);
-    };
-    await Promise.all(Array.from({ length: payersMax }, buy));
-    const untilMs = Date.now() + paidWithinMs;
-    while (
-      !signal.aborted &&
-      Number((await this.database.query(unfinishedOfSale, [sale.id, orders])).rows[0]!.left) > 0
-    ) {
-      if (Date.now() > untilMs) throw new Error(`the orders were not paid and sealed within ${paidWithinMs / 1_000} s`);
-      await stage.pauses.sleep(pollMs);
-    }
+    await mapAtOnce(buyers, payersMax, async (buyer) => signal.aborted || buyAndPay(stage, sale, entry, buyer));
+    const isDone = async () =>
+      signal.aborted || Number((await this.database.query(unfinishedOfSale, [sale.id, orders])).rows[0]!.left) <= 0;
+    if (!(await stage.pauses.poll(isDone, Boolean, { everyMs: pollMs, withinMs: paidWithinMs })))
+      throw new Error(`the orders were not paid and sealed within ${paidWithinMs / 1_000} s`);
     const grown = growthBetween(before, await storedBytes(this.database));
     await closeSale();
     await stage.close();
@@ -253,9 +247,7 @@ export class FloodgateSubject implements Subject {
     const { host } = this.origin;
     const requests = await Promise.all(
       Array.from({ length: buyers }, async (_, nth) => {
-        const { status, body } = await grab(stage, sale, `bench-${nth}`);
-        if (status !== 202) throw new Error(`a reservation was answered ${status}`);
-        const path = `/v1/reservations/${String(body['reservationId'])}`;
+        const path = `/v1/reservations/${await grab(stage, sale, `bench-${nth}`)}`;
         return `GET ${path} HTTP/1.1\r\nhost: ${host}\r\nauthorization: Bearer ${stage.tokenOf(`bench-${nth}`)}\r\nx-forwarded-for: ${addressOf(nth)}\r\n\r\n`;
       }),
     );
@@ -266,31 +258,26 @@ export class FloodgateSubject implements Subject {
   /** Buys the only unit, and waits until the gateway reports the sale as sold out. */
   private async sellOut(stage: Stage, sale: StagedSale): Promise<void> {
     await grab(stage, sale, 'bench-first');
-    const untilMs = Date.now() + sellOutWithinMs;
     // A request without a token gets SOLD_OUT only from the early refusal, which comes before authentication.
-    while (
-      (await ask(stage, { method: 'POST', path: `/v1/sales/${sale.id}/reservations`, body: {} })).body['code'] !==
-      'SOLD_OUT'
-    ) {
-      if (Date.now() > untilMs) throw new Error('the gateway does not report the sale as sold out');
-      await stage.pauses.sleep(50);
-    }
+    const call = { method: 'POST', path: `/v1/sales/${sale.id}/reservations`, body: {} } as const;
+    const isSoldOut = (answer: Answer): boolean => answer.kind === 'answered' && codeOf(answer) === 'SOLD_OUT';
+    const last = await stage.pauses.poll(() => stage.calm.call(call), isSoldOut, {
+      everyMs: 50,
+      withinMs: sellOutWithinMs,
+    });
+    if (!isSoldOut(last)) throw new Error('the gateway does not report the sale as sold out');
   }
 
   /**
    * Sets how long before the opening the numbers are drawn, and waits until the gateway announces this time. Does nothing in versions
    * without a waiting line.
    */
-  private async setDraw(
-    stage: Stage,
-    { sale, drawSeconds, token }: { sale: StagedSale; drawSeconds: number; token: string },
-  ): Promise<void> {
-    const path = '/v1/admin/switches/line.draw-seconds';
-    const set = await ask(stage, { method: 'PUT', path, token, body: { value: drawSeconds } });
+  private async setDraw(stage: Stage, sale: StagedSale, seconds: number, operator: Caller): Promise<void> {
+    const set = await operator.ask('setSwitch', { path: { name: 'line.draw-seconds' }, body: { value: seconds } });
     if (set.status === 404) return;
-    const drawAt = new Date(sale.opensAtMs - drawSeconds * 1_000).toISOString();
-    const line = { method: 'GET', path: `/v1/sales/${sale.id}/line` } as const;
-    while ((await demand(stage, 200, line)).body['drawAt'] !== drawAt) await stage.pauses.sleep(pollMs);
+    const drawAt = new Date(sale.opensAtMs - seconds * 1_000).toISOString();
+    const read = () => new Caller(stage).call('getSaleLine', { path: { saleId: sale.id } });
+    await stage.pauses.poll(read, (line) => line.drawAt === drawAt, { everyMs: pollMs });
   }
 
   private async rows(saleId: string): Promise<number> {

@@ -1,4 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
+import { requestOf, type QueryOf } from '@floodgate/contracts/api';
 import { inPostgres } from '@floodgate/local-platform/infra/in-servers.js';
 
 import type { Client } from 'pg';
@@ -70,23 +71,25 @@ export function questionsOf(count: number): Record<string, (nth: number) => read
   const salesMade = Math.ceil(count / ordersPerSale);
   const saleOf = (nth: number): string => `Paid${(nth * 7) % salesMade}`;
   const orderOf = (nth: number): number => (nth * 7_919) % count;
-  const list =
-    (role: string, query: (nth: number) => string) =>
-    (nth: number): readonly [string, string] => [role, `/v1/admin/orders?${query(nth)}`];
+  const list = (role: string, query: QueryOf<'listSoldOrders'>) =>
+    [role, requestOf('listSoldOrders', { query }).url] as const;
   return {
-    'all orders': list('operator', () => ''),
-    'a state': list('operator', () => 'state=FULFILLED'),
-    'a sale': list('operator', (nth) => `saleId=${saleOf(nth)}`),
-    'to be shipped': list('operator', (nth) => `saleId=${saleOf(nth)}&state=PAID&delivery=open`),
-    'an item': list('operator', (nth) => `itemId=${saleOf(nth)}-2`),
-    'an hour': list('operator', (nth) => {
+    'all orders': () => list('operator', {}),
+    'a state': () => list('operator', { state: 'FULFILLED' }),
+    'a sale': (nth) => list('operator', { saleId: saleOf(nth) }),
+    'to be shipped': (nth) => list('operator', { saleId: saleOf(nth), state: 'PAID', delivery: 'open' }),
+    'an item': (nth) => list('operator', { itemId: `${saleOf(nth)}-2` }),
+    'an hour': (nth) => {
       const ms = Date.now() - (1 + (nth % 400)) * 3_600_000;
-      return `paidFrom=${new Date(ms).toISOString()}&paidUntil=${new Date(ms + 3_600_000).toISOString()}`;
-    }),
-    'a merchant': list('merchant', () => ''),
-    'search: account': list('operator', (nth) => `search=paid-${orderOf(nth)}`),
-    'search: payment': list('operator', (nth) => `search=paid-p${orderOf(nth)}`),
-    'search: reference': list('operator', (nth) => `search=SHOP-${orderOf(nth)}`),
-    'units by item': (nth) => ['operator', `/v1/admin/sales/${saleOf(nth)}/sold-items`],
+      return list('operator', {
+        paidFrom: new Date(ms).toISOString(),
+        paidUntil: new Date(ms + 3_600_000).toISOString(),
+      });
+    },
+    'a merchant': () => list('merchant', {}),
+    'search: account': (nth) => list('operator', { search: `paid-${orderOf(nth)}` }),
+    'search: payment': (nth) => list('operator', { search: `paid-p${orderOf(nth)}` }),
+    'search: reference': (nth) => list('operator', { search: `SHOP-${orderOf(nth)}` }),
+    'units by item': (nth) => ['operator', requestOf('countSoldItems', { path: { id: saleOf(nth) } }).url],
   };
 }

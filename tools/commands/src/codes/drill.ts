@@ -2,12 +2,16 @@ import { randomUUID } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
 import { Gateway } from '@floodgate/cli/gateway/gateway.client.js';
 import { fileBody } from '@floodgate/cli/gateway/upload.js';
-import { createRedis } from '@floodgate/platform';
-import { HttpClient, type Answered, type Call } from '@floodgate/scenario/buyers/http-client.js';
-import { signToken } from '@floodgate/scenario/buyers/sign-token.js';
+import { inRedis } from '@floodgate/local-platform/infra/in-servers.js';
+import type { RunFile } from '@floodgate/local-platform/supervisor/run-file.js';
+import { mapAtOnce } from '@floodgate/scenario/buyers/at-once.js';
+import { capture } from '@floodgate/scenario/buyers/capture.js';
+import { signedIn, type Caller } from '@floodgate/scenario/caller.js';
+import { armSale } from '@floodgate/scenario/make-sale.js';
+import { planOf } from '@floodgate/scenario/plan/plan.js';
+import { Stage } from '@floodgate/scenario/stage.js';
 import { makeCodes } from './make-codes.js';
 
 export interface DrillPlan {
@@ -40,14 +44,13 @@ const patienceMs = 180_000;
 
 /** Sells more vouchers than there are codes, over the public API, and counts which codes every buyer got. */
 export class CodeDrill {
-  private readonly http: HttpClient;
-  private readonly providers = new Map<string, HttpClient>();
+  private readonly stage: Stage;
 
   constructor(
-    private readonly run: { gatewayUrl: string; jwtSecret: string; redis: { url: string } },
+    run: RunFile,
     private readonly note: (line: string) => void,
   ) {
-    this.http = new HttpClient(run.gatewayUrl, buyersAtOnce);
+    this.stage = new Stage(run, planOf([]));
   }
 
   async play({ orders, codes, wipeRedis, prefix = '' }: DrillPlan): Promise<DrillResult> {
@@ -55,224 +58,110 @@ export class CodeDrill {
     try {
       const file = path.join(folder, 'codes.csv');
       await makeCodes(codes, file, prefix);
-      const { saleId, itemId } = await this.makeSale(orders);
-      const { added } = await this.importCodes(saleId, itemId, file);
-      this.note(`sale ${saleId}: ${orders} units, ${added} codes`);
-      await this.open(saleId);
-      const rids = await this.each(
-        Array.from({ length: orders }, () => `drill-${randomUUID()}`),
-        (buyer) => this.order(saleId, itemId, buyer),
-      );
-      this.note(`${rids.length} orders are made`);
-      const half = Math.floor(rids.length / 2);
-      await this.each(rids.slice(0, half), (order) => this.pay(order));
-      if (wipeRedis) await this.wipe();
-      await this.each(rids.slice(half), (order) => this.pay(order));
+      const { id: saleId, itemId } = await this.makeSale(orders, file);
+      const buyers = Array.from({ length: orders }, () => this.as('buyer', `drill-${randomUUID()}`));
+      const made = await mapAtOnce(buyers, buyersAtOnce, (buyer) => order(buyer, saleId, itemId));
+      this.note(`${made.length} orders are made`);
+      const half = Math.floor(made.length / 2);
+      await mapAtOnce(made.slice(0, half), buyersAtOnce, (one) => this.pay(one));
+      if (wipeRedis) {
+        await inRedis(this.stage.run.redis.url, (redis) => redis.flushall());
+        this.note('Redis is wiped');
+      }
+      await mapAtOnce(made.slice(half), buyersAtOnce, (one) => this.pay(one));
       this.note('all are paid');
-      const ends = await this.each(rids, (order) => this.end(order));
-      return await this.judge(
-        saleId,
-        { orders, codes },
-        ends,
-        new Set(readFileSync(file, 'utf8').trim().split('\n').slice(1)),
+      const counts = countEnds(await mapAtOnce(made, buyersAtOnce, endOf), file);
+      const audit = await this.as('auditor').until(
+        'auditSale',
+        { path: { id: saleId } },
+        ({ settling }) => settling === 0,
       );
+      return {
+        saleId,
+        orders,
+        codes,
+        ...counts,
+        payments: audit.payments,
+        verdict: audit.verdict,
+        findings: audit.findings,
+      };
     } finally {
       rmSync(folder, { recursive: true, force: true });
-      await Promise.all([this.http.close(), ...[...this.providers.values()].map((client) => client.close())]);
+      await this.stage.close();
     }
   }
 
-  private async makeSale(quota: number): Promise<{ saleId: string; itemId: string }> {
-    const now = Date.now();
-    const body = {
-      title: 'Codes drill',
-      merchantId: 'drill-merchant',
-      mode: 'race',
-      opensAt: new Date(now - 1_000).toISOString(),
-      closesAt: new Date(now + 3_600_000).toISOString(),
-      paymentWindowSeconds: 3_600,
-      limits: {},
-      challenge: 'none',
-      items: [
-        {
-          skuId: `drill-${now.toString(36)}`,
-          title: 'Voucher',
-          kind: 'voucher',
-          price: { amount: 100, currency: 'GBP' },
-          quota,
-        },
-      ],
-    };
-    const sale = await this.demand(
-      { method: 'POST', path: '/v1/admin/sales', token: this.token('drill-merchant', 'merchant'), body },
-      [201],
-    );
-    return { saleId: String(sale.body['id']), itemId: (sale.body['items'] as { id: string }[])[0]!.id };
-  }
-
-  private importCodes(saleId: string, itemId: string, file: string): Promise<{ added: number }> {
-    const connection = { url: new URL(this.run.gatewayUrl), token: this.token('drill-merchant', 'merchant') };
-    return new Gateway(connection, patienceMs, new AbortController().signal).upload(
-      `/v1/admin/sales/${saleId}/items/${itemId}/codes`,
-      fileBody(file),
-    );
-  }
-
-  private async open(saleId: string): Promise<void> {
-    await this.demand(
-      { method: 'POST', path: `/v1/admin/sales/${saleId}/submit`, token: this.token('drill-merchant', 'merchant') },
-      [200, 409],
-    );
-    await this.demand(
-      { method: 'POST', path: `/v1/admin/sales/${saleId}/approve`, token: this.token('drill-approver', 'approver') },
-      [200, 409],
-    );
-    await this.until(
-      { method: 'GET', path: `/v1/admin/sales/${saleId}`, token: this.token('drill-merchant', 'merchant') },
-      (sale) => sale['state'] === 'OPEN',
-    );
-  }
-
-  private async order(saleId: string, itemId: string, buyer: string): Promise<{ buyer: string; rid: string }> {
-    const token = this.token(buyer, 'buyer');
-    const entry = await this.demand({ method: 'POST', path: `/v1/sales/${saleId}/entry-token`, token }, [200]);
-    const reserved = await this.demand(
-      {
-        method: 'POST',
-        path: `/v1/sales/${saleId}/reservations`,
-        token,
-        key: 'once',
-        body: { entryToken: entry.body['token'], items: [{ itemId, quantity: 1 }] },
+  /** Makes an open sale of one voucher, with the codes of this file. */
+  private async makeSale(quota: number, file: string): Promise<{ id: string; itemId: string }> {
+    const [merchant, now] = [this.as('merchant'), Date.now()];
+    const price = { amount: 100, currency: 'GBP' };
+    const { id, items } = await merchant.call('createSale', {
+      body: {
+        title: 'Codes drill',
+        merchantId: 'drill-merchant',
+        mode: 'race',
+        opensAt: new Date(now - 1_000).toISOString(),
+        closesAt: new Date(now + 3_600_000).toISOString(),
+        paymentWindowSeconds: 3_600,
+        limits: {},
+        challenge: 'none',
+        items: [{ skuId: `drill-${now.toString(36)}`, title: 'Voucher', kind: 'voucher', price, quota }],
       },
-      [202],
-    );
-    const rid = String(reserved.body['reservationId']);
-    await this.until({ method: 'GET', path: `/v1/reservations/${rid}`, token }, ({ state }) => state === 'ORDERED');
-    return { buyer, rid };
+    });
+    const item = { id, itemId: items[0]!.id };
+    const connection = { url: new URL(this.stage.run.gatewayUrl), token: merchant.sender.token! };
+    const gateway = new Gateway(connection, patienceMs, new AbortController().signal);
+    const { added } = await gateway.upload('importCodes', { path: item }, fileBody(file));
+    this.note(`sale ${id}: ${quota} units, ${added} codes`);
+    await armSale({ merchant, approver: this.as('approver') }, id);
+    return item;
   }
 
-  private async pay({ buyer, rid }: { buyer: string; rid: string }): Promise<void> {
-    const started = await this.demand(
-      {
-        method: 'POST',
-        path: `/v1/orders/${rid}/payments`,
-        token: this.token(buyer, 'buyer'),
-        key: 'pay',
-        body: { provider: 'sandbox' },
-      },
-      [200, 201],
-    );
-    const page = new URL(String(started.body['redirectUrl']));
-    const provider = this.providers.get(page.origin) ?? new HttpClient(page.origin, buyersAtOnce);
-    this.providers.set(page.origin, provider);
-    await this.demand(
-      { method: 'POST', path: page.pathname + page.search, body: { outcome: 'capture' } },
-      [202, 409],
-      provider,
-    );
+  private async pay({ buyer, id }: Order): Promise<void> {
+    const { redirectUrl } = await buyer.call('startPayment', { path: { id }, body: { provider: 'sandbox' } }, 'pay');
+    const status = (await capture(this.stage, redirectUrl, patienceMs))?.status;
+    if (status !== 202 && status !== 409) throw new Error(`the payment of ${id} got ${status ?? 'no answer'}`);
   }
 
-  private async end({
-    buyer,
-    rid,
-  }: {
-    buyer: string;
-    rid: string;
-  }): Promise<{ state: string; reason: string; codes: string[] }> {
-    const token = this.token(buyer, 'buyer');
-    const last = await this.until(
-      { method: 'GET', path: `/v1/reservations/${rid}`, token },
-      ({ state }) => state === 'FULFILLED' || state === 'RELEASED',
-    );
-    const order = await this.demand({ method: 'GET', path: `/v1/orders/${rid}`, token }, [200]);
-    return {
-      state: String(last['state']),
-      reason: String(last['reason']),
-      codes: (order.body['codes'] ?? []) as string[],
-    };
+  private as(role: string, accountId = `drill-${role}`): Caller {
+    return signedIn(this.stage, accountId, role, patienceMs);
   }
+}
 
-  private async wipe(): Promise<void> {
-    const redis = createRedis(this.run.redis.url, { name: 'codes-drill' });
-    try {
-      for (let tries = 0; redis.status !== 'ready' && tries < 200; tries++) await wait(50);
-      await redis.flushall();
-      this.note('Redis is wiped');
-    } finally {
-      redis.disconnect();
-    }
-  }
+interface Order {
+  buyer: Caller;
+  id: string;
+}
 
-  private async judge(
-    saleId: string,
-    plan: { orders: number; codes: number },
-    ends: { state: string; reason: string; codes: string[] }[],
-    imported: ReadonlySet<string>,
-  ): Promise<DrillResult> {
-    const shown = ends.flatMap(({ codes }) => codes);
-    const audited = await this.until(
-      { method: 'GET', path: `/v1/admin/sales/${saleId}/audit`, token: this.token('drill-auditor', 'auditor') },
-      ({ settling }) => settling === 0,
-    );
-    const fulfilled = ends.filter(({ state }) => state === 'FULFILLED').length;
-    const outOfInventory = ends.filter(({ reason }) => reason === 'out-of-inventory').length;
-    return {
-      saleId,
-      ...plan,
-      fulfilled,
-      outOfInventory,
-      other: ends.length - fulfilled - outOfInventory,
-      twice: shown.length - new Set(shown).size,
-      invented: shown.filter((code) => !imported.has(code)).length,
-      payments: audited['payments'] as DrillResult['payments'],
-      verdict: String(audited['verdict']),
-      findings: audited['findings'] as string[],
-    };
-  }
+async function order(buyer: Caller, saleId: string, itemId: string): Promise<Order> {
+  const { token } = await buyer.call('createEntryToken', { path: { saleId } });
+  const body = { entryToken: token, items: [{ itemId, quantity: 1 }] };
+  const { reservationId: id } = await buyer.call('createReservation', { path: { saleId }, body }, 'once');
+  await reach({ buyer, id }, 'ORDERED');
+  return { buyer, id };
+}
 
-  private async each<T, R>(all: readonly T[], work: (one: T) => Promise<R>): Promise<R[]> {
-    const results: R[] = [];
-    let next = 0;
-    await Promise.all(
-      Array.from({ length: buyersAtOnce }, async () => {
-        for (let at = next++; at < all.length; at = next++) results[at] = await work(all[at]!);
-      }),
-    );
-    return results;
-  }
+async function endOf({ buyer, id }: Order) {
+  const { state, reason } = await reach({ buyer, id }, 'FULFILLED', 'RELEASED');
+  return { state, reason, codes: (await buyer.call('getOrder', { path: { id } })).codes ?? [] };
+}
 
-  private async until(
-    call: Call,
-    reached: (body: Record<string, unknown>) => boolean,
-  ): Promise<Record<string, unknown>> {
-    for (const deadline = Date.now() + patienceMs; ;) {
-      const { body } = await this.demand(call, [200]);
-      if (reached(body)) return body;
-      if (Date.now() > deadline) throw new Error(`${call.path} stays ${String(body['state'] ?? body['verdict'])}`);
-      await wait(200);
-    }
-  }
+async function reach({ buyer, id }: Order, ...states: string[]) {
+  const last = await buyer.until('getReservation', { path: { id } }, ({ state }) => states.includes(state));
+  if (!states.includes(last.state)) throw new Error(`${id} stays ${last.state}`);
+  return last;
+}
 
-  /**
-   * Repeats the call until the answer has one of these statuses. Retries temporary failures, such as 503 while Redis is rebuilt.
-   */
-  private async demand(call: Call, statuses: readonly number[], client = this.http): Promise<Answered> {
-    for (const deadline = Date.now() + patienceMs; ;) {
-      const answer = await client.call(call);
-      if (answer.kind === 'answered' && statuses.includes(answer.status)) return answer;
-      const temporary = answer.kind === 'lost' || [425, 429, 503].includes(answer.status);
-      if (!temporary || Date.now() > deadline)
-        throw new Error(
-          `${call.method} ${call.path}: ${answer.kind === 'lost' ? answer.why : `${answer.status} ${String(answer.body['code'])}`}`,
-        );
-      await wait(300);
-    }
-  }
-
-  private readonly tokens = new Map<string, string>();
-  private token(account: string, role: string): string {
-    const token = this.tokens.get(account) ?? signToken(this.run.jwtSecret, account, [role]);
-    this.tokens.set(account, token);
-    return token;
-  }
+function countEnds(ends: Awaited<ReturnType<typeof endOf>>[], file: string) {
+  const imported = new Set(readFileSync(file, 'utf8').trim().split('\n').slice(1));
+  const shown = ends.flatMap(({ codes }) => codes);
+  const fulfilled = ends.filter(({ state }) => state === 'FULFILLED').length;
+  const outOfInventory = ends.filter(({ reason }) => reason === 'out-of-inventory').length;
+  return {
+    fulfilled,
+    outOfInventory,
+    other: ends.length - fulfilled - outOfInventory,
+    twice: shown.length - new Set(shown).size,
+    invented: shown.filter((code) => !imported.has(code)).length,
+  };
 }

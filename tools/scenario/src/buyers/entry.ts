@@ -4,6 +4,7 @@ import { codeOf, type Answered } from './http-client.js';
 import { persist } from './persist.js';
 import { solveChallenge } from './solve-challenge.js';
 import type { StagedSale, Stage } from '../stage.js';
+import { mapAtOnce } from './at-once.js';
 
 /** How long to ask for a token; longer than a crash and a restart take. */
 const patienceMs = 30_000;
@@ -30,14 +31,10 @@ export class Entry {
   /** Solves a puzzle for each buyer before the sale opens. */
   async prepare(buyers: readonly string[]): Promise<void> {
     if (this.challenge === 'none') return;
-    const waiting = [...buyers];
-    const work = async (): Promise<void> => {
-      for (let buyer = waiting.shift(); buyer !== undefined && !this.stage.pauses.stopped; buyer = waiting.shift()) {
-        const solution = await this.solve(buyer);
-        if (solution !== null) this.solutions.set(buyer, solution);
-      }
-    };
-    await Promise.all(Array.from({ length: workers }, work));
+    await mapAtOnce(buyers, workers, async (buyer) => {
+      const solution = this.stage.pauses.stopped ? null : await this.solve(buyer);
+      if (solution !== null) this.solutions.set(buyer, solution);
+    });
   }
 
   /** The buyer's entry token; null if the platform gives none. */

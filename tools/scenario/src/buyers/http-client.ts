@@ -1,3 +1,4 @@
+import type { Method } from '@floodgate/contracts/api';
 import { Pool, type Dispatcher } from 'undici';
 
 /** The answer to a request. `lost`: there was none; `reached`: whether the server may have carried it out. */
@@ -19,7 +20,7 @@ interface Lost {
 }
 
 export interface Call {
-  method: 'GET' | 'POST' | 'PUT';
+  method: Method;
   path: string;
   token?: string;
   key?: string;

@@ -25,6 +25,18 @@ export class Pauses {
     });
   }
 
+  /** Reads until the value passes the test, the time is over, or the run is stopped. @returns the last value */
+  async poll<T>(
+    read: () => T | Promise<T>,
+    isReached: (value: T) => boolean,
+    { everyMs, withinMs = Infinity }: { everyMs: number; withinMs?: number },
+  ): Promise<T> {
+    for (const untilMs = Date.now() + withinMs; ; await this.sleep(everyMs)) {
+      const value = await read();
+      if (isReached(value) || this.over || Date.now() > untilMs) return value;
+    }
+  }
+
   stop(): void {
     this.over = true;
     for (const wake of this.waiting) wake();

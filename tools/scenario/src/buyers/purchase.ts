@@ -1,4 +1,6 @@
 import * as shop from '@floodgate/client';
+import { requestOf } from '@floodgate/contracts/api';
+import type { Caller } from '../caller.js';
 
 import { isPassing, persist } from './persist.js';
 import type { Answer } from './http-client.js';
@@ -37,14 +39,14 @@ export class Purchases {
 /**
  * Plays a buyer after the 202, who follows the reservation, and then pays, declines, cancels, or does not pay in time. Resolves when the
  * buyer has seen a terminal state, or after a generous time limit.
- * @param counter the merchant's token, if buyers pay when they collect the goods
+ * @param counter the merchant, if buyers pay when they collect the goods
  */
 export async function purchase(
   stage: Stage,
   attempt: Attempt,
   rid: string,
   paymentWindowMs: number,
-  counter: string | null = null,
+  counter: Caller | null = null,
 ): Promise<void> {
   const record: Purchase = {
     rid,
@@ -72,7 +74,7 @@ interface Scene {
   client: shop.Client;
   record: Purchase;
   fate: Fate;
-  counter: string | null;
+  counter: Caller | null;
 }
 
 async function act(scene: Scene, order: shop.Reservation): Promise<void> {
@@ -87,11 +89,12 @@ async function act(scene: Scene, order: shop.Reservation): Promise<void> {
 }
 
 /** The buyer comes to the shop. Staff confirm the money and the goods in one step. */
-async function collect({ stage, record, fate }: Scene, token: string, untilMs: number): Promise<void> {
+async function collect({ stage, record, fate }: Scene, { sender }: Caller, untilMs: number): Promise<void> {
   const [item] = record.items;
   const isShort = fate.lacksUnit && record.items.reduce((sum, { quantity }) => sum + quantity, 0) > 1;
   const body = isShort ? { missing: [{ itemId: item!.itemId, quantity: 1 }] } : {};
-  const call = { method: 'POST', path: `/v1/admin/orders/${record.rid}/handed-over`, token, body } as const;
+  const { method, url } = requestOf('handOverOrder', { path: { id: record.rid } });
+  const call = { method, path: url, ...sender, body };
   record.payment = 'clicked';
   const answer = await persist(() => stage.till.call(call), { pauses: stage.pauses, untilMs });
   if (answer?.status === 200) {

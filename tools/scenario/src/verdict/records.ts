@@ -1,6 +1,6 @@
 import type { View } from '@floodgate/contracts';
+import type { Caller } from '../caller.js';
 
-import { ask } from '../make-sale.js';
 import type { StagedSale, Stage } from '../stage.js';
 
 /** The platform's records after the sale; null if they could not be read. */
@@ -14,12 +14,11 @@ const endingMs = 10_000;
 
 /** Waits until people have paid for what they reserved, or until their time to pay is over. Later reservations do not extend the time. */
 export async function visitorsHaveFinished(stage: Stage, sale: StagedSale): Promise<void> {
-  const untilMs = Date.now() + sale.paymentWindowMs + endingMs;
-  while (Date.now() < untilMs && !stage.pauses.stopped) {
-    const orders = await listOrders(stage, sale);
-    if (!orders?.some(({ state }) => state === 'QUEUED' || state === 'ORDERED')) return;
-    await stage.pauses.sleep(1_000);
-  }
+  await stage.pauses.poll(
+    () => listOrders(sale),
+    (orders) => !orders?.some(({ state }) => state === 'QUEUED' || state === 'ORDERED'),
+    { everyMs: 1_000, withinMs: sale.paymentWindowMs + endingMs },
+  );
 }
 
 /** How long messages may be under way after the last buyer finished. */
@@ -28,51 +27,31 @@ const settleMs = 90_000;
 const brokenMs = 10_000;
 
 /** Waits until nothing is under way, then reads the audit and every order of the sale. */
-export async function readRecords(stage: Stage, sale: StagedSale, auditorToken: string): Promise<Records> {
-  return { audit: await settledAudit(stage, sale, auditorToken), orders: await listOrders(stage, sale) };
+export async function readRecords(stage: Stage, sale: StagedSale, auditor: Caller): Promise<Records> {
+  return { audit: await settledAudit(stage, sale, auditor), orders: await listOrders(sale) };
 }
 
-/** Waits until no messages are under way. Returns the last audit, or null if it could not be read. */
-export async function settledAudit(stage: Stage, sale: StagedSale, token: string): Promise<View.AuditView | null> {
-  const startedAtMs = Date.now();
+/** Waits until no messages are under way. Returns the last audit, or null if it could not be read: the verdict is then `unknown`. */
+export function settledAudit(stage: Stage, { id }: StagedSale, auditor: Caller): Promise<View.AuditView | null> {
   let brokenSinceMs: number | null = null;
-  for (;;) {
-    const audit = await readAudit(stage, sale, token);
-    const broken = audit !== null && audit.settling === 0 && audit.verdict === 'broken';
-    brokenSinceMs = broken ? (brokenSinceMs ?? Date.now()) : null;
-    const lasting = brokenSinceMs !== null && Date.now() - brokenSinceMs > brokenMs;
-    if (audit?.verdict === 'clean' || lasting || Date.now() - startedAtMs > settleMs || stage.pauses.stopped)
-      return audit;
-    await stage.pauses.sleep(1_000);
-  }
+  const isFinal = (audit: View.AuditView | null): boolean => {
+    brokenSinceMs = audit?.settling === 0 && audit.verdict === 'broken' ? (brokenSinceMs ?? Date.now()) : null;
+    return audit?.verdict === 'clean' || (brokenSinceMs !== null && Date.now() - brokenSinceMs > brokenMs);
+  };
+  const read = () => auditor.call('auditSale', { path: { id } }).catch(() => null);
+  return stage.pauses.poll(read, isFinal, { everyMs: 1_000, withinMs: settleMs });
 }
 
-async function readAudit(stage: Stage, sale: StagedSale, token: string): Promise<View.AuditView | null> {
-  try {
-    const answer = await ask(stage, { method: 'GET', path: `/v1/admin/sales/${sale.id}/audit`, token });
-    return answer.status === 200 ? (answer.body as unknown as View.AuditView) : null;
-  } catch {
-    return null; // The verdict will be `unknown`, and the report contains the rest.
-  }
-}
-
-async function listOrders(stage: Stage, sale: StagedSale): Promise<View.OrderView[] | null> {
+async function listOrders({ id, merchant }: StagedSale): Promise<View.OrderView[] | null> {
   const orders: View.OrderView[] = [];
-  let cursor = '';
-  try {
-    for (;;) {
-      const answer = await ask(stage, {
-        method: 'GET',
-        path: `/v1/admin/sales/${sale.id}/orders?limit=100${cursor}`,
-        token: sale.merchant,
-      });
-      if (answer.status !== 200) return null;
-      const page = answer.body as unknown as View.Page<View.OrderView>;
-      orders.push(...page.items);
-      if (page.nextCursor === null) return orders;
-      cursor = `&cursor=${encodeURIComponent(page.nextCursor)}`;
-    }
-  } catch {
-    return null; // The verdict will be `unknown`.
-  }
+  let cursor: string | undefined;
+  do {
+    const page = await merchant
+      .call('listSaleOrders', { path: { id }, query: { limit: 100, cursor } })
+      .catch(() => null);
+    if (!page) return null; // The verdict will be `unknown`.
+    orders.push(...page.items);
+    cursor = page.nextCursor ?? undefined;
+  } while (cursor !== undefined);
+  return orders;
 }

@@ -1,0 +1,27 @@
+import { skuRule, skuSchema } from '@floodgate/contracts';
+import { usageFailure } from '../failure.js';
+
+/** These cannot be a segment of a URL, even if they are encoded: they would lead to another resource. */
+const dots = /^\.{1,2}$/;
+
+/** Checks the parameters of a path before anything is sent. @throws Failure usage */
+export const checkedPath = (path: Readonly<Record<string, string>> = {}): Record<string, string> =>
+  Object.fromEntries(
+    Object.entries(path).map(([name, text]) => [name, name === 'skuId' ? checkedSku(text) : checkedId(text)]),
+  );
+
+/** A name or an id. @throws Failure usage */
+export function checkedId(text: string): string {
+  if (/^[\w.~-]{1,128}$/.test(text) && !dots.test(text)) return text;
+  throw usageFailure(`${JSON.stringify(text)} is no id: letters, digits and . _ ~ - only`);
+}
+
+/** A SKU may have any visible characters. */
+function checkedSku(text: string): string {
+  const sku = skuSchema.safeParse(text);
+  if (sku.success && !dots.test(sku.data)) return sku.data;
+  throw usageFailure(`${JSON.stringify(text)} is no SKU: it ${skuRule}`);
+}
+
+/** Passes on what the user has written. Only the gateway checks it, because a newer one may accept more. */
+export const forGatewayToCheck = (value: unknown): never => value as never;
