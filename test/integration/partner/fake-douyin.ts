@@ -1,8 +1,8 @@
 import { createHash, randomUUID } from 'node:crypto';
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { LocalServer } from '@floodgate/platform/testing';
 
 const tokenSeconds = 7_200;
 /** For so long a token stays valid after the next one was fetched, and a `verify_token` gets its first answer. */
@@ -21,7 +21,7 @@ export interface Certificate {
  * Douyin's side of third-party codes, as its documentation describes it: its books of vouchers, its signed calls, and its API for tokens,
  * late codes and settlements. The numbers of the errors for an unknown store or code are made up.
  */
-export class FakeDouyin {
+export class FakeDouyin extends LocalServer {
   readonly clientKey = 'aw-fake';
   readonly secret = 'the-secret-of-douyin';
   readonly storeId = '7569000000000000001';
@@ -40,21 +40,11 @@ export class FakeDouyin {
   private readonly orders = new Map<string, Certificate[]>();
   private readonly verified = new Map<string, { atSeconds: number; answer: object }>();
   private readonly verifying = new Set<string>();
-  private readonly server = createServer((request, response) => void this.serve(request, response));
 
   /** @returns the address of its API */
   async start(): Promise<string> {
-    await new Promise<void>((resolve) => {
-      this.server.listen(0, '127.0.0.1', resolve);
-    });
-    return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}`;
-  }
-
-  async stop(): Promise<void> {
-    this.server.closeAllConnections();
-    await new Promise((resolve) => {
-      this.server.close(resolve);
-    });
+    await this.listen();
+    return this.origin;
   }
 
   signed(partner: string, call: string, content: object, { secret = this.secret, atMs = Date.now() } = {}) {
@@ -94,8 +84,8 @@ export class FakeDouyin {
     return this.tokens.at(-1)!.text;
   }
 
-  private async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const body = await json(request);
+  protected async serve(request: IncomingMessage, content: Buffer, response: ServerResponse): Promise<void> {
+    const body = JSON.parse(content.toString());
     const { url: path = '', headers } = request;
     this.requests.push(path);
     if (this.trouble === 'away') return void response.writeHead(503).end();

@@ -1,13 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { laneAccount, stockAccount, type MessageBody, type Reservation, type TakeBack } from '@floodgate/contracts';
-import { Outbox } from '@floodgate/platform';
 import { testUrl } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it, jest } from '@jest/globals';
 import type { Redis } from 'ioredis';
-import { MissingCodesStore } from '../../../apps/order/src/stock/codes/pool/missing-codes.store.js';
 import { PostgresRecordsStore } from '../../../apps/order/src/records/reconcile/postgres-records.store.js';
 import { SyncRowStore } from '../../../apps/order/src/records/reconcile/sync-row.store.js';
-import { QuotaBooking } from '../../../apps/order/src/stock/stock-change/quota.booking.js';
 import { changeId, StockChangeStore } from '../../../apps/order/src/stock/stock-change/stock-change.store.js';
 import { StockBooking } from '../../../apps/order/src/stock/stock-change/stock.booking.js';
 import { isTransfer, TransferBooking } from '../../../apps/order/src/stock/stock-change/transfer.booking.js';
@@ -31,10 +28,9 @@ let changes: StockChangeStore;
 beforeAll(async () => {
   at = await PurchaseFixture.start();
   redis = await connectRedis(testUrl('TEST_REDIS_URL'));
-  changes = new StockChangeStore(at.database);
-  const quota = new QuotaBooking(changes, at.ledger, at.inventory, at.sales, new Outbox());
-  booking = new StockBooking(changes, quota, new MissingCodesStore(), new Outbox());
-  transfers = new TransferBooking(changes, at.ledger, at.sales, new Outbox());
+  changes = at.get(StockChangeStore);
+  booking = at.get(StockBooking);
+  transfers = at.get(TransferBooking);
 });
 afterAll(async () => {
   await redis.quit();

@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
-import { expect } from '@jest/globals';
 import type { Actor, Answer, DeadLetterView, SaleDocument } from '@floodgate/contracts';
 import type { DeadLetter } from '@floodgate/platform';
+import { expect } from '@jest/globals';
 import { DeadLetterConsumer } from '../parked/dead-letter/dead-letter.consumer.js';
+import { accepted } from './accepted.js';
 import { OrderHarness, type Placed } from './order.harness.js';
 
 const actor: Actor = { accountId: 'operator-1', roles: ['operator'] };
@@ -64,9 +65,7 @@ export class DeadLetterHarness {
     const [row] = await this.order.database.query<{ id: string }>('SELECT id FROM dead_letter WHERE message_id = $1', [
       letter.messageId,
     ]);
-    const answer = await this.get(row!.id);
-    if (!answer.ok) throw new Error(answer.detail);
-    return answer.value;
+    return accepted(await this.get(row!.id));
   }
 
   async letters(): Promise<DeadLetterView[]> {
@@ -78,9 +77,7 @@ export class DeadLetterHarness {
   }
 
   async page(limit: number, cursor: string | null): Promise<{ items: DeadLetterView[]; nextCursor: string | null }> {
-    const answer = await this.order.service.client.ask('list-dead-letters', { limit, cursor });
-    if (!answer.ok) throw new Error(answer.detail);
-    return answer.value;
+    return accepted(await this.order.service.client.ask('list-dead-letters', { limit, cursor }));
   }
 
   get(id: string): Promise<Answer<'get-dead-letter'>> {

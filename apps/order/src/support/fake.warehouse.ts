@@ -1,6 +1,6 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { LocalServer } from '@floodgate/platform/testing';
 
 /**
  * `well`: answers. `down`: breaks the connection. `lost`: processes the request and breaks the connection. `silent`:
@@ -17,31 +17,20 @@ export interface Operation {
 }
 
 /** A warehouse over HTTP that remembers its operations by id. */
-export class FakeWarehouse {
+export class FakeWarehouse extends LocalServer {
   mood: WarehouseMood = 'well';
   readonly stock = new Map<string, number>();
   readonly operations = new Map<string, Operation>();
   /** Requests per SKU, including those without an answer. */
   readonly asked = new Map<string, number>();
-  private server: Server | undefined;
 
-  constructor(private readonly secret: string) {}
-
-  async start(): Promise<string> {
-    this.server = createServer((request, response) => {
-      void this.serve(request, response);
-    });
-    await new Promise<void>((resolve) => {
-      this.server!.listen(0, '127.0.0.1', resolve);
-    });
-    return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}/v1`;
+  constructor(private readonly secret: string) {
+    super();
   }
 
-  async stop(): Promise<void> {
-    this.server?.closeAllConnections();
-    await new Promise((resolve) => {
-      this.server?.close(resolve);
-    });
+  async start(): Promise<string> {
+    await this.listen();
+    return `${this.origin}/v1`;
   }
 
   /** Units of a SKU that the warehouse has granted and not received back. */
@@ -56,33 +45,18 @@ export class FakeWarehouse {
     return [...this.operations.values()].filter((operation) => operation.skuId === skuId);
   }
 
-  private async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const chunks: Buffer[] = [];
-    for await (const chunk of request) chunks.push(chunk as Buffer);
-    const body = Buffer.concat(chunks).toString();
+  protected serve(request: IncomingMessage, content: Buffer, response: ServerResponse): void {
+    const body = content.toString();
     const id = request.url?.split('/').at(-1) ?? '';
     if (!this.signed(request, id, body)) return void response.writeHead(401).end();
     const { skuId } = JSON.parse(body) as Operation;
     this.asked.set(skuId, (this.asked.get(skuId) ?? 0) + 1);
-    switch (this.mood) {
-      case 'down':
-        return void request.socket.destroy();
-      case 'silent':
-        return;
-      case 'failing':
-        return void response.writeHead(500).end();
-      case 'nonsense':
-        return void response
-          .writeHead(200, { 'content-type': 'application/json' })
-          .end(JSON.stringify({ operationId: id, units: 1e9 }));
-      case 'lost':
-        this.carryOut(id, body);
-        return void request.socket.destroy();
-      default:
-        response
-          .writeHead(200, { 'content-type': 'application/json' })
-          .end(JSON.stringify({ operationId: id, units: this.carryOut(id, body) }));
-    }
+    if (this.mood === 'silent') return;
+    if (this.mood === 'down') return void request.socket.destroy();
+    if (this.mood === 'failing') return void response.writeHead(500).end();
+    const units = this.mood === 'nonsense' ? 1e9 : this.carryOut(id, body);
+    if (this.mood === 'lost') return void request.socket.destroy();
+    response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify({ operationId: id, units }));
   }
 
   private carryOut(id: string, body: string): number {

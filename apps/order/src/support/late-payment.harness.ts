@@ -1,4 +1,3 @@
-import { expect } from '@jest/globals';
 import {
   reacquiredId,
   unpackItems,
@@ -9,13 +8,15 @@ import {
   type SaleDocument,
   type View,
 } from '@floodgate/contracts';
-import { Answers, Broker, Jobs } from '@floodgate/platform';
-import { eventually, MessagingHarness } from '@floodgate/platform/testing';
+import { Answers, Jobs } from '@floodgate/platform';
+import { eventually } from '@floodgate/platform/testing';
+import { expect } from '@jest/globals';
 import { Controller } from '@nestjs/common';
 import { NoticeHandler } from '../payment/race/notice.handler.js';
+import { accepted } from './accepted.js';
+import { fakeLanes, FakeSeckill } from './fake.seckill.js';
 import { OrderHarness, type Placed } from './order.harness.js';
 import { paymentNotice } from './payment-notice.js';
-import { FakeSeckill, fakeLanes } from './fake.seckill.js';
 
 /** An answer to a reserve request. `reserves`: the units are held and the order is placed, whatever `word` says. */
 interface ReserveAnswer {
@@ -59,10 +60,7 @@ export interface LatePayment {
 
 /** The order service with a fake seckill, for payments that are captured after their order was closed. */
 export class LatePaymentHarness {
-  private constructor(
-    readonly at: OrderHarness,
-    private readonly seckill: MessagingHarness,
-  ) {}
+  private constructor(readonly at: OrderHarness) {}
 
   static async start(): Promise<LatePaymentHarness> {
     const at = await OrderHarness.start();
@@ -73,17 +71,11 @@ export class LatePaymentHarness {
         epoch: 1,
         reservations: [{ rid, accountId, ipHash, items: unpackItems(items), number: 2, reservedAtMs: Date.now() }],
       });
-    const seckill = await MessagingHarness.start({
-      controllers: [FakeSeckill, FakeReserve],
-      namespace: at.service.get(Broker).names.namespace,
-      service: 'seckill',
-    });
-    return new LatePaymentHarness(at, await seckill.ready());
+    return new LatePaymentHarness(await at.withSeckill(FakeSeckill, FakeReserve));
   }
 
-  async stop(): Promise<void> {
-    await this.seckill.close();
-    await this.at.stop();
+  stop(): Promise<void> {
+    return this.at.stop();
   }
 
   /** An order that was closed because it was not paid in time. The provider has captured the payment, but sent no notice yet. */
@@ -160,14 +152,10 @@ export class LatePaymentHarness {
   }
 
   async audit(saleId: string): Promise<AuditView> {
-    const answer = await this.at.service.client.ask('audit-sale', { saleId });
-    if (!answer.ok) throw new Error(answer.detail);
-    return answer.value;
+    return accepted(await this.at.service.client.ask('audit-sale', { saleId }));
   }
 
   async orderView({ rid, accountId }: Placed): Promise<View.OrderView> {
-    const answer = await this.at.service.client.ask('get-order', { rid, accountId });
-    if (!answer.ok) throw new Error(answer.detail);
-    return answer.value;
+    return accepted(await this.at.service.client.ask('get-order', { rid, accountId }));
   }
 }

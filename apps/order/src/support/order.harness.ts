@@ -11,8 +11,9 @@ import {
 import type { PaymentProvider } from '@floodgate/payment-providers';
 import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { Database, setLogLevel } from '@floodgate/platform';
-import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { eventually, MessagingHarness, startService, type RunningService } from '@floodgate/platform/testing';
 import { expect } from '@jest/globals';
+import type { Type } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import type { WarehouseConfig } from '../config.js';
 import { PaymentProviders } from '../payment/provider/payment-providers.js';
@@ -20,10 +21,11 @@ import type { OrderRow } from '../purchase/order/order.row.js';
 import { OrderStore } from '../purchase/order/order.store.js';
 import { isSold, type OrderState } from '../purchase/order/order.transitions.js';
 import { Arbiter } from '../purchase/place-order/arbiter.js';
+import { accepted } from './accepted.js';
 
 export const price = 250;
 export const currency = 'GBP';
-export const codeSecrets = {
+const codeSecrets = {
   CODE_KEYS: [{ id: 'k1', secret: 'code-secret-of-the-tests' }],
   CODE_FINGERPRINT_KEY: 'code-fingerprint-of-the-tests',
 };
@@ -49,6 +51,8 @@ export interface Units {
  * is given.
  */
 export class OrderHarness {
+  private seckill: MessagingHarness | undefined;
+
   private constructor(
     readonly service: RunningService,
     readonly provider: FakeProvider,
@@ -91,6 +95,13 @@ export class OrderHarness {
       beside?.service.place,
     );
     return new OrderHarness(service, provider);
+  }
+
+  /** Starts a fake of seckill with these controllers. It stops with the service. */
+  async withSeckill(...controllers: Type[]): Promise<this> {
+    const { namespace } = this.service.place;
+    this.seckill = await (await MessagingHarness.start({ controllers, namespace, service: 'seckill' })).ready();
+    return this;
   }
 
   get database(): Database {
@@ -240,9 +251,7 @@ export class OrderHarness {
 
   /** Starts a payment; throws if it is refused. */
   async payment(placed: Placed): Promise<View.PaymentView> {
-    const outcome = await this.startPayment(placed);
-    if (!outcome.ok) throw new Error(outcome.detail);
-    return outcome.value.payment;
+    return accepted(await this.startPayment(placed)).payment;
   }
 
   cancel(placed: Pick<Placed, 'rid' | 'accountId'>, changes: Partial<Ask<'cancel-order'>> = {}) {
@@ -255,7 +264,8 @@ export class OrderHarness {
     });
   }
 
-  stop(): Promise<void> {
-    return this.service.stop();
+  async stop(): Promise<void> {
+    await this.seckill?.close();
+    await this.service.stop();
   }
 }

@@ -1,36 +1,20 @@
 import type { MessageBody, MessageName, Reservation, SaleDocument } from '@floodgate/contracts';
-import { Database, Outbox, Shutdown, type Transaction } from '@floodgate/platform';
+import { Database, Outbox, Publisher, RequestClient, Shutdown, type Transaction } from '@floodgate/platform';
 import { createDatabase } from '@floodgate/platform/testing';
-import { AdminActs } from '../common/admin-acts.js';
+import { Global, Module, type DynamicModule, type INestApplicationContext, type Type } from '@nestjs/common';
+import { NestFactory } from '@nestjs/core';
 import { migrations } from '../migrations/migrations.js';
-import { CodeOwnerStore } from '../purchase/codes/code-owner.store.js';
-import { OrderEnding } from '../purchase/ending/order-ending.js';
-import { OrderAnnouncer } from '../purchase/order/order.announcer.js';
 import type { OrderRow } from '../purchase/order/order.row.js';
 import { OrderStore } from '../purchase/order/order.store.js';
 import { Arbiter } from '../purchase/place-order/arbiter.js';
 import { PurchaseSaga } from '../purchase/place-order/purchase.saga.js';
-import { AccountUsageStore } from '../purchase/steps/account-usage.store.js';
-import { AwaitPayment } from '../purchase/steps/await-payment.js';
-import { CheckInventory } from '../purchase/steps/check-inventory.js';
-import { ClaimCodes } from '../purchase/steps/claim-codes.js';
-import { CreateOrder } from '../purchase/steps/create-order.js';
-import { HoldStock } from '../purchase/steps/hold-stock.js';
-import { WriteOff } from '../purchase/steps/write-off.js';
-import { ServeWishes } from '../purchase/wish/serve-wishes.js';
-import { WishStore } from '../purchase/wish/wish.store.js';
-import { OldCodeStore } from '../stock/codes/import/old-code.store.js';
-import { CodeClaimStore } from '../stock/codes/pool/code-claim.store.js';
-import { MissingCodesStore } from '../stock/codes/pool/missing-codes.store.js';
-import { VoucherItems } from '../stock/codes/pool/voucher-items.js';
+import { PurchaseModule } from '../purchase/purchase.module.js';
 import { InventoryStore } from '../stock/inventory/inventory.store.js';
-import { PreviousRelease } from '../stock/inventory/previous-release.js';
-import { StockPositionStore } from '../stock/inventory/stock-position.store.js';
 import type { LedgerEntry } from '../stock/ledger/entries.js';
 import { lockStock } from '../stock/ledger/lane-stock.js';
 import { LedgerStore } from '../stock/ledger/ledger.store.js';
 import { SaleStore } from '../stock/sale/sale.store.js';
-import { PostgresWarehouse } from '../stock/warehouse/postgres.warehouse.js';
+import { StockModule } from '../stock/stock.module.js';
 
 interface SaleOptions {
   /**
@@ -45,70 +29,54 @@ interface SaleOptions {
   more?: Partial<SaleDocument>;
 }
 
-/** The arbiter on a new database. It copies sales in the same way as the consumer. Messages stay in the outbox. */
+/** The platform without a broker and without jobs. */
+@Global()
+@Module({})
+class QuietPlatform {
+  static with(database: Database): DynamicModule {
+    const unused = [Publisher, RequestClient].map((provide) => ({ provide, useValue: {} }));
+    const providers = [{ provide: Database, useValue: database }, Outbox, Shutdown, ...unused];
+    return { module: QuietPlatform, providers, exports: providers };
+  }
+}
+
+/** The modules `stock` and `purchase` on a new database. It copies sales in the same way as the consumer. Messages stay in the outbox. */
 export class PurchaseFixture {
+  readonly database = this.get(Database);
+  readonly arbiter = this.get(Arbiter);
+  readonly saga = this.get(PurchaseSaga);
+  readonly sales = this.get(SaleStore);
+  readonly orders = this.get(OrderStore);
+  readonly ledger = this.get(LedgerStore);
+  readonly inventory = this.get(InventoryStore);
   private serial = 0;
 
   private constructor(
-    readonly database: Database,
-    readonly arbiter: Arbiter,
-    readonly saga: PurchaseSaga,
-    readonly sales: SaleStore,
-    readonly orders: OrderStore,
-    readonly ledger: LedgerStore,
-    readonly inventory: InventoryStore,
-    readonly drop: () => Promise<void>,
+    private readonly app: INestApplicationContext,
+    private readonly dropDatabase: () => Promise<void>,
   ) {}
 
   static async start(): Promise<PurchaseFixture> {
     const { url, drop } = await createDatabase({ schema: 'orders', migrations });
-    const database = new Database({ url, schema: 'orders', applicationName: 'test' });
-    const vouchers = new VoucherItems(database);
-    const announcer = new OrderAnnouncer(new Outbox(), vouchers);
-    const [sales, orders, ledger, inventory] = [
-      new SaleStore(database),
-      new OrderStore(database, announcer),
-      new LedgerStore(),
-      new InventoryStore(
-        database,
-        new StockPositionStore(),
-        new PostgresWarehouse(),
-        new AdminActs(new Outbox()),
-        new PreviousRelease(database, new Shutdown()),
-      ),
-    ];
-    const [usage, check] = [new AccountUsageStore(), new CheckInventory(inventory)];
-    const saga = new PurchaseSaga(
-      new HoldStock(ledger, usage, new WriteOff(announcer)),
-      check,
-      new CreateOrder(orders, announcer),
-      new AwaitPayment(),
-      new ClaimCodes(
-        new CodeClaimStore(database),
-        new CodeOwnerStore(new OldCodeStore()),
-        vouchers,
-        new MissingCodesStore(),
-      ),
-    );
+    const platform = QuietPlatform.with(new Database({ url, schema: 'orders', applicationName: 'test' }));
+    const stock = StockModule.with({
+      CODE_KEYS: [{ id: 'k1', secret: 'secret' }],
+      CODE_FINGERPRINT_KEY: 'fingerprint',
+    });
+    const options = { logger: false, abortOnError: false } as const;
     return new PurchaseFixture(
-      database,
-      new Arbiter(
-        saga,
-        orders,
-        sales,
-        new ServeWishes(new WishStore(), usage, check),
-        new OrderEnding(orders, saga.codes),
-      ),
-      saga,
-      sales,
-      orders,
-      ledger,
-      inventory,
-      async () => {
-        await database.close();
-        await drop();
-      },
+      await NestFactory.createApplicationContext(PurchaseModule.with([platform, stock]), options),
+      drop,
     );
+  }
+
+  get<T>(provider: Type<T>): T {
+    return this.app.get(provider);
+  }
+
+  async drop(): Promise<void> {
+    await this.database.close();
+    await this.dropDatabase();
   }
 
   tx<T>(work: (tx: Transaction) => Promise<T>): Promise<T> {

@@ -1,9 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { IncomingMessage, ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';
-import { text } from 'node:stream/consumers';
+import path from 'node:path';
 import type { Answer, Money } from '@floodgate/contracts';
 import {
   AlipayProvider,
@@ -18,14 +17,13 @@ import {
   type WalletProvider,
 } from '@floodgate/payment-providers';
 import { newFakeKeys, walletSettingsFor, walletsOfSandbox } from '@floodgate/platform';
-import { AppProcess, freePort } from '@floodgate/platform/testing';
+import { AppProcess, freePort, LocalServer } from '@floodgate/platform/testing';
 import { z } from 'zod';
 import { PaymentProviders } from '../payment/provider/payment-providers.js';
 import { WalletTradeStore } from '../payment/provider/wallet-trade.store.js';
 import { OrderHarness, price } from './order.harness.js';
 import { signatureOf } from './payment-notice.js';
 import { SandboxProviderHarness, statusOf, webhookSecret } from './sandbox-provider.harness.js';
-import path from 'node:path';
 
 /** A provider with everything that a test of the payment race does there. */
 export interface RaceWorld {
@@ -67,7 +65,7 @@ const apiKey = 'the API key of the shop';
 const load = (file: string): Promise<any> => import(file);
 
 /** The order service with Alipay and WeChat Pay, as the sandbox provider fakes them. The test takes the gateway's place. */
-export class WalletWorld implements RaceWorld {
+export class WalletWorld extends LocalServer implements RaceWorld {
   order!: OrderHarness;
   sandbox!: AppProcess;
   provider!: WalletProvider;
@@ -79,21 +77,13 @@ export class WalletWorld implements RaceWorld {
   /** The settings of the order service. */
   env!: Record<string, string>;
   private sandboxUrl = '';
-  private readonly gateway = createServer((request, response) => {
-    void text(request).then(async (body) => {
-      this.received.push(body);
-      const answer = this.forwards
-        ? await this.ask(request.url!.split('/').at(-1)!, request.headers as Record<string, string>, body)
-        : null;
-      const reply = answer?.ok ? (answer.value['reply'] as { status: number; body: string }) : null;
-      response.writeHead(reply?.status ?? 200).end(reply?.body ?? 'success');
-    });
-  });
   private readonly refunds: { paymentId: string; id: string; amount: number; sum: number }[] = [];
   private folder = '';
   private deliveries: any;
 
-  constructor(private readonly name: 'alipay' | 'wechat-pay') {}
+  constructor(private readonly name: 'alipay' | 'wechat-pay') {
+    super();
+  }
 
   static async start(name: 'alipay' | 'wechat-pay'): Promise<WalletWorld> {
     const world = new WalletWorld(name);
@@ -101,11 +91,10 @@ export class WalletWorld implements RaceWorld {
     return world;
   }
 
-  async stop(): Promise<void> {
+  override async stop(): Promise<void> {
     await this.order.stop();
     await this.sandbox.stop();
-    this.gateway.closeAllConnections();
-    this.gateway.close();
+    await super.stop();
     await rm(this.folder, { recursive: true, force: true });
   }
 
@@ -160,6 +149,17 @@ export class WalletWorld implements RaceWorld {
     return content === '' ? null : JSON.parse(content);
   }
 
+  /** Receives a notice, as the gateway would. */
+  protected async serve({ url, headers }: IncomingMessage, content: Buffer, response: ServerResponse): Promise<void> {
+    const body = content.toString();
+    this.received.push(body);
+    const answer = this.forwards
+      ? await this.ask(url!.split('/').at(-1)!, headers as Record<string, string>, body)
+      : null;
+    const reply = answer?.ok ? (answer.value['reply'] as { status: number; body: string }) : null;
+    response.writeHead(reply?.status ?? 200).end(reply?.body ?? 'success');
+  }
+
   private ask(provider: string, headers: Record<string, string>, body: string): Promise<Answer<'payment-notice'>> {
     const ask = { provider, headers, body: Buffer.from(body).toString('base64') };
     return this.order.service.client.ask('payment-notice', ask);
@@ -167,11 +167,9 @@ export class WalletWorld implements RaceWorld {
 
   private async begin(): Promise<void> {
     this.folder = await mkdtemp(path.join(tmpdir(), 'wallet-book-'));
-    await new Promise<void>((resolve) => {
-      this.gateway.listen(0, '127.0.0.1', resolve);
-    });
+    await this.listen();
     const port = await freePort();
-    const publicUrl = `http://127.0.0.1:${(this.gateway.address() as AddressInfo).port}`;
+    const publicUrl = this.origin;
     this.sandboxUrl = `http://127.0.0.1:${port}`;
     this.env = walletSettingsFor(this.keys, { sandboxUrl: this.sandboxUrl, publicUrl });
     const { alipay, wechatPay } = providerSettings(z.object(providerConfig).parse(this.env));

@@ -22,7 +22,6 @@ export class SandboxProviderHarness {
   static async start(): Promise<SandboxProviderHarness> {
     const folder = await mkdtemp(path.join(tmpdir(), 'sandbox-book-'));
     const gateway = new CallbackReceiver();
-    gateway.answer = async () => 200;
     const [port, callbackUrl] = [await freePort(), await gateway.start()];
     const [sandbox, order] = await Promise.all([
       AppProcess.start('sandbox-payment', {

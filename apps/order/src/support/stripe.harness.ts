@@ -3,6 +3,7 @@ import { StripeProvider, type CallLimits, type PaymentOrder, type StripeSettings
 import { FakeStripe, stripeKey, stripeWebhookSecret, type SignedEvent } from '@floodgate/payment-providers/testing';
 import { RequestError } from '@floodgate/platform';
 import { StripeSessionStore } from '../payment/provider/stripe-session.store.js';
+import { accepted } from './accepted.js';
 import { OrderHarness, type Placed } from './order.harness.js';
 
 export const returnUrl = 'https://shop.example/paid';
@@ -50,9 +51,7 @@ export class StripeHarness {
 
   async started(placed?: Placed): Promise<StartedPayment> {
     const order = placed ?? (await this.at.order());
-    const outcome = await this.at.startPayment(order, { provider: 'stripe' });
-    if (!outcome.ok) throw new Error(outcome.detail);
-    const { paymentId, redirectUrl } = outcome.value.payment;
+    const { paymentId, redirectUrl } = accepted(await this.at.startPayment(order, { provider: 'stripe' })).payment;
     return { placed: order, paymentId, redirectUrl };
   }
 

@@ -7,10 +7,10 @@ import {
   type OrderView,
   type SaleDocument,
 } from '@floodgate/contracts';
-import { Broker } from '@floodgate/platform';
-import { eventually, MessagingHarness } from '@floodgate/platform/testing';
+import { eventually } from '@floodgate/platform/testing';
 import { expect } from '@jest/globals';
 import { CodeCipher } from '../stock/codes/pool/code-cipher.js';
+import { accepted } from './accepted.js';
 import { FakePools } from './fake.pools.js';
 import { OrderHarness, price, type Placed } from './order.harness.js';
 
@@ -27,21 +27,15 @@ export const named = (prefix: string, count: number): string[] =>
 
 /** The order service with a fake for seckill's pools of codes, and sales of one voucher item. */
 export class VoucherHarness {
-  private constructor(
-    readonly at: OrderHarness,
-    private readonly seckill: MessagingHarness,
-  ) {}
+  private constructor(readonly at: OrderHarness) {}
 
   static async start(): Promise<VoucherHarness> {
     const at = await OrderHarness.start();
-    const { namespace } = at.service.get(Broker).names;
-    const seckill = await MessagingHarness.start({ controllers: [FakePools], namespace, service: 'seckill' });
-    return new VoucherHarness(at, await seckill.ready());
+    return new VoucherHarness(await at.withSeckill(FakePools));
   }
 
-  async stop(): Promise<void> {
-    await this.seckill.close();
-    await this.at.stop();
+  stop(): Promise<void> {
+    return this.at.stop();
   }
 
   /** A sale that the order service does not know yet. Its merchant is new unless given. */
@@ -114,9 +108,7 @@ export class VoucherHarness {
 
   /** The order as its buyer sees it. */
   async seen({ rid, accountId }: Placed): Promise<OrderView> {
-    const answer = await this.at.service.client.ask('get-order', { rid, accountId });
-    if (!answer.ok) throw new Error(answer.detail);
-    return answer.value;
+    return accepted(await this.at.service.client.ask('get-order', { rid, accountId }));
   }
 
   /** Waits until the order has its codes. */

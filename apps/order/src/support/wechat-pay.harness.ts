@@ -6,6 +6,7 @@ import { expect } from '@jest/globals';
 import { WalletTradeStore } from '../payment/provider/wallet-trade.store.js';
 import { NoticeHandler } from '../payment/race/notice.handler.js';
 import { RefundWorker } from '../payment/refund/refund.worker.js';
+import { accepted } from './accepted.js';
 import type { OrderHarness, Placed } from './order.harness.js';
 import { WalletWorld } from './race.world.js';
 import { decide } from './sandbox-provider.harness.js';
@@ -59,9 +60,7 @@ export class WechatPayHarness {
   /** An order with a payment that has no trade yet. */
   async started(provider = 'wechat-pay'): Promise<Started> {
     const placed = await this.order.order(this.sale);
-    const outcome = await this.order.startPayment(placed, { provider });
-    if (!outcome.ok) throw new Error(outcome.detail);
-    const { paymentId } = outcome.value.payment;
+    const { paymentId } = accepted(await this.order.startPayment(placed, { provider })).payment;
     return { ...placed, paymentId, payment: (await this.trades.find(paymentId))!.order };
   }
 

@@ -20,7 +20,7 @@ export function certificatesIn(pem: string): X509Certificate[] | null {
 }
 
 /** Alipay's name of a certificate: the MD5 of its issuer and its decimal serial number, as in `getSN` of alipay-sdk. */
-export function serialOf({ issuer, serialNumber }: X509Certificate): string {
+function serialOf({ issuer, serialNumber }: X509Certificate): string {
   return hash('md5', `${issuer.split('\n').toReversed().join(',')}${BigInt(`0x${serialNumber}`)}`);
 }
 

@@ -23,7 +23,7 @@ export type Session = Stripe.Checkout.Session;
  * the result is known are not in the list: Bizum, Korean methods, Scalapay, SeQura, stablecoins, UPI, Wero.
  */
 // oxfmt-ignore
-export const immediateMethods = [
+const immediateMethods = [
   'affirm', 'afterpay_clearpay', 'alipay', 'alma', 'amazon_pay', 'bancontact', 'billie', 'blik', 'card', 'cashapp', 'eps', 'fpx',
   'grabpay', 'ideal', 'klarna', 'link', 'mb_way', 'mobilepay', 'p24', 'paynow', 'paypal', 'paypay', 'pix', 'promptpay',
   'revolut_pay', 'satispay', 'sunbit', 'swish', 'twint', 'wechat_pay', 'zip',

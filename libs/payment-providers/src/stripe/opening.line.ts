@@ -10,7 +10,7 @@ const payMinMs = 5_000;
 /** A buyer without a turn tries again after this time at the latest: another buyer may have missed a turn. */
 const standbyMaxMs = 10_000;
 
-export const openEndpoint = 'POST /v1/checkout/sessions';
+const openEndpoint = 'POST /v1/checkout/sessions';
 
 /**
  * If more buyers start to pay than Stripe accepts calls, each buyer gets a turn, in order of arrival: a time at which

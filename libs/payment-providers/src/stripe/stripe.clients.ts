@@ -45,7 +45,7 @@ function within(budget: CallBudget, purpose: CallPurpose): Stripe.HttpClient {
  * Stripe has a limit for each operation. `GET /v1/checkout/sessions/…` is one operation, whichever session is read.
  * https://docs.stripe.com/rate-limits (2026)
  */
-export const endpointOf = (method: string, path: string): string =>
+const endpointOf = (method: string, path: string): string =>
   `${method} ${path.split('?')[0]!.replaceAll(/\/(?=\w*\d)[a-z]+_\w+/g, '/{id}')}`;
 
 /** Stripe refused the request, so it had no effect. */

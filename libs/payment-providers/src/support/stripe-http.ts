@@ -1,6 +1,5 @@
-import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { text } from 'node:stream/consumers';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { LocalServer } from '@floodgate/platform/testing';
 
 export const stripeKey = 'sk_test_of_the_tests_with_a_usual_length';
 
@@ -26,8 +25,7 @@ export const errorReply = (status: number, type: string, code?: string): Reply =
  * What all operations of the fake Stripe share, as documented: form bodies, bearer keys and their permissions, errors, idempotency keys
  * that also keep failures, and limits on calls.
  */
-export abstract class StripeHttp {
-  private readonly server = createServer((request, response) => void this.handle(request, response));
+export abstract class StripeHttp extends LocalServer {
   /** The secret keys that may call. */
   keys = [stripeKey];
   /** What restricted keys may not do, such as `POST /v1/refunds`. Each entry is the beginning of a request. */
@@ -58,32 +56,20 @@ export abstract class StripeHttp {
 
   /** Returns the URL of the API. */
   async start(): Promise<string> {
-    await new Promise<void>((resolve) => {
-      this.server.listen(0, '127.0.0.1', resolve);
-    });
-    return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}`;
-  }
-
-  async stop(): Promise<void> {
-    this.server.closeAllConnections();
-    await new Promise((resolve) => {
-      this.server.close(resolve);
-    });
+    await this.listen();
+    return this.origin;
   }
 
   protected id(prefix: string): string {
     return `${prefix}_${String(++this.serial).padStart(14, '0')}`;
   }
 
-  private async handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    // The caller may be killed while it sends.
-    const body = await text(request).catch(() => null);
-    if (body === null) return;
+  protected serve(request: IncomingMessage, body: Buffer, response: ServerResponse): void {
     const url = new URL(request.url ?? '/', 'http://stripe');
     const key = request.headers['idempotency-key'];
     this.requests.push(`${request.method} ${url.pathname}${key === undefined ? '' : ` ${String(key)}`}`);
     if (this.trouble === 'break') return void request.socket.destroy();
-    const reply = this.refusal(request, url) ?? this.once(request, url, body);
+    const reply = this.refusal(request, url) ?? this.once(request, url, body.toString());
     if (this.trouble === 'lose') return void request.socket.destroy();
     response
       .writeHead(reply.status, { 'content-type': 'application/json', 'request-id': this.id('req') })

@@ -8,7 +8,7 @@ export const keyList = (text: string): string[] =>
     .filter(Boolean);
 
 /** Keys with commas between. While a key is being changed, there are two. */
-export const keys = <Key>(countMax: number, read: (text: string) => Key | null, message: string) =>
+const keys = <Key>(countMax: number, read: (text: string) => Key | null, message: string) =>
   z.string().transform((text, context) => {
     const found = keyList(text).map(read);
     if (found.length > 0 && found.length <= countMax && found.every((key) => key !== null)) return found;

@@ -16,7 +16,7 @@ import { orRefusal, Refused } from '../../common/refused.js';
 import { CodeOwnerStore, type OwnedCode } from '../../purchase/codes/code-owner.store.js';
 import { CodeReader } from '../../purchase/codes/code-reader.js';
 import { IdempotencyKeyStore, type KeyScope } from '../../purchase/idempotency/idempotency-key.store.js';
-import type { OrderRow } from '../../purchase/order/order.row.js';
+import { noSuchOrder, type OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { publicState } from '../../purchase/order/order.transitions.js';
 import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
@@ -84,7 +84,7 @@ export class ManageCodes {
   async redeem({ actor, rid, codes }: Ask<'redeem-codes'>): Promise<Answer<'redeem-codes'>> {
     return this.withOrder(rid, async (tx, order) => {
       const sale = await this.codes.sales.read(tx, order.saleId);
-      if (sale?.merchantId !== merchantOf(actor)) return notFound();
+      if (sale?.merchantId !== merchantOf(actor)) return noSuchOrder();
       const found = await this.codes.pick(tx, order, codes);
       if ('ok' in found) return found;
       const refused = await this.codes.redeemer.redeem(
@@ -157,10 +157,8 @@ export class ManageCodes {
     return orRefusal(() =>
       this.database.transaction(async (tx) => {
         const order = await this.orders.lock(tx, rid);
-        return order ? work(tx, order) : notFound();
+        return order ? work(tx, order) : noSuchOrder();
       }),
     );
   }
 }
-
-const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');

@@ -1,13 +1,4 @@
-import {
-  accept,
-  merchantOf,
-  refuse,
-  refuseField,
-  type Actor,
-  type Answer,
-  type Ask,
-  type Refusal,
-} from '@floodgate/contracts';
+import { accept, merchantOf, refuseField, type Actor, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
 import type { ProviderPayment } from '@floodgate/payment-providers';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -16,7 +7,7 @@ import { ShopMoney } from '../../payment/outside/shop-money.js';
 import { outsideName } from '../../payment/provider/outside.provider.js';
 import { NoticeHandler } from '../../payment/race/notice.handler.js';
 import { isLive } from '../../purchase/order/lines.js';
-import type { OrderRow } from '../../purchase/order/order.row.js';
+import { noSuchOrder, type OrderRow } from '../../purchase/order/order.row.js';
 import { StaffOrders, type FoundOrder } from '../../purchase/staff/staff-orders.js';
 import { HandOverOrder, notPaid } from './hand-over-order.js';
 
@@ -99,7 +90,7 @@ export class HandOverController {
   private async find(tx: Transaction, actor: Actor, rid: string): Promise<FoundOrder | Refusal> {
     const found = await this.staffOrders.lock(tx, actor, rid);
     if ('ok' in found || found.sale.merchantId === merchantOf(actor)) return found;
-    return refuse('NOT_FOUND', 'There is no such order.');
+    return noSuchOrder();
   }
 }
 

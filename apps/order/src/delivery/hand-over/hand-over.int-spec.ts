@@ -7,6 +7,7 @@ import { OutsideProvider } from '../../payment/provider/outside.provider.js';
 import { addMoves } from '../../purchase/order/lines.store.js';
 import { itemFaults } from '../../records/reconcile/compare.js';
 import { PostgresRecordsStore } from '../../records/reconcile/postgres-records.store.js';
+import { accepted } from '../../support/accepted.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
 
 const merchant = { accountId: 'm-1', roles: ['merchant'] };
@@ -24,9 +25,7 @@ const handOver = (placed: Pick<Placed, 'rid'>, changes: Partial<Ask<'hand-over-o
   at.service.client.ask('hand-over-order', { actor: merchant, rid: placed.rid, ...changes });
 
 async function handedOver(placed: Pick<Placed, 'rid'>, changes: Partial<Ask<'hand-over-order'>> = {}) {
-  const answer = await handOver(placed, changes);
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+  return accepted(await handOver(placed, changes));
 }
 
 /** An order of several units. */
@@ -38,9 +37,7 @@ async function orderOf(sale: SaleDocument, items: ItemQuantity[]): Promise<Place
 }
 
 async function seen({ rid, accountId }: Pick<Placed, 'rid' | 'accountId'>): Promise<View.OrderView> {
-  const answer = await at.service.client.ask('get-order', { rid, accountId });
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+  return accepted(await at.service.client.ask('get-order', { rid, accountId }));
 }
 
 /** What the audit would find wrong within Postgres. */

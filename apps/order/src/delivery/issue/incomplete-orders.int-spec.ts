@@ -1,7 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { ItemQuantity, SaleDocument } from '@floodgate/contracts';
-import { Broker } from '@floodgate/platform';
-import { eventually, MessagingHarness } from '@floodgate/platform/testing';
+import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { NoticeHandler } from '../../payment/race/notice.handler.js';
 import { FakePools } from '../../support/fake.pools.js';
@@ -10,22 +9,12 @@ import { payOrder, SaleExportHarness } from '../../support/sale-export.harness.j
 
 let harness: SaleExportHarness;
 let at: OrderHarness;
-let seckill: MessagingHarness;
 beforeAll(async () => {
   harness = await SaleExportHarness.start();
   ({ at } = harness);
-  seckill = await (
-    await MessagingHarness.start({
-      controllers: [FakePools],
-      namespace: at.service.get(Broker).names.namespace,
-      service: 'seckill',
-    })
-  ).ready();
+  await at.withSeckill(FakePools);
 }, 60_000);
-afterAll(async () => {
-  await seckill.close();
-  await harness.stop();
-});
+afterAll(() => harness.stop());
 
 /** A sale of a thing (item 1) and a voucher (item 2), three units of each, with `codes` codes for the voucher. */
 async function mixedSale(codes: number): Promise<SaleDocument> {

@@ -3,7 +3,7 @@ import { causeOf, Database, storableJson, type DeadLetter, type Transaction } fr
 import { Injectable } from '@nestjs/common';
 import type { Affected } from './affected-orders.js';
 
-export type LetterState = 'waiting' | 'replayed' | 'discarded';
+type LetterState = 'waiting' | 'replayed' | 'discarded';
 
 /** Null: any. `error`: the cause, or an error with this cause. */
 export interface LetterFilter {

@@ -17,7 +17,7 @@ import { letterKey } from './dead-letter.store.js';
 import { ReplayRehearsal } from './replay-rehearsal.js';
 
 /** In place of an id: all messages that wait for a retry. */
-export const allRetrying = 'retrying';
+const allRetrying = 'retrying';
 /** The most messages that are searched for one of them. */
 const searchedMax = 5_000;
 /** Shorter than the time-out of the request. */

@@ -4,6 +4,7 @@ import { Jobs, metrics } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { ReacquisitionStore } from '../../payment/books/reacquisition.store.js';
+import { accepted } from '../../support/accepted.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
 import { stuckKinds } from './stuck-saga.store.js';
 
@@ -20,9 +21,7 @@ async function list(
   limit = 100,
   cursor: string | null = null,
 ): Promise<{ items: StuckSagaView[]; nextCursor: string | null }> {
-  const answer = await at.service.client.ask('list-stuck-sagas', { limit, cursor });
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+  return accepted(await at.service.client.ask('list-stuck-sagas', { limit, cursor }));
 }
 
 const entryOf = async ({ rid }: Placed) => (await list()).items.find(({ orderId }) => orderId === rid);

@@ -9,7 +9,7 @@ import { ReserveClient } from './reserve.client.js';
 /** The wait for the order of a successful reservation. Usually the order exists within moments. */
 const orderDelaySeconds = 0.5;
 /** A buyer's money waits at most this long for the reserve service to answer. */
-export const giveUpAfterSeconds = 900;
+const giveUpAfterSeconds = 900;
 
 const endedCounter = new Counter({
   name: 'floodgate_late_payments_total',

@@ -7,6 +7,7 @@ import { StuckSagaStore } from '../../parked/stuck-saga/stuck-saga.store.js';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
 import { isSold, type OrderState } from '../../purchase/order/order.transitions.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
+import { accepted } from '../../support/accepted.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
 import { paymentNotice } from '../../support/payment-notice.js';
 import { OutsideMoneyStore, shopPaymentId } from '../books/outside-money.store.js';
@@ -50,9 +51,7 @@ const report = (placed: Placed, changes: Partial<Ask<'report-money'>> = {}) =>
   });
 
 async function reported(placed: Placed, changes: Partial<Ask<'report-money'>> = {}): Promise<View.ReportedMoneyView> {
-  const answer = await report(placed, changes);
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+  return accepted(await report(placed, changes));
 }
 
 const refundsOf = (placed: Placed) =>

@@ -1,6 +1,7 @@
-import { accept, merchantOf, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, merchantOf, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { noSuchOrder } from '../../purchase/order/order.row.js';
 import { StaffOrders } from '../../purchase/staff/staff-orders.js';
 import { outsideName } from '../provider/outside.provider.js';
 import { NoticeHandler } from '../race/notice.handler.js';
@@ -22,7 +23,7 @@ export class ReportMoneyController {
     const recorded = await this.database.transaction(async (tx) => {
       const found = await this.staffOrders.lock(tx, actor, rid);
       if ('ok' in found) return found;
-      if (found.sale.merchantId !== merchantOf(actor)) return refuse('NOT_FOUND', 'There is no such order.');
+      if (found.sale.merchantId !== merchantOf(actor)) return noSuchOrder();
       const written = await this.money.record(tx, actor, found.order, report);
       return 'ok' in written ? written : { ...written, order: found.order };
     });

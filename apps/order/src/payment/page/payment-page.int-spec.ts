@@ -1,6 +1,7 @@
 import { itemId, type SaleDocument, type View } from '@floodgate/contracts';
 import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { accepted } from '../../support/accepted.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
 import { paymentNotice } from '../../support/payment-notice.js';
 import { NoticeHandler } from '../race/notice.handler.js';
@@ -37,9 +38,7 @@ const use = (paymentId: string, provider: string | null = null) =>
   at.service.client.ask('use-payment-page', { paymentId, provider, device: 'computer', ip: '', code: null });
 
 async function pageOf(paymentId: string, provider: string | null = null): Promise<View.PaymentPageView> {
-  const answer = await use(paymentId, provider);
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+  return accepted(await use(paymentId, provider));
 }
 
 async function settle(provider: FakeProvider, placed: Placed, paymentId: string, type: 'captured' | 'declined') {

@@ -14,6 +14,7 @@ import { eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
 import { AlipaySdk } from 'alipay-sdk';
 import { z } from 'zod';
+import { accepted } from '../../support/accepted.js';
 import { price, type OrderHarness, type Placed } from '../../support/order.harness.js';
 import { paymentNotice } from '../../support/payment-notice.js';
 import { WalletWorld } from '../../support/race.world.js';
@@ -47,9 +48,7 @@ const yuan = (amount: number) => ({ amount, currency: 'CNY' });
 
 async function started(more: Partial<PaymentOrder> = {}): Promise<Started> {
   const placed = await at.order(sale);
-  const answer = await at.startPayment(placed, { provider: 'alipay' });
-  if (!answer.ok) throw new Error(answer.detail);
-  const { paymentId } = answer.value.payment;
+  const { paymentId } = accepted(await at.startPayment(placed, { provider: 'alipay' })).payment;
   const order = {
     paymentId,
     orderId: placed.rid,

@@ -1,8 +1,9 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { type SettlementView, View } from '@floodgate/contracts';
+import { View, type SettlementView } from '@floodgate/contracts';
 import { Jobs } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
-import { currency, OrderHarness, type Placed, price } from '../../support/order.harness.js';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { accepted } from '../../support/accepted.js';
+import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
 
 let at: OrderHarness;
 beforeAll(async () => {
@@ -15,9 +16,9 @@ afterEach(() => {
 afterAll(() => at.stop());
 
 async function compare(day: string | null = null): Promise<SettlementView> {
-  const answer = await at.service.client.ask('compare-settlement', { provider: 'sandbox', day }, { timeoutMs: 20_000 });
-  if (!answer.ok) throw new Error(answer.detail);
-  const { id } = answer.value;
+  const { id } = accepted(
+    await at.service.client.ask('compare-settlement', { provider: 'sandbox', day }, { timeoutMs: 20_000 }),
+  );
   return eventually(async () => {
     const read = await at.service.client.ask('get-settlement', { provider: 'sandbox', id, cursor: null, limit: 100 });
     if (!read.ok || read.value.state === 'running') throw new Error('it still runs');
@@ -241,14 +242,14 @@ describe('a comparison', () => {
     expect(view.counts).toEqual({ 'not-here': ids.length });
     const listed: (string | null)[] = [];
     for (let cursor: string | null = null; ;) {
-      const answer = await at.service.client.ask('get-settlement', {
-        provider: 'sandbox',
-        id: view.id,
-        cursor,
-        limit: 100,
-      });
-      if (!answer.ok) throw new Error(answer.detail);
-      const page: SettlementView = answer.value;
+      const page: SettlementView = accepted(
+        await at.service.client.ask('get-settlement', {
+          provider: 'sandbox',
+          id: view.id,
+          cursor,
+          limit: 100,
+        }),
+      );
       listed.push(...page.differences.map((one) => one.paymentId));
       cursor = page.nextCursor;
       if (cursor === null) break;

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { accepted } from '../../support/accepted.js';
 import { OrderHarness, type Placed } from '../../support/order.harness.js';
 import { paymentNotice } from '../../support/payment-notice.js';
 import { NoticeHandler } from '../race/notice.handler.js';
@@ -24,9 +25,7 @@ afterAll(() => at.stop());
 
 /** Starts a payment, and returns its id with the status of the answer. */
 async function start(placed: Placed, provider: string, key: string = randomUUID(), expected = provider) {
-  const outcome = await at.startPayment(placed, { provider, key });
-  if (!outcome.ok) throw new Error(outcome.detail);
-  const { status, replayed, payment } = outcome.value;
+  const { status, replayed, payment } = accepted(await at.startPayment(placed, { provider, key }));
   expect(payment.provider).toBe(expected);
   return { status, replayed, paymentId: payment.paymentId };
 }

@@ -85,7 +85,7 @@ export class OrderEnding {
  * The units that are not known to be in the house. Dropped units count, because they are missing, or staff may have added
  * them to the stock. So do the units that an earlier release has noted when it began the refund.
  */
-export function goneUnits({ missing }: Pick<OrderRow, 'missing'>, { lines, moves }: OrderLines): ItemQuantity[] {
+function goneUnits({ missing }: Pick<OrderRow, 'missing'>, { lines, moves }: OrderLines): ItemQuantity[] {
   const goneOf = ({ itemId, ordered, out }: OrderLineView): number => {
     const own = moves.filter((move) => move.itemId === itemId);
     const noted = missing?.find((item) => item.itemId === itemId)?.quantity ?? 0;

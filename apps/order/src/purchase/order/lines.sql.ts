@@ -32,11 +32,8 @@ export const linesSql = `(
 /** Whether the order has a line `l` that meets the condition. */
 export const hasLineSql = (condition: string): string => `EXISTS (SELECT FROM ${linesSql} AS l WHERE ${condition})`;
 
-/** Rises with each move of the order. */
-export const linesVersionSql = `(SELECT count(*)::int FROM ${movesSql} AS v)`;
-
 /** Whether the buyer still waits for goods, or has a voucher that is not used. */
-export const owesSql = `(${isLiveSql} AND ${hasLineSql('l.owed > 0')})`;
+const owesSql = `(${isLiveSql} AND ${hasLineSql('l.owed > 0')})`;
 
 /**
  * Whether all money of the payment `p` goes back in parts, because staff have refunded by item everything that cost

@@ -1,4 +1,4 @@
-import type { EndCause, ItemQuantity, ReleaseReason } from '@floodgate/contracts';
+import { refuse, type EndCause, type ItemQuantity, type Refusal, type ReleaseReason } from '@floodgate/contracts';
 import type { OrderState } from './order.transitions.js';
 
 /**
@@ -42,3 +42,6 @@ export interface OrderRow {
 export const orderColumns = `o.sale_id AS "saleId", o.rid, o.lane, o.account_id AS "accountId", o.ip_hash AS "ipHash", o.number::float8 AS number,
   o.items, o.state, o.reason, o.cause, o.version, o.amount::float8 AS amount, o.currency, o.pay_by AS "payBy", o.reserved_at AS "reservedAt",
   o.created_at AS "createdAt", o.updated_at AS "updatedAt", o.paid_at AS "paidAt", o.closing_since AS "closingSince", o.missing, o.reference`;
+
+/** Also the answer for an order of another account or merchant. */
+export const noSuchOrder = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');

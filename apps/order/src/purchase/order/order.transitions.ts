@@ -60,7 +60,7 @@ export function causeOf(order: {
 }
 export const isSettled = (state: OrderState): boolean => isSold(state) || state === 'CLOSED';
 /** States in which the units of an order count as sold. In the other states except CLOSED, they count as held. */
-export const soldStates = ['PAID', 'FULFILLED', 'REFUNDING'] as const satisfies readonly OrderState[];
+const soldStates = ['PAID', 'FULFILLED', 'REFUNDING'] as const satisfies readonly OrderState[];
 export const soldStatesSql = `(${soldStates.map((state) => `'${state}'`).join(', ')})`;
 export const isSold = (state: OrderState): boolean => (soldStates as readonly OrderState[]).includes(state);
 

@@ -181,7 +181,7 @@ export class Arbiter {
     const items = itemIds.map((itemId) => ({ itemId, quantity: 1 }));
     const allotments: Allotment[] = [];
     const work = { ...(await this.lockLanes(tx, saleId, [{ lane: 0, items }])), together: [], allotments };
-    const reservations = await this.wishes.nextForKept(work, itemIds);
+    const reservations = await this.wishes.serveKept(work, itemIds);
     await this.orderWishes(work, 0, reservations);
     return reservations.length > 0 ? [] : allotments;
   }
@@ -190,7 +190,7 @@ export class Arbiter {
   private async giveToWishes(work: PurchaseWork, closed: readonly Purchase[]): Promise<void> {
     const lane = closed[0]?.order.lane ?? 0;
     if (keepsForWishes(work)) await this.wishes.keep(work, closed);
-    await this.orderWishes(work, lane, servesWishes(work) ? await this.wishes.next(work, lane, closed) : []);
+    await this.orderWishes(work, lane, servesWishes(work) ? await this.wishes.serve(work, lane, closed) : []);
   }
 
   private async orderWishes(work: PurchaseWork, lane: number, reservations: readonly Reservation[]): Promise<void> {

@@ -15,7 +15,7 @@
  * The engine stores nothing. The state in a subject's own row says which step it has reached, so no second record can
  * contradict it.
  */
-export interface LocalStep<Subject, Work, Reason> {
+interface LocalStep<Subject, Work, Reason> {
   name: string;
   run(work: Work, subjects: readonly Subject[]): Promise<readonly Failure<Subject, Reason>[] | void>;
   undo?(work: Work, subjects: readonly Subject[], reason: Reason): Promise<void>;

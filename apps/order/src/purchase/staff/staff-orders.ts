@@ -4,7 +4,7 @@ import { Injectable } from '@nestjs/common';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { findPurge } from '../../stock/sale/sale-purge.js';
 import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
-import type { OrderRow } from '../order/order.row.js';
+import { noSuchOrder, type OrderRow } from '../order/order.row.js';
 import { OrderStore } from '../order/order.store.js';
 import { SupportLimit } from './support-limit.js';
 
@@ -30,13 +30,11 @@ export class StaffOrders {
   /** Locks the order's lane, so that its sale is not purged meanwhile. Another merchant's order is NOT_FOUND. */
   async lock(tx: Transaction, actor: Actor, rid: string): Promise<FoundOrder | Refusal> {
     const saleId = saleOfReservation(rid);
-    if (saleId === null) return notFound();
+    if (saleId === null) return noSuchOrder();
     const [found] = await this.orders.read(tx, saleId, [rid]);
     if (found) await lockStock(tx, saleId, new Map([[found.lane, []]]));
     if (await findPurge(tx, saleId)) return refuse('NOT_FOUND', 'The records of this sale were deleted.');
     const [order, sale] = [await this.orders.lock(tx, rid), await this.sales.read(tx, saleId)];
-    return order && sale && maySeeSale(actor, sale) ? { order, sale } : notFound();
+    return order && sale && maySeeSale(actor, sale) ? { order, sale } : noSuchOrder();
   }
 }
-
-const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');

@@ -5,7 +5,6 @@ import {
   type Answer,
   type Ask,
   type ExplanationView,
-  type Refusal,
   type ReservationView,
 } from '@floodgate/contracts';
 import { Answers, isoTime } from '@floodgate/platform';
@@ -13,13 +12,11 @@ import { Controller } from '@nestjs/common';
 import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 import { CodeReader } from '../codes/code-reader.js';
-import type { OrderRow } from '../order/order.row.js';
+import { noSuchOrder, type OrderRow } from '../order/order.row.js';
 import { OrderStore } from '../order/order.store.js';
 import { isSold, publicState } from '../order/order.transitions.js';
 import { OrderListStore, type ExplainedEntry } from './order-list.store.js';
 import { reservationView, withCodes } from './order.views.js';
-
-const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');
 
 /** Answers queries about reservations and orders. A buyer gets NOT_FOUND for the order of another account. */
 @Controller()
@@ -41,7 +38,7 @@ export class OrderController {
   async getReservations({ wanted }: Ask<'get-reservations'>): Promise<Answer<'get-reservations'>> {
     const orders = await Promise.all(wanted.map(({ rid, accountId }) => this.orders.find(rid, accountId)));
     const views = await this.reservationViews(orders.filter((order) => order !== null));
-    return { all: orders.map((order) => (order ? accept(views.shift()!) : notFound())) };
+    return { all: orders.map((order) => (order ? accept(views.shift()!) : noSuchOrder())) };
   }
 
   @Answers('list-reservations')
@@ -54,7 +51,7 @@ export class OrderController {
   @Answers('get-order')
   async getOrder({ rid, accountId }: Ask<'get-order'>): Promise<Answer<'get-order'>> {
     const order = await this.orders.find(rid, accountId);
-    if (!order) return notFound();
+    if (!order) return noSuchOrder();
     const view = (await this.lists.views([order]))[0]!;
     return accept(order.state === 'FULFILLED' ? withCodes(view, await this.codes.codesOf(rid)) : view);
   }
@@ -79,7 +76,7 @@ export class OrderController {
   @Answers('explain-reservation')
   async explain({ rid, accountId }: Ask<'explain-reservation'>): Promise<Answer<'explain-reservation'>> {
     const order = await this.orders.find(rid, accountId);
-    if (!order) return notFound();
+    if (!order) return noSuchOrder();
     const entries = (await this.lists.entriesOf(order)).map(explained);
     return accept({
       id: rid,

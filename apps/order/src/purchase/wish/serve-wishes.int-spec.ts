@@ -1,10 +1,6 @@
 import type { Reservation, SaleDocument } from '@floodgate/contracts';
-import { Outbox } from '@floodgate/platform';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { PersonStore } from '../../records/person/person.store.js';
-import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
-import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
-import { QuotaBooking } from '../../stock/stock-change/quota.booking.js';
 import { StockChangeStore } from '../../stock/stock-change/stock-change.store.js';
 import { StockBooking } from '../../stock/stock-change/stock.booking.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
@@ -42,7 +38,7 @@ const ordersOf = async (sale: string, accountId: string) =>
   );
 const gotUnits = async (sale: string, ...accounts: string[]) =>
   Promise.all(accounts.map(async (account) => (await ordersOf(sale, account)).length > 0));
-const serveKept = () => new ServeKeptUnitsJob(at.database, at.arbiter, new Outbox()).run(new AbortController().signal);
+const serveKept = () => at.get(ServeKeptUnitsJob).run(new AbortController().signal);
 /** The newest message to Redis: which of its rows hold units, and the units of its last allotment. */
 async function lastSync(sale: string) {
   const { rows, allotments } = (await at.messages('sync-stock', sale)).at(-1)!;
@@ -56,9 +52,7 @@ describe('wishes for units that come back', () => {
   ])('get added units before Redis offers them, and Redis gets the rest: a wish for %i', async (quantity, synced) => {
     const { sale } = await soldOut(1);
     await wish(sale, 'ann', quantity);
-    const changes = new StockChangeStore(at.database);
-    const quota = new QuotaBooking(changes, at.ledger, at.inventory, at.sales, new Outbox());
-    const booking = new StockBooking(changes, quota, new MissingCodesStore(), new Outbox());
+    const [changes, booking] = [at.get(StockChangeStore), at.get(StockBooking)];
     const change = {
       saleId: sale,
       rid: `${sale}.more`,
@@ -266,7 +260,7 @@ describe('a wish', () => {
 
   it("is in the export of a person's data, and is erased with it", async () => {
     const { sale } = await soldOut(1);
-    const persons = new PersonStore(at.database, new OrderAnnouncer(new Outbox(), new VoucherItems(at.database)));
+    const persons = new PersonStore(at.database, at.get(OrderAnnouncer));
     await wish(sale, 'eve');
     const eve = await persons.find('eve');
     expect((await persons.read(eve))['orders.wish']).toMatchObject([{ sale_id: sale, account_id: 'eve' }]);

@@ -42,11 +42,11 @@ export class ServeWishes {
     private readonly inventory: CheckInventory,
   ) {}
 
-  /** The next wishes that fit into the units of these closed orders, as reservations. */
-  async next(work: PurchaseWork, lane: number, closed: readonly Purchase[]): Promise<Reservation[]> {
+  /** Gives the units of these closed orders to the next wishes that fit, and returns their reservations. Deletes wishes that break a limit. */
+  async serve(work: PurchaseWork, lane: number, closed: readonly Purchase[]): Promise<Reservation[]> {
     const numberOf = (wanted: string): number =>
       closed.find(({ order }) => order.items.some(({ itemId }) => itemId === wanted))!.order.number;
-    return this.choose(work, lane, { units: returnedUnits(closed), numberOf, wereKept: false });
+    return this.give(work, lane, { units: returnedUnits(closed), numberOf, wereKept: false });
   }
 
   /** Keeps the units of these closed orders for the wishes. */
@@ -54,22 +54,22 @@ export class ServeWishes {
     work.allotments?.push(...(await keepForWishes(work.tx, work.sale.saleId, returnedUnits(closed))));
   }
 
-  /** Frees the kept units of these items, and returns the next wishes that fit into them, as reservations. */
-  async nextForKept(work: PurchaseWork, itemIds: readonly string[]): Promise<Reservation[]> {
+  /** Frees the kept units of these items, and then does the same as {@link serve}. */
+  async serveKept(work: PurchaseWork, itemIds: readonly string[]): Promise<Reservation[]> {
     const { tx, sale, stock } = work;
     const kept = await releaseKept(tx, sale.saleId, itemIds);
     work.allotments?.push(...kept.map(({ units: _, ...allotment }) => allotment));
     if (!servesWishes(work)) return [];
     const number = await this.wishes.givenNumber(tx, sale.saleId);
     const free = kept.map(({ itemId, units }) => [itemId, Math.min(units, freeUnits(stock.get(0, itemId)))] as const);
-    return this.choose(work, 0, { units: new Map(free), numberOf: () => number, wereKept: true });
+    return this.give(work, 0, { units: new Map(free), numberOf: () => number, wereKept: true });
   }
 
   /**
    * Other free units may already be promised to buyers by Redis, so no wish gets them. Wishes that would break a limit by now are
    * deleted.
    */
-  private async choose(work: PurchaseWork, lane: number, freed: FreedUnits): Promise<Reservation[]> {
+  private async give(work: PurchaseWork, lane: number, freed: FreedUnits): Promise<Reservation[]> {
     const { tx, sale } = work;
     const left = await this.inventory.existing(work, lane, freed.units);
     const [served, barred]: [Wish[], Wish[]] = [[], []];

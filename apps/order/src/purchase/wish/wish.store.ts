@@ -20,7 +20,7 @@ export interface StoredWish extends Wish {
 }
 
 /** Places after this one are not counted. Buyers ask for their place often, and so far back it says little. */
-export const placeMax = 1_000;
+const placeMax = 1_000;
 
 const columns = `number::float8 AS number, account_id AS "accountId", ip_hash AS "ipHash", items`;
 const ofPerson = `sale_id = $1 AND ${personSql('account_id')} = $2`;

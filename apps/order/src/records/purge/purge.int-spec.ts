@@ -1,8 +1,9 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { PurgeHindrance, SaleDocument } from '@floodgate/contracts';
 import { sqlState } from '@floodgate/platform';
 import { eventually } from '@floodgate/platform/testing';
+import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { NoticeHandler } from '../../payment/race/notice.handler.js';
+import { accepted } from '../../support/accepted.js';
 import type { OrderHarness, Placed } from '../../support/order.harness.js';
 import { paymentNotice } from '../../support/payment-notice.js';
 import { PurgeHarness, type EndedSale } from '../../support/purge.harness.js';
@@ -127,13 +128,9 @@ describe('a capture that is reported after its sale was purged', () => {
 
   it('is no difference in a comparison with the provider, unless it was not refunded', async () => {
     const differing = async () => {
-      const answer = await at.service.client.ask(
-        'compare-settlement',
-        { provider: 'sandbox', day: null },
-        { timeoutMs: 20_000 },
+      const { id } = accepted(
+        await at.service.client.ask('compare-settlement', { provider: 'sandbox', day: null }, { timeoutMs: 20_000 }),
       );
-      if (!answer.ok) throw new Error(answer.detail);
-      const { id } = answer.value;
       return eventually(async () => {
         const read = await at.service.client.ask('get-settlement', {
           provider: 'sandbox',

@@ -1,33 +1,22 @@
-import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { AuditView, SaleDocument } from '@floodgate/contracts';
-import { Broker, QueueInspector } from '@floodgate/platform';
-import { eventually, MessagingHarness } from '@floodgate/platform/testing';
+import { QueueInspector } from '@floodgate/platform';
+import { eventually } from '@floodgate/platform/testing';
+import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { accepted } from '../../support/accepted.js';
+import { fakeLanes, FakeSeckill } from '../../support/fake.seckill.js';
 import { stallPlacing } from '../../support/locked-lane.js';
 import { currency, OrderHarness, price, type Placed } from '../../support/order.harness.js';
-import { FakeSeckill, fakeLanes } from '../../support/fake.seckill.js';
 import { AuditSale } from './audit-sale.js';
 
 let at: OrderHarness;
-let seckill: MessagingHarness;
 beforeAll(async () => {
   at = await OrderHarness.start();
-  seckill = await (
-    await MessagingHarness.start({
-      controllers: [FakeSeckill],
-      namespace: at.service.get(Broker).names.namespace,
-      service: 'seckill',
-    })
-  ).ready();
+  await at.withSeckill(FakeSeckill);
 }, 30_000);
-afterAll(async () => {
-  await seckill.close();
-  await at.stop();
-});
+afterAll(() => at.stop());
 
 async function audit(saleId: string): Promise<AuditView> {
-  const answer = await at.service.client.ask('audit-sale', { saleId });
-  if (!answer.ok) throw new Error(answer.detail);
-  return answer.value;
+  return accepted(await at.service.client.ask('audit-sale', { saleId }));
 }
 
 interface Scene {

@@ -1,30 +1,20 @@
-import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import type { SaleDocument } from '@floodgate/contracts';
-import { Broker, metrics } from '@floodgate/platform';
-import { eventually, MessagingHarness, neverStopping } from '@floodgate/platform/testing';
-import { OrderHarness, type Placed } from '../../support/order.harness.js';
-import { fakeLanes, FakeSeckill } from '../../support/fake.seckill.js';
+import { metrics } from '@floodgate/platform';
+import { eventually, neverStopping } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { StockGauges } from '../../stock/gauges/stock.gauges.js';
+import { fakeLanes, FakeSeckill } from '../../support/fake.seckill.js';
+import { OrderHarness, type Placed } from '../../support/order.harness.js';
 import { AuditSale } from './audit-sale.js';
 import { driftKinds } from './compare.js';
 import { DriftJob } from './drift.job.js';
 
 let at: OrderHarness;
-let seckill: MessagingHarness;
 beforeAll(async () => {
   at = await OrderHarness.start();
-  seckill = await (
-    await MessagingHarness.start({
-      controllers: [FakeSeckill],
-      namespace: at.service.get(Broker).names.namespace,
-      service: 'seckill',
-    })
-  ).ready();
+  await at.withSeckill(FakeSeckill);
 }, 60_000);
-afterAll(async () => {
-  await seckill.close();
-  await at.stop();
-});
+afterAll(() => at.stop());
 
 interface Scene {
   sale: SaleDocument;

@@ -31,7 +31,7 @@ export interface Contradiction {
   what: string;
 }
 
-export interface PaidOrder {
+interface PaidOrder {
   rid: string;
   state: OrderState;
   /** The price, or late money that was more than the price. */

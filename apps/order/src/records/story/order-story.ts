@@ -14,7 +14,7 @@ export interface PaymentFacts {
   refunds: RefundFacts[];
 }
 
-export interface RefundFacts {
+interface RefundFacts {
   amount: number;
   reason: string;
   state: 'WAITING' | 'DONE';

@@ -1,6 +1,7 @@
-import { accept, refuse, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { noSuchOrder } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { noSuchSale, SaleStore } from '../../stock/sale/sale.store.js';
@@ -23,7 +24,7 @@ export class StoryController {
   async ofOrder({ actor, rid }: Ask<'tell-order'>): Promise<Answer<'tell-order'>> {
     const saleId = saleOfReservation(rid) ?? '';
     const [sale, order] = await Promise.all([this.sales.find(saleId, actor), this.orders.find(rid)]);
-    if (!sale || !order) return refuse('NOT_FOUND', 'There is no such order.');
+    if (!sale || !order) return noSuchOrder();
     const { accountId } = order;
     const line = await this.stories.inLine(saleId, accountId);
     return accept({ accountId, events: [...line, ...(await this.stories.ofOrders([order]))] });

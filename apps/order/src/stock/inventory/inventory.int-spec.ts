@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { AuditSale } from '../../records/reconcile/audit-sale.js';
 import { FreeStockJob } from '../../records/reconcile/free-stock.job.js';
+import { accepted } from '../../support/accepted.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
 import { StockShortError } from './inventory.store.js';
 
@@ -19,9 +20,7 @@ beforeEach(() => {
 });
 
 const stock = async (merchantId: string | null = null) => {
-  const found = await at.inventory.find(skuId, merchantId);
-  if (!found.ok) throw new Error(found.detail);
-  return found.value;
+  return accepted(await at.inventory.find(skuId, merchantId));
 };
 const count = (units: number, merchantId: string | null = null) =>
   at.inventory.count(skuId, merchantId, units, 'operator');

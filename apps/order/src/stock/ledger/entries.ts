@@ -2,7 +2,7 @@
  * How each kind of ledger entry changes the counters of its item, per unit. The counters always equal the sum of the
  * entries.
  */
-export const entries = {
+const entries = {
   HOLD: { held: 1 },
   /** Held units are paid. The ledger keeps their HOLD entry. */
   SELL: { held: -1, sold: 1 },

@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { SaleDocument, Wave } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { accepted } from '../../support/accepted.js';
 import { OrderHarness, price } from '../../support/order.harness.js';
 import { AddWavesJob } from './add-waves.job.js';
 
@@ -51,9 +52,7 @@ const entries = async ({ saleId }: SaleDocument) =>
     )
   ).map(({ text }) => text);
 const inventory = async ({ items: [item] }: SaleDocument) => {
-  const found = await at.service.client.ask('get-inventory', { skuId: item!.skuId });
-  if (!found.ok) throw new Error(found.detail);
-  return found.value;
+  return accepted(await at.service.client.ask('get-inventory', { skuId: item!.skuId }));
 };
 const count = (skuId: string, units: number) =>
   at.service.client.ask('set-inventory', { actor: { accountId: 'operator', roles: ['operator'] }, skuId, units });

@@ -1,28 +1,18 @@
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { stockAccount, type Ask, type SaleDocument } from '@floodgate/contracts';
-import { Broker, sqlState } from '@floodgate/platform';
-import { eventually, MessagingHarness } from '@floodgate/platform/testing';
-import { OrderHarness } from '../../support/order.harness.js';
+import { sqlState } from '@floodgate/platform';
+import { eventually } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { fakeLanes, FakeSeckill } from '../../support/fake.seckill.js';
+import { OrderHarness } from '../../support/order.harness.js';
 import { changeId } from './stock-change.store.js';
 
 let at: OrderHarness;
-let seckill: MessagingHarness;
 beforeAll(async () => {
   at = await OrderHarness.start();
-  seckill = await (
-    await MessagingHarness.start({
-      controllers: [FakeSeckill],
-      namespace: at.service.get(Broker).names.namespace,
-      service: 'seckill',
-    })
-  ).ready();
+  await at.withSeckill(FakeSeckill);
 }, 60_000);
-afterAll(async () => {
-  await seckill.close();
-  await at.stop();
-});
+afterAll(() => at.stop());
 
 /** An armed sale of ten units, which Redis has loaded. */
 async function armed(changes: Partial<SaleDocument> = {}): Promise<SaleDocument> {

@@ -13,7 +13,7 @@ import { Injectable } from '@nestjs/common';
  * `ASKED`: Redis may hold the units. `REFUSED`: nothing is held, and the key can be used again. `BOOKED` and `REJECTED`
  * are final.
  */
-export type StockChangeState = 'ASKED' | 'REFUSED' | 'BOOKED' | 'REJECTED';
+type StockChangeState = 'ASKED' | 'REFUSED' | 'BOOKED' | 'REJECTED';
 
 /** One change by an operator: `delta` above 0 adds units, below 0 removes them. */
 export interface StockChange {
@@ -48,7 +48,7 @@ export interface ItemForChange {
   fullestLane: number;
 }
 
-export type ItemFacts = Omit<StockChangeView, 'delta' | 'available' | 'itemId'>;
+type ItemFacts = Omit<StockChangeView, 'delta' | 'available' | 'itemId'>;
 
 /** The item after a change, with the quota that the sale shows: it contains waves that are still to come. */
 interface ChangedQuota {

@@ -1,15 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { Outbox } from '@floodgate/platform';
 import { ReportStore } from '../../records/report/report.store.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
-import { StockChangeStore } from './stock-change.store.js';
 import { TransferBooking, type Transfer } from './transfer.booking.js';
 
 let at: PurchaseFixture;
 let transfers: TransferBooking;
 beforeAll(async () => {
   at = await PurchaseFixture.start();
-  transfers = new TransferBooking(new StockChangeStore(at.database), at.ledger, at.sales, new Outbox());
+  transfers = at.get(TransferBooking);
 });
 afterAll(() => at.drop());
 

@@ -1,5 +1,6 @@
 import { accept, refuse, type Outcome, type View } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
+import { noSuchOrder } from '../../../purchase/order/order.row.js';
 import type { Partner } from '../account/partner.store.js';
 import type { OrderCall, PartnerCall, RefundCall } from '../dialect/dialect.js';
 import { LaneWriter } from '../order/lane.writer.js';
@@ -63,7 +64,7 @@ export class PartnerDesk {
     const refusal = before && (await this.writer.write(before, call));
     if (refusal) return refusal;
     const order = before && (await this.orders.find(key));
-    return order ? this.finish(order, call.kind, untilMs) : refuse('NOT_FOUND', 'There is no such order.');
+    return order ? this.finish(order, call.kind, untilMs) : noSuchOrder();
   }
 
   private async finish(found: PartnerOrder, kind: PartnerCall['kind'], untilMs: number): Promise<Answer> {

@@ -18,7 +18,7 @@ export interface ClosingOrder {
  * `closed`: the order is closed. `paid`: the buyer paid before the payment could be closed. `unknown`: the payment
  * provider gave no clear answer, so the order keeps its units.
  */
-export type CloseWord = 'closed' | 'paid' | 'unknown';
+type CloseWord = 'closed' | 'paid' | 'unknown';
 export interface CloseResult {
   word: CloseWord;
   problem: string | null;

@@ -6,7 +6,7 @@ import { isRefundedByItemSql, linesSql } from '../../../purchase/order/lines.sql
 import { orderColumns, type OrderRow } from '../../../purchase/order/order.row.js';
 
 /** States that a withdrawal has to change: unpaid orders are closed, paid ones refunded. */
-export const openStates = ['PENDING', 'STUCK', 'CLOSING', 'PAID', 'FULFILLED'] as const;
+const openStates = ['PENDING', 'STUCK', 'CLOSING', 'PAID', 'FULFILLED'] as const;
 
 export interface WithdrawnSale {
   saleId: string;
