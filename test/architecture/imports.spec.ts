@@ -7,6 +7,18 @@ import { files, findAll, isTest, withoutComments, type SourceFile } from './sour
  * any folder.
  */
 const layers: Record<string, string[][]> = {
+  gateway: [
+    ['warm-up'],
+    ['server'],
+    ['admin', 'order', 'pages', 'partner', 'reservation'],
+    ['direct', 'sale', 'status'],
+    ['entry'],
+    ['figures', 'identity'],
+    ['board', 'limits'],
+    ['switches'],
+    ['openapi'],
+    ['http'],
+  ],
   order: [['records'], ['delivery', 'parked'], ['payment'], ['purchase'], ['stock'], ['common', 'migrations']],
   seckill: [
     ['warm-up'],
