@@ -1,10 +1,17 @@
 import { requestOf, type AnswerOf, type InputOf, type OperationName } from '@floodgate/contracts/api';
 import type { SaleState } from '@floodgate/contracts';
 
-import { codeOf, type Answered, type Call } from './buyers/http-client.js';
+import { codeOf, type Answered, type Call, type HttpClient } from './buyers/http-client.js';
+import type { Pauses } from './buyers/pauses.js';
 import { persist } from './buyers/persist.js';
 import { signToken } from './buyers/sign-token.js';
-import type { Stage } from './stage.js';
+
+/** The parts of a stage that a caller uses. */
+interface Stage {
+  readonly run: { readonly jwtSecret: string };
+  readonly calm: HttpClient;
+  readonly pauses: Pauses;
+}
 
 /** Calls operations of the gateway by name, as one account. It repeats a call after a temporary failure. */
 export class Caller {
