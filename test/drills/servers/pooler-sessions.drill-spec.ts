@@ -34,7 +34,7 @@ async function pooled(settings: Record<string, string | number> = {}, url = serv
 /** Does what a service does at its start. */
 async function start(url: string, schema: string): Promise<Database> {
   const options = { url, schema, applicationName: schema, migrations: [CreateOwner1700000000000] };
-  await (await migrate(options)).destroy();
+  await migrate(options);
   const database = new Database(options);
   cleanUps.push(() => database.close());
   await database.open();

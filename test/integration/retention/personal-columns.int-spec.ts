@@ -39,7 +39,7 @@ let server: Awaited<ReturnType<typeof createDatabase>>;
 let database: Database;
 beforeAll(async () => {
   server = await createDatabase();
-  for (const { options } of services) await (await migrate({ url: server.url, ...options })).destroy();
+  for (const { options } of services) await migrate({ url: server.url, ...options });
   database = new Database({ url: server.url, ...order });
 }, 60_000);
 afterAll(async () => {

@@ -65,7 +65,7 @@ afterAll(() => server?.drop());
 describe.each(Object.entries(services))('a purged sale in %s', (_, { options, forget, rows }) => {
   let database: Database;
   beforeAll(async () => {
-    await (await migrate({ url: server.url, ...options })).destroy();
+    await migrate({ url: server.url, ...options });
     database = new Database({ url: server.url, ...options });
   }, 60_000);
   afterAll(() => database?.close());
@@ -87,7 +87,7 @@ describe.each(Object.entries(services))('a purged sale in %s', (_, { options, fo
 it('a purge deletes what staff wrote about the orders into the audit log', async () => {
   const database = new Database({ url: server.url, ...promotion });
   try {
-    await (await migrate({ url: server.url, ...promotion })).destroy();
+    await migrate({ url: server.url, ...promotion });
     await database.query(
       `INSERT INTO audit_text SELECT s, s, '', '' FROM unnest('{Gone,Gone.1,Gone2.1}'::text[]) AS s`,
     );

@@ -15,7 +15,7 @@ let server: Awaited<ReturnType<typeof createDatabase>>;
 beforeAll(async () => {
   server = await createDatabase();
   for (const [schema, options] of Object.entries(schemas)) {
-    await (await migrate({ url: server.url, ...options })).destroy();
+    await migrate({ url: server.url, ...options });
     databases.set(schema as RetentionRule['schema'], new Database({ url: server.url, ...options }));
   }
 }, 120_000);

@@ -36,8 +36,7 @@ describe('Postgres', () => {
     disposable = await createDatabase();
     proxy = new TcpProxy(new URL(disposable.url));
     url = await proxy.start();
-    const started = await Promise.all([migration(), migration(), migration()]);
-    await Promise.all(started.map((dataSource) => dataSource.destroy()));
+    await Promise.all([migration(), migration(), migration()]);
     database = new Database({ url, schema, applicationName: 'test', connectionsMax: 4 });
   });
 
@@ -56,11 +55,10 @@ describe('Postgres', () => {
   it('is not migrated for a service with other secrets, or for one that does not know the format', async () => {
     const start = (secrets: Record<string, string[]>) =>
       migrate({ url: disposable.url, schema: 'never', applicationName: 'test', migrations: [], secrets });
-    const first = await migrate({
+    await migrate({
       ...{ url: disposable.url, schema, applicationName: 'test', migrations: [CreateAccounts1700000000000] },
       secrets: { code: ['right'] },
     });
-    await first.destroy();
     await expect(start({ code: ['wrong'] })).rejects.toThrow(
       /^this database cannot be used: .* which has other secrets \(code\)$/,
     );
@@ -129,7 +127,7 @@ describe('Postgres', () => {
     const waiting = migration(url);
     await eventually(async () => expect(await outage(units('a'))).toBe('not-done'));
     proxy.accept();
-    await (await waiting).destroy();
+    await waiting;
   });
 
   it.each([
@@ -147,7 +145,7 @@ describe('Postgres', () => {
     } finally {
       warn.mockRestore();
       await earlier.end();
-      await (await waiting).destroy();
+      await waiting;
     }
   });
 

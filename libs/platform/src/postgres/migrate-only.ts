@@ -37,8 +37,7 @@ export async function migrateOnly(options: Omit<MigrationOptions, 'url'>): Promi
   // The first process of a container has no default action for signals. The server rolls an open migration back.
   for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => process.exit(1));
   try {
-    const dataSource = await migrate({ ...options, url: config.DATABASE_URL });
-    await dataSource.destroy();
+    await migrate({ ...options, url: config.DATABASE_URL });
     logger.info('the schema is current');
     process.exit(0);
   } catch (error) {

@@ -20,13 +20,12 @@ export interface MigrationOptions {
 /**
  * Waits for the server, checks that its data belongs to this installation, creates the schema, and migrates it. Instances that start
  * together take turns, because typeorm has no lock of its own and two migrations at once fail.
- * @returns the initialised DataSource
  */
-export function migrate(options: MigrationOptions): Promise<DataSource> {
+export function migrate(options: MigrationOptions): Promise<void> {
   return waitForPostgres(options.schema, () => migrateOnce(options));
 }
 
-async function migrateOnce(options: MigrationOptions): Promise<DataSource> {
+async function migrateOnce(options: MigrationOptions): Promise<void> {
   const { schema } = options;
   if (!/^[a-z_][a-z0-9_]*$/.test(schema)) throw new Error(`${schema} is no plain schema name`);
   const dataSource = new DataSource({
@@ -43,10 +42,8 @@ async function migrateOnce(options: MigrationOptions): Promise<DataSource> {
     await dataSource.initialize();
     const pending = await inTurn(dataSource, schema, (runner) => prepareSchema(runner, options));
     for (const migration of pending) await inTurn(dataSource, schema, (runner) => runUnlessDone(runner, migration));
-    return dataSource;
-  } catch (error) {
-    if (dataSource.isInitialized) await dataSource.destroy().catch(() => undefined); // the first error is more important
-    throw error;
+  } finally {
+    if (dataSource.isInitialized) await dataSource.destroy().catch(() => undefined); // must not hide a migration's error
   }
 }
 

@@ -40,7 +40,7 @@ class PostgresLifecycle implements OnModuleInit, OnApplicationShutdown {
 }
 
 async function openDatabase(options: PostgresOptions): Promise<Database> {
-  await (await migrate(options)).destroy();
+  await migrate(options);
   const database = new Database(options);
   try {
     await waitForPostgres(options.schema, () => database.open());

@@ -70,8 +70,7 @@ async function ensureTemplate(client: Client, template: string, schema: Schema):
 }
 
 async function runMigrations(name: string, { schema, migrations }: Schema): Promise<void> {
-  const dataSource = await migrate({ url: databaseUrlOf(name), applicationName: 'test', schema, migrations });
-  await dataSource.destroy();
+  await migrate({ url: databaseUrlOf(name), applicationName: 'test', schema, migrations });
 }
 
 /** The end of the connection frees its locks. */
