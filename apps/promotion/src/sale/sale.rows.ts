@@ -25,7 +25,7 @@ export const lockSale = async (rows: SaleRepository, id: string): Promise<Sale |
   (await lockSales(rows, { id }))[0];
 
 export async function insertSale(rows: SaleRepository, sale: Sale, request: KeyedRequest | null = null): Promise<void> {
-  await rows.insert({ ...rowOf(rows, sale), ...request });
+  await rows.insert(rows.merge(rowOf(rows, sale), request ?? {}));
 }
 
 /** Keeps the terms that this release does not know: during a rolling update, the next release may have written some. */

@@ -84,6 +84,7 @@ export function publicTerms<Where extends Place>(sale: Opening, where: Where): P
 }
 
 /** Makes an object with a field for each term. The compiler cannot follow a loop over names, so each caller states the type. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters
 function mapTerms<One extends Term, Result>(
   terms: Record<string, One>,
   values: object,
