@@ -23,13 +23,13 @@ const stateless =
 const kept = new Map();
 
 /**
- * The test files of one service share its modules and those of libs/platform. Loading them takes longer than most tests, and code that has
+ * The test files of one service share its modules and those of its libraries. Loading them takes longer than most tests, and code that has
  * run before is faster. Each service has its own set, because their metrics may have the same names. Test helpers are loaded for each file.
  */
 const sharingProjects = /^(?:apps\/(?:fulfilment|gateway|notification|order|promotion|seckill)|libs\/platform)(?=\/)/;
 // Not the sandbox provider: it imports packages on demand, and such an import belongs to the test file that loaded the module first.
 const sharedSource =
-  /\/(?:apps\/(?!sandbox-payment)[^/]+|libs\/platform)\/src\/(?!support\/|testing\/).+(?<!spec)\.ts$/;
+  /\/(?:apps\/(?!sandbox-payment)[^/]+|libs\/(?:platform|payment-providers))\/src\/(?!support\/|testing\/).+(?<!spec)\.ts$/;
 /** Modules keep this state for the whole process. A test file that mentions it gets new modules, so it sees nothing of earlier files. */
 const processState = /metric|gauge|\.get\(\)\)\.values|logger|logLevel|tracer|tracing|crash-?point/i;
 const keptByProject = new Map();

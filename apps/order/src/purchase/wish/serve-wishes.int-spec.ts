@@ -1,7 +1,6 @@
 import type { Reservation, SaleDocument } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { PersonStore } from '../../records/person/person.store.js';
-import { StockChangeStore } from '../../stock/stock-change/stock-change.store.js';
 import { StockBooking } from '../../stock/stock-change/stock.booking.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
 import { OrderAnnouncer } from '../order/order.announcer.js';
@@ -52,7 +51,7 @@ describe('wishes for units that come back', () => {
   ])('get added units before Redis offers them, and Redis gets the rest: a wish for %i', async (quantity, synced) => {
     const { sale } = await soldOut(1);
     await wish(sale, 'ann', quantity);
-    const [changes, booking] = [at.get(StockChangeStore), at.get(StockBooking)];
+    const booking = at.get(StockBooking);
     const change = {
       saleId: sale,
       rid: `${sale}.more`,

@@ -57,7 +57,7 @@ export class ReconcileSale {
   async fix(saleId: string, by: { accountId: string; reason: string }): Promise<Outcome<ReconciliationView>> {
     const found = await this.list(saleId);
     if (!found.ok) return found;
-    const mended = await this.mender.mend(saleId, found.value.differences as Difference[], by);
+    const mended = await this.mender.mend(saleId, found.value.differences, by);
     const sent = new Set(mended.map(nameOf));
     const deadline = performance.now() + effectWithinMs;
     for (;;) {
