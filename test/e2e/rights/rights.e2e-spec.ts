@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { operationOf, operations, type Operation } from '../../../apps/gateway/src/openapi/openapi.document.js';
+import { operationOf, type Operation } from '../../../apps/gateway/src/openapi/openapi.document.js';
 import { Api, expectStatus } from '../../support/api.js';
 import { sharedPlatform, type Platform } from '../../support/platform.js';
 import { Belongings } from './belongings.js';

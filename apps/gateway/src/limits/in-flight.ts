@@ -31,7 +31,7 @@ export const inFlightGauge = new Gauge({
   },
 });
 
-const requestsCounter = new Counter({
+export const requestsCounter = new Counter({
   name: 'floodgate_requests_total',
   help: 'Requests that passed rate limits and authentication, by class.',
   labelNames: ['class'],

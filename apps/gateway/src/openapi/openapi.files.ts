@@ -42,9 +42,9 @@ const readSource = (name: string): string => readFileSync(new URL(name, import.m
  */
 export function joinDocument(read: (name: string) => string = readSource): unknown {
   const files = new OpenApiFiles(read);
-  const root = files.parse<RootFile>('openapi.yaml');
+  const root = files.parse('openapi.yaml') as RootFile;
   const { 'x-features': names, 'x-common-headers': headers, 'x-common-responses': common, components, ...head } = root;
-  const features = names.map((name) => files.parse<FeatureFile>(`features/${name}`));
+  const features = names.map((name) => files.parse(`features/${name}`));
   files.checkReferences();
 
   for (const feature of features)
@@ -90,14 +90,14 @@ class OpenApiFiles {
     this.read = read;
   }
 
-  parse<T extends FeatureFile>(from: string): T {
+  parse(from: string): FeatureFile {
     const own = from.split('/').at(-1)!;
     const parsed = parse(this.read(from), (key, value) => {
       if (key !== '$ref' || typeof value !== 'string') return value;
       const [file = '', name = ''] = value.split('#');
       this.references.push({ from, file: file.split('/').at(-1) || own, name });
       return `#${name}`;
-    }) as T;
+    }) as FeatureFile;
     const components = Object.entries(parsed.components ?? {}).flatMap(([kind, members = {}]) =>
       Object.keys(members).map((name) => `/components/${kind}/${name}`),
     );

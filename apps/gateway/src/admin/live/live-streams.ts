@@ -55,7 +55,7 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy {
 
   /** Opens a stream on the reply's socket. @returns the refusal, if there is nothing to show */
   async follow({ actor, query, reply }: Call<'streamLiveSale'>): Promise<Refusal | null> {
-    const document = await this.catalogue.find(String(query.saleId));
+    const document = await this.catalogue.find(query.saleId);
     if (isRefusal(document)) return document;
     if (!maySeeSale(actor, document)) return refuse('SALE_NOT_FOUND', 'There is no such sale.');
     if (this.open >= streamsMax) return refuse('OVERLOADED', 'Too many live pages are open at this gateway.');
