@@ -85,7 +85,7 @@ export const orderCommands: readonly Command[] = [
       const used = redeemed ? [`The buyer has redeemed ${redeemed} of its vouchers. These are not sold again`] : [];
       const line = units
         ? `${orderId} is being refunded: ${moneyText(amount)}. Its units are ${units === 'sell' ? 'sold again' : 'written off'}`
-        : `${moneyText(amount)} of ${orderId} go back to the buyer, who keeps the order. ${moneyText(left!)} can still be refunded`;
+        : `${moneyText(amount)} of ${orderId} go back to the buyer, who keeps the order. ${moneyText(left)} can still be refunded`;
       return { value: refunded, lines: [line, ...used, ...repeatedLines(units === undefined && isRepeated)] };
     },
   }),

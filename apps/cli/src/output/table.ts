@@ -10,25 +10,9 @@ export interface Column<Row> {
   readonly widthMax?: number;
 }
 
-const noLines = Object.fromEntries(
-  [
-    'top',
-    'top-mid',
-    'top-left',
-    'top-right',
-    'bottom',
-    'bottom-mid',
-    'bottom-left',
-    'bottom-right',
-    'left',
-    'left-mid',
-    'mid',
-    'mid-mid',
-    'right',
-    'right-mid',
-    'middle',
-  ].map((part) => [part, part === 'middle' ? '  ' : '']),
-);
+const borders = ['top', 'bottom', 'left', 'right', 'mid'].flatMap((side) => [side, `${side}-mid`]);
+const corners = ['top-left', 'top-right', 'bottom-left', 'bottom-right'];
+const noLines = { ...Object.fromEntries([...borders, ...corners].map((part) => [part, ''])), middle: '  ' };
 
 /** A table without lines, so that grep and awk can read it. Numbers are right-aligned; null is `-`. */
 export function table<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string[] {

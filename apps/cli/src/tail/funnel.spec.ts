@@ -47,7 +47,7 @@ describe('a sample of a sale', () => {
     ['ENDED', 0, true],
     ['WITHDRAWN', 0, true],
     ['PAUSED', 0, false],
-  ])('%s with %d open orders: isOver is %s', (state, open, over) => {
+  ] as const)('%s with %d open orders: isOver is %s', (state, open, over) => {
     expect(isOver({ ...first, state, open })).toBe(over);
   });
 });

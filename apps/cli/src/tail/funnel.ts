@@ -2,26 +2,13 @@ import type { LiveSaleView } from '@floodgate/contracts';
 import { Failure } from '../failure.js';
 
 /** The state of a sale at one time. `remaining` and `quota` count units, the other numbers reservations. */
-export interface Sample {
-  readonly at: string;
-  readonly saleId: string;
-  readonly state: string;
-  readonly remaining: number;
-  readonly quota: number;
-  readonly soldOutItems: number;
-  readonly items: number;
-  readonly reserved: number;
-  readonly ordered: number;
-  readonly open: number;
-  readonly paid: number;
-  readonly released: number;
-}
+export type Sample = ReturnType<typeof sampleOf>;
 
 const stages = ['reserved', 'ordered', 'open', 'paid', 'released'] as const;
 const barMax = 40;
 
 /** @throws Failure if Postgres does not answer, so that the orders are not counted */
-export function sampleOf({ at, saleId, state, units, orders }: LiveSaleView): Sample {
+export function sampleOf({ at, saleId, state, units, orders }: LiveSaleView) {
   if (!orders) throw new Failure('unknown', 'the orders cannot be counted at the moment');
   const { left: remaining, quota, soldOutItems, items } = units;
   const { reserved, ordered, open, paid, released } = orders;

@@ -23,22 +23,6 @@ export interface DrillPlan {
   prefix?: string;
 }
 
-export interface DrillResult {
-  saleId: string;
-  orders: number;
-  codes: number;
-  fulfilled: number;
-  outOfInventory: number;
-  /** Orders that ended in another way. */
-  other: number;
-  /** Codes shown to more than one buyer, and codes shown that were never imported. */
-  twice: number;
-  invented: number;
-  payments: { captured: number; refunded: number };
-  verdict: string;
-  findings: string[];
-}
-
 const buyersAtOnce = 24;
 const patienceMs = 180_000;
 
@@ -53,7 +37,7 @@ export class CodeDrill {
     this.stage = new Stage(run, planOf([]));
   }
 
-  async play({ orders, codes, wipeRedis, prefix = '' }: DrillPlan): Promise<DrillResult> {
+  async play({ orders, codes, wipeRedis, prefix = '' }: DrillPlan) {
     const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-codes-'));
     try {
       const file = path.join(folder, 'codes.csv');
@@ -160,7 +144,9 @@ function countEnds(ends: Awaited<ReturnType<typeof endOf>>[], file: string) {
   return {
     fulfilled,
     outOfInventory,
+    /** Orders that ended in another way. */
     other: ends.length - fulfilled - outOfInventory,
+    /** Codes shown to more than one buyer, and codes shown that were never imported. */
     twice: shown.length - new Set(shown).size,
     invented: shown.filter((code) => !imported.has(code)).length,
   };
