@@ -146,7 +146,8 @@ describe('a buyer with a computer and a phone', () => {
     const second = await codeOn('phone', payment);
     const closed = paymentNotice(payment.placed, payment.paymentId, 'expired', { amount: yuan(price) });
     expect(await world.deliver(closed)).toEqual([200, 'keep']);
-    expect(await at.service.get(WalletTradeStore).find(payment.paymentId)).toMatchObject({ state: 'OPEN' });
+    const rows = await at.database.query('SELECT state FROM payment WHERE payment_id = $1', [payment.paymentId]);
+    expect(rows).toEqual([{ state: 'OPEN' }]);
     world.forwards = true;
     expect([await pay(first), await pay(second)]).toEqual([409, 202]);
     await untilPaid(payment);
