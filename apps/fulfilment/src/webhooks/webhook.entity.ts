@@ -1,7 +1,7 @@
 import type { EventType } from '@floodgate/contracts';
 import { Column, Entity, PrimaryColumn, VirtualColumn } from 'typeorm';
 
-const merchantSql = (webhook: string): string =>
+export const merchantSql = (webhook: string): string =>
   `SELECT merchant_id FROM merchant WHERE merchant_no = ${webhook}.merchant_no`;
 const refusedSql = (webhook: string): string =>
   `FROM webhook_failure WHERE merchant_no = ${webhook}.merchant_no AND name = ${webhook}.name AND state = 'WAITING'`;

@@ -4,7 +4,7 @@ import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import { MoreThan, Not, Raw, type Repository } from 'typeorm';
 import { WebhookSecrets, type Sealed } from './webhook.secrets.js';
-import { WebhookEntity } from './webhook.entity.js';
+import { merchantSql, WebhookEntity } from './webhook.entity.js';
 
 type Wanted = Pick<WebhookEntity, 'name' | 'url' | 'types' | 'savedBy'>;
 
@@ -30,7 +30,13 @@ export class WebhookStore {
   /** @param merchantId null: those of all merchants that refuse events */
   list(merchantId: string | null): Promise<WebhookEntity[]> {
     const where = merchantId === null ? { refused: MoreThan(0) } : ofMerchant(merchantId);
-    return this.webhooks.find({ where, order: { merchantId: 'ASC', name: 'ASC' }, take: 100 });
+    // The options of `find` cannot sort by a virtual column.
+    const query = this.webhooks.createQueryBuilder('w').setFindOptions({ where });
+    return query
+      .orderBy(`(${merchantSql('w')})`)
+      .addOrderBy('w.name')
+      .limit(100)
+      .getMany();
   }
 
   find(merchantId: string, name: string, tx?: Transaction): Promise<WebhookEntity | null> {
