@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 
 import { writeHistory } from './buyers/history.js';
 import { holdSale } from './hold-sale.js';
@@ -52,7 +53,7 @@ export async function play(
 async function paced(plan: Plan, scenario: Scenario, options: PlayOptions): Promise<Plan> {
   if (!options.fitsMachine || scenario.attempts.rule !== 'replay-lines') return plan;
   options.note('measuring how fast this machine sells');
-  const fitted = fitToMachine(plan, await measureMachine(options));
+  const fitted = fitToMachine(plan, await measureMachine(options), availableParallelism());
   options.note(fitted.sentence);
   return fitted.plan;
 }

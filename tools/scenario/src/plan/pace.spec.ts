@@ -7,12 +7,16 @@ const presses = Array.from({ length: 10_000 }, (_, nth) => ({ atMs: nth, key: `k
 const plan = { ...planOf([]), presses };
 
 it.each([
-  [3_000, 20, 'this machine: 3,000 orders a second; playing at up to 500 attempts a second for 20 s, which is 67 %'],
-  [40_000, 10, 'playing at up to 1,000 attempts a second for 10 s, which is 10 %'],
-  [0, 120, 'for 120 s'],
-])('a machine with %d orders a second plays the same attempts in %d s', (ordersPerSecond, seconds, sentence) => {
-  const fitted = fitToMachine(plan, ordersPerSecond);
-  expect(fitted.sentence).toContain(sentence);
-  expect(fitted.plan.presses.at(-1)!.atMs / 1_000).toBeCloseTo(seconds, 1);
-  expect(fitted.plan.presses.map(({ key }) => key)).toEqual(presses.map(({ key }) => key));
-});
+  [3_000, 2, 20, 'this machine: 3,000 orders a second; playing at up to 500 attempts a second for 20 s, which is 67 %'],
+  [3_000, 1, 40, 'playing at up to 250 attempts a second for 40 s, which is 33 %'],
+  [40_000, 2, 10, 'playing at up to 1,000 attempts a second for 10 s, which is 10 %'],
+  [0, 2, 120, 'for 120 s'],
+])(
+  'a machine with %d orders a second on %d cores plays the same attempts in %d s',
+  (ordersPerSecond, cores, seconds, sentence) => {
+    const fitted = fitToMachine(plan, ordersPerSecond, cores);
+    expect(fitted.sentence).toContain(sentence);
+    expect(fitted.plan.presses.at(-1)!.atMs / 1_000).toBeCloseTo(seconds, 1);
+    expect(fitted.plan.presses.map(({ key }) => key)).toEqual(presses.map(({ key }) => key));
+  },
+);
