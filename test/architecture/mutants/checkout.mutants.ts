@@ -75,4 +75,26 @@ export const checkoutMutants: readonly Mutant[] = [
       name: 'are a warning with the command, and the sale can be armed',
     },
   },
+  {
+    name: 'bundle-for-earlier-release',
+    guard: 'an instance that has not said that it takes bundles gets each request alone',
+    file: 'libs/platform/src/messaging/request/request.client.ts',
+    find: 'takesBundles: reply.takesBundles === true',
+    replace: 'takesBundles: true',
+    test: {
+      path: 'libs/platform/src/messaging/request/request.int-spec.ts',
+      name: 'one by one to an instance of an earlier release',
+    },
+  },
+  {
+    name: 'repeated-start-counts-as-first',
+    guard: 'only the request that made a payment gets its answer as the first one',
+    file: 'apps/order/src/payment/start/payment.claims.ts',
+    find: 'started && makers.has(start)',
+    replace: 'started',
+    test: {
+      path: 'apps/order/src/payment/start/start-payment.int-spec.ts',
+      name: 'and the first answer for the same key',
+    },
+  },
 ];
