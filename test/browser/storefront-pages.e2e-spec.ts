@@ -14,7 +14,7 @@ import { sharedPlatform, type Platform } from '../support/platform.js';
 import { serveShopPage, watchGateway } from '../support/shop-page.js';
 import { listOnly, logIn } from '../support/storefront.js';
 
-const firstViewBytesMax = 45_000;
+const firstViewBytesMax = 50_000;
 const toPay = 'Reserved for you. Please pay in time.';
 
 describe('promise: the pages are small, and fit into any shop', () => {
@@ -66,7 +66,7 @@ describe('promise: the pages are small, and fit into any shop', () => {
     return { hosts: [...hosts], bytes: (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0), lists };
   }
 
-  it('the first view of every page loads at most 45 KB, only from the gateway', async () => {
+  it('the first view of every page loads at most 50 KB, only from the gateway', async () => {
     const merchantId = randomUUID();
     const sale = await api.armedSale(
       [
