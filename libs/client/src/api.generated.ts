@@ -100,6 +100,13 @@ export interface components {
             collectBy?: components["schemas"]["Timestamp"];
             items: components["schemas"]["DescribedItem"][];
         };
+        /** @description What tells a variant from the others of its product. */
+        ItemOption: {
+            /** @example Size */
+            name: string;
+            /** @example 42 */
+            value: string;
+        };
         DescribedItem: {
             id: components["schemas"]["Id"];
             skuId: components["schemas"]["Sku"];
@@ -110,6 +117,9 @@ export interface components {
             moreImageUrls?: string[];
             /** @description How and when the item is delivered. */
             deliveryNote?: string;
+            /** @description Items with the same name here are variants of one product. */
+            product?: string;
+            options?: components["schemas"]["ItemOption"][];
             kind: components["schemas"]["ItemKind"];
             price: components["schemas"]["Money"];
             listPrice: components["schemas"]["Money"] | null;
@@ -148,6 +158,9 @@ export interface components {
             moreImageUrls?: string[];
             /** @description How and when the item is delivered. */
             deliveryNote?: string;
+            /** @description Items with the same name here are variants of one product. */
+            product?: string;
+            options?: components["schemas"]["ItemOption"][];
             kind: components["schemas"]["ItemKind"];
             price: components["schemas"]["Money"];
             listPrice: components["schemas"]["Money"] | null;

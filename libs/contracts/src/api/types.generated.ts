@@ -97,6 +97,13 @@ export interface Schemas {
         collectBy?: Schemas["Timestamp"];
         items: Schemas["DescribedItem"][];
     };
+    /** @description What tells a variant from the others of its product. */
+    ItemOption: {
+        /** @example Size */
+        name: string;
+        /** @example 42 */
+        value: string;
+    };
     DescribedItem: {
         id: Schemas["Id"];
         skuId: Schemas["Sku"];
@@ -107,6 +114,9 @@ export interface Schemas {
         moreImageUrls?: string[];
         /** @description How and when the item is delivered. */
         deliveryNote?: string;
+        /** @description Items with the same name here are variants of one product. */
+        product?: string;
+        options?: Schemas["ItemOption"][];
         kind: Schemas["ItemKind"];
         price: Schemas["Money"];
         listPrice: Schemas["Money"] | null;
@@ -145,6 +155,9 @@ export interface Schemas {
         moreImageUrls?: string[];
         /** @description How and when the item is delivered. */
         deliveryNote?: string;
+        /** @description Items with the same name here are variants of one product. */
+        product?: string;
+        options?: Schemas["ItemOption"][];
         kind: Schemas["ItemKind"];
         price: Schemas["Money"];
         listPrice: Schemas["Money"] | null;

@@ -294,6 +294,13 @@ components:
           $ref: 'common.yaml#/components/schemas/Timestamp'
           description: 'Only with `at-pickup`: until when the units are kept for their buyers.'
         items: { type: array, items: { $ref: '#/components/schemas/DescribedItem' } }
+    ItemOption:
+      type: object
+      description: What tells a variant from the others of its product.
+      required: [name, value]
+      properties:
+        name: { type: string, examples: [Size] }
+        value: { type: string, examples: ['42'] }
     DescribedItem:
       type: object
       required: [id, skuId, title, imageUrl, kind, price, listPrice, quota, perAccount]
@@ -305,6 +312,8 @@ components:
         imageUrl: { type: [string, 'null'] }
         moreImageUrls: { type: array, items: { type: string }, description: Pictures beside `imageUrl`. }
         deliveryNote: { type: string, description: How and when the item is delivered. }
+        product: { type: string, description: Items with the same name here are variants of one product. }
+        options: { type: array, items: { $ref: '#/components/schemas/ItemOption' } }
         kind: { $ref: 'sales.yaml#/components/schemas/ItemKind' }
         price: { $ref: 'common.yaml#/components/schemas/Money' }
         listPrice: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }] }
@@ -353,6 +362,8 @@ components:
         imageUrl: { type: [string, 'null'] }
         moreImageUrls: { type: array, items: { type: string }, description: Pictures beside `imageUrl`. }
         deliveryNote: { type: string, description: How and when the item is delivered. }
+        product: { type: string, description: Items with the same name here are variants of one product. }
+        options: { type: array, items: { $ref: '#/components/schemas/ItemOption' } }
         kind: { $ref: 'sales.yaml#/components/schemas/ItemKind' }
         price: { $ref: 'common.yaml#/components/schemas/Money' }
         listPrice: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }] }
