@@ -31,7 +31,7 @@ export interface ClientOptions {
 }
 
 export interface RequestOptions {
-  method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
+  method?: 'GET' | 'HEAD' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   /** Sent as JSON; a `Blob` unchanged, with its type. */
   body?: unknown;
   /** The idempotency key. */
@@ -77,6 +77,8 @@ export function createClient(options: ClientOptions = {}): Client {
     return send(url + path, {
       method,
       headers,
+      // HEAD asks whether the gateway can be reached now, so the browser's cache must not answer.
+      ...(method === 'HEAD' ? { cache: 'no-store' } : {}),
       ...(body === undefined ? {} : { body: isFile ? body : JSON.stringify(body) }),
       ...(signal ? { signal } : {}),
     });

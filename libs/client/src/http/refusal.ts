@@ -18,6 +18,8 @@ interface Members {
   SALE_NOT_OPEN: Pick<Schemas['SaleNotOpenProblem'], 'opensAt'>;
   RATE_LIMITED: Pick<Schemas['RateLimitedProblem'], 'scope' | 'number' | 'counter'>;
   OUTCOME_UNKNOWN: Pick<Schemas['OutcomeUnknownProblem'], 'reservationId'>;
+  /** The page's origin, if the browser hides the gateway's answers from it (CORS). */
+  NO_ANSWER: { blockedOrigin?: string };
 }
 
 /** A refusal. Its `code` decides which additional members it has. */

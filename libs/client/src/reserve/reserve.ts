@@ -38,6 +38,8 @@ const notWanted: Result<Accepted> = {
   counter: 0,
 };
 
+const noLogin: Refusal = { ok: false, code: 'UNAUTHENTICATED', detail: 'There is no login.', status: 0 };
+
 export interface ReserveOptions {
   /** Ends the waiting for the buyer's turn. The result is then `RATE_LIMITED`. */
   signal?: AbortSignal;
@@ -64,25 +66,31 @@ export async function reserve(
   options: ReserveOptions = {},
 ): Promise<Result<Accepted>> {
   const account = await client.account();
-  if (account === null) return { ok: false, code: 'UNAUTHENTICATED', detail: 'There is no login.', status: 0 };
+  if (account === null) return noLogin;
   const name = attemptName(account, saleId, items);
   const presses = pressesOf(client);
   const earlier = presses.get(name);
   if (earlier && !earlier.signal?.aborted) return earlier.result;
   // A click in another tab waits here for the result of this one, and then finds the result in the storage.
-  const result = client.tabs.alone(name, () => reserveOnce(client, saleId, name, items, options)) as Press['result'];
+  const result = client.tabs.alone(name, () => reserveOnce(client, { saleId, account }, items, options)) as Press['result'];
   const press = { result, signal: options.signal };
   presses.set(name, press);
   return result.finally(() => presses.get(name) === press && presses.delete(name));
 }
 
+/** The sale, and the account that has pressed the button. */
+interface Target {
+  saleId: string;
+  account: string;
+}
+
 async function reserveOnce(
   client: Client,
-  saleId: string,
-  name: string,
+  target: Target,
   items: readonly ReservationItem[],
   options: ReserveOptions,
 ): Promise<Result<Accepted>> {
+  const name = attemptName(target.account, target.saleId, items);
   const stored = readAttempt(client, name);
   if (stored?.accepted) {
     const over = await isOver(client, stored.accepted);
@@ -94,7 +102,7 @@ async function reserveOnce(
   const unanswered = stored?.accepted ? null : stored;
   const attempt = attemptFor(unanswered, items);
   writeAttempt(client, name, attempt);
-  const { result, mayHold } = await sendInTurn(client, saleId, attempt, unanswered !== null, options);
+  const { result, mayHold } = await sendInTurn(client, target, attempt, unanswered !== null, options);
   if (!result.ok) {
     if (!mayHold) client.storage.removeItem(name);
     return result;
@@ -103,24 +111,25 @@ async function reserveOnce(
   if (!unanswered) return result;
   const over = await isOver(client, result.value);
   // The earlier attempt had succeeded, and its order is over. So this click asks for a new order.
-  return over.ok && over.value ? reserveOnce(client, saleId, name, items, options) : result;
+  return over.ok && over.value ? reserveOnce(client, target, items, options) : result;
 }
 
 /** Sends the attempt, and again with the same key when the buyer's number is called. */
 async function sendInTurn(
   client: Client,
-  saleId: string,
+  target: Target,
   attempt: Attempt,
   mayHold: boolean,
   { signal, onWait }: ReserveOptions,
 ): ReturnType<typeof send> {
+  const { saleId } = target;
   if (await mustWait(client, saleId, mayHold)) {
     onWait?.();
     await untilCalled(client, saleId, signal);
     if (signal?.aborted) return { result: notWanted, mayHold };
   }
   for (;;) {
-    const sent = await send(client, saleId, attempt, mayHold);
+    const sent = await send(client, target, attempt, mayHold);
     if (sent.result.ok || signal?.aborted) return sent;
     // A returned unit may be gone when the called buyer's request arrives. The number is called again with the next one.
     const isGone = sent.result.code === 'SOLD_OUT' && sent.result.mayReturn && (await isSoldOutInLine(client, saleId));
@@ -142,7 +151,7 @@ const isEarly = (refusal: Refusal): boolean => refusal.code === 'RATE_LIMITED' &
  */
 async function send(
   client: Client,
-  saleId: string,
+  { saleId, account }: Target,
   { key, requested }: Attempt,
   mayHold: boolean,
 ): Promise<{ result: Result<Accepted>; mayHold: boolean }> {
@@ -153,6 +162,8 @@ async function send(
   const request = async (): Promise<Result<Accepted>> => {
     const token = await entryToken(client, saleId, refused);
     if (!token.ok) return token;
+    // Somebody else may have logged in during the wait.
+    if ((await client.account()) !== account) return { ...noLogin, detail: 'The login has changed since the press.' };
     used = token.value;
     const body = { entryToken: used, items: requested[next] };
     const answer = await client.request<Accepted>(`/v1/sales/${saleId}/reservations`, { method: 'POST', key, body });

@@ -9,6 +9,7 @@ import { reserve } from '../reserve/reserve.js';
 import { enterCode, getSale } from '../sales.js';
 import type { Accepted, Payment, ReservationItem, Sale, Schemas } from '../types.js';
 import { isShown, onWake } from '../browser/wake.js';
+import { failedLoad } from './first-load.js';
 import { myReservations, queued, type MyReservations } from './my-reservations.js';
 import { canReserveIn, mineIn, phaseInLine, phaseOf, type SalePhase, type SaleView } from './sale-view.js';
 
@@ -41,7 +42,6 @@ export interface SaleSession {
  * for shorter pauses, so that the page shows changed times as soon.
  */
 const lookMs: Partial<Record<SalePhase, number>> = {
-  loading: 2_000,
   upcoming: 30_000,
   open: 1_000,
   'sold-out': 3_000,
@@ -81,6 +81,7 @@ class Session implements SaleSession {
   /** The times and the account for which the opening is prepared. */
   private prepared = '';
   private account: string | null = null;
+  private failedLoads = 0;
 
   constructor(
     private readonly client: Client,
@@ -199,6 +200,7 @@ class Session implements SaleSession {
   private async look(): Promise<void> {
     const answer = await getSale(this.client, this.saleId);
     if (this.subscribers.size === 0) return;
+    if (!answer.ok && !this.view.sale) return this.notLoaded(answer);
     this.report('sale', answer.ok ? null : answer);
     if (answer.ok) {
       this.set({ sale: answer.value, ...mineIn(answer.value, this.view.reservations) });
@@ -210,6 +212,14 @@ class Session implements SaleSession {
     const pauseMs = lookMs[this.stockPhase === 'open' && isWaiting ? 'sold-out' : this.stockPhase];
     const soonMs = (isWaiting && answer.ok && answer.value.lookAgainMs) || Infinity;
     if (pauseMs !== undefined) this.lookIn(Math.min(pauseMs, soonMs) * (1 + Math.random() / 2));
+  }
+
+  private async notLoaded(answer: Refusal): Promise<void> {
+    const { refusal, againMs } = await failedLoad(this.client, answer, ++this.failedLoads);
+    if (this.subscribers.size === 0 || this.view.sale) return;
+    this.report('sale', refusal);
+    if (againMs === null) clearTimeout(this.timer);
+    else this.lookIn(againMs * (1 + Math.random() / 2));
   }
 
   private lookIn(ms: number): void {

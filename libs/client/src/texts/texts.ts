@@ -10,18 +10,20 @@ import type { Language } from './language.js';
 const texts = { en: english, 'zh-CN': chinese };
 
 /**
- * The text that a buyer needs most now: why the last action failed, otherwise the state of the newest reservation, of the place in the
+ * The text that a buyer needs most now: why the last action failed or the sale does not load, otherwise the state of the newest reservation, of the place in the
  * waiting line, or of the sale.
  */
 export function saleText(view: SaleView, language: Language): string {
-  const { refusal, reservations, toPay, repeated, place, phase, sale } = view;
+  const { refusal, reservations, toPay, repeated, place, phase, sale, outdated } = view;
   if (refusal) return refusalText(refusal, language);
+  if (!sale && outdated) return refusalText(outdated, language);
   if (repeated) return texts[language].repeated;
   // What the buyer still has to pay is more urgent than what has ended since.
   const shown = toPay ?? reservations[0];
   if (shown) return stateText(shown, language);
   // A called buyer cannot buy while the sale is paused.
   const isPaused = phase === 'paused' && place?.state === 'called';
+  if (place && phase === 'upcoming') return joined(language, texts[language].phases.upcoming, placeText(place, language));
   if (place && phase !== 'ended' && !isPaused) return placeText(place, language);
   const more = phase === 'sold-out' && sale ? nextUnitsAt(sale) : null;
   return more ? texts[language].moreAt(formatTime(more, language)) : texts[language].phases[phase];
@@ -34,9 +36,11 @@ export function saleText(view: SaleView, language: Language): string {
 export function placeText(place: Place, language: Language): string {
   const { places, odds } = texts[language];
   const text = places[place.state](place);
-  if (!place.odds) return text;
-  return `${text}${language === 'en' ? ' ' : ''}${odds[place.odds]}`;
+  return place.odds ? joined(language, text, odds[place.odds]) : text;
 }
+
+/** Chinese has no spaces between sentences. */
+const joined = (language: Language, ...sentences: string[]): string => sentences.join(language === 'en' ? ' ' : '');
 
 /** A text for the buyer: the amount that goes back, when it was refunded, and when it arrives. */
 export function refundText({ amount, madeAt, arrivesBy }: OrderRefund, language: Language): string {
