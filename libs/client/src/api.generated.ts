@@ -67,6 +67,8 @@ export interface components {
             challenge: components["schemas"]["ChallengeKind"];
             returns?: components["schemas"]["Returns"];
             recipient?: components["schemas"]["RecipientKind"];
+            /** @description True if a presale code lets buyers in. Otherwise absent. */
+            acceptsCodes?: boolean;
             payment?: components["schemas"]["SalePayment"];
             /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
             collectBy?: components["schemas"]["Timestamp"];
@@ -95,6 +97,8 @@ export interface components {
             revision?: string;
             returns?: components["schemas"]["Returns"];
             recipient?: components["schemas"]["RecipientKind"];
+            /** @description True if a presale code lets buyers in. Otherwise absent. */
+            acceptsCodes?: boolean;
             payment?: components["schemas"]["SalePayment"];
             /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
             collectBy?: components["schemas"]["Timestamp"];

@@ -117,7 +117,11 @@ function newOffer({ items, imageUrls, merchantId, shop, currency }: SaleDocument
 }
 
 /** Optional fields: JSON leaves out those that are undefined. */
-const presentationOf = (document: SaleDocument) => ({ ...publicTerms(document, 'page'), shop: document.shop });
+const presentationOf = (document: SaleDocument) => ({
+  ...publicTerms(document, 'page'),
+  shop: document.shop,
+  acceptsCodes: document.audience?.byCode || undefined,
+});
 
 const activityOf = ({ activity }: SaleDocument) =>
   activity && {

@@ -53,6 +53,16 @@ describe('one sale', () => {
     ]);
   });
 
+  it.each([
+    [{ audience: { byCode: true } }, true],
+    [{ audience: { byCode: false } }, undefined],
+    [{}, undefined],
+  ])('with %j says whether a code lets buyers in', async (terms, acceptsCodes) => {
+    publish(aSale(terms));
+    for (const operation of ['getSale', 'getSaleDescription'])
+      expect((await call(operation, { path: { saleId: 'Sale000001' } })).json.acceptsCodes).toBe(acceptsCodes);
+  });
+
   it('is never older than a second: the gateway asks seckill, and without an answer the sale is unavailable', async () => {
     const sale = aSale();
     publish(sale, { atMs: Date.now() - 1_500 });

@@ -2,22 +2,27 @@ import { browserLanguage, createClient, type Client } from '@floodgate/client';
 import { LoginStore } from '@floodgate/pages';
 
 /** Knows whether a buyer is logged in, and has the client that sends this buyer's requests. */
-export interface Logins {
-  readonly client: Client;
-  readonly isLoggedIn: boolean;
-  /** Calls back after each login and logout. @returns stop */
-  subscribe(callback: () => void): () => void;
-}
+export type Logins = LoginStore | ShopLogin;
 
 export type TokenSource = () => string | null | Promise<string | null>;
 
 /** The login of a shop that shows a sale in its own page. The shop makes the tokens. */
-export class ShopLogin implements Logins {
+export class ShopLogin {
   readonly client: Client;
   isLoggedIn = false;
+  /** Whether the buyer wants to log in, and the shop's page has no answer to that. */
+  hasNoWay = false;
+  /** Whether a login that appears now may come from another tab. */
+  isForeign = false;
+  private hasAsked = false;
   private readonly subscribers = new Set<() => void>();
 
-  constructor(url: string, token: TokenSource) {
+  /** @param openLogin opens the shop's login, and returns whether there is one */
+  constructor(
+    url: string,
+    token: TokenSource,
+    private readonly openLogin: () => boolean,
+  ) {
     this.client = createClient({
       url,
       token: async () => {
@@ -28,14 +33,28 @@ export class ShopLogin implements Logins {
     });
   }
 
+  readonly ask = (): void => {
+    this.hasAsked = true;
+    this.isForeign = false;
+    this.hasNoWay = !this.openLogin();
+    this.changed();
+  };
+
+  /** Calls back after each login and logout. @returns stop */
   subscribe(callback: () => void): () => void {
     this.subscribers.add(callback);
     return () => void this.subscribers.delete(callback);
   }
 
   private saw(isLoggedIn: boolean): void {
+    if (!isLoggedIn && !this.hasAsked) this.isForeign = true;
     if (isLoggedIn === this.isLoggedIn) return;
     this.isLoggedIn = isLoggedIn;
+    this.hasAsked = false;
+    this.changed();
+  }
+
+  private changed(): void {
     for (const callback of this.subscribers) callback();
   }
 }
@@ -56,11 +75,22 @@ export function tokensFrom(url: string): TokenSource {
   };
 }
 
+const ownLoginKey = 'floodgate own login';
+
+/** Whether the buyer has logged in in this tab. Only then does a press from before the login continue. */
+export const isOwnLogin = (logins: Logins): boolean =>
+  logins instanceof ShopLogin ? !logins.isForeign : sessionStorage.getItem(ownLoginKey) === logins.current?.name;
+
 const stores = new Map<string, LoginStore>();
 
 /** The login that the gateway offers, shared by everything on a page. */
 export function loginStoreOf(url: string): LoginStore {
-  const store = stores.get(url) ?? new LoginStore(url, '', tellLanguage);
+  const store: LoginStore =
+    stores.get(url) ??
+    new LoginStore(url, '', (client) => {
+      sessionStorage.setItem(ownLoginKey, store.current?.name ?? '');
+      tellLanguage(client);
+    });
   stores.set(url, store);
   return store;
 }

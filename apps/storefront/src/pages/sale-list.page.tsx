@@ -1,9 +1,11 @@
-import { listSales, refusalText, type Client, type Refusal, type Result, type SaleSummary } from '@floodgate/client';
+import { listSales, type Client, type Refusal, type Result, type SaleSummary } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { OutdatedNotice } from '../sale/outdated-notice.js';
 import { useWords } from '../texts/words.js';
 import { isOpen, isOver, SaleLink, withCurrentSessions } from './sale-link.js';
 import type { Shop } from './shop-frame.js';
+import { useClocked } from './use-clocked.js';
 
 /**
  * How often the list is loaded again, so that new sales appear. Up to half of this time is added at random, because many pages are opened
@@ -25,8 +27,9 @@ interface Props {
 
 /** All sales: the next opening first and large, then the open ones, later openings, and the last ended ones. */
 export function SaleListPage({ client, merchantId, onShop }: Props): JSX.Element {
-  const { t, language } = useWords();
-  const { sales: all, refusal, cursor, more } = useSales(client, merchantId);
+  const { t } = useWords();
+  const { sales: listed, refusal, cursor, more } = useSales(client, merchantId);
+  const all = useClocked(client.clock, listed);
   const sales = all && withCurrentSessions(all);
   const isOneShop = sales !== null && new Set(sales.map((sale) => sale.merchantId)).size === 1;
   const shop = isOneShop ? sales[0]?.shop : undefined;
@@ -46,11 +49,7 @@ export function SaleListPage({ client, merchantId, onShop }: Props): JSX.Element
   return (
     <>
       <h1>{t.sales}</h1>
-      {refusal && (
-        <p class="notice fault" role="alert">
-          {refusalText(refusal, language)}
-        </p>
-      )}
+      <OutdatedNotice refusal={refusal} />
       {sales?.length === 0 && (
         <div class="empty card">
           <h2>{t.noSales}</h2>

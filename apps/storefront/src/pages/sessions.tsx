@@ -5,6 +5,7 @@ import css from '../look/sessions.css?inline';
 import { useWords } from '../texts/words.js';
 import { linkTo } from './route.js';
 import { phaseOf, withCurrentSessions } from './sale-link.js';
+import { useClocked } from './use-clocked.js';
 
 /** How often the sessions are loaded again. Up to half of this time is added at random, because many pages are opened at the same time. */
 const lookAgainMs = 30_000;
@@ -83,11 +84,10 @@ export function ActivityPage({ client, activityId }: { client: Client; activityI
   );
 }
 
-/** Loads the sessions again and again. Between two answers, they open and end by the platform's clock. */
+/** Loads the sessions again and again. */
 function useSessions(client: Client, activityId: string): { sessions: SaleSummary[] | null; refusal: Refusal | null } {
   const [listed, setListed] = useState<SaleSummary[] | null>(null);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
-  const [, setTurn] = useState(0);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout>;
     let isStopped = false;
@@ -104,17 +104,5 @@ function useSessions(client: Client, activityId: string): { sessions: SaleSummar
       clearTimeout(timer);
     };
   }, [client, activityId]);
-  const nowMs = client.clock.now();
-  const times = listed?.flatMap(({ opensAt, closesAt }) => [Date.parse(opensAt), Date.parse(closesAt)]) ?? [];
-  const nextMs = Math.min(...times.filter((ms) => ms > nowMs));
-  useEffect(
-    () => (Number.isFinite(nextMs) ? client.clock.at(nextMs, () => setTurn((turn) => turn + 1)) : undefined),
-    [client, nextMs],
-  );
-  return { sessions: listed && listed.map((sale) => ({ ...sale, state: stateAt(sale, nowMs) })), refusal };
-}
-
-function stateAt({ state, opensAt, closesAt }: SaleSummary, nowMs: number): SaleSummary['state'] {
-  if (Date.parse(closesAt) <= nowMs && state !== 'WITHDRAWN') return 'ENDED';
-  return state === 'ARMED' && Date.parse(opensAt) <= nowMs ? 'OPEN' : state;
+  return { sessions: useClocked(client.clock, listed), refusal };
 }

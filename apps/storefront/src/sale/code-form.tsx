@@ -1,18 +1,25 @@
-import { refusalText, type Refusal, type SaleSession } from '@floodgate/client';
+import { refusalText, type Client, type Refusal, type SaleSession } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
 
 interface Props {
   session: Pick<SaleSession, 'enterCode'>;
-  /** Called when the code has let the buyer in. */
-  onDone: () => void;
+  client: Client;
+  saleId: string;
+  account: string;
+  /** Whether the sale has refused a press of this account. */
+  isRefused: boolean;
+  /** Called when the code has let a refused buyer in. */
+  onAdmitted: () => void;
 }
 
 /** A field for the invitation code of a sale that is not for everybody. */
-export function CodeForm({ session, onDone }: Props): JSX.Element {
+export function CodeForm({ session, client, saleId, account, isRefused, onAdmitted }: Props): JSX.Element {
   const { t, language } = useWords();
   const [refusal, setRefusal] = useState<Refusal | null>(null);
+  const name = `floodgate code ${saleId} ${account}`;
+  const [isAccepted, setAccepted] = useState(client.storage.getItem(name) !== null);
   const enter = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
     const input = (event.currentTarget as HTMLFormElement).elements.namedItem('code') as HTMLInputElement;
@@ -20,8 +27,17 @@ export function CodeForm({ session, onDone }: Props): JSX.Element {
     if (!code) return;
     const answer = await session.enterCode(code);
     setRefusal(answer.ok ? null : answer);
-    if (answer.ok) onDone();
+    if (!answer.ok) return;
+    client.storage.setItem(name, 'accepted');
+    setAccepted(true);
+    if (isRefused) onAdmitted();
   };
+  if (isAccepted && !isRefused)
+    return (
+      <p class="code notice" role="status">
+        {t.codeAccepted}
+      </p>
+    );
   return (
     <form class="code card" onSubmit={(event) => void enter(event)}>
       <label for="code">{t.code}</label>

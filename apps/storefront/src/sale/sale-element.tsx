@@ -9,7 +9,7 @@ import type { SaleSteps } from './sale-steps.js';
 
 /**
  * `<floodgate-sale sale="…">`: a sale in any page. Attributes: `sale`, `lang`, `gateway` (default: the host of the script), and
- * `token-url`, or the property `token`, for a shop with its own login. `checkout="shop"`: the page takes the payment. It sends an event for each step of a purchase.
+ * `token-url`, or the property `token`, with `login-url`, for a shop with its own login. `checkout="shop"`: the page takes the payment. It sends an event for each step of a purchase.
  */
 class FloodgateSale extends HTMLElement {
   static readonly observedAttributes = ['sale', 'lang', 'gateway', 'token-url', 'checkout'];
@@ -63,8 +63,18 @@ class FloodgateSale extends HTMLElement {
     const gateway = this.getAttribute('gateway') ?? FloodgateSale.gateway;
     const tokenUrl = this.getAttribute('token-url');
     const source = this.source ?? (tokenUrl === null ? null : tokensFrom(tokenUrl));
-    return source ? new ShopLogin(gateway, source) : loginStoreOf(gateway);
+    return source ? new ShopLogin(gateway, source, this.openLogin) : loginStoreOf(gateway);
   }
+
+  /** The page opens its login when it cancels the event. Otherwise the buyer goes to `login-url`. */
+  private readonly openLogin = (): boolean => {
+    const asked = new CustomEvent('floodgate-login', { bubbles: true, composed: true, cancelable: true });
+    if (!this.dispatchEvent(asked)) return true;
+    const url = this.getAttribute('login-url');
+    if (url) location.assign(url.replace('{return}', encodeURIComponent(location.href)));
+    else console.warn('Floodgate: a buyer wants to log in. Set login-url, or handle the event floodgate-login.');
+    return Boolean(url);
+  };
 
   private readonly tell = <Step extends keyof SaleSteps>(step: Step, detail: SaleSteps[Step]): void => {
     if (step === 'shown') showColours(this, (detail as SaleSteps['shown']).shop);

@@ -7,16 +7,18 @@ import {
   type SaleSession,
   type SaleView,
 } from '@floodgate/client';
-import { LoginForm, LoginSheet, LoginStore, useLater } from '@floodgate/pages';
+import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Logins } from '../login/logins.js';
+import { SaleLogin, useAccount } from '../login/sale-login.js';
 import { useWords } from '../texts/words.js';
 import { Dock } from './dock.js';
 import { ItemCard, type ItemCardProps } from './item-card.js';
 import { ItemList } from './item-list.js';
 import { allowanceOf } from './limits.js';
 import { LineCard } from './line-card.js';
+import { OutdatedNotice } from './outdated-notice.js';
 import { ReservationCard } from './reservation-card.js';
 import { ReservationList } from './reservation-list.js';
 import { SaleStatus } from './sale-status.js';
@@ -37,8 +39,10 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   const { client } = logins;
   const session = useMemo(() => openSale(client, saleId), [client, saleId]);
   const view = useView(session);
-  const isLoggedIn = useLogin(logins, session);
-  const purchase = usePurchase(session, view, { saleId, logins, isLoggedIn, tell, isPaidInShop });
+  // A login loads the reservations of its account.
+  const account = useAccount(logins, session.refresh, view.sale);
+  const { isLoggedIn } = logins;
+  const purchase = usePurchase(session, view, { saleId, logins, account, tell, isPaidInShop });
   const onServed = (reservationId: string): void => {
     beginSteps(reservationId);
     tell('reserved', { reservationId });
@@ -46,32 +50,50 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   };
   const wishing = useWish(client, view.sale, { isLoggedIn, onServed });
   const wish = useLater(!!wishing?.waiting, () => import('./wish-card.js'));
-  const code = useLater(view.needsCode, () => import('./code-form.js'));
+  const acceptsCodes = view.sale?.acceptsCodes === true;
+  const mayUseCode = view.needsCode || (acceptsCodes && view.phase !== 'ended' && view.reservations.length === 0);
+  const code = useLater(mayUseCode, () => import('./code-form.js'));
   useEffect(() => tellStates(view.reservations, tell), [view.reservations]);
   const { sale, phase, reservations } = view;
   useTellShown(sale, tell);
   if (!sale || phase === 'loading') return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
   const place = shownPlace(view);
+  // The line shows the kept choice: it is what the page reserves at the turn.
+  const withChoice = {
+    ...view,
+    wanted: purchase.isAsked && view.phase !== 'upcoming' && purchase.later ? purchase.chosen : null,
+  };
+  const line = { stopWanting: purchase.clear, recallPlace: session.recallPlace };
   return (
-    <section class="sale">
-      <ReservationList reservations={reservations} nowMs={client.clock.now()}>
-        {(reservation) => <ReservationCard key={reservation.id} {...{ reservation, sale, client, view, purchase }} />}
-      </ReservationList>
-      <SaleStatus
-        sale={sale}
-        view={view}
-        clock={client.clock}
-        pictureBase={client.url}
-        hasPlace={place !== null}
-        isBrief={place !== null || reservations.some(({ state }) => state !== 'RELEASED')}
-      />
-      {place && <LineCard place={place} sale={sale} view={view} session={session} pictureBase={client.url} />}
-      {wish && wishing?.waiting && <wish.WishCard wish={wishing.waiting} sale={sale} onRemove={wishing.remove} />}
-      {!isLoggedIn && logins instanceof LoginStore && <Login logins={logins} view={view} purchase={purchase} />}
-      {code && view.needsCode && <code.CodeForm session={session} onDone={purchase.again} />}
-      <Offer {...{ view, sale, purchase, wishing }} pictureBase={client.url} />
-      <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
-    </section>
+    <>
+      <OutdatedNotice refusal={view.outdated} />
+      <section class="sale">
+        <ReservationList reservations={reservations} nowMs={client.clock.now()}>
+          {(reservation) => <ReservationCard key={reservation.id} {...{ reservation, sale, client, view, purchase }} />}
+        </ReservationList>
+        <SaleStatus
+          sale={sale}
+          view={view}
+          clock={client.clock}
+          pictureBase={client.url}
+          hasPlace={place !== null}
+          isBrief={place !== null || reservations.some(({ state }) => state !== 'RELEASED')}
+        />
+        {place && <LineCard place={place} sale={sale} view={withChoice} session={line} pictureBase={client.url} />}
+        {wish && wishing?.waiting && <wish.WishCard wish={wishing.waiting} sale={sale} onRemove={wishing.remove} />}
+        {account === null && <SaleLogin {...{ logins, phase, acceptsCodes, purchase }} />}
+        {code && mayUseCode && account && (
+          <code.CodeForm
+            key={account}
+            {...{ session, client, saleId, account }}
+            isRefused={view.needsCode}
+            onAdmitted={purchase.again}
+          />
+        )}
+        <Offer {...{ view, sale, purchase, wishing }} pictureBase={client.url} />
+        <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
+      </section>
+    </>
   );
 }
 
@@ -123,16 +145,6 @@ function wishOf({ id }: SaleItem, { waiting, busyWith, wish }: Wishing): ItemCar
   return { state: isMade ? 'made' : busyWith === id ? 'sending' : 'possible', send: () => wish(id) };
 }
 
-/** The login in the page; above the page, if the buyer has pressed a button that needs it. */
-function Login({ logins, view, purchase }: { logins: LoginStore; view: SaleView; purchase: Purchase }): JSX.Element {
-  const { phase } = view;
-  const { t } = useWords();
-  if (purchase.needsLogin)
-    return <LoginSheet logins={logins} reason={t.logInToReserve} onClose={purchase.forgetLogin} />;
-  const reason = phase === 'upcoming' ? t.logInEarly : phase === 'ended' ? t.logInToPay : t.logInToBuy;
-  return <LoginForm logins={logins} reason={reason} />;
-}
-
 /**
  * The place in the waiting line, if it still matters to the buyer. It does not after the buyer has reserved at the turn, or has missed the
  * turn and nothing is left.
@@ -149,6 +161,7 @@ function Loading({ refusal, onRetry }: { refusal: Refusal | null; onRetry: () =>
   return refusal ? (
     <div class="empty card" role="alert">
       <p>{refusalText(refusal, language)}</p>
+      {refusal.code === 'NO_ANSWER' && refusal.blockedOrigin && <small lang="en">{refusal.detail}</small>}
       <button onClick={onRetry}>{t.retry}</button>
     </div>
   ) : (
@@ -165,18 +178,4 @@ function useView(session: SaleSession): SaleView {
     return session.subscribe(() => setView(session.view));
   }, [session]);
   return view;
-}
-
-/** Whether the buyer is logged in. A login loads the reservations of its account. */
-function useLogin(logins: Logins, session: SaleSession): boolean {
-  const [isLoggedIn, setLoggedIn] = useState(logins.isLoggedIn);
-  useEffect(
-    () =>
-      logins.subscribe(() => {
-        setLoggedIn(logins.isLoggedIn);
-        void session.refresh();
-      }),
-    [logins, session],
-  );
-  return isLoggedIn;
 }

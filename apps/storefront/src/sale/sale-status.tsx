@@ -1,4 +1,4 @@
-import { nextUnitsAt, refusalText, type Sale, type ServerClock, type SaleView } from '@floodgate/client';
+import { nextUnitsAt, type Sale, type ServerClock, type SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Countdown, ShortCountdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
@@ -17,7 +17,7 @@ interface Props {
 
 /** The sale's title, its state in words, and the time until it changes. */
 export function SaleStatus({ sale, view, clock, pictureBase, hasPlace, isBrief }: Props): JSX.Element {
-  const { t, time, duration, language } = useWords();
+  const { t, time, duration } = useWords();
   const { phase } = view;
   if (phase === 'loading') return <></>;
   const { perAccount } = sale.limits;
@@ -56,11 +56,6 @@ export function SaleStatus({ sale, view, clock, pictureBase, hasPlace, isBrief }
         )}
       </div>
       {!(hasPlace && (phase === 'sold-out' || phase === 'paused')) && <Hint sale={sale} view={view} />}
-      {view.outdated && (
-        <p class="notice fault" role="alert">
-          {view.outdated.code === 'NO_ANSWER' ? t.offline : `${t.outdated} ${refusalText(view.outdated, language)}`}
-        </p>
-      )}
     </header>
   );
 }

@@ -1,8 +1,11 @@
 import type { Refusal, ReservationItem, SaleSession, SaleView } from '@floodgate/client';
-import { LoginStore, useStoredState } from '@floodgate/pages';
-import { useEffect, useState } from 'preact/hooks';
-import type { Logins } from '../login/logins.js';
+import { useStoredState } from '@floodgate/pages';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { isOwnLogin, ShopLogin, type Logins } from '../login/logins.js';
+import { laterIn, noChoice, textOf, withinLimit, type Later } from './choice.js';
 import { beginSteps, type TellStep } from './sale-steps.js';
+import { useChoice, type KeptChoice } from './use-choice.js';
+import { useTurn } from './use-turn.js';
 
 type ReservationAction = 'pay' | 'cancel';
 
@@ -30,6 +33,11 @@ export interface Purchase {
   newest: string | null;
   /** The selected items, which are reserved together. */
   chosen: readonly ReservationItem[];
+  /** What the buyer waits for. Meanwhile, selecting an item asks the page to reserve it at the buyer's turn. */
+  later: Later;
+  /** Whether the selected items are reserved at the buyer's turn. */
+  isAsked: boolean;
+  isLoggedIn: boolean;
   /** Whether the buyer has pressed a button that needs a login. */
   needsLogin: boolean;
   /** Whether the shop's page takes the payment. */
@@ -37,7 +45,8 @@ export interface Purchase {
   /** Why the last press failed, if it was for this item, this reservation or the selection. */
   refusalOf: (id: string) => Refusal | null;
   buy: (of: string, items: readonly ReservationItem[]) => void;
-  choose: (itemId: string, quantity: number) => void;
+  /** Selects an item, or removes it with a quantity of 0. */
+  choose: (itemId: string, quantity: number, insteadOf?: string) => void;
   clear: () => void;
   /** Repeats the last attempt to reserve. */
   again: () => void;
@@ -48,40 +57,50 @@ export interface Purchase {
 interface Options {
   saleId: string;
   logins: Logins;
-  isLoggedIn: boolean;
+  account: string | null | undefined;
   tell: TellStep;
   isPaidInShop: boolean;
 }
 
+/** After these refusals, the page tries again by itself as soon as the cause is gone. */
+const passing: readonly Refusal['code'][] = ['NO_ANSWER', 'SALE_PAUSED', 'SALE_NOT_OPEN'];
+
 /** What the buyer selects and presses in a sale. A press without a login continues after the login. */
 export function usePurchase(session: SaleSession, view: SaleView, options: Options): Purchase {
-  const { saleId, logins, isLoggedIn, tell, isPaidInShop } = options;
-  const [press, setPress] = useState<Press | null>(null);
-  const [newest, setNewest] = useState<string | null>(null);
-  const [chosen, setChosen] = useStoredState<readonly ReservationItem[]>(`floodgate selection ${saleId}`, []);
+  const { saleId, logins, account, tell, isPaidInShop } = options;
+  const { isLoggedIn } = logins;
+  const kept = useChoice(logins, saleId, account);
+  const { press, setPress, newest, reserve } = useReserving(session, view, kept, options);
   const [early, setEarly] = useStoredState<EarlyPress | null>(`floodgate press ${saleId}`, null);
+  const later = laterIn(view);
 
-  const reserve = async (of: string, items: readonly ReservationItem[]): Promise<void> => {
-    setPress({ of, action: 'buy', items });
-    const result = await session.reserve(items);
-    if (!result.ok) return wasReplaced(result) ? undefined : tell('refused', result);
-    if (of === selection) setChosen([]);
-    beginSteps(result.value.reservationId);
-    setNewest(result.value.reservationId);
-    tell('reserved', { reservationId: result.value.reservationId });
-  };
   const buy = (of: string, items: readonly ReservationItem[]): void => {
     if (view.busy) return;
-    if (isLoggedIn || !(logins instanceof LoginStore)) void reserve(of, items);
-    else setEarly({ of, items, atMs: Date.now() });
+    const mustWait = view.phase === 'upcoming' || view.canReserve === 'at-turn';
+    if (mustWait) kept.write({ items, isAsked: true });
+    // A shop's page hears `floodgate-refused` if a guest presses.
+    else if (isLoggedIn || logins instanceof ShopLogin) void reserve(of, items);
+    if (isLoggedIn || account !== null) return;
+    setEarly({ of, items, atMs: Date.now() });
+    if (logins instanceof ShopLogin) logins.ask();
   };
-  const canContinue = early !== null && isLoggedIn && view.canReserve !== null;
+  const canContinue = early !== null && !!account && (view.canReserve !== null || later !== null);
   useEffect(() => {
     if (!canContinue) return;
     setEarly(null);
-    if (Date.now() - early.atMs < forgottenMs) void reserve(early.of, early.items);
+    const { items, isAsked } = kept.read();
+    const isAtTurn = later === 'opening' || (isAsked && textOf(items) === textOf(early.items));
+    if (!isAtTurn && Date.now() - early.atMs < forgottenMs && isOwnLogin(logins)) buy(early.of, early.items);
   }, [canContinue]);
 
+  const choose = (itemId: string, quantity: number, insteadOf?: string): void => {
+    const { items, isAsked = false } = kept.read();
+    const others = items.filter((one) => one.itemId !== itemId && one.itemId !== insteadOf);
+    if (press?.of === selection && !view.busy) setPress(null);
+    if (quantity === 0 || !view.sale) return kept.write({ items: others, isAsked: isAsked && others.length > 0 });
+    const chosen = withinLimit([...others, { itemId, quantity }], view.sale, view.reservations);
+    kept.write({ items: chosen, isAsked: later !== null });
+  };
   const act = async (reservationId: string, action: ReservationAction): Promise<void> => {
     const reservation = view.reservations.find(({ id }) => id === reservationId);
     if (action === 'pay' && isPaidInShop) return reservation && tell('ordered', reservation);
@@ -90,23 +109,72 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
     const payment = await session.pay(reservationId, { returnUrl: location.href });
     if (payment.ok) location.assign(payment.value.redirectUrl);
   };
+  const { items: chosen, isAsked = false } = kept.read();
   return {
     press,
     newest,
     chosen,
+    later,
+    isAsked,
+    isLoggedIn,
     needsLogin: early !== null && !isLoggedIn,
     isPaidInShop,
     refusalOf: (id) => (press?.of === id ? view.refusal : null),
     buy,
-    choose: (itemId, quantity) => {
-      const others = chosen.filter((one) => one.itemId !== itemId);
-      setChosen(quantity > 0 ? [...others, { itemId, quantity }] : others);
+    choose,
+    clear: () => {
+      kept.write(noChoice);
+      setEarly(null);
     },
-    clear: () => setChosen([]),
-    again: () => void (press?.items && reserve(press.of, press.items)),
+    again: () => void (press?.items && buy(press.of, press.items)),
     act: (reservationId, action) => void act(reservationId, action),
     forgetLogin: () => setEarly(null),
   };
+}
+
+/** Reserves at a press or at the buyer's turn, and keeps the choice in step with the result. */
+function useReserving(session: SaleSession, view: SaleView, kept: KeptChoice, options: Options) {
+  const { saleId, logins, account, tell } = options;
+  const [press, setPress] = useState<Press | null>(null);
+  const [newest, setNewest] = useState<string | null>(null);
+  const isPressed = useRef(false);
+
+  const reserved = (reservationId: string, items: readonly ReservationItem[]): void => {
+    kept.write({ items: kept.read().items.filter((one) => !items.some(({ itemId }) => itemId === one.itemId)) });
+    beginSteps(reservationId);
+    setNewest(reservationId);
+    tell('reserved', { reservationId });
+  };
+  const reserve = async (of: string, items: readonly ReservationItem[], isByPress = true): Promise<void> => {
+    setPress({ of, action: 'buy', items });
+    isPressed.current = isByPress;
+    const result = await session.reserve(items);
+    if (result.ok) return reserved(result.value.reservationId, items);
+    if (wasReplaced(result)) return;
+    if (!isByPress && !passing.includes(result.code)) kept.write({ items: kept.read().items });
+    tell('refused', result);
+  };
+  useTurn(kept, view, {
+    client: logins.client,
+    saleId,
+    account,
+    reserve: (items) => reserve(selection, items, false),
+    onFound: (reservationId, items) => {
+      reserved(reservationId, items);
+      void session.refresh();
+    },
+  });
+
+  // The gateway may know of a line before the page does. Then the session waits, but only the kept choice survives a reload.
+  const { items, isAsked } = kept.read();
+  const asked = isAsked ? textOf(items) : '';
+  useEffect(() => {
+    if (view.wanted === null) return;
+    if (isPressed.current) kept.write({ items: view.wanted, isAsked: true });
+    if (isPressed.current || textOf(view.wanted) !== asked) session.stopWanting();
+    isPressed.current = false;
+  }, [view.wanted, asked]);
+  return { press, setPress, newest, reserve };
 }
 
 /** Whether the buyer has chosen something else before the number was called. */

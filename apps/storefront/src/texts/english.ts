@@ -50,7 +50,7 @@ export const english = {
   units: { hours: many('hour'), minutes: many('minute'), seconds: many('second') },
 
   remind: 'Add to my calendar',
-  upcomingHint: 'Choose what you like already. At the opening, one press reserves it. You need not reload the page.',
+  upcomingHint: 'Select what you want now, and we reserve it for you at your turn. Keep this page open.',
   pausedHint: 'The sale is paused and will continue soon. There is no need to reload the page.',
   endedHint: 'This sale has ended. Thank you for coming.',
   /** For a buyer who still has to pay. */
@@ -104,11 +104,22 @@ export const english = {
   code: 'Do you have an invitation code?',
   enterCode: 'Use it',
   codeWrong: 'This code is not valid. Check the spelling, or ask the shop.',
+  codeAccepted: 'Your invitation code is accepted.',
 
   choose: (item: string) => `Add ${item} to the selection`,
   chosen: (count: number) => `${count} ${count === 1 ? 'item' : 'items'} selected`,
   reserveAll: 'Reserve all',
   clear: 'Clear',
+  selected: 'Selected',
+  reserveOne: 'Reserve',
+  /** On the button that asks the page to reserve later. */
+  reserveLater: { opening: 'Reserve at the opening', turn: 'Reserve at my turn' },
+  willReserve: 'We reserve this for you at your turn. Keep this page open.',
+  goneOf: (item: string) => `${item} is sold out.`,
+  fewOf: (item: string, count: number) => `Only ${count} left of ${item}.`,
+  take: (count: number) => `Change to ${count}`,
+  chooseAnother: 'Choose another',
+  remove: 'Remove',
 
   /** On the button of a sold-out item, in a sale with a list for units that come back. */
   wish: 'Put me on the list',
@@ -163,6 +174,11 @@ export const english = {
 
   logOut: 'Log out',
   logInToBuy: 'Log in to buy.',
+  logIn: 'Log in',
+  logInForTurn: 'Log in, and we reserve this for you at your turn.',
+  logInForCode: 'This sale is by invitation. Log in to buy or to enter your code.',
+  /** If the shop's page has not told the element where its login is. */
+  logInAtShop: 'Log in to this shop, then come back to this page.',
   logInEarly: 'Log in before the opening, so that you lose no time.',
   logInToSee: 'Log in to see your orders.',
   /** For a buyer who has pressed the button without a login. */

@@ -72,7 +72,9 @@ export async function reserve(
   const earlier = presses.get(name);
   if (earlier && !earlier.signal?.aborted) return earlier.result;
   // A click in another tab waits here for the result of this one, and then finds the result in the storage.
-  const result = client.tabs.alone(name, () => reserveOnce(client, { saleId, account }, items, options)) as Press['result'];
+  const result = client.tabs.alone(name, () =>
+    reserveOnce(client, { saleId, account }, items, options),
+  ) as Press['result'];
   const press = { result, signal: options.signal };
   presses.set(name, press);
   return result.finally(() => presses.get(name) === press && presses.delete(name));

@@ -19,7 +19,8 @@ export interface FailedLoad {
 export async function failedLoad(client: Client, refusal: Refusal, tries: number): Promise<FailedLoad> {
   if (refusal.status === 404 || refusal.status === 400) return { refusal, againMs: null };
   const againMs = Math.min(pauseMs.most, pauseMs.first * 2 ** (tries - 1));
-  if (refusal.code !== 'NO_ANSWER' || tries < blockedTriesMin || !(await isBlocked(client))) return { refusal, againMs };
+  if (refusal.code !== 'NO_ANSWER' || tries < blockedTriesMin || !(await isBlocked(client)))
+    return { refusal, againMs };
   const { origin } = location;
   const detail = `The gateway ${client.url} can be reached, but this page cannot read its answers. Add ${origin} to the gateway's CORS_ORIGINS.`;
   console.error(`Floodgate: ${detail}`);

@@ -45,7 +45,8 @@ export const chinese: TextTable = {
     OVERLOADED: '当前抢购人数过多，请重试。',
     UNAVAILABLE: '活动暂时无法访问，请重试。',
     OUTCOME_UNKNOWN: '暂时无法确认是否抢到。请再次点击按钮查看结果，不会重复购买。',
-    NO_ANSWER: ({ blockedOrigin }) => blockedOrigin ? '本页面无法显示该活动，请联系商家。' : '网络连接失败，请检查网络后重试，不会重复购买。',
+    NO_ANSWER: ({ blockedOrigin }) =>
+      blockedOrigin ? '本页面无法显示该活动，请联系商家。' : '网络连接失败，请检查网络后重试，不会重复购买。',
     UNEXPECTED_ANSWER: '活动暂时无法访问，请重试，不会重复购买。',
   },
   phases: {

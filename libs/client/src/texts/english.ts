@@ -49,7 +49,10 @@ export const english: TextTable = {
     OVERLOADED: 'Very many people are buying right now. Please try again.',
     UNAVAILABLE: 'The sale cannot be reached at the moment. Please try again.',
     OUTCOME_UNKNOWN: 'We do not know yet if you got it. Press the button again to find out: you will not buy twice.',
-    NO_ANSWER: ({ blockedOrigin }) => blockedOrigin ? 'This sale cannot be shown on this page. Please contact the shop.' : 'No connection. Check your network and try again: you will not buy twice.',
+    NO_ANSWER: ({ blockedOrigin }) =>
+      blockedOrigin
+        ? 'This sale cannot be shown on this page. Please contact the shop.'
+        : 'No connection. Check your network and try again: you will not buy twice.',
     UNEXPECTED_ANSWER: 'The sale cannot be reached at the moment. Please try again: you will not buy twice.',
   },
   phases: {

@@ -23,7 +23,8 @@ export function saleText(view: SaleView, language: Language): string {
   if (shown) return stateText(shown, language);
   // A called buyer cannot buy while the sale is paused.
   const isPaused = phase === 'paused' && place?.state === 'called';
-  if (place && phase === 'upcoming') return joined(language, texts[language].phases.upcoming, placeText(place, language));
+  if (place && phase === 'upcoming')
+    return joined(language, texts[language].phases.upcoming, placeText(place, language));
   if (place && phase !== 'ended' && !isPaused) return placeText(place, language);
   const more = phase === 'sold-out' && sale ? nextUnitsAt(sale) : null;
   return more ? texts[language].moreAt(formatTime(more, language)) : texts[language].phases[phase];

@@ -64,6 +64,8 @@ export interface Schemas {
         challenge: Schemas["ChallengeKind"];
         returns?: Schemas["Returns"];
         recipient?: Schemas["RecipientKind"];
+        /** @description True if a presale code lets buyers in. Otherwise absent. */
+        acceptsCodes?: boolean;
         payment?: Schemas["SalePayment"];
         /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
         collectBy?: Schemas["Timestamp"];
@@ -92,6 +94,8 @@ export interface Schemas {
         revision?: string;
         returns?: Schemas["Returns"];
         recipient?: Schemas["RecipientKind"];
+        /** @description True if a presale code lets buyers in. Otherwise absent. */
+        acceptsCodes?: boolean;
         payment?: Schemas["SalePayment"];
         /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
         collectBy?: Schemas["Timestamp"];

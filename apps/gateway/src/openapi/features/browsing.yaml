@@ -259,6 +259,7 @@ components:
         challenge: { $ref: 'sales.yaml#/components/schemas/ChallengeKind' }
         returns: { $ref: 'sales.yaml#/components/schemas/Returns' }
         recipient: { $ref: 'sales.yaml#/components/schemas/RecipientKind' }
+        acceptsCodes: { type: boolean, description: 'True if a presale code lets buyers in. Otherwise absent.' }
         payment: { $ref: 'sales.yaml#/components/schemas/SalePayment' }
         collectBy:
           $ref: 'common.yaml#/components/schemas/Timestamp'
@@ -289,6 +290,7 @@ components:
         revision: { type: string, description: 'Changes with the description. The stock has the newest one.' }
         returns: { $ref: 'sales.yaml#/components/schemas/Returns' }
         recipient: { $ref: 'sales.yaml#/components/schemas/RecipientKind' }
+        acceptsCodes: { type: boolean, description: 'True if a presale code lets buyers in. Otherwise absent.' }
         payment: { $ref: 'sales.yaml#/components/schemas/SalePayment' }
         collectBy:
           $ref: 'common.yaml#/components/schemas/Timestamp'

@@ -1,0 +1,63 @@
+import type { SalePhase } from '@floodgate/client';
+import { LoginForm, LoginSheet } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { Purchase } from '../sale/use-purchase.js';
+import { useWords } from '../texts/words.js';
+import { ShopLogin, type Logins } from './logins.js';
+
+interface Props {
+  logins: Logins;
+  phase: SalePhase;
+  acceptsCodes: boolean;
+  purchase: Pick<Purchase, 'needsLogin' | 'later' | 'forgetLogin'>;
+}
+
+/** The login in the page; above the page, if the buyer has pressed a button that needs it. */
+export function SaleLogin({ logins, phase, acceptsCodes, purchase }: Props): JSX.Element {
+  const { t } = useWords();
+  const usual = acceptsCodes ? t.logInForCode : phase === 'upcoming' ? t.logInEarly : t.logInToBuy;
+  const reason = phase === 'ended' ? t.logInToPay : usual;
+  const pressed = purchase.later ? t.logInForTurn : t.logInToReserve;
+  if (logins instanceof ShopLogin) return <ShopLoginCard logins={logins} reason={reason} />;
+  if (purchase.needsLogin) return <LoginSheet logins={logins} reason={pressed} onClose={purchase.forgetLogin} />;
+  return <LoginForm logins={logins} reason={reason} />;
+}
+
+/** Leads to the login of the shop whose page shows the sale. */
+function ShopLoginCard({ logins, reason }: { logins: ShopLogin; reason: string }): JSX.Element {
+  const { t } = useWords();
+  return (
+    <div class="login card">
+      <p>{reason}</p>
+      {logins.hasNoWay ? (
+        <small role="alert">{t.logInAtShop}</small>
+      ) : (
+        <button class="primary" onClick={logins.ask}>
+          {t.logIn}
+        </button>
+      )}
+    </div>
+  );
+}
+
+/**
+ * The account that is logged in: null for a guest, undefined until it is known.
+ * @param tick a shop's login can change without notice, so the account is read again whenever this changes
+ */
+export function useAccount(logins: Logins, onChange: () => unknown, tick: unknown): string | null | undefined {
+  const [account, setAccount] = useState<string | null>();
+  const [, setChanges] = useState(0);
+  const read = (): void => void logins.client.account().then(setAccount);
+  useEffect(read, [logins, tick]);
+  useEffect(
+    () =>
+      logins.subscribe(() => {
+        setChanges((count) => count + 1);
+        read();
+        onChange();
+      }),
+    [logins, onChange],
+  );
+  return account;
+}

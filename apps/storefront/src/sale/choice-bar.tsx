@@ -1,0 +1,104 @@
+import { formatMoney, refusalText, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useWords } from '../texts/words.js';
+import { unitsOf } from './choice.js';
+import { selection, type Purchase } from './use-purchase.js';
+
+interface Props {
+  sale: Sale;
+  view: SaleView;
+  purchase: Purchase;
+}
+
+/** The selected items: their price, what happens to them, and which of them have sold out. */
+export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
+  const { t, language } = useWords();
+  const { chosen, later, isAsked, isLoggedIn } = purchase;
+  const lines = chosen.flatMap(({ itemId, quantity }) =>
+    sale.items.filter(({ id }) => id === itemId).map((item) => ({ item, quantity })),
+  );
+  const amount = lines.reduce((sum, { item, quantity }) => sum + item.price.amount * quantity, 0);
+  const currency = sale.items[0]?.price.currency ?? '';
+  const short = later === 'opening' ? [] : lines.filter(({ item, quantity }) => item.remaining < quantity);
+  const refusal = purchase.refusalOf(selection);
+  const refused = refusal?.code === 'SOLD_OUT' ? sale.items.find(({ id }) => id === refusal.itemId) : undefined;
+  const isWaiting = isAsked && isLoggedIn && (later !== null || view.phase === 'paused');
+  const only = lines.length === 1 && lines[0]!.quantity === 1 ? lines[0]!.item.title : null;
+  return (
+    <div class="choice">
+      {short.map(({ item }) => (
+        <ShortItem key={item.id} item={item} purchase={purchase} />
+      ))}
+      <div class="dock-row">
+        <span role="status">
+          <b>{formatMoney({ amount, currency }, language)}</b>
+          <small dir="auto">{only ?? t.chosen(unitsOf(chosen))}</small>
+        </span>
+        <button class={isWaiting ? '' : 'link'} onClick={purchase.clear}>
+          {isWaiting ? t.cancel : t.clear}
+        </button>
+        {!isWaiting && <MainButton view={view} purchase={purchase} isShort={short.length > 0} />}
+      </div>
+      <p class={`promise ${isWaiting ? 'is-on' : ''}`} role="status">
+        {isWaiting ? t.willReserve : isAsked && !isLoggedIn && t.logInForTurn}
+      </p>
+      {refusal && !(refused && short.length > 0) && (
+        <p class="fault" role="alert">
+          {refused && <bdi>{refused.title}: </bdi>}
+          {refusalText(refusal, language)}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function MainButton({ view, purchase, isShort }: Omit<Props, 'sale'> & { isShort: boolean }): JSX.Element {
+  const { t } = useWords();
+  const { chosen, press, later, isAsked, isLoggedIn } = purchase;
+  if (isAsked && !isLoggedIn)
+    return (
+      <button class="primary" onClick={() => purchase.buy(selection, chosen)}>
+        {t.logIn}
+      </button>
+    );
+  const isReserving = view.busy === 'reserving' && press?.of === selection;
+  const isReady = !isReserving && (later !== null || (view.canReserve !== null && !isShort));
+  const now = view.phase === 'paused' ? t.phases.paused : chosen.length > 1 ? t.reserveAll : t.reserveOne;
+  return (
+    <button class="primary" aria-disabled={!isReady} onClick={() => isReady && purchase.buy(selection, chosen)}>
+      {isReserving ? t.buying : later ? t.reserveLater[later] : now}
+    </button>
+  );
+}
+
+/** A selected item of which too few units are left. */
+function ShortItem({ item, purchase }: { item: SaleItem; purchase: Purchase }): JSX.Element {
+  const { t, time } = useWords();
+  const { id, title, remaining, nextUnitsAt } = item;
+  const remove = (button: HTMLElement, isForAnother: boolean): void => {
+    const sale = button.closest('.sale');
+    purchase.choose(id, 0);
+    // The button disappears. The focus goes to the rest of the choice, or to what can still be bought.
+    const free = 'button:not([aria-disabled="true"], :disabled)';
+    const places = [`[data-items~="${id}"] :is(input:not(:disabled), ${free})`, `.item ${free}`];
+    if (!isForAnother && purchase.chosen.length > 1) places.unshift('.choice .dock-row button:last-child');
+    const next = places.map((place) => sale?.querySelector<HTMLElement>(place)).find(Boolean);
+    next?.focus({ preventScroll: true });
+    if (isForAnother) next?.scrollIntoView({ block: 'center' });
+  };
+  return (
+    <div class="short" role="group" aria-label={title}>
+      <p class="fault" role="alert">
+        {remaining > 0 ? t.fewOf(title, remaining) : t.goneOf(title)} {nextUnitsAt && t.moreAt(time(nextUnitsAt))}
+      </p>
+      {remaining > 0 ? (
+        <button onClick={() => purchase.choose(id, remaining)}>{t.take(remaining)}</button>
+      ) : (
+        <button onClick={({ currentTarget }) => remove(currentTarget, true)}>{t.chooseAnother}</button>
+      )}
+      <button class="link" onClick={({ currentTarget }) => remove(currentTarget, false)}>
+        {t.remove}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+import type { Reservation, ReservationItem, Sale, SaleView } from '@floodgate/client';
+
+/** The items that a buyer has selected in a sale. They are reserved together. */
+export interface Choice {
+  items: readonly ReservationItem[];
+  /** Whether the buyer has asked the page to reserve the items at the turn. */
+  isAsked?: boolean;
+  /** When a page first sent the request, by the platform's clock. */
+  sentAtMs?: number;
+}
+
+export const noChoice: Choice = { items: [] };
+
+/** What the buyer waits for. Null if there is nothing to wait for. */
+export type Later = 'opening' | 'turn' | null;
+
+export function laterIn({ phase, canReserve, place }: SaleView): Later {
+  if (phase === 'upcoming') return 'opening';
+  // Just after the opening, the page has not read the line again yet.
+  const isDrawn = phase !== 'ended' && (place?.state === 'draw' || place?.state === 'drawn');
+  return canReserve === 'at-turn' || isDrawn ? 'turn' : null;
+}
+
+/** The most items of one order. */
+const itemsMax = 20;
+
+/** Removes the oldest items until the sale's limit allows the rest. So with one unit per customer, another size replaces the first. */
+export function withinLimit(
+  items: readonly ReservationItem[],
+  { limits }: Pick<Sale, 'limits'>,
+  reservations: readonly Reservation[],
+): readonly ReservationItem[] {
+  const held = reservations.filter(({ state }) => state !== 'RELEASED').flatMap((one) => one.items);
+  const kept = items.slice(-itemsMax);
+  while (kept.length > 1 && unitsOf([...held, ...kept]) > (limits.perAccount ?? Infinity)) kept.shift();
+  return kept;
+}
+
+export const unitsOf = (items: readonly ReservationItem[]): number =>
+  items.reduce((sum, { quantity }) => sum + quantity, 0);
+
+/** The same text for the same items, in any order. */
+export const textOf = (items: readonly ReservationItem[]): string =>
+  items
+    .map(({ itemId, quantity }) => `${itemId} ${quantity}`)
+    .sort()
+    .join();

@@ -1,0 +1,25 @@
+import { refusalText, type Refusal } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { useWords } from '../texts/words.js';
+
+/** Says why the page may be out of date. It stays at the top of the screen while the buyer scrolls. */
+export function OutdatedNotice({ refusal }: { refusal: Refusal | null }): JSX.Element | null {
+  const { t, language } = useWords();
+  // The next request may be half a minute away, but the browser knows at once.
+  const [isCut, setCut] = useState(false);
+  useEffect(() => {
+    const changed = ({ type }: Event): void => setCut(type === 'offline');
+    const types = ['online', 'offline'];
+    for (const type of types) addEventListener(type, changed);
+    return () => types.forEach((type) => removeEventListener(type, changed));
+  }, []);
+  if (!isCut && !refusal) return null;
+  return (
+    <p class="outdated" role="alert">
+      {isCut || !refusal || refusal.code === 'NO_ANSWER'
+        ? t.offline
+        : `${t.outdated} ${refusalText(refusal, language)}`}
+    </p>
+  );
+}

@@ -1,0 +1,44 @@
+import { listMyReservations, type Client, type ReservationItem, type SaleView } from '@floodgate/client';
+import { useEffect } from 'preact/hooks';
+import { laterIn, textOf } from './choice.js';
+import type { KeptChoice } from './use-choice.js';
+
+interface Options {
+  client: Client;
+  saleId: string;
+  account: string | null | undefined;
+  reserve: (items: readonly ReservationItem[]) => Promise<void>;
+  /** Called if a page has reserved the items, and was closed before it got the answer. */
+  onFound: (reservationId: string, items: readonly ReservationItem[]) => void;
+}
+
+/** Reserves at the buyer's turn what the buyer has asked for. One tab does it, once. Until then it sends no request. */
+export function useTurn(kept: KeptChoice, view: SaleView, options: Options): void {
+  const { client, saleId, account, reserve, onFound } = options;
+  const isTurn = (view.phase === 'open' || view.phase === 'sold-out') && laterIn(view) === null;
+  const choice = kept.read();
+  const asked = account && isTurn && choice.isAsked ? textOf(choice.items) : '';
+
+  const reserveAsked = async (): Promise<void> => {
+    const { sentAtMs } = kept.read();
+    const mine = sentAtMs === undefined ? null : await listMyReservations(client, saleId);
+    const isSameAccount = (await client.account()) === account;
+    // Another tab may have reserved the items meanwhile, or the buyer has taken them back.
+    const { items, isAsked } = kept.read();
+    if (!isAsked || !isSameAccount) return;
+    const isMade = (one: { items: readonly ReservationItem[]; updatedAt: string }): boolean =>
+      textOf(one.items) === textOf(items) && Date.parse(one.updatedAt) >= (sentAtMs ?? 0);
+    const made = mine?.ok ? mine.value.items.find(isMade) : undefined;
+    if (made) return onFound(made.id, items);
+    kept.write({ items, isAsked, sentAtMs: sentAtMs ?? client.clock.now() });
+    await reserve(items);
+  };
+  // An attempt that has failed without a network is repeated when the network returns.
+  const isOutdated = view.outdated !== null;
+  useEffect(() => {
+    if (!asked) return undefined;
+    const left = new AbortController();
+    void client.tabs.alone(kept.name, reserveAsked, left.signal);
+    return () => left.abort();
+  }, [asked, kept.name, isOutdated]);
+}
