@@ -31,6 +31,7 @@ const ofItems =
   });
 const money = (below: Below, least: number) => ({ amount: least + below(300), currency: 'GBP' });
 const text = (below: Below): string => `Text ${below(1e6)}`;
+const variant = (below: Below) => ({ product: text(below), options: [{ name: 'Size', value: text(below) }] });
 const picture = (below: Below): string => `/pictures/${below(1e6)}.webp`;
 
 /** The terms that can change while a sale is open. The audience of a sale for everybody cannot. */
@@ -44,6 +45,8 @@ const changes: Partial<Record<TermName, (sale: SaleInput, below: Below) => objec
   closesAtMs: (_, below) => ({ closesAt: new Date(Date.now() + (10 + below(20)) * minuteMs).toISOString() }),
   paymentWindowSeconds: (_, below) => ({ paymentWindowSeconds: 600 + below(600) }),
   'items.title': ofItems((_, below) => ({ title: text(below) })),
+  'items.product': ofItems((_, below) => variant(below)),
+  'items.options': ofItems((_, below) => variant(below)),
   'items.description': ofItems((_, below) => ({ description: text(below) })),
   'items.imageUrl': ofItems((_, below) => ({ imageUrl: picture(below) })),
   'items.moreImageUrls': ofItems((_, below) => ({ moreImageUrls: [picture(below)] })),

@@ -845,9 +845,20 @@ export interface components {
             at: components["schemas"]["TimestampInput"];
             units: number;
         };
+        ItemOptionInput: {
+            /** @example Size */
+            name: string;
+            /** @example 42 */
+            value: string;
+        };
         SaleItemInput: {
             skuId: components["schemas"]["Sku"];
-            title: string;
+            /** @description Required, except for a variant. If a variant has none, or only the name of its product, it gets one such as `Runner (Black, 42)`, which follows later changes. The variants of a product need different titles. */
+            title?: string;
+            /** @description Items with the same name here are variants of one product, at most 250. Needs `options`. */
+            product?: string | null;
+            /** @description All variants of a product need the same names in the same order, and no two the same values. */
+            options?: components["schemas"]["ItemOptionInput"][] | null;
             description?: string | null;
             /** @description As in `PictureInput`. Other addresses are accepted, but buyers do not see the picture, and `warnings` names the item. */
             imageUrl?: string | null;
@@ -946,6 +957,9 @@ export interface components {
             id: components["schemas"]["Id"];
             skuId: components["schemas"]["Sku"];
             title: string;
+            /** @description Items with the same name here are variants of one product. */
+            product?: string;
+            options?: components["schemas"]["ItemOption"][];
             description?: string;
             imageUrl?: string | null;
             /** @description Pictures beside `imageUrl`. */

@@ -163,11 +163,13 @@ export function stockOf(
 
 function describedItem(item: Item, currency: string) {
   const { itemId, skuId, title, imageUrl, kind, price, listPrice, quota, perAccount } = item;
-  const { description, moreImageUrls, deliveryNote } = item;
+  const { product, options, description, moreImageUrls, deliveryNote } = item;
   return {
     id: itemId,
     skuId,
     title,
+    product,
+    options,
     description,
     imageUrl,
     moreImageUrls,

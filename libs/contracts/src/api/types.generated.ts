@@ -842,9 +842,20 @@ export interface Schemas {
         at: Schemas["TimestampInput"];
         units: number;
     };
+    ItemOptionInput: {
+        /** @example Size */
+        name: string;
+        /** @example 42 */
+        value: string;
+    };
     SaleItemInput: {
         skuId: Schemas["Sku"];
-        title: string;
+        /** @description Required, except for a variant. If a variant has none, or only the name of its product, it gets one such as `Runner (Black, 42)`, which follows later changes. The variants of a product need different titles. */
+        title?: string;
+        /** @description Items with the same name here are variants of one product, at most 250. Needs `options`. */
+        product?: string | null;
+        /** @description All variants of a product need the same names in the same order, and no two the same values. */
+        options?: Schemas["ItemOptionInput"][] | null;
         description?: string | null;
         /** @description As in `PictureInput`. Other addresses are accepted, but buyers do not see the picture, and `warnings` names the item. */
         imageUrl?: string | null;
@@ -943,6 +954,9 @@ export interface Schemas {
         id: Schemas["Id"];
         skuId: Schemas["Sku"];
         title: string;
+        /** @description Items with the same name here are variants of one product. */
+        product?: string;
+        options?: Schemas["ItemOption"][];
         description?: string;
         imageUrl?: string | null;
         /** @description Pictures beside `imageUrl`. */

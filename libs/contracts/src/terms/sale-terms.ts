@@ -70,7 +70,11 @@ export const saleTerms = {
 
 /** The terms of each item of a sale. */
 export const itemTerms = {
-  title: itemTerm(kind.text(500), always, kept),
+  title: itemTerm(kind.itemTitle, always, kept),
+  /** Items with the same name here are variants of one product. Only pages use it: each variant has its own units. */
+  product: itemTerm(kind.product, always, kept),
+  /** What tells a variant from the others of its product, such as its size. */
+  options: itemTerm(kind.options, always, kept),
   description: itemTerm(kind.optionalText(5_000), always, kept),
   imageUrl: itemTerm(kind.orNull(kind.urlSchema, z.string()), always, kept),
   /** Pictures beside `imageUrl`. */

@@ -40,6 +40,22 @@ export const text = (lengthMax: number) => plain(textSchema(lengthMax), z.string
 export const optionalText = (lengthMax: number) =>
   readAs(textSchema(lengthMax).nullish(), z.string().optional(), (given) => given ?? undefined);
 
+/** A request can leave it out if the item is a variant. */
+export const itemTitle = { ...text(500), input: textSchema(500).optional() };
+
+/** Variants are matched by such texts, and a page cannot show a space at their ends. */
+const label = (lengthMax: number) =>
+  textSchema(lengthMax).refine((value) => value === value.trim(), 'must not begin or end with a space');
+
+// With these limits, a title that is made of the product and its options has less than 500 characters.
+export const product = readAs(label(200).nullish(), z.string().optional(), (given) => given ?? undefined);
+const givenOptions = z.array(z.strictObject({ name: label(80), value: label(80) })).max(3);
+export const options = readAs(
+  givenOptions.nullish(),
+  z.array(z.object({ name: z.string(), value: z.string() })).optional(),
+  (given) => (given?.length ? given : undefined),
+);
+
 export const urlSchema = textSchema(2_048);
 /** A picture in a field that released versions did not have. They accept any text as `imageUrl`, so that one is only warned about. */
 export const pictureSchema = urlSchema.refine(

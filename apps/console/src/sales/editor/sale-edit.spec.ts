@@ -53,6 +53,13 @@ describe('a change of a sale', () => {
     });
   });
 
+  it('keeps the product and the options of a variant, which the table does not show', () => {
+    const variant = { product: 'Runner', options: [{ name: 'Size', value: '42' }] };
+    const edit = editOf(sale({ items: [item('a', variant)] }));
+    const mine = { ...edit, assortment: withEdit(edit.assortment, 1, 'price', '4,50') };
+    expect(patch(mine, edit.opened).items).toMatchObject([{ ...variant, price: { amount: 450 } }]);
+  });
+
   it('has no conflict with a new version that the platform has made', () => {
     const edit = editOf(sale());
     expect(conflictOf(edit, {}, sale({ version: 5, state: 'ARMED' })).fields).toEqual([]);

@@ -22,6 +22,8 @@ function valueText(field: string, value: unknown, words: TermTexts, language: La
     return (value as { at: string; units: number }[])
       .map(({ at, units }) => `${units}: ${timeText(at, language)}`)
       .join(', ');
+  if (kind === 'options')
+    return (value as Schemas['ItemOption'][]).map((option) => `${option.name}: ${option.value}`).join(', ');
   if (Array.isArray(value)) return value.join(', ') || words.none;
   if (typeof value === 'object')
     return (

@@ -72,6 +72,8 @@ export const useTermTexts = textsOf({
       imageUrl: 'Picture',
       moreImageUrls: 'More pictures',
       deliveryNote: 'Delivery note',
+      product: 'Variant of',
+      options: 'Options',
     },
     values: {
       refund: 'money back',
@@ -150,6 +152,8 @@ export const useTermTexts = textsOf({
       imageUrl: '图片',
       moreImageUrls: '更多图片',
       deliveryNote: '发货说明',
+      product: '所属商品',
+      options: '规格',
     },
     values: {
       refund: '退款',

@@ -75,8 +75,8 @@ export const formFields: { [Name in FieldName]: FormField<FormValues[Name]> } = 
 const typedFields = Object.entries(rows).filter(([, { input }]) => input === 'line' || input === 'lines');
 
 /** How the table of changes shows the values of sales and items. Values of other fields are choices, or lists of them. */
-export const shownAs: Readonly<Record<string, 'text' | 'time' | 'money' | 'audience' | 'waves'>> = {
+export const shownAs: Readonly<Record<string, 'text' | 'time' | 'money' | 'audience' | 'waves' | 'options'>> = {
   ...Object.fromEntries(typedFields.map(([name]) => [name, 'text'])),
   ...{ deliveryNote: 'text', imageUrl: 'text', opensAt: 'time', closesAt: 'time', collectBy: 'time' },
-  ...{ price: 'money', listPrice: 'money', audience: 'audience', waves: 'waves' },
+  ...{ price: 'money', listPrice: 'money', audience: 'audience', waves: 'waves', product: 'text', options: 'options' },
 };

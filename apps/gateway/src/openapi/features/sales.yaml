@@ -351,12 +351,34 @@ components:
         at: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
         units: { type: integer, minimum: 1 }
       additionalProperties: false
+    ItemOptionInput:
+      type: object
+      required: [name, value]
+      properties:
+        name: { type: string, minLength: 1, maxLength: 80, examples: [Size] }
+        value: { type: string, minLength: 1, maxLength: 80, examples: ['42'] }
+      additionalProperties: false
     SaleItemInput:
       type: object
-      required: [skuId, title, kind, price]
+      required: [skuId, kind, price]
       properties:
         skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
-        title: { type: string, minLength: 1 }
+        title:
+          type: string
+          minLength: 1
+          description: >-
+            Required, except for a variant. If a variant has none, or only the name of its product, it gets one such as
+            `Runner (Black, 42)`, which follows later changes. The variants of a product need different titles.
+        product:
+          type: [string, 'null']
+          minLength: 1
+          maxLength: 200
+          description: Items with the same name here are variants of one product, at most 250. Needs `options`.
+        options:
+          type: [array, 'null']
+          maxItems: 3
+          items: { $ref: '#/components/schemas/ItemOptionInput' }
+          description: All variants of a product need the same names in the same order, and no two the same values.
         description: { type: [string, 'null'] }
         imageUrl:
           type: [string, 'null']
@@ -499,6 +521,8 @@ components:
         id: { $ref: 'common.yaml#/components/schemas/Id' }
         skuId: { $ref: 'common.yaml#/components/schemas/Sku' }
         title: { type: string }
+        product: { type: string, description: Items with the same name here are variants of one product. }
+        options: { type: array, items: { $ref: 'browsing.yaml#/components/schemas/ItemOption' } }
         description: { type: string }
         imageUrl: { type: [string, 'null'] }
         moreImageUrls: { type: array, items: { type: string }, description: Pictures beside `imageUrl`. }

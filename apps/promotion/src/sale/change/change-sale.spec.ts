@@ -34,6 +34,7 @@ function saleIn(state: SaleState): { sale: Sale; nowMs: number } {
 }
 
 const [first, second] = draftSale().items.map(({ number: _, ...item }) => item);
+const variant = { product: 'Lamp', options: [{ name: 'Size', value: 'S' }] };
 const ofItem = (change: object) => ({ items: [{ ...first!, ...change }, second!] });
 const price = { amount: 150, currency: 'GBP' };
 /** Changes as a merchant sends them, for the terms that `sampleInputs` cannot change. */
@@ -45,6 +46,8 @@ const patches = {
   limits: { limits: { perAccount: 9 } },
   collectByMs: { payment: 'at-pickup', collectBy: iso(closesAtMs + minuteMs) },
   codes: { codes: 'all' },
+  'items.product': ofItem(variant),
+  'items.options': ofItem(variant),
   'items.moreImageUrls': ofItem({ moreImageUrls: ['/other.webp'] }),
   'items.price': ofItem({ price }),
   'items.listPrice': ofItem({ listPrice: price }),

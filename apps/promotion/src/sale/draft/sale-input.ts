@@ -17,6 +17,7 @@ import { saleInputSchema, type Fault, type SaleInput } from './sale-input.schema
 import type { SaleContent } from '../sale.js';
 import { termsOf } from '../sale.view.js';
 import { saleFaults } from '../judge/sale-faults.js';
+import { titleOf } from '../variants.js';
 import { movedTime, moveWaves } from '../waves.js';
 
 /**
@@ -31,7 +32,7 @@ export function readSaleInput(raw: unknown, merchantId: string, stored?: SaleInp
     ...saleFaults(wellFormedPart(raw), { merchantId, stored }),
   ];
   if (!parsed.success || faults.length > 0) return invalid(faults);
-  return accept(contentOf(parsed.data));
+  return accept(contentOf(parsed.data, stored));
 }
 
 /**
@@ -71,11 +72,13 @@ export const inputOf = (content: SaleContent): SaleInput => ({
   items: content.items.map((item) => showTerms(itemTerms, item, content)),
 });
 
-function contentOf(input: SaleInput): SaleContent {
+function contentOf(input: SaleInput, stored?: SaleInput): SaleContent {
   const sale = { opensAtMs: Date.parse(input.opensAt) };
-  const items = input.items.map((item) =>
-    readTerms(itemTerms, { ...item, quota: item.quota ?? unitsOfWaves(item.waves ?? []) }, sale),
-  );
+  const before = new Map(stored?.items.map((item) => [item.skuId, item]));
+  const items = input.items.map((item) => {
+    const [title, quota] = [titleOf(item, before.get(item.skuId)), item.quota ?? unitsOfWaves(item.waves ?? [])];
+    return readTerms(itemTerms, { ...item, title, quota }, sale);
+  });
   return { ...readTerms(saleTerms, input, sale), items };
 }
 

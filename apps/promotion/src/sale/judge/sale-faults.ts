@@ -2,6 +2,7 @@ import { apiName, namesOf, saleTerms } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { Fault, SaleInput } from '../draft/sale-input.schema.js';
 import type { Sale } from '../sale.js';
+import { variantFaults } from '../variants.js';
 import { waveFaults } from '../waves.js';
 
 /** What a sale must agree with, besides itself. */
@@ -36,6 +37,7 @@ export function saleFaults(
     ...faults,
     ...pickupFaults(sale),
     ...itemFaults(sale.items ?? []),
+    ...variantFaults(sale.items ?? [], stored?.items),
     ...waveFaults(sale, stored?.items),
     ...(sessions ? sessionFaults(sale, sessions) : []),
   ];

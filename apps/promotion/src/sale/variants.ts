@@ -1,0 +1,66 @@
+import type { Fault, SaleInput } from './draft/sale-input.schema.js';
+
+type Item = Pick<SaleInput['items'][number], 'title' | 'product' | 'options'>;
+
+/** A page shows all variants of a product on one card. */
+export const variantsMax = 250;
+
+/**
+ * The title to store. Orders, mails, slips, exports and payments show only the title, so it must name the variant: "Runner (Black, 42)".
+ * A title of the merchant's own stays as it is.
+ * @param stored the item before this change. Clients send its title back, also if they change the product or an option
+ */
+export function titleOf(item: Item, stored?: Item): string {
+  const { title, product } = item;
+  const isMade = title === undefined || title === product || (stored && title === fullTitle(stored));
+  return (isMade ? fullTitle(item) : undefined) ?? title ?? '';
+}
+
+const fullTitle = ({ product, options }: Item): string | undefined =>
+  product && options?.length ? `${product} (${options.map(({ value }) => value).join(', ')})` : undefined;
+
+/** Finds variants that a page cannot offer with one row of buttons for each option, or that an order cannot tell apart. */
+export function variantFaults(items: SaleInput['items'], stored: SaleInput['items'] = []): Fault[] {
+  const before = new Map(stored.map((item) => [item.skuId, item]));
+  const variants = items.flatMap((item, index): Variant[] => {
+    const { skuId, product, options } = item;
+    if (!product || !options?.length) return [];
+    const names = JSON.stringify(options.map(({ name }) => name));
+    const values = JSON.stringify(options.map(({ value }) => value));
+    return [{ index, skuId, product, names, values, title: titleOf(item, before.get(skuId)) }];
+  });
+  const products = Map.groupBy(variants, ({ product }) => product);
+  return [...items.flatMap(itemFaults), ...[...products.values()].flatMap(productFaults)];
+}
+
+/** `names` and `values` are JSON, so that they can be compared. */
+type Variant = { index: number } & Record<'skuId' | 'product' | 'names' | 'values' | 'title', string>;
+
+const faultAt = (index: number, field: keyof Item, message: string): Fault[] => [
+  { path: `/items/${index}/${field}`, message },
+];
+
+function itemFaults({ title, product, options }: Item, index: number): Fault[] {
+  const names = options?.map(({ name }) => name) ?? [];
+  if (!product && names.length > 0) return faultAt(index, 'product', 'is missing: the item has options');
+  if (!product) return title === undefined ? faultAt(index, 'title', 'is missing') : [];
+  if (names.length === 0) return faultAt(index, 'options', 'are missing: the item has a product');
+  return new Set(names).size < names.length ? faultAt(index, 'options', 'must have different names') : [];
+}
+
+function productFaults(variants: readonly Variant[]): Fault[] {
+  const surplus = variants[variantsMax];
+  if (surplus) return faultAt(surplus.index, 'product', `can have at most ${variantsMax} variants`);
+  return variants.flatMap(({ index, names, values, title }, place) => {
+    const earlier = variants.slice(0, place);
+    const [first] = earlier;
+    if (first && names !== first.names)
+      return faultAt(index, 'options', `must have the names ${first.names} in this order, like SKU ${first.skuId}`);
+    const twin = earlier.find((other) => other.names === names && other.values === values);
+    if (twin) return faultAt(index, 'options', `are the same as those of SKU ${twin.skuId}`);
+    const namesake = earlier.find((other) => other.title === title);
+    return namesake
+      ? faultAt(index, 'title', `is the same as that of SKU ${namesake.skuId}: name the variant, or leave it out`)
+      : [];
+  });
+}
