@@ -77,7 +77,7 @@ describe("promise: a page shows the buyer's real place in the waiting line, and 
       await shows(tab, texts.paused);
       expect(await tab.locator('.place b').textContent()).toBe(String(number));
     }
-    await buttonOf(second, 'Buy Lamp').click();
+    await buttonOf(second, 'Reserve at my turn: Lamp').click();
     await shows(second, texts.chosen);
 
     const crowded = await logIn(browser, api.buyer());
@@ -89,7 +89,7 @@ describe("promise: a page shows the buyer's real place in the waiting line, and 
     const late = await open(crowded, saleId);
     await shows(late, texts.joining);
     await shows(late, '5 people are ahead of you.');
-    await buttonOf(late, 'Buy Lamp').click();
+    await buttonOf(late, 'Reserve at my turn: Lamp').click();
     await shows(late, texts.chosen);
     await buttonOf(late, 'Show it here').click();
     await shows(late, texts.paused);

@@ -7,6 +7,7 @@ const others = await Promise.all(
     'alipay',
     'check',
     'checkout',
+    'product-page',
     'client',
     'code',
     'douyin',

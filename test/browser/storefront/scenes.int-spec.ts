@@ -36,7 +36,7 @@ describe('the pages of the storefront', () => {
   it('the button keeps the focus when the sale opens', async () => {
     const made = scenes['before']!();
     const page = await open(made);
-    await button(page, 'Not open yet').first().focus();
+    await button(page, 'Reserve at the opening').first().focus();
     const { sale, stock } = scene();
     Object.assign(made, { sale, stock });
     await wake(page);
@@ -90,7 +90,7 @@ describe('the pages of the storefront', () => {
     const made = scene();
     const page = await open(made);
     await page.getByLabel('Quantity of Stoneware mug').selectOption('2');
-    for (const item of ['Stoneware mug', 'Iron lantern']) await button(page, `Add ${item}`).click();
+    for (const item of ['Stoneware mug', 'Iron lantern']) await button(page, `Select ${item}`).click();
     await page.getByText('3 items selected').waitFor();
     await button(page, 'Reserve all').click();
     await page.locator('.dock').getByRole('button', { name: 'Pay £' }).waitFor();

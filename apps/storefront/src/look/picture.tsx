@@ -8,10 +8,11 @@ interface Props {
   base: string;
   /** Whether the buyer sees this picture first. It is then loaded at once, and before others. */
   isFirst?: boolean;
+  onLoad?: (image: HTMLImageElement) => void;
 }
 
 /** A picture of a sale or an item; without one, a tile with its first letter, in a colour of its own. */
-export function Picture({ url, title, base, isFirst = false }: Props): JSX.Element {
+export function Picture({ url, title, base, isFirst = false, onLoad }: Props): JSX.Element {
   const [failed, setFailed] = useState<string | null>(null);
   const source = url ? sourceOf(url, base) : null;
   if (source && source !== failed)
@@ -23,6 +24,7 @@ export function Picture({ url, title, base, isFirst = false }: Props): JSX.Eleme
         loading={isFirst ? 'eager' : 'lazy'}
         fetchpriority={isFirst ? 'high' : 'auto'}
         decoding="async"
+        onLoad={({ currentTarget }) => onLoad?.(currentTarget)}
         onError={() => setFailed(source)}
       />
     );

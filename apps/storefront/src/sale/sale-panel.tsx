@@ -1,30 +1,20 @@
-import {
-  openSale,
-  refusalText,
-  type Place,
-  type Refusal,
-  type SaleItem,
-  type SaleSession,
-  type SaleView,
-} from '@floodgate/client';
+import { openSale, refusalText, type Place, type Refusal, type SaleSession, type SaleView } from '@floodgate/client';
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Logins } from '../login/logins.js';
 import { SaleLogin, useAccount } from '../login/sale-login.js';
+import { ProductList } from '../product/product-list.js';
 import { useWords } from '../texts/words.js';
 import { Dock } from './dock.js';
-import { ItemCard, type ItemCardProps } from './item-card.js';
-import { ItemList } from './item-list.js';
-import { allowanceOf } from './limits.js';
 import { LineCard } from './line-card.js';
 import { OutdatedNotice } from './outdated-notice.js';
 import { ReservationCard } from './reservation-card.js';
 import { ReservationList } from './reservation-list.js';
 import { SaleStatus } from './sale-status.js';
 import { beginSteps, tellStates, type TellStep } from './sale-steps.js';
-import { usePurchase, type Purchase } from './use-purchase.js';
-import { useWish, type Wishing } from './use-wish.js';
+import { usePurchase } from './use-purchase.js';
+import { useWish } from './use-wish.js';
 
 interface Props {
   saleId: string;
@@ -90,7 +80,7 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
             onAdmitted={purchase.again}
           />
         )}
-        <Offer {...{ view, sale, purchase, wishing }} pictureBase={client.url} />
+        <ProductList {...{ view, sale, purchase, wishing }} pictureBase={client.url} />
         <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
       </section>
     </>
@@ -103,46 +93,6 @@ function useTellShown(sale: SaleView['sale'], tell: TellStep): void {
   useEffect(() => {
     if (title !== undefined) tell('shown', { title, shop, activityId, activityTitle });
   }, [title, JSON.stringify(shop)]);
-}
-
-interface OfferProps {
-  view: SaleView;
-  sale: NonNullable<SaleView['sale']>;
-  purchase: Purchase;
-  wishing: Wishing | null;
-  pictureBase: string;
-}
-
-/** The items, each with what this buyer can do with it. */
-function Offer({ view, sale, purchase, wishing, pictureBase }: OfferProps): JSX.Element {
-  const { press, chosen, buy, choose, refusalOf } = purchase;
-  const isAlone = sale.items.length === 1;
-  const card = (item: SaleItem, index: number): JSX.Element => (
-    <ItemCard
-      key={item.id}
-      item={item}
-      view={view}
-      allowance={allowanceOf(item, sale, view.reservations)}
-      busy={view.busy === 'reserving' && press?.of === item.id}
-      waiting={view.wanted?.some(({ itemId }) => itemId === item.id) ?? false}
-      refusal={refusalOf(item.id) ?? (wishing?.refusal?.itemId === item.id ? wishing.refusal.why : null)}
-      wish={wishing && wishOf(item, wishing)}
-      isRepeated={view.repeated !== null && press?.of === item.id}
-      chosen={
-        isAlone || view.phase === 'paused' ? null : (chosen.find(({ itemId }) => itemId === item.id)?.quantity ?? 0)
-      }
-      pictureBase={pictureBase}
-      isFirst={index < 2}
-      onBuy={(quantity) => buy(item.id, [{ itemId: item.id, quantity }])}
-      onChoose={(quantity) => choose(item.id, quantity)}
-    />
-  );
-  return <ItemList items={sale.items}>{card}</ItemList>;
-}
-
-function wishOf({ id }: SaleItem, { waiting, busyWith, wish }: Wishing): ItemCardProps['wish'] {
-  const isMade = waiting?.items.some(({ itemId }) => itemId === id);
-  return { state: isMade ? 'made' : busyWith === id ? 'sending' : 'possible', send: () => wish(id) };
 }
 
 /**

@@ -1,7 +1,8 @@
 import { nextUnitsAt, type Sale, type ServerClock, type SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { Countdown, ShortCountdown } from '../look/countdown.js';
+import { Countdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
+import { isOneProduct, nameOf } from '../product/products.js';
 import { useWords } from '../texts/words.js';
 
 interface Props {
@@ -22,40 +23,50 @@ export function SaleStatus({ sale, view, clock, pictureBase, hasPlace, isBrief }
   if (phase === 'loading') return <></>;
   const { perAccount } = sale.limits;
   const more = phase === 'sold-out' ? nextUnitsAt(sale) : null;
-  const picture = phase === 'upcoming' ? sale.imageUrls?.[0] : undefined;
+  // A product page has the pictures and the description itself, and often the same title.
+  const isPage = isOneProduct(sale.items);
+  const isRepeated = isPage && sale.items[0] && nameOf(sale.items[0]) === sale.title;
+  const picture = !isPage && sale.imageUrls?.[0];
+  const terms =
+    phase === 'ended'
+      ? [Date.parse(sale.closesAt) <= clock.now() && t.endedAt(time(sale.closesAt))]
+      : [
+          perAccount && t.perAccount(perAccount),
+          sale.oneSessionPerBuyer && t.oneSession,
+          sale.payment !== 'at-pickup' && t.payWithin(duration(sale.paymentWindowSeconds)),
+        ];
   return (
-    <header class={`status ${phase} ${picture ? 'has-picture' : ''} ${isBrief ? 'brief' : ''}`}>
-      {picture && <Picture url={picture} title={sale.title} base={pictureBase} isFirst />}
-      <div class="status-text">
-        <p class="chip" role="status">
-          {more ? t.moreAt(time(more)) : t.phases[phase]}
-        </p>
-        <h1 dir="auto">{sale.title}</h1>
-        {sale.description && !isBrief && <p dir="auto">{sale.description}</p>}
+    <header class={`status ${phase}`}>
+      <div class="band">
+        {picture && <Picture url={picture} title={sale.title} base={pictureBase} />}
+        <div>
+          <p class="chip" role="status">
+            {more ? t.moreAt(time(more)) : t.phases[phase]}
+          </p>
+          <h1 dir="auto" class={isRepeated ? 'unseen' : ''}>
+            {sale.title}
+          </h1>
+        </div>
         {phase === 'upcoming' && <Countdown clock={clock} label={t.opensAt(time(sale.opensAt))} time={sale.opensAt} />}
         {(phase === 'open' || phase === 'sold-out') && (
-          <ShortCountdown clock={clock} label={t.endsIn} time={sale.closesAt} />
-        )}
-        <p class="terms">
-          {[
-            phase === 'ended' && Date.parse(sale.closesAt) <= clock.now() && t.endedAt(time(sale.closesAt)),
-            phase !== 'ended' && perAccount && t.perAccount(perAccount),
-            phase !== 'ended' && sale.oneSessionPerBuyer && t.oneSession,
-            phase !== 'ended' && sale.payment !== 'at-pickup' && t.payWithin(duration(sale.paymentWindowSeconds)),
-          ]
-            .filter(Boolean)
-            .join(' · ')}
-        </p>
-        {phase === 'upcoming' && (
-          <button
-            class="link"
-            onClick={() => void import('../look/calendar.js').then(({ saveOpening }) => saveOpening(sale))}
-          >
-            {t.remind}
-          </button>
+          <Countdown clock={clock} label={t.endsIn} time={sale.closesAt} />
         )}
       </div>
-      {!(hasPlace && (phase === 'sold-out' || phase === 'paused')) && <Hint sale={sale} view={view} />}
+      <div class="facts">
+        {sale.description && !isBrief && !isPage && <p dir="auto">{sale.description}</p>}
+        <p class="terms">
+          {terms.filter(Boolean).join(' · ')}
+          {phase === 'upcoming' && (
+            <button
+              class="link"
+              onClick={() => void import('../look/calendar.js').then(({ saveOpening }) => saveOpening(sale))}
+            >
+              {t.remind}
+            </button>
+          )}
+        </p>
+      </div>
+      {!(hasPlace && phase !== 'ended') && <Hint sale={sale} view={view} />}
     </header>
   );
 }

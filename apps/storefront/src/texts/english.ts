@@ -86,13 +86,18 @@ export const english = {
   soldOut: 'Sold out',
   details: 'Details',
   pictures: (item: string) => `Pictures of ${item}`,
+  picture: (number: number) => `Picture ${number}`,
+  enlarge: 'Enlarge the picture',
+  /** Of a combination of options that does not exist. */
+  unavailable: 'Unavailable',
+  discount: (percent: number) => `−${percent}%`,
+  pieces: (count: number) => `Qty ${count}`,
+  select: 'Select',
   unpaid: (count: number) => `${count} may come back`,
   insteadOf: (price: string) => `instead of ${price}`,
   quantity: (item: string) => `Quantity of ${item}`,
   buy: 'Buy',
   buyItem: (item: string) => `Buy ${item}`,
-  /** After `buy` on the button, while the buyer waits in line. */
-  atMyTurn: 'at my turn',
   buying: 'Reserving…',
   notYet: 'Not open yet',
   limitReached: 'Limit reached',
@@ -106,11 +111,10 @@ export const english = {
   codeWrong: 'This code is not valid. Check the spelling, or ask the shop.',
   codeAccepted: 'Your invitation code is accepted.',
 
-  choose: (item: string) => `Add ${item} to the selection`,
+  choose: (item: string) => `Select ${item}`,
   chosen: (count: number) => `${count} ${count === 1 ? 'item' : 'items'} selected`,
   reserveAll: 'Reserve all',
   clear: 'Clear',
-  selected: 'Selected',
   reserveOne: 'Reserve',
   /** On the button that asks the page to reserve later. */
   reserveLater: { opening: 'Reserve at the opening', turn: 'Reserve at my turn' },
@@ -133,8 +137,6 @@ export const english = {
   unwish: 'Take me off the list',
 
   yourPlace: 'Your place',
-  /** On the button of an item that is reserved at the buyer's turn. */
-  waiting: 'Waiting for your turn…',
   /** For a buyer without a place who may have one from another device. */
   joinedElsewhere: 'Do you have a place from another device?',
   recallPlace: 'Show it here',

@@ -6,7 +6,7 @@ import { english, type TextTable } from './english.js';
 
 export const tables: Record<Language, TextTable> = { en: english, 'zh-CN': chinese };
 
-interface Words {
+export interface Words {
   language: Language;
   t: TextTable;
   /** A time as people write it. */

@@ -1,0 +1,135 @@
+import { formatMoney, refusalText, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { allowanceOf } from '../sale/limits.js';
+import type { Purchase } from '../sale/use-purchase.js';
+import type { Wishing } from '../sale/use-wish.js';
+import { useWords, type Words } from '../texts/words.js';
+
+/** The sale, and what this buyer can do in it. */
+export interface Buying {
+  view: SaleView;
+  sale: Sale;
+  purchase: Purchase;
+  wishing: Wishing | null;
+}
+
+interface Props extends Buying {
+  /** Undefined if the product does not come in the picked combination. */
+  item: SaleItem | undefined;
+  /** Whether the item can be selected, to be reserved together with other products. */
+  hasOthers: boolean;
+}
+
+/** The quantity, the button, and why the last press failed. */
+export function BuyRow(props: Props): JSX.Element {
+  const { item, view, sale, purchase, wishing, hasOthers } = props;
+  const words = useWords();
+  const { t, language } = words;
+  const [wanted, setWanted] = useState(1);
+  const { id = '', title = '' } = item ?? {};
+  const { left, reached } = item ? allowanceOf(item, sale, view.reservations) : { left: 0, reached: null };
+  const chosen = purchase.chosen.find(({ itemId }) => itemId === id)?.quantity ?? 0;
+  const quantity = Math.max(1, Math.min(chosen || wanted, left));
+  const toggle = (): void => purchase.choose(id, chosen ? 0 : quantity);
+  const main = item ? mainButton(item, props, { left, chosen, quantity, toggle }, words) : { text: t.unavailable };
+  const refusal = purchase.refusalOf(id) ?? (wishing?.refusal?.itemId === id ? wishing.refusal.why : null);
+  return (
+    <div class="row buy">
+      {/* On a phone, the button is in view before the options are. */}
+      {!hasOthers && item?.options?.[0] && (
+        <p class="picked" dir="auto">
+          {[...item.options.map(({ value }) => value), formatMoney(item.price, language)].join(' · ')}
+        </p>
+      )}
+      {main.reserves && hasOthers && !purchase.later && (
+        <button class="choose" aria-label={t.choose(title)} aria-pressed={chosen > 0} onClick={toggle}>
+          {t.select}
+        </button>
+      )}
+      {main.reserves && left > 1 && (
+        <select
+          aria-label={t.quantity(title)}
+          value={quantity}
+          onChange={({ currentTarget }) => {
+            setWanted(Number(currentTarget.value));
+            if (chosen) purchase.choose(id, Number(currentTarget.value));
+          }}
+        >
+          {Array.from({ length: left }, (_, index) => (
+            <option key={index} value={index + 1}>
+              {t.pieces(index + 1)}
+            </option>
+          ))}
+        </select>
+      )}
+      {/* One element in all states, and never `disabled`: it would lose the keyboard's focus, and buyers wait on it for the opening. */}
+      <button
+        key="main"
+        class={`main ${main.reserves && main.press && !main.isOn ? 'primary' : ''}`}
+        aria-disabled={!main.press}
+        aria-pressed={main.isOn}
+        aria-label={main.name ?? `${main.text}${title && `: ${title}`}`}
+        onClick={main.press}
+      >
+        {main.text}
+      </button>
+      {reached !== null && !item?.soldOut && <p>{t.atLimit(reached)}</p>}
+      {view.repeated !== null && purchase.press?.of === id && <p role="status">{t.repeated}</p>}
+      {refusal && (
+        <p class="fault" role="alert">
+          {refusalText(refusal, language)}
+        </p>
+      )}
+    </div>
+  );
+}
+
+interface Amount {
+  /** How many units this buyer can still reserve, has selected, and gets with a press. */
+  left: number;
+  chosen: number;
+  quantity: number;
+  /** Selects the item, or takes that back. */
+  toggle: () => void;
+}
+
+interface MainButton {
+  text: string;
+  /** For screen readers. Default: the text and the item's title. */
+  name?: string;
+  /** Without it, the text says why the buyer can do nothing. */
+  press?: () => void;
+  /** Whether the button reserves, now or later. */
+  reserves?: boolean;
+  /** Only for a button that selects the item. */
+  isOn?: boolean;
+}
+
+/** What the one button of an item says and does now. */
+function mainButton(
+  { id, title, soldOut, nextUnitsAt }: SaleItem,
+  { view: { phase, canReserve, busy }, purchase, wishing }: Buying,
+  { left, chosen, quantity, toggle }: Amount,
+  { t, time }: Words,
+): MainButton {
+  const { later } = purchase;
+  // Units may come back until the buyer's turn.
+  const isGone = soldOut && later !== 'turn';
+  if (isGone && nextUnitsAt) return { text: t.moreAt(time(nextUnitsAt)) };
+  if (isGone && (!wishing || phase === 'paused' || left === 0)) return { text: t.soldOut };
+  if (isGone && wishing) {
+    if (wishing.waiting?.items.some(({ itemId }) => itemId === id)) return { text: t.onList };
+    return wishing.busyWith === id ? { text: t.wishing } : { text: t.wish, press: () => wishing.wish(id) };
+  }
+  if (left === 0) return { text: t.limitReached };
+  if (busy === 'reserving' && purchase.press?.of === id) return { text: t.buying, reserves: true };
+  if (later) {
+    const text = t.reserveLater[later];
+    const isOn = chosen > 0;
+    return { text: isOn ? `✓ ${text}` : text, name: `${text}: ${title}`, press: toggle, reserves: true, isOn };
+  }
+  if (canReserve === null) return { text: phase === 'paused' ? t.phases.paused : t.notYet };
+  const press = (): void => purchase.buy(id, [{ itemId: id, quantity }]);
+  return { text: t.buy, name: t.buyItem(title), press, reserves: true };
+}

@@ -1,0 +1,62 @@
+import type { SaleItem } from '@floodgate/client';
+import { describe, expect, it } from '@jest/globals';
+import { discountOf, isOneProduct, pictured, productsOf } from './products.js';
+
+const pounds = (amount: number) => ({ amount, currency: 'GBP' });
+const item = (id: string, more: Partial<SaleItem> = {}): SaleItem => ({
+  id,
+  skuId: id,
+  title: id,
+  imageUrl: null,
+  kind: 'goods',
+  price: pounds(100),
+  listPrice: null,
+  quota: 1,
+  perAccount: null,
+  remaining: 1,
+  soldOut: false,
+  ...more,
+});
+const shoe = (size: string, colour: string, imageUrl: string | null = null): SaleItem =>
+  item(`${colour} ${size}`, {
+    product: 'Runner',
+    imageUrl,
+    options: [
+      { name: 'Size', value: size },
+      { name: 'Colour', value: colour },
+    ],
+  });
+
+describe('the products of a sale', () => {
+  it('variants are one product wherever they stand, and an item is never a variant by its title', () => {
+    const items = [shoe('40', 'red'), item('Runner'), shoe('41', 'red'), item('mug')];
+    expect(productsOf(items).map((variants) => variants.map(({ id }) => id))).toEqual([
+      ['red 40', 'red 41'],
+      ['Runner'],
+      ['mug'],
+    ]);
+  });
+
+  it.each([
+    [[item('mug')], true],
+    [[shoe('40', 'red'), shoe('41', 'red')], true],
+    [[item('mug'), item('star')], false],
+    [[shoe('40', 'red'), item('mug')], false],
+  ])('only a sale of one product is a product page: %#', (items, isPage) => expect(isOneProduct(items)).toBe(isPage));
+
+  it('a variant without pictures shows those of its colour, not those of its size', () => {
+    const variants = [shoe('40', 'red', '/red'), shoe('40', 'blue'), shoe('41', 'blue', '/blue'), shoe('42', 'red')];
+    const values = new Map(Object.entries({ Size: '40', Colour: 'blue' }));
+    expect(pictured(variants, values)?.imageUrl).toBe('/blue');
+  });
+
+  it.each([
+    [1, 1_000, 99],
+    [7_100, 10_000, 29],
+    [0, 500, 100],
+    [600, 500, 0],
+    [0, 0, 0],
+  ])('the discount is never more than the truth: %d instead of %d', (price, listPrice, percent) =>
+    expect(discountOf({ price: pounds(price), listPrice: pounds(listPrice) })).toBe(percent),
+  );
+});

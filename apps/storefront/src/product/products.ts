@@ -1,0 +1,59 @@
+import type { SaleItem } from '@floodgate/client';
+
+/** The items that are one product. An item without variants is a product of its own. */
+export type Variants = [SaleItem, ...SaleItem[]];
+
+/** A value for each option of a product, by the option's name. */
+export type Values = ReadonlyMap<string, string>;
+
+/** The products of a sale, in the order of their first items. */
+export function productsOf(items: readonly SaleItem[]): Variants[] {
+  const products = new Map<string | SaleItem, Variants>();
+  for (const item of items) {
+    const known = products.get(item.product ?? item);
+    if (known) known.push(item);
+    else products.set(item.product ?? item, [item]);
+  }
+  return [...products.values()];
+}
+
+/** Whether all items are one product, so that the sale is a product page. */
+export const isOneProduct = (items: readonly SaleItem[]): boolean =>
+  items.length === 1 || items.every(({ product }) => product !== undefined && product === items[0]?.product);
+
+export const nameOf = ({ product, title }: SaleItem): string => product ?? title;
+
+export const valuesOf = ({ options = [] }: SaleItem): Values =>
+  new Map(options.map(({ name, value }) => [name, value]));
+
+/** The variant with exactly these values. Undefined if the product does not come in this combination. */
+export const variantWith = (variants: readonly SaleItem[], values: Values): SaleItem | undefined =>
+  variants.find(({ options = [] }) => options.every(({ name, value }) => values.get(name) === value));
+
+/** All values of each option, in the merchant's order. */
+export function optionsOf(variants: readonly SaleItem[]): Map<string, Set<string>> {
+  const all = new Map<string, Set<string>>();
+  for (const { options = [] } of variants)
+    for (const { name, value } of options) all.set(name, (all.get(name) ?? new Set<string>()).add(value));
+  return all;
+}
+
+/**
+ * The variant whose pictures stand for these values, also if their combination does not exist or has no picture. The option with the
+ * fewest values counts most, because that is usually the colour and not the size.
+ */
+export function pictured(variants: readonly SaleItem[], values: Values): SaleItem | undefined {
+  const options = optionsOf(variants);
+  const likeness = (item: SaleItem): number =>
+    (item.options ?? []).reduce(
+      (sum, { name, value }) => sum + (values.get(name) === value ? 1 / (options.get(name)?.size ?? 1) : 0),
+      0,
+    );
+  return variants.filter(({ imageUrl }) => imageUrl).sort((a, b) => likeness(b) - likeness(a))[0];
+}
+
+/** The discount in whole percent. It is rounded down, so that the page never promises too much. */
+export const discountOf = ({ price, listPrice }: Pick<SaleItem, 'price' | 'listPrice'>): number =>
+  listPrice && listPrice.amount > price.amount
+    ? Math.floor((100 * (listPrice.amount - price.amount)) / listPrice.amount)
+    : 0;

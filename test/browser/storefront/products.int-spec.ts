@@ -1,0 +1,210 @@
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Locator, Page } from 'playwright-core';
+import { accessibilityFaults } from '../../support/browser.js';
+import { eventually } from '../../support/eventually.js';
+import { withPicturesOnFailure } from '../../support/picture.js';
+import { gatewayUrl, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { fake, shopUrl } from './fake.js';
+import { manyProducts, productScenes, shoeSale } from './product-scenes.js';
+import { scene, scenes, withList, type Scene } from './scenes.js';
+
+const screens = [
+  { width: 390, height: 844 },
+  { width: 1280, height: 800 },
+];
+
+/** A black picture of this size, for an address such as `/sized/300x60.svg`. */
+const sized = (width: string, height: string): string =>
+  `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"><rect width="100%" height="100%"/></svg>`;
+
+const embedding = `<!doctype html><html lang="en"><title>Shop</title>
+<script type="module" src="${gatewayUrl}/floodgate-sale.js"></script><floodgate-sale sale="S1"></floodgate-sale>`;
+
+describe('products in the storefront', () => {
+  let tabs: SceneTabs;
+  beforeAll(async () => {
+    tabs = await SceneTabs.start();
+  });
+  afterAll(() => tabs?.close());
+
+  async function open(made: Scene, look: Look = looks[0], place = '#/sale/S1'): Promise<Page> {
+    const gateway = fake(made, embedding);
+    const answer: typeof gateway.answer = (route) => {
+      const [, width, height] = /\/sized\/(\d+)x(\d+)/.exec(route.request().url()) ?? [];
+      if (!width || !height) return gateway.answer(route);
+      return route.fulfill({ contentType: 'image/svg+xml', body: sized(width, height) });
+    };
+    const page = await tabs.open({ ...gateway, answer }, `/${place}`, look);
+    await page.locator('main h2').first().waitFor();
+    return page;
+  }
+  const button = (page: Page, name: string) => page.getByRole('button', { name });
+  const radio = (page: Page, name: string) => page.getByRole('radio', { name, exact: true });
+  const styleOf = (of: Locator, property: string): Promise<string> =>
+    of.evaluate((element, name) => (globalThis as any).getComputedStyle(element).getPropertyValue(name), property);
+  const sourcesOf = (images: Locator) => images.evaluateAll((all) => all.map((one) => one.getAttribute('src')));
+  const reserved = (made: Scene) => made.reservations.flatMap(({ items }) => items);
+
+  it.each(Object.keys(productScenes).map((name, index) => [name, looks[(index + (index >> 2)) % 4]!] as const))(
+    'fit a phone and a desktop with the first button above the fold, and axe finds nothing: %s',
+    (name, look) =>
+      withPicturesOnFailure(name, tabs.pages, async () => {
+        const page = await open(productScenes[name]!(), look);
+        if (name.endsWith('waiting')) await page.locator('.place').waitFor();
+        if (name.endsWith('logged-out')) await page.locator('.login input').waitFor();
+        for (const screen of name.endsWith('ended') ? [] : screens) {
+          await page.setViewportSize(screen);
+          const { y, height } = (await page.locator('.main').first().boundingBox())!;
+          expect(y + height).toBeLessThanOrEqual(screen.height);
+        }
+        expect(await layoutFaults(page, name)).toEqual([]);
+      }),
+  );
+
+  it('a buyer picks colour and size by keyboard, and the pictures follow the colour', async () => {
+    const made = shoeSale();
+    const page = await open(made);
+    expect(await page.locator('.buy button').count()).toBe(1);
+    await radio(page, 'Ember').focus();
+    for (const key of ['ArrowRight', 'Tab', 'ArrowRight', 'ArrowRight', 'Tab', 'ArrowDown', 'Tab'])
+      await page.keyboard.press(key);
+    expect(await sourcesOf(page.locator('.stage img'))).toEqual(
+      ['side', 'top', 'sole'].map((side) => `${gatewayUrl}/pictures/shoe-ocean-${side}.svg`),
+    );
+    await page.keyboard.press('Enter');
+    await eventually(() => expect(reserved(made)).toEqual([{ itemId: 'S1-Ocean-42', quantity: 2 }]));
+  });
+
+  it('sold-out sizes and combinations that do not exist stay visible, say so, and cannot be bought', async () => {
+    const page = await open(shoeSale());
+    const main = page.locator('.main');
+    const says = async () => [await main.textContent(), await main.getAttribute('aria-disabled')];
+    await radio(page, '44, Sold out').check();
+    expect(await says()).toEqual(['Sold out', 'true']);
+    await radio(page, '46').check();
+    await radio(page, 'Ocean, Unavailable').check();
+    expect(await says()).toEqual(['Unavailable', 'true']);
+    expect((await sourcesOf(page.locator('.stage img')))[0]).toContain('ocean');
+    await radio(page, '44').check();
+    expect(await says()).toEqual(['Buy', 'false']);
+  });
+
+  it('a sold-out size can be picked for the waitlist', async () => {
+    const made = shoeSale(withList());
+    const page = await open(made);
+    await radio(page, '44, Sold out').check();
+    await button(page, 'Put me on the list').click();
+    await eventually(() => expect(made.wish?.items).toEqual([{ itemId: 'S1-Ember-44', quantity: 1 }]));
+  });
+
+  it('the shown size does not change when it sells out, and a picked one survives a reload', async () => {
+    const made = shoeSale();
+    const page = await open(made);
+    await button(page, 'Buy Runner One – Ember / 40').waitFor();
+    made.stock.items.find(({ id }) => id === 'S1-Ember-40')!.remaining = 0;
+    await page.evaluate(() => (globalThis as any).document.dispatchEvent(new Event('visibilitychange')));
+    expect(await radio(page, '40, Sold out').isChecked()).toBe(true);
+    await radio(page, '45').check();
+    await page.reload();
+    await button(page, 'Buy Runner One – Ember / 45').waitFor();
+  });
+
+  it('the gallery moves by a swipe and by keyboard, and enlarges the current picture', async () => {
+    const page = await open(shoeSale());
+    const current = (name: string) =>
+      eventually(async () =>
+        expect(await page.locator('.thumbnails [aria-current=true]').getAttribute('aria-label')).toBe(name),
+      );
+    await page.locator('.stage').hover();
+    await page.mouse.wheel(280, 0);
+    await current('Picture 2');
+    await button(page, 'Picture 3').press('Enter');
+    await current('Picture 3');
+    const enlarge = button(page, 'Enlarge the picture');
+    await enlarge.press('Enter');
+    const shown = (at: number) =>
+      eventually(async () =>
+        expect(await page.locator('dialog img').nth(at).boundingBox()).toMatchObject({ x: 0, width: 390 }),
+      );
+    await shown(2);
+    await button(page, 'Previous picture').press('Enter');
+    await shown(1);
+    expect(await accessibilityFaults(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await page.locator('dialog').waitFor({ state: 'detached' });
+    expect(await enlarge.evaluate((element) => element.matches(':focus'))).toBe(true);
+  });
+
+  it.each([
+    ['a product page', () => scene({ itemCount: 1 }), '#/sale/S1'],
+    ['cards and a reservation', scenes['reserved']!, '#/sale/S1'],
+    ['the list of sales', scenes['list']!, '#/'],
+  ])('wide and tall pictures are shown whole: %s', async (_, make, place) => {
+    const made = make();
+    for (const [at, one] of [...made.sale.items, ...made.sales].entries())
+      one.imageUrl = at % 2 ? '/sized/900x300.svg' : '/sized/300x900.svg';
+    const page = await open(made, looks[0], place);
+    for (const screen of screens) {
+      await page.setViewportSize(screen);
+      const images = await page.locator('main img[src*=sized]').all();
+      expect(images.length).toBeGreaterThan(0);
+      for (const image of images) {
+        const [own, frame] = await Promise.all([image.boundingBox(), image.locator('..').boundingBox()]);
+        expect(await styleOf(image, 'object-fit')).toBe('contain');
+        expect(own!.height).toBeCloseTo(own!.width, 0);
+        expect([own!.width <= frame!.width, own!.height <= frame!.height]).toEqual([true, true]);
+      }
+    }
+  });
+
+  it('a product has one card among thousands of items, and the search finds it by a variant', async () => {
+    const page = await open(manyProducts(scene(), 3_000));
+    expect(await page.locator('li.item').count()).toBe(48);
+    await page.getByText('3000 items').waitFor();
+    await page.getByRole('searchbox').fill('ocean 43');
+    await eventually(async () => expect(await page.locator('li.item h2').allTextContents()).toEqual(['Runner One']));
+    expect(await page.getByRole('radio').count()).toBe(10);
+  });
+
+  it('a card has the discount, a bar whose colour follows the stock, and words on its controls', async () => {
+    const page = await open(scene());
+    const cards = page.locator('li.item');
+    expect(await cards.locator('.discount').allTextContents()).toEqual(['−52%', '−24%', '−20%', '−25%']);
+    const colours = await Promise.all([0, 1, 2].map((at) => styleOf(cards.nth(at).locator('.bar'), 'color')));
+    expect(new Set(colours).size).toBe(3);
+    const controls = cards.first().locator('.buy button, option:checked');
+    expect(await controls.allTextContents()).toEqual(['Select', 'Qty 1', 'Buy']);
+    expect(Number.parseFloat(await styleOf(page.locator('.tile b').first(), 'font-size'))).toBeGreaterThanOrEqual(20);
+  });
+
+  it.each([
+    ['a name replaces the name', { logoUrl: '/sized/300x60.svg' }, false, 'rgb(255, 255, 255)'],
+    ['a sign stands beside the name', { logoUrl: '/sized/60x60.svg' }, true, 'rgb(255, 255, 255)'],
+    [
+      "on the shop's own background",
+      { logoUrl: '/sized/300x60.svg', backgroundColor: '#111111' },
+      false,
+      'rgba(0, 0, 0, 0)',
+    ],
+  ])('a logo is visible in dark mode: %s', async (_, shop, isNameShown, background) => {
+    const made = scene();
+    made.sale.shop = { name: 'Nordlauf', ...shop };
+    const page = await open(made, looks[3]);
+    const brand = page.getByRole('link', { name: 'Nordlauf' });
+    await eventually(async () => {
+      expect(await brand.locator('img').evaluate((image: any) => image.naturalWidth)).toBeGreaterThan(0);
+      expect((await brand.locator('span').boundingBox())!.width > 1).toBe(isNameShown);
+    });
+    expect(await styleOf(brand.locator('img'), 'background-color')).toBe(background);
+  });
+
+  it("a shop's own page gets the same product page", async () => {
+    const page = await open(shoeSale());
+    await page.goto(shopUrl);
+    await radio(page, 'Ocean').check();
+    await button(page, 'Buy Runner One – Ocean / 40').waitFor();
+    await button(page, 'Enlarge the picture').click();
+    await eventually(async () => expect((await page.locator('dialog img').first().boundingBox())?.width).toBe(390));
+    await page.goto(gatewayUrl);
+  });
+});
