@@ -8,6 +8,7 @@ const others = await Promise.all(
     'check',
     'checkout',
     'product-page',
+    'choice',
     'client',
     'code',
     'douyin',

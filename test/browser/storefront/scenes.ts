@@ -20,7 +20,7 @@ export interface Scene {
   /** Whether the network fails for this address. */
   offline?: (pathname: string) => boolean;
   /** Answers an attempt to reserve. */
-  reserve: (items: ReservationItem[]) => Schemas['ReservationAccepted'] | { code: string };
+  reserve: (items: ReservationItem[]) => Schemas['ReservationAccepted'] | { code: string; [member: string]: unknown };
   /** Answers an invitation code. */
   enterCode?: (code: string) => { saleId: string } | { code: string };
 }

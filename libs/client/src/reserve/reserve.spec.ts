@@ -1,6 +1,6 @@
 import { describe, expect, it } from '@jest/globals';
 import type { ClientOptions } from '../client.js';
-import { problem, scriptedClient, type Sent } from '../testing/scripted-client.js';
+import { problem, scriptedClient, tokenOf, type Sent } from '../testing/scripted-client.js';
 import { reserve } from './reserve.js';
 
 const one = [{ itemId: 'I1', quantity: 1 }];
@@ -39,6 +39,14 @@ describe('a press', () => {
     const ann = buyer([() => ((atRequest = [...ann.stored.values()].join()), { reservationId: 'R1' })]);
     await ann.press();
     expect(JSON.parse(atRequest)).toMatchObject({ key: ann.keys()[0], requested: [one] });
+  });
+
+  it('is not sent for an account that has logged in since', async () => {
+    let account = 'ann';
+    const expired = () => ((account = 'bob'), problem(403, 'ENTRY_TOKEN_INVALID'));
+    const ann = buyer([expired, accepted('R1')], { token: () => tokenOf(account) });
+    expect(await ann.press()).toMatchObject({ code: 'UNAUTHENTICATED' });
+    expect(ann.posts().map((post) => post.account)).toEqual(['ann']);
   });
 
   it('repeated five times, at once or one after the other, makes one reservation', async () => {

@@ -1,0 +1,58 @@
+import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { problem, scriptedClient, type Sent } from '../testing/scripted-client.js';
+import { saleText } from '../texts/texts.js';
+import { openSale } from './sale-session.js';
+
+const lost = (): never => {
+  throw new TypeError('fetch failed');
+};
+
+describe('a sale that does not load', () => {
+  beforeEach(() => {
+    jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
+    jest.spyOn(console, 'error').mockImplementation(() => {});
+    Object.assign(globalThis, { location: new URL('https://shop.example/lamps') });
+  });
+  afterEach(() => {
+    Reflect.deleteProperty(globalThis, 'location');
+    jest.restoreAllMocks();
+    jest.useRealTimers();
+  });
+
+  /** What a page shows after ten seconds, and how many requests it sends in the next ten minutes. */
+  async function pageWith(answer: (sent: Sent) => unknown) {
+    const { client, sent } = scriptedClient(answer, { token: () => null });
+    const session = openSale(client, 'S1');
+    session.subscribe(() => {});
+    await jest.advanceTimersByTimeAsync(10_000);
+    const [text, first] = [saleText(session.view, 'en'), sent.length];
+    await jest.advanceTimersByTimeAsync(600_000);
+    session.close();
+    return { text, more: sent.length - first, detail: session.view.outdated?.detail };
+  }
+
+  it('because it does not exist says so, and is not asked for again', async () => {
+    const page = await pageWith(() => problem(404, 'SALE_NOT_FOUND'));
+    expect(page).toMatchObject({ text: 'This sale does not exist.', more: 0 });
+  });
+
+  it('because the origin is blocked names the setting, and is not asked for again', async () => {
+    const page = await pageWith(({ path }) => (path === '/floodgate-sale.js' ? new Response('') : lost()));
+    expect(page).toEqual({
+      text: expect.stringContaining('cannot be shown on this page'),
+      more: 0,
+      detail: expect.stringContaining("Add https://shop.example to the gateway's CORS_ORIGINS"),
+    });
+  });
+
+  it.each<[string, (sent: Sent) => unknown]>([
+    ['there is no network', lost],
+    [
+      'only its own requests fail',
+      ({ path }) => (path.startsWith('/v1/sales/') ? lost() : new Response(path === '/v1/time' ? '{}' : '')),
+    ],
+  ])('because %s is asked for again, with longer pauses', async (_, answer) => {
+    const { text, more } = await pageWith(answer);
+    expect([text, more > 40, more < 170]).toEqual([expect.stringContaining('No connection'), true, true]);
+  });
+});

@@ -1,0 +1,316 @@
+import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Browser, BrowserContext, Page } from 'playwright-core';
+import { startBrowser } from '../../support/browser.js';
+import { eventually } from '../../support/eventually.js';
+import { takePicture } from '../../support/picture.js';
+import { gatewayUrl, layoutFaults } from '../scene-tabs.js';
+import { fake, shopUrl } from './fake.js';
+import { reservation, scene, scenes, type Scene } from './scenes.js';
+
+const mug = { title: 'Stoneware mug, forest', items: [{ itemId: 'S1-2', quantity: 1 }] };
+const lantern = { title: 'Iron lantern, tall', items: [{ itemId: 'S1-3', quantity: 1 }] };
+const promise = 'We reserve this for you at your turn.';
+const reserved = 'Reserved for you';
+const before = (more: Partial<Scene> = {}): Scene => scene({ state: 'ARMED', opensIn: 134, endsIn: 194 }, more);
+const tokenOf = (sub: string): string => `e30.${Buffer.from(JSON.stringify({ sub })).toString('base64url')}.x`;
+
+let browser: Browser;
+let context: BrowserContext;
+/** Method and path of each request to the API. */
+let requests: string[];
+beforeAll(async () => {
+  browser = await startBrowser();
+});
+afterEach(() => context?.close());
+afterAll(() => browser?.close());
+
+/** Starts a browser whose tabs all see this scene. */
+async function start(made: Scene, shopPage = ''): Promise<void> {
+  const { stored, answer } = fake(made, shopPage);
+  const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }));
+  context = await browser.newContext({
+    locale: 'en-GB',
+    viewport: { width: 390, height: 844 },
+    reducedMotion: 'reduce',
+    storageState: { cookies: [], origins: [{ origin: gatewayUrl, localStorage }] },
+  });
+  context.setDefaultTimeout(15_000);
+  requests = [];
+  await context.route('**/*', (route) => {
+    const { pathname } = new URL(route.request().url());
+    if (pathname.startsWith('/v1/')) requests.push(`${route.request().method()} ${pathname}`);
+    return answer(route);
+  });
+}
+async function open(url = `${gatewayUrl}/#/sale/S1`): Promise<Page> {
+  const page = await context.newPage();
+  await page.goto(url);
+  return page;
+}
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const shows = (page: Page, text: string) => page.getByText(text).first().waitFor();
+const tick = (page: Page, { title }: typeof mug) =>
+  page.locator('li.item', { hasText: title }).locator('button[aria-pressed]').click();
+const wake = (page: Page) => page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`);
+const presses = (): number => requests.filter((one) => one === 'POST /v1/sales/S1/reservations').length;
+const itemsIn = (made: Scene) => made.reservations.map(({ items }) => items);
+async function opening(made: Scene, ...pages: Page[]): Promise<void> {
+  const { sale, stock } = scene();
+  Object.assign(made, { sale, stock });
+  await Promise.all(pages.map(wake));
+}
+/** Waits until the open sale was read twice more. By then, a page that wants to reserve has done so. */
+async function settled(): Promise<void> {
+  const looks = (): number => requests.filter((one) => one.endsWith('/stock')).length;
+  const first = looks();
+  await eventually(() => expect(looks()).toBeGreaterThan(first + 2), { timeoutMs: 15_000 });
+}
+async function logIn(page: Page): Promise<void> {
+  await page.getByLabel('Your name').fill('Ann');
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Log out' }).waitFor();
+}
+
+describe('a choice from before the opening', () => {
+  it('is reserved at the turn and not before, once, after a reload and with two tabs', async () => {
+    const made = before();
+    await start(made);
+    const first = await open();
+    await tick(first, mug);
+    await shows(first, promise);
+    expect(await layoutFaults(first, 'choice-before')).toEqual([]);
+    await first.reload();
+    const second = await open();
+    await shows(second, promise);
+    const { line, place } = scenes['waiting']!();
+    Object.assign(made, { line: { ...line, state: 'drawn', counter: 0 }, place });
+    // The entry token of a new page has the place.
+    await Promise.all([first, second].map((page) => page.reload().then(() => shows(page, 'Your place'))));
+    made.line = { ...line!, counter: 1_283 };
+    await opening(made, first, second);
+    await shows(first, 'At your turn, this page reserves for you: 1 × Stoneware mug');
+    expect(await layoutFaults(first, 'choice-in-line')).toEqual([]);
+    expect(presses()).toBe(0);
+    made.line.counter = 1_290;
+    await Promise.all([first, second].map((page) => shows(page, reserved)));
+    await first.reload();
+    await settled();
+    expect([presses(), itemsIn(made), await first.locator('.choice').count()]).toEqual([1, [mug.items], 0]);
+  });
+
+  it('can be taken back in another tab', async () => {
+    const made = before();
+    await start(made);
+    const [first, second] = [await open(), await open()];
+    await tick(first, mug);
+    await button(second, 'Cancel').press('Enter');
+    await first.getByText(promise).waitFor({ state: 'detached' });
+    await second.close();
+    await opening(made, first);
+    await settled();
+    expect(presses()).toBe(0);
+  });
+
+  it('is reserved for the account that logs in on this page', async () => {
+    const made = before({ account: null });
+    await start(made);
+    const page = await open();
+    await tick(page, mug);
+    await shows(page, 'Log in, and we reserve this for you at your turn.');
+    expect(await layoutFaults(page, 'choice-guest')).toEqual([]);
+    await page.locator('.choice').getByRole('button', { name: 'Log in' }).click();
+    await logIn(page);
+    await opening(made, page);
+    await shows(page, reserved);
+    expect([presses(), itemsIn(made)]).toEqual([1, [mug.items]]);
+  });
+
+  it('is not reserved for an account that logs in in another tab', async () => {
+    const made = before({ account: null });
+    await start(made);
+    const [page, other] = [await open(), await open()];
+    await tick(page, mug);
+    await logIn(other);
+    await other.close();
+    await page.locator('.choice').getByRole('button', { name: 'Reserve at the opening' }).waitFor();
+    await opening(made, page);
+    await settled();
+    expect(presses()).toBe(0);
+  });
+
+  it('is not reserved for the next account', async () => {
+    const made = before({ account: 'Bob' });
+    await start(made);
+    const page = await open();
+    await tick(page, mug);
+    await page.getByRole('button', { name: 'Log out' }).click();
+    await logIn(page);
+    await opening(made, page);
+    await settled();
+    expect([presses(), await page.locator('.choice').count()]).toEqual([0, 0]);
+  });
+
+  it('is not reserved again if the page was closed before the answer, and the order is over', async () => {
+    const made = before();
+    await start(made);
+    const page = await open();
+    await tick(page, mug);
+    let isSent = false;
+    await page.route('**/reservations', (route) =>
+      route.request().method() === 'POST' ? void (isSent = true) : route.fallback(),
+    );
+    await opening(made, page);
+    await eventually(() => expect(isSent).toBe(true));
+    await page.close();
+    made.reservations.push(
+      reservation('FULFILLED', { items: mug.items, updatedAt: new Date(Date.now() + 60_000).toISOString() }),
+    );
+    const later = await open();
+    await settled();
+    expect([presses(), await later.locator('.choice').count()]).toEqual([0, 0]);
+  });
+
+  it('replaces the first item if the sale allows only one', async () => {
+    const made = before();
+    made.sale.limits = { perAccount: 1 };
+    await start(made);
+    const page = await open();
+    for (const item of [mug, lantern]) await tick(page, item);
+    await opening(made, page);
+    await shows(page, reserved);
+    expect(itemsIn(made)).toEqual([lantern.items]);
+  });
+});
+
+describe('a choice in an open sale', () => {
+  it('waits for a press, names the item that has sold out, and goes on without it', async () => {
+    const made = scene();
+    await start(made);
+    const page = await open();
+    for (const item of [mug, lantern]) await tick(page, item);
+    made.stock.items[2]!.remaining = 0;
+    await shows(page, 'Iron lantern, tall is sold out.');
+    expect(await layoutFaults(page, 'choice-sold-out')).toEqual([]);
+    await button(page, 'Remove').press('Enter');
+    await button(page, 'Reserve').waitFor();
+    expect(presses()).toBe(0);
+    await page.keyboard.press('Enter');
+    await shows(page, reserved);
+    expect(itemsIn(made)).toEqual([mug.items]);
+  });
+
+  it('that is refused at the turn is not sent again, and the buyer can choose another', async () => {
+    const made = before({ reserve: () => ({ code: 'SOLD_OUT', itemId: 'S1-2', remaining: 0 }) });
+    await start(made);
+    const page = await open();
+    await tick(page, mug);
+    await opening(made, page);
+    await shows(page, 'Stoneware mug, forest: Sold out.');
+    made.stock.items[1]!.remaining = 0;
+    await page.reload();
+    await button(page, 'Choose another').waitFor();
+    await settled();
+    await button(page, 'Choose another').press('Enter');
+    await page.locator('li.item :focus').waitFor();
+    expect([presses(), await page.locator('.choice').count()]).toEqual([1, 0]);
+  });
+
+  it('from a press in the line survives a reload, also if the gateway knew of the line first', async () => {
+    const made = scene();
+    const { reserve } = made;
+    made.reserve = () => ({ code: 'RATE_LIMITED', scope: 'sale', counter: 806 });
+    await start(made);
+    const page = await open();
+    await page.getByRole('button', { name: 'Buy Stoneware mug' }).click();
+    await eventually(() => expect(presses()).toBeGreaterThan(1));
+    await page.goto('about:blank');
+    made.reserve = reserve;
+    await shows(await open(), reserved);
+    expect(itemsIn(made)).toEqual([mug.items]);
+  });
+});
+
+describe('a page stays true', () => {
+  it('an invitation code can be entered before the opening, and stays accepted', async () => {
+    const made = before({ enterCode: () => ({ saleId: 'S1' }) });
+    made.sale.acceptsCodes = true;
+    await start(made);
+    const page = await open();
+    await page.getByLabel('Do you have an invitation code?').fill('SPRING');
+    expect(await layoutFaults(page, 'choice-code')).toEqual([]);
+    await page.keyboard.press('Enter');
+    await shows(page, 'Your invitation code is accepted.');
+    await page.reload();
+    await shows(page, 'Your invitation code is accepted.');
+  });
+
+  it('the list follows the clock, without a request', async () => {
+    const made = scenes['list']!();
+    const soon = new Date(Date.now() + 3_000).toISOString();
+    made.sales.find(({ id }) => id === 'S3')!.opensAt = soon;
+    made.sales.find(({ id }) => id === 'S1')!.closesAt = soon;
+    await start(made);
+    const page = await open(`${gatewayUrl}/#/`);
+    await page.locator('.sales > li.open', { hasText: 'Winter lights' }).waitFor();
+    await page.locator('.sales > li.ended', { hasText: 'Kitchen favourites' }).waitFor();
+    expect(requests.filter((one) => one !== 'GET /v1/time')).toEqual(['GET /v1/sales']);
+  });
+
+  it.each(['#/sale/S1', '#/'])('the notice "offline" is in view at the end of %s', async (place) => {
+    await start({ ...before(), sales: scenes['list']!().sales });
+    const page = await open(`${gatewayUrl}/${place}`);
+    await page.locator('li.card').last().scrollIntoViewIfNeeded();
+    await context.setOffline(true);
+    const { y, height } = (await page.getByText('You are offline.').boundingBox())!;
+    expect([y >= 0, y + height < 844, await page.evaluate('scrollY > 200')]).toEqual([true, true, true]);
+  });
+});
+
+describe("the element in a shop's page", () => {
+  const shopPage = (attributes: string, script = ''): string =>
+    `<!doctype html><html lang="en"><title>Shop</title><script type="module" src="${gatewayUrl}/floodgate-sale.js"></script>
+    <floodgate-sale sale="S1" ${attributes}></floodgate-sale><script>${script}</script>`;
+  async function startShop(made: Scene, page: string): Promise<{ token: string | null }> {
+    const login: { token: string | null } = { token: null };
+    await start(made, page);
+    await context.route(`${shopUrl}/token`, (route) => route.fulfill({ status: login.token ? 200 : 401, json: login }));
+    return login;
+  }
+
+  it("leads to the shop's login, and the press continues after it", async () => {
+    const made = scene();
+    const login = await startShop(made, shopPage('token-url="/token" login-url="/login?next={return}"'));
+    await context.route(`${shopUrl}/login?*`, (route) => route.fulfill({ contentType: 'text/html', body: 'Login' }));
+    const page = await open(shopUrl);
+    await button(page, 'Log in').waitFor();
+    await takePicture(page, 'choice-shop-login');
+    await page.getByRole('button', { name: 'Buy Stoneware mug' }).click();
+    await page.waitForURL(`${shopUrl}/login?next=${encodeURIComponent(`${shopUrl}/`)}`);
+    login.token = tokenOf('Ann');
+    await page.goto(shopUrl);
+    await shows(page, reserved);
+    expect(itemsIn(made)).toEqual([mug.items]);
+  });
+
+  it("lets the page open its own login, or else asks the buyer to use the shop's", async () => {
+    const script = `addEventListener('floodgate-login', (event) => { event.preventDefault(); document.title = 'Login'; }, { once: true })`;
+    await startShop(scene(), shopPage('token-url="/token"', script));
+    const page = await open(shopUrl);
+    await button(page, 'Log in').click();
+    expect(await page.title()).toBe('Login');
+    await button(page, 'Log in').click();
+    await shows(page, 'Log in to this shop, then come back to this page.');
+  });
+
+  it('tells developers which origin CORS_ORIGINS lacks', async () => {
+    await start(scene(), shopPage(''));
+    await context.route('**/v1/**', (route) =>
+      route.fulfill({ headers: { 'access-control-allow-origin': 'https://other.example' }, json: {} }),
+    );
+    const page = await open(shopUrl);
+    const advice = `Add ${shopUrl} to the gateway's CORS_ORIGINS.`;
+    await page.waitForEvent('console', (message) => message.text().endsWith(advice));
+    await shows(page, advice);
+    await takePicture(page, 'choice-cors');
+  });
+});
