@@ -47,6 +47,7 @@ services:
       <<: *with-broker
       HOST: 0.0.0.0
       PORT: '8080'
+      PUBLIC_URL: http://127.0.0.1:8080
       DEV_LOGIN: 'true'
       # CONSOLE_HOST: staff.localhost gives the console and /v1/admin a host of their own. Other hosts then answer 404 for them.
       AMQP_URL_FILE: /run/secrets/AMQP_URL

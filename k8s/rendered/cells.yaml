@@ -1,4 +1,4 @@
-# sources d6766df2e6413fee92fc3355b9e76a69353da186da3e09ce0ed4834d6628b02c, rendered 7bb3a66219a2ebc61e83b86a4e6d1e9397acfc65d6aa12294c3e286c7c9ef8dd, Kustomize v5.5.0
+# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered 5c5a1c576187bb96dc84492b9d7dae6e2a4ba951fac17c1b9c8cf94ccdb38c15, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -561,6 +561,8 @@ spec:
           value: floodgate-storefront
         - name: LOGIN_SCOPE
           value: openid email offline_access
+        - name: PUBLIC_URL
+          value: https://north.shop.example.com
         - name: CONSOLE_HOST
           value: north.operators.example.com
         - name: CORS_ORIGINS
@@ -1410,6 +1412,8 @@ spec:
           value: floodgate-storefront
         - name: LOGIN_SCOPE
           value: openid email offline_access
+        - name: PUBLIC_URL
+          value: https://south.shop.example.com
         - name: CONSOLE_HOST
           value: south.operators.example.com
         - name: CORS_ORIGINS
@@ -2943,6 +2947,9 @@ spec:
         value: /
     - path:
         type: PathPrefix
+        value: /sale
+    - path:
+        type: PathPrefix
         value: /assets
     - path:
         type: Exact
@@ -3092,6 +3099,9 @@ spec:
     - path:
         type: Exact
         value: /
+    - path:
+        type: PathPrefix
+        value: /sale
     - path:
         type: PathPrefix
         value: /assets

@@ -1,4 +1,4 @@
-# sources d6766df2e6413fee92fc3355b9e76a69353da186da3e09ce0ed4834d6628b02c, rendered a41aee18570fdb5e7f6b65caf296b8810a400dbad4a4599ee1f42cc636193f30, Kustomize v5.5.0
+# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered a41aee18570fdb5e7f6b65caf296b8810a400dbad4a4599ee1f42cc636193f30, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# sources d6766df2e6413fee92fc3355b9e76a69353da186da3e09ce0ed4834d6628b02c, rendered d4634688e598dc42c5aad277c2f96b668337eefe318db7656dd1046fb2a43d4d, Kustomize v5.5.0
+# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered 3ac8c1ecc2137d6f4e40c07371d4f51c039e559f45c3a1bb59ee1572a4881684, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -524,6 +524,8 @@ spec:
           value: floodgate-storefront
         - name: LOGIN_SCOPE
           value: openid email offline_access
+        - name: PUBLIC_URL
+          value: https://shop.example.com
         - name: CONSOLE_HOST
           value: operators.example.com
         - name: CORS_ORIGINS
@@ -1786,6 +1788,9 @@ spec:
     - path:
         type: Exact
         value: /
+    - path:
+        type: PathPrefix
+        value: /sale
     - path:
         type: PathPrefix
         value: /assets

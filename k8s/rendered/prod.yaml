@@ -1,4 +1,4 @@
-# sources d6766df2e6413fee92fc3355b9e76a69353da186da3e09ce0ed4834d6628b02c, rendered cb25bb9bc38594c75133c0233425fabdc2e20378b34bab53a4061da150fbb02f, Kustomize v5.5.0
+# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered 8cbac6c1386f14d4b940bed8fdd418b8e51eeaa6452549bb8623addc42469dca, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -4149,6 +4149,8 @@ spec:
           value: floodgate-storefront
         - name: LOGIN_SCOPE
           value: openid email offline_access
+        - name: PUBLIC_URL
+          value: https://shop.example.com
         - name: CONSOLE_HOST
           value: operators.example.com
         - name: CORS_ORIGINS
@@ -5750,6 +5752,9 @@ spec:
     - path:
         type: Exact
         value: /
+    - path:
+        type: PathPrefix
+        value: /sale
     - path:
         type: PathPrefix
         value: /assets

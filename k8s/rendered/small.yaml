@@ -1,4 +1,4 @@
-# sources d6766df2e6413fee92fc3355b9e76a69353da186da3e09ce0ed4834d6628b02c, rendered d0bb0216f7f73cc24ab0465be3d6f547711a19d88b19dd605b8359f79cda600f, Kustomize v5.5.0
+# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered 801468359998fcd539f524a83cdae42eaf3856073a733953faecab80143ee56b, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -380,6 +380,8 @@ spec:
           value: floodgate-storefront
         - name: LOGIN_SCOPE
           value: openid email offline_access
+        - name: PUBLIC_URL
+          value: https://shop.example.com
         - name: MERCHANT_HOST
           value: shop.example.com
         - name: CONSOLE_HOST

@@ -1,4 +1,4 @@
-# sources d6766df2e6413fee92fc3355b9e76a69353da186da3e09ce0ed4834d6628b02c, rendered 8508ee61af679f095c4e2e4ccf5a30a1821f73d28ce9b607d760b4b3b7344c6a, Kustomize v5.5.0
+# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered 336faf5547047e000d75d5b86027a449ab0c333271a389a39ed3371ef6650393, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -648,6 +648,8 @@ spec:
           value: floodgate-storefront
         - name: LOGIN_SCOPE
           value: openid email offline_access
+        - name: PUBLIC_URL
+          value: https://shop.staging.example.com
         - name: CONSOLE_HOST
           value: operators.staging.example.com
         - name: CORS_ORIGINS
@@ -2225,6 +2227,9 @@ spec:
     - path:
         type: Exact
         value: /
+    - path:
+        type: PathPrefix
+        value: /sale
     - path:
         type: PathPrefix
         value: /assets

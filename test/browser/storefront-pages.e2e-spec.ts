@@ -3,7 +3,7 @@ import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page, Request } from 'playwright-core';
-import { startGateway, testConfig } from '../../apps/gateway/src/testing/gateway.fixture.js';
+import { aSale, hour, startGateway, testConfig } from '../../apps/gateway/src/testing/gateway.fixture.js';
 import { FakeClient } from '../../apps/gateway/src/testing/fake.client.js';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { Api, expectStatus } from '../support/api.js';
@@ -78,7 +78,7 @@ describe('promise: the pages are small, and fit into any shop', () => {
     const buyer = api.buyer();
     await buyer.reserve(sale.id, [{ itemId: sale.items[1]!.id, quantity: 1 }]);
     await withBrowser({}, async (browser) => {
-      for (const place of ['#/', `#/sale/${sale.id}`, '#/orders']) {
+      for (const place of ['#/', `sale/${sale.id}`, '#/orders']) {
         // The largest case: a login, and the texts of a second language.
         const context = await logIn(browser, buyer, {
           device: { locale: 'zh-CN', viewport: { width: 390, height: 844 } },
@@ -156,6 +156,16 @@ describe('promise: the pages are small, and fit into any shop', () => {
       await withBrowser({}, async (browser) => {
         const context = await browser.newContext({ locale: 'en-GB' });
         const page = await context.newPage();
+        // The provider knows only the storefront's own address, but the buyer returns to the sale.
+        const sale = aSale({ state: 'APPROVED', opensAtMs: Date.now() + hour / 2 });
+        gateway.catalogue.approved(sale);
+        await page.goto(`${url}/sale/${sale.saleId}`);
+        const asked = page.waitForRequest(/\/authorize/);
+        await page.getByRole('button', { name: 'Log in' }).click();
+        expect(new URL((await asked).url()).searchParams.get('redirect_uri')).toBe(`${url}/`);
+        await page.getByRole('button', { name: 'Log out Ann' }).click();
+        expect(page.url()).toBe(`${url}/sale/${sale.saleId}`);
+
         await page.goto(`${url}/#/orders`);
         await page.getByRole('button', { name: 'Log in' }).click();
         await page.getByRole('button', { name: 'Log out Ann' }).waitFor();

@@ -46,7 +46,7 @@ describe('promise: a cache answers most requests of a crowd that waits for an op
       opensAt: new Date(Date.now() + timeoutMs).toISOString(),
       closesAt: new Date(Date.now() + 2 * timeoutMs).toISOString(),
     });
-    const paths = await requestsOf(`#/sale/${sale.id}`);
+    const paths = await requestsOf(`sale/${sale.id}`);
     expect(paths.length).toBeGreaterThan(5);
     const before = nginx.counts();
     const pool = new Pool(nginx.url, { connections });

@@ -44,7 +44,7 @@ describe('promise: buyers in China pay as they are used to, on every device', ()
     await page.waitForURL(/\?pay=/);
     const isPaid = async (): Promise<unknown> => {
       await shows(page, isChinese ? '支付成功' : 'Thank you. We take you back to the shop.');
-      await page.waitForURL(/#\/sale\//);
+      await page.waitForURL(/\/sale\//);
       const { body } = await api.call('GET', `/v1/sales/${saleId}/reservations`, { token: buyer.token });
       return body.items.map(({ state }: { state: string }) => state);
     };

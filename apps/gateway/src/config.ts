@@ -97,6 +97,11 @@ export const configSchema = z
      */
     LOGIN_SCOPE: z.string().min(1).default('openid'),
     /**
+     * The gateway's address for buyers, such as `https://shop.example.com`. Previews of shared links need it for
+     * pictures on this host.
+     */
+    PUBLIC_URL: z.url({ protocol: /^https?$/ }).optional(),
+    /**
      * The files of the storefront. The build and the image put them in the default place.
      * @default `storefront` beside the program's folder
      */

@@ -1,9 +1,16 @@
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources: [route.yaml]
+patches:
+  - target: { kind: Deployment, name: gateway }
+    patch: |
+      - { op: add, path: /spec/template/spec/containers/0/env/-, value: { name: PUBLIC_URL, value: 'https://shop.example.com' } }
 replacements:
   - source: { kind: ConfigMap, name: values, fieldPath: data.shopHost }
     targets:
+      - select: { kind: Deployment, name: gateway }
+        options: { delimiter: /, index: 2 }
+        fieldPaths: ['spec.template.spec.containers.0.env.[name=PUBLIC_URL].value']
       - { select: { kind: Gateway, name: edge }, fieldPaths: ['spec.listeners.[name=https].hostname'] }
       - { select: { kind: HTTPRoute, name: gateway }, fieldPaths: [spec.hostnames.0] }
       - { select: { kind: HTTPRoute, name: partners }, fieldPaths: [spec.hostnames.0] }

@@ -43,6 +43,7 @@ spec:
     - matches:
         - path: { type: Exact, value: /v1/prices }
         - path: { type: Exact, value: / }
+        - path: { type: PathPrefix, value: /sale }
         - path: { type: PathPrefix, value: /assets }
         - path: { type: Exact, value: /floodgate-sale.js }
         - path: { type: Exact, value: /favicon.svg }

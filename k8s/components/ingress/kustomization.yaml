@@ -2,9 +2,16 @@ apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 # In place of ../edge and ../merchants: any ingress controller. An Ingress has no standard rules for networks, so the gateway checks them.
 resources: [ingress.yaml]
+patches:
+  - target: { kind: Deployment, name: gateway }
+    patch: |
+      - { op: add, path: /spec/template/spec/containers/0/env/-, value: { name: PUBLIC_URL, value: 'https://shop.example.com' } }
 replacements:
   - source: { kind: ConfigMap, name: values, fieldPath: data.shopHost }
     targets:
+      - select: { kind: Deployment, name: gateway }
+        options: { delimiter: /, index: 2 }
+        fieldPaths: ['spec.template.spec.containers.0.env.[name=PUBLIC_URL].value']
       - { select: { kind: Ingress }, fieldPaths: [spec.tls.0.hosts.0, spec.rules.0.host] }
       - select: { kind: Deployment, name: gateway }
         options: { create: true }

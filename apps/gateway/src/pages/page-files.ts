@@ -1,13 +1,18 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
+import type { SaleDocument } from '@floodgate/contracts';
 import { Inject, Injectable } from '@nestjs/common';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { codingsOf } from '../http/codings.js';
+import { hasPreview, withPreview } from './link-preview.js';
 
+const htmlType = 'text/html; charset=utf-8';
 const types: Record<string, string> = {
-  '.html': 'text/html; charset=utf-8',
+  '.html': htmlType,
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
   '.svg': 'image/svg+xml',
@@ -27,61 +32,96 @@ interface StoredFile {
 }
 
 /**
- * Serves the files of storefront and console from memory, compressed by their builds. So even without a CDN, many
+ * Serves the files of storefront and console from memory, compressed only once. So even without a CDN, many
  * visitors cost no disk access and no compression.
  */
 @Injectable()
 export class PageFiles {
-  constructor(@Inject(gatewayConfigToken) private readonly config: GatewayConfig) {}
+  constructor(
+    @Inject(gatewayConfigToken) private readonly config: GatewayConfig,
+    private readonly catalogue: SaleCatalogue,
+  ) {}
 
   /** Registers a route for each file; none of pages that are not built. */
   serve(server: FastifyInstance): void {
-    this.serveFolder(server, this.config.STOREFRONT_DIR, '/');
-    if (!this.serveFolder(server, this.config.CONSOLE_DIR, '/console/')) return;
-    server.get('/console', { config: { outside: '/console/*' } }, (_request, reply) =>
-      reply.redirect('/console/', 308),
+    const { STOREFRONT_DIR, CONSOLE_DIR } = this.config;
+    if (isBuilt(STOREFRONT_DIR)) {
+      serveFolder(server, STOREFRONT_DIR, '/');
+      this.serveStorefront(server);
+    }
+    if (!isBuilt(CONSOLE_DIR)) return;
+    serveFolder(server, CONSOLE_DIR, '/console/');
+    const html = htmlIn(CONSOLE_DIR);
+    const page = pageOf(html, pagePolicy(html, this.config.LOGIN_ISSUER));
+    const options = { config: { outside: '/console/*' } };
+    server.get('/console/', options, (request, reply) => send(page, request, reply));
+    server.get('/console', options, (_request, reply) => reply.redirect('/console/', 308));
+  }
+
+  private serveStorefront(server: FastifyInstance): void {
+    // The page has several paths here, so its files need absolute ones. The meta element tells its scripts of this.
+    const html = htmlIn(this.config.STOREFRONT_DIR)
+      .replaceAll('="./', '="/')
+      .replace('<title>', '<meta name="floodgate-home" content="/">\n<title>');
+    const policy = pagePolicy(html, this.config.LOGIN_ISSUER);
+    const plain = pageOf(html, policy);
+    const pages = new WeakMap<SaleDocument, StoredFile>();
+    /** Drafts are not in the catalogue, so they get the plain page, like unknown ids. */
+    const pageFor = (sale: SaleDocument | undefined): StoredFile => {
+      if (!sale || !hasPreview(sale)) return plain;
+      const page = pages.get(sale) ?? pageOf(withPreview(html, sale, this.config.PUBLIC_URL), policy);
+      pages.set(sale, page);
+      return page;
+    };
+    server.get('/', { config: { outside: '/' } }, (request, reply) => send(plain, request, reply));
+    server.get<{ Params: { saleId: string } }>('/sale/:saleId', { config: { outside: '/sale/*' } }, (request, reply) =>
+      send(pageFor(this.catalogue.get(request.params.saleId)), request, reply),
     );
   }
+}
 
-  private serveFolder(server: FastifyInstance, folder: string, base: string): boolean {
-    if (!existsSync(path.join(folder, 'index.html'))) return false;
-    for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
-      const type = types[path.extname(name)];
-      if (type === undefined) continue;
-      const url = base + (name === 'index.html' ? '' : name.split(path.sep).join('/'));
-      const file = this.read(path.join(folder, name), url, type);
-      const outside = url.replace(/^(\/[^/]+\/).*/, '$1*'); // The contract names folders, not each of their files.
-      server.get(url, { config: { outside } }, (request, reply) => send(file, request, reply));
-    }
-    return true;
-  }
+const isBuilt = (folder: string): boolean => existsSync(path.join(folder, 'index.html'));
+const htmlIn = (folder: string): string => readFileSync(path.join(folder, 'index.html'), 'utf8');
 
-  private read(file: string, url: string, type: string): StoredFile {
-    const bodies = new Map<string, { body: Buffer; etag: string }>();
-    for (const [coding, suffix] of [
-      ['br', '.br'],
-      ['gzip', '.gz'],
-      ['identity', ''],
-    ] as const) {
-      if (!existsSync(file + suffix)) continue;
-      const body = readFileSync(file + suffix);
-      bodies.set(coding, { body, etag: `"${createHash('sha256').update(body).digest('base64url').slice(0, 22)}"` });
-    }
-    return {
-      bodies,
-      headers: {
-        'content-type': type,
-        'cache-control': url.includes('/assets/') ? cacheForever : cacheShortly,
-        vary: 'accept-encoding, origin',
-        // Pages of shops load the element `<floodgate-sale>` from this gateway. These files are the same for everybody.
-        'access-control-allow-origin': '*',
-        'cross-origin-resource-policy': 'cross-origin',
-        ...(url.endsWith('/')
-          ? { 'content-security-policy': pagePolicy(readFileSync(file, 'utf8'), this.config.LOGIN_ISSUER) }
-          : {}),
-      },
-    };
+/** Serves all files of a folder but its page. */
+function serveFolder(server: FastifyInstance, folder: string, base: string): void {
+  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
+    const type = types[path.extname(name)];
+    if (type === undefined || name === 'index.html') continue;
+    const url = base + name.split(path.sep).join('/');
+    const headers = { 'content-type': type, 'cache-control': url.includes('/assets/') ? cacheForever : cacheShortly };
+    const file = storedFile(headers, builtBodies(path.join(folder, name)));
+    const outside = url.replace(/^(\/[^/]+\/).*/, '$1*'); // The contract names folders, not each of their files.
+    server.get(url, { config: { outside } }, (request, reply) => send(file, request, reply));
   }
+}
+
+/** Contents by coding, the smallest first. */
+type Bodies = [coding: string, body: Buffer][];
+
+const builtBodies = (file: string): Bodies =>
+  Object.entries({ br: `${file}.br`, gzip: `${file}.gz`, identity: file })
+    .filter(([, name]) => existsSync(name))
+    .map(([coding, name]) => [coding, readFileSync(name)]);
+
+function pageOf(html: string, policy: string): StoredFile {
+  const headers = { 'content-type': htmlType, 'cache-control': cacheShortly, 'content-security-policy': policy };
+  const bodies = { br: brotliCompressSync(html), gzip: gzipSync(html), identity: Buffer.from(html) };
+  return storedFile(headers, Object.entries(bodies));
+}
+
+function storedFile(headers: Record<string, string>, bodies: Bodies): StoredFile {
+  const etagOf = (body: Buffer): string => `"${createHash('sha256').update(body).digest('base64url').slice(0, 22)}"`;
+  return {
+    bodies: new Map(bodies.map(([coding, body]) => [coding, { body, etag: etagOf(body) }])),
+    headers: {
+      ...headers,
+      vary: 'accept-encoding, origin',
+      // Pages of shops load the element `<floodgate-sale>` from this gateway. These files are the same for everybody.
+      'access-control-allow-origin': '*',
+      'cross-origin-resource-policy': 'cross-origin',
+    },
+  };
 }
 
 /**

@@ -99,7 +99,7 @@ type Offer = ReturnType<typeof newOffer>;
 const offers = new WeakMap<SaleDocument, Offer>();
 
 /** Computed once for each version of a sale. */
-function offerOf(document: SaleDocument): Offer {
+export function offerOf(document: SaleDocument): Offer {
   const offer = offers.get(document) ?? newOffer(document);
   offers.set(document, offer);
   return offer;
@@ -107,11 +107,13 @@ function offerOf(document: SaleDocument): Offer {
 
 function newOffer({ items, imageUrls, merchantId, shop, currency }: SaleDocument) {
   const pictures = [...(imageUrls ?? []), ...items.flatMap(({ imageUrl }) => imageUrl ?? [])];
+  const productCount = new Set(items.map((item) => item.product ?? item)).size;
   return {
     merchantId,
     shop,
     imageUrl: pictures.find(isShownPicture) ?? null,
     itemCount: items.length,
+    productCount: productCount < items.length ? productCount : undefined,
     priceFrom: { amount: items.reduce((least, { price }) => Math.min(least, price), Infinity), currency },
   };
 }

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { linkTo } from '../pages/route.js';
 
 interface Props {
   url: string | null | undefined;
@@ -38,7 +39,7 @@ export function Picture({ url, title, base, isFirst = false, onLoad }: Props): J
 /** Merchants write addresses with https, or paths on the platform's host. Browsers load no other pictures into the pages. */
 function sourceOf(url: string, base: string): string | null {
   try {
-    const host = new URL(base || location.href, location.href);
+    const host = new URL(base || linkTo.sales, location.href);
     const source = new URL(url, host);
     return source.protocol === 'https:' || source.origin === host.origin ? source.href : null;
   } catch {

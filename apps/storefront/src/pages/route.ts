@@ -7,25 +7,60 @@ export type Route =
   | { page: 'activity'; activityId: string }
   | { page: 'orders' };
 
-/** Pages are in the part after `#`, so that all links load the same address, which caches can answer. */
+/** The gateway adds this element, because it also serves the storefront at `/sale/ID`. A host of static files has only one address. */
+const hasPaths = document.querySelector('meta[name="floodgate-home"]') !== null;
+const root = hasPaths ? '/' : '#/';
+
+/** A sale has a path, so that a shared link has a preview. All other pages are in the part after `#`. */
 export const linkTo = {
-  sales: '#/',
-  orders: '#/orders',
-  sale: (saleId: string): string => `#/sale/${saleId}`,
+  sales: root,
+  orders: `${hasPaths ? '/' : ''}#/orders`,
+  sale: (saleId: string): string => `${root}sale/${saleId}`,
 };
 
-function readRoute(hash: string): Route {
-  const [, page, id] = /^#\/(sale|activity)\/([A-Za-z0-9._~-]{1,64})$/.exec(hash) ?? [];
+/** Shows another page without loading the storefront again. @param replaces whether "back" skips the current page */
+export function goTo(link: string, replaces: boolean): void {
+  history[replaces ? 'replaceState' : 'pushState'](null, '', link);
+  dispatchEvent(new Event('popstate'));
+}
+
+function routeOf({ hash, pathname }: Location | HTMLAnchorElement): Route {
+  // Some apps add a part after `#` to a shared link.
+  const place = hash.startsWith('#/') || !hasPaths ? hash.slice(1) : pathname;
+  const [, page, id] = /^\/(sale|activity)\/([\w.~-]{1,64})$/.exec(place) ?? [];
   if (id !== undefined) return page === 'sale' ? { page, saleId: id } : { page: 'activity', activityId: id };
-  return { page: hash === linkTo.orders ? 'orders' : 'sales' };
+  return { page: place === '/orders' ? 'orders' : 'sales' };
+}
+
+/** Also turns `/#/sale/ID` into `/sale/ID`, because buyers share what the address bar shows. */
+function currentRoute(): Route {
+  const route = routeOf(location);
+  const { search, hash } = location;
+  if (hasPaths)
+    history.replaceState(null, '', route.page === 'sale' ? linkTo.sale(route.saleId) + search : root + search + hash);
+  return route;
+}
+
+/** Follows a link to a page of the storefront, unless the buyer wants it in another tab. */
+function follow(event: MouseEvent): void {
+  const link = event.composedPath().find((target) => target instanceof HTMLAnchorElement);
+  if (!link || link.target || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
+  if (link.origin !== location.origin || link.search || !/^\/($|sale\/)/.test(link.pathname)) return;
+  event.preventDefault();
+  goTo(link.href, link.href === location.href);
 }
 
 export function useRoute(): Route {
-  const [hash, setHash] = useState(location.hash);
+  const [route, setRoute] = useState(currentRoute);
   useEffect(() => {
-    const changed = (): void => setHash(location.hash);
-    addEventListener('hashchange', changed);
-    return () => removeEventListener('hashchange', changed);
+    // Browsers also send this event when the part after `#` changes.
+    const changed = (): void => setRoute(currentRoute());
+    addEventListener('popstate', changed);
+    if (hasPaths) addEventListener('click', follow);
+    return () => {
+      removeEventListener('popstate', changed);
+      removeEventListener('click', follow);
+    };
   }, []);
-  return readRoute(hash);
+  return route;
 }

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import css from '../look/sessions.css?inline';
 import { useWords } from '../texts/words.js';
-import { linkTo } from './route.js';
+import { goTo, linkTo } from './route.js';
 import { phaseOf, withCurrentSessions } from './sale-link.js';
 import { useClocked } from './use-clocked.js';
 
@@ -68,7 +68,7 @@ export function ActivityPage({ client, activityId }: { client: Client; activityI
   const current = sessions && withCurrentSessions(sessions)[0];
   useEffect(() => {
     // Not as a new page of the history: "back" would lead here again.
-    if (current) location.replace(linkTo.sale(current.id));
+    if (current) goTo(linkTo.sale(current.id), true);
   }, [current?.id]);
   if (sessions?.length === 0)
     return (

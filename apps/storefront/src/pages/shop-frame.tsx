@@ -27,7 +27,9 @@ export function Brand({ shop, base, isHere }: { shop: Shop | undefined; base: st
           onLoad={({ width, height }) => setIsName(width >= nameRatioMin * height)}
         />
       ) : (
-        !shop && <img src={new URL('favicon.svg', document.baseURI).href} alt="" width="28" height="28" />
+        !shop && (
+          <img src={new URL('favicon.svg', new URL(linkTo.sales, location.href)).href} alt="" width="28" height="28" />
+        )
       )}
       <span dir="auto" class={isName && shop?.logoUrl ? 'unseen' : ''}>
         {shop?.name ?? t.sales}

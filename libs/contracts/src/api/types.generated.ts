@@ -18,6 +18,8 @@ export interface Schemas {
         /** @description The first picture of the sale or its items. */
         imageUrl?: string | null;
         itemCount?: number;
+        /** @description Counts the variants of a product as one. Absent if that is `itemCount`. */
+        productCount?: number;
         /** @description The lowest price. */
         priceFrom?: Schemas["Money"];
         /** @description Nothing can be reserved now. */

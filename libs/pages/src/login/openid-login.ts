@@ -7,14 +7,15 @@ type Logins = { area: string; client: Client };
 
 /** Sends somebody from this page to the identity provider. @param mustAsk also if this browser is logged in there already */
 export async function startLogin(logins: Logins, offer: LoginOffer, mustAsk = false): Promise<void> {
-  await managerOf(logins, offer).signinRedirect({ state: location.hash, ...(mustAsk ? { prompt: 'login' } : {}) });
+  const state = location.origin + location.pathname + location.hash;
+  await managerOf(logins, offer).signinRedirect({ state, ...(mustAsk ? { prompt: 'login' } : {}) });
 }
 
 /** Reads the result of the login from the page's address, and returns to the page where the login began. */
 export async function finishLogin(logins: Logins, offer: LoginOffer): Promise<Login> {
   try {
     const user = await managerOf(logins, offer).signinRedirectCallback();
-    history.replaceState(null, '', location.pathname + (typeof user.state === 'string' ? user.state : ''));
+    history.replaceState(null, '', new URL(typeof user.state === 'string' ? user.state : '', homeUrl()));
     return loginOf(user, logins.client.clock.now());
   } catch (error) {
     history.replaceState(null, '', location.pathname);
@@ -33,13 +34,17 @@ export async function renewLogin(logins: Logins, offer: LoginOffer): Promise<Log
   );
 }
 
+/** Providers accept only the registered address: without the part after `#`, and without the path of a sale. `state` keeps both. */
+const homeUrl = (): string =>
+  location.origin +
+  (document.querySelector<HTMLMetaElement>('meta[name="floodgate-home"]')?.content ?? location.pathname);
+
 function managerOf({ area }: Logins, { issuer = '', clientId = '', scope = 'openid' }: LoginOffer): UserManager {
   return new UserManager({
     authority: issuer,
     client_id: clientId,
     scope,
-    // Without the part after `#`, which providers do not accept here. `state` keeps that part.
-    redirect_uri: location.origin + location.pathname,
+    redirect_uri: homeUrl(),
     userStore: new WebStorageStateStore({ store: localStorage, prefix: `${area}oidc.` }),
     automaticSilentRenew: false,
     monitorSession: false,

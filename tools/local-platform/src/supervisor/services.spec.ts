@@ -52,6 +52,7 @@ describe('the settings of each app', () => {
         'ENTRY_TOKEN_SECRET',
         'JWT_SECRET',
         'PORT',
+        'PUBLIC_URL',
         'RECEIPT_SECRET',
         'TRUSTED_PROXIES',
       ],

@@ -115,6 +115,7 @@ function ownEnvironment(
       return {
         AMQP_URL,
         PORT: String(ports.gateway),
+        PUBLIC_URL: urlForBuyers(reach, ports.gateway),
         JWT_SECRET: secrets.jwt,
         ENTRY_TOKEN_SECRET: secrets.entryToken,
         RECEIPT_SECRET: secrets.receipt,

@@ -210,6 +210,8 @@ components:
         shop: { $ref: 'shop.yaml#/components/schemas/Shop' }
         imageUrl: { type: [string, 'null'], description: The first picture of the sale or its items. }
         itemCount: { type: integer }
+        productCount:
+          { type: integer, description: Counts the variants of a product as one. Absent if that is `itemCount`. }
         priceFrom: { $ref: 'common.yaml#/components/schemas/Money', description: The lowest price. }
         soldOut: { type: boolean, description: Nothing can be reserved now. }
         mayReturn: { type: boolean, description: 'Unpaid orders hold units, which may become free again.' }

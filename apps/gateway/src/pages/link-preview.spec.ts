@@ -1,0 +1,93 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { rehearsalId, type SaleDocument } from '@floodgate/contracts';
+import { FakeClient } from '../testing/fake.client.js';
+import { aSale, startBuyersGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
+import { withPreview } from './link-preview.js';
+
+const html = '<!doctype html><title>Sales</title><script src="./assets/main.js"></script>';
+const client = new FakeClient();
+let folder: string;
+let gateway: Gateway;
+
+beforeAll(async () => {
+  folder = mkdtempSync(path.join(tmpdir(), 'pages-'));
+  writeFileSync(path.join(folder, 'index.html'), html);
+  const config = testConfig({ STOREFRONT_DIR: folder, PUBLIC_URL: 'https://shop.example' });
+  gateway = await startBuyersGateway(client, config);
+});
+afterAll(async () => {
+  await gateway.close();
+  rmSync(folder, { recursive: true });
+});
+
+const get = (url: string, headers: Record<string, string> = {}) => gateway.app.inject({ url, headers });
+function shared(sale: SaleDocument, headers?: Record<string, string>) {
+  gateway.catalogue.approved(sale);
+  return get(`/sale/${sale.saleId}`, headers);
+}
+const propertiesOf = (page: string) =>
+  Object.fromEntries([...page.matchAll(/property="og:(\w+)" content="([^"]*)"/g)].map(([, ...pair]) => pair));
+const previewOf = (changes: Partial<SaleDocument>) => propertiesOf(withPreview(html, aSale(changes), undefined));
+
+describe('the address of a sale', () => {
+  it('has the storefront with a preview, whose addresses do not follow the header Host', async () => {
+    const sale = aSale({ saleId: 'shoes', title: 'Shoes', description: 'Light\n and fast', imageUrls: ['/a.webp'] });
+    const { body } = await shared(sale, { host: 'other.example', 'x-forwarded-host': 'other.example' });
+    expect(propertiesOf(body)).toEqual({
+      ...{ type: 'website', title: 'Shoes', description: 'Light and fast' },
+      ...{ url: 'https://shop.example/sale/shoes', image: 'https://shop.example/a.webp' },
+    });
+    expect(body).toContain('<title>Shoes</title>');
+    expect(body).toContain('<script src="/assets/main.js">');
+  });
+
+  it('is cached and protected like `/`, and follows a change of the sale', async () => {
+    const sale = aSale({ saleId: 'changing' });
+    const [{ headers }, home] = [await shared(sale), await get('/')];
+    for (const name of ['cache-control', 'content-security-policy', 'content-type', 'vary'])
+      expect(headers[name]).toBe(home.headers[name]);
+    expect((await shared(sale, { 'if-none-match': String(headers.etag) })).statusCode).toBe(304);
+    const changed = await shared({ ...sale, version: sale.version + 1, title: 'New' }, { 'accept-encoding': 'br' });
+    expect(brotliDecompressSync(changed.rawPayload).toString()).toContain('<title>New</title>');
+  });
+
+  it("keeps a merchant's text as text", async () => {
+    const { body } = await shared(aSale({ saleId: 'marks', title: '"></title><b>$& $`' }));
+    const text = '&quot;&gt;&lt;/title&gt;&lt;b&gt;$&amp; $`';
+    expect(body).toContain(`<title>${text}</title>`);
+    expect(propertiesOf(body)['title']).toBe(text);
+  });
+
+  it('reveals nothing of a sale with an audience or of a rehearsal, and asks no service about an unknown id', async () => {
+    const shown = ({ statusCode, body, headers }: Awaited<ReturnType<typeof get>>) => [statusCode, body, headers.etag];
+    const answers = [
+      await shared(aSale({ saleId: 'staff', audience: { byCode: false } })),
+      await shared(aSale({ saleId: rehearsalId('staff') })),
+      await get('/sale/unknown'),
+    ];
+    for (const answer of answers) expect(shown(answer)).toEqual(shown(await get('/')));
+    expect(client.bodies('get-sale')).toEqual([]);
+  });
+});
+
+describe('a preview', () => {
+  it('has only addresses that are absolute, if PUBLIC_URL is not set', () => {
+    expect(Object.keys(previewOf({ imageUrls: ['/a.webp'] }))).toEqual(['type', 'title', 'description']);
+    expect(previewOf({ imageUrls: ['https://cdn.example/a.webp'] })['image']).toBe('https://cdn.example/a.webp');
+  });
+
+  it('describes a sale without a description by its products', () => {
+    const shoe = { ...aSale().items[0]!, product: 'Runner', description: 'Light' };
+    const socks = { ...aSale().items[0]!, title: 'Socks' };
+    expect(previewOf({ items: [shoe, shoe] })['description']).toBe('Light');
+    expect(previewOf({ items: [shoe, shoe, socks] })['description']).toBe('Runner, Socks');
+  });
+
+  it('shortens a long description between two characters', () => {
+    expect(previewOf({ description: '👟'.repeat(201) })['description']).toBe(`${'👟'.repeat(199)}…`);
+  });
+});
