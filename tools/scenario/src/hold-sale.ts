@@ -1,6 +1,6 @@
 import { Entry } from './buyers/entry.js';
 import { playLine } from './line/play-line.js';
-import { makeSale, logInStaff, waitForOpening } from './make-sale.js';
+import { makeSale, makeShoeSale, logInStaff, waitForOpening } from './make-sale.js';
 import { press } from './buyers/press.js';
 import { Progress } from './report/progress.js';
 import { Purchases } from './buyers/purchase.js';
@@ -48,7 +48,10 @@ export async function holdSale(
   note(
     `sale ${sale.id}: ${sale.items.length} items, ${sale.items.reduce((sum, item) => sum + item.quota, 0)} units; approved and armed, opens at ${new Date(sale.opensAtMs).toISOString()}`,
   );
-  if (visitors) note(`watch it, and buy in it: ${stage.run.gatewayUrl}/#/sale/${sale.id}`);
+  if (visitors) {
+    note(`watch it, and buy in it: ${stage.run.gatewayUrl}/sale/${sale.id}`);
+    note(`a shoe in eight sizes: ${stage.run.gatewayUrl}/sale/${await makeShoeSale(stage, scenario, staff)}`);
+  }
   const progress = new Progress(stage.tally, process.stdout, note);
   const depth = new QueueDepth(stage.run.rabbitmq.url);
   progress.queueDepth = () => depth.current;

@@ -3,6 +3,7 @@ import type { InputOf } from '@floodgate/contracts/api';
 
 import { pictureOf, shopTitle } from './plan/presentation.js';
 import type { Scenario } from './plan/scenario-file.js';
+import { shoeSale } from './plan/shoe-sale.js';
 import { Caller, signedIn } from './caller.js';
 import type { StagedSale, Stage } from './stage.js';
 
@@ -66,6 +67,16 @@ export async function makeSale(stage: Stage, scenario: Offer, staff: Staff): Pro
     opensAtMs,
     items,
   };
+}
+
+/** Opens the demo's sale of a product with variants at once. It closes with the scenario's sale. @returns its id */
+export async function makeShoeSale(stage: Stage, { sale }: Offer, staff: Staff): Promise<string> {
+  const nowMs = await platformTime(stage);
+  const closesAtMs = nowMs + (sale.opensInSeconds + sale.closesAfterSeconds) * 1000;
+  const body = shoeSale({ merchantId: accounts.merchant, currency: sale.currency }, nowMs + 1000, closesAtMs);
+  const { id } = await staff.merchant.call('createSale', { body });
+  await armSale(staff, id);
+  return id;
 }
 
 /** Waits until the platform's clock reaches the opening. */
