@@ -1,4 +1,4 @@
-# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered 5c5a1c576187bb96dc84492b9d7dae6e2a4ba951fac17c1b9c8cf94ccdb38c15, Kustomize v5.5.0
+# sources eb62b4aee350bbf26966cc6944f6a46696b77932d864c6b84da03c97487a9967, rendered 20251ce7fba68ee33b853aa5fd14d3f2dc721eeac58a3d8085f0cfc1ab2c2d13, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2952,6 +2952,9 @@ spec:
         type: PathPrefix
         value: /assets
     - path:
+        type: PathPrefix
+        value: /pictures
+    - path:
         type: Exact
         value: /floodgate-sale.js
     - path:
@@ -3005,6 +3008,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/admin
+    - path:
+        type: PathPrefix
+        value: /pictures
     - path:
         type: Exact
         value: /v1/login
@@ -3106,6 +3112,9 @@ spec:
         type: PathPrefix
         value: /assets
     - path:
+        type: PathPrefix
+        value: /pictures
+    - path:
         type: Exact
         value: /floodgate-sale.js
     - path:
@@ -3159,6 +3168,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/admin
+    - path:
+        type: PathPrefix
+        value: /pictures
     - path:
         type: Exact
         value: /v1/login

@@ -1,4 +1,4 @@
-# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered a41aee18570fdb5e7f6b65caf296b8810a400dbad4a4599ee1f42cc636193f30, Kustomize v5.5.0
+# sources eb62b4aee350bbf26966cc6944f6a46696b77932d864c6b84da03c97487a9967, rendered a41aee18570fdb5e7f6b65caf296b8810a400dbad4a4599ee1f42cc636193f30, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

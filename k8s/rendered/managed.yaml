@@ -1,4 +1,4 @@
-# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered 3ac8c1ecc2137d6f4e40c07371d4f51c039e559f45c3a1bb59ee1572a4881684, Kustomize v5.5.0
+# sources eb62b4aee350bbf26966cc6944f6a46696b77932d864c6b84da03c97487a9967, rendered b05e63e22c8704adee358d2ae0f62f2037feefef49953eb847ccef22b4e2ce66, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -1795,6 +1795,9 @@ spec:
         type: PathPrefix
         value: /assets
     - path:
+        type: PathPrefix
+        value: /pictures
+    - path:
         type: Exact
         value: /floodgate-sale.js
     - path:
@@ -1846,6 +1849,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/admin
+    - path:
+        type: PathPrefix
+        value: /pictures
     - path:
         type: Exact
         value: /v1/login

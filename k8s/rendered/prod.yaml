@@ -1,4 +1,4 @@
-# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered 8cbac6c1386f14d4b940bed8fdd418b8e51eeaa6452549bb8623addc42469dca, Kustomize v5.5.0
+# sources eb62b4aee350bbf26966cc6944f6a46696b77932d864c6b84da03c97487a9967, rendered 0e3c171031cf2eb281de2c86083a8767fe8e9a3aadb2192d5a42dbbbb3da9fbc, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -5759,6 +5759,9 @@ spec:
         type: PathPrefix
         value: /assets
     - path:
+        type: PathPrefix
+        value: /pictures
+    - path:
         type: Exact
         value: /floodgate-sale.js
     - path:
@@ -5787,6 +5790,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/admin
+    - path:
+        type: PathPrefix
+        value: /pictures
     - path:
         type: Exact
         value: /v1/login

@@ -1,4 +1,4 @@
-# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered d6ef8b28c8c191803105260901271937791411af43c8310c16973c6c58f6d1b3, Kustomize v5.5.0
+# sources eb62b4aee350bbf26966cc6944f6a46696b77932d864c6b84da03c97487a9967, rendered ef718c8a0cd0b2617d93c7c840e8d05375098aac22f47d897bc1b923c6473808, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2234,6 +2234,9 @@ spec:
         type: PathPrefix
         value: /assets
     - path:
+        type: PathPrefix
+        value: /pictures
+    - path:
         type: Exact
         value: /floodgate-sale.js
     - path:
@@ -2262,6 +2265,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/admin
+    - path:
+        type: PathPrefix
+        value: /pictures
     - path:
         type: Exact
         value: /v1/login

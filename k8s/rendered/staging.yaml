@@ -1,4 +1,4 @@
-# sources d08c3a0a79f6abab55bb9b402555d01c5dfb5e06c4b44f454f7764d83e39d463, rendered 336faf5547047e000d75d5b86027a449ab0c333271a389a39ed3371ef6650393, Kustomize v5.5.0
+# sources eb62b4aee350bbf26966cc6944f6a46696b77932d864c6b84da03c97487a9967, rendered 2f39e8b0b347d378d6d778535d69b381c9f61ad51a0d3be1f320591735bb4ae7, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2234,6 +2234,9 @@ spec:
         type: PathPrefix
         value: /assets
     - path:
+        type: PathPrefix
+        value: /pictures
+    - path:
         type: Exact
         value: /floodgate-sale.js
     - path:
@@ -2262,6 +2265,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/admin
+    - path:
+        type: PathPrefix
+        value: /pictures
     - path:
         type: Exact
         value: /v1/login

@@ -25,7 +25,11 @@ export const pagesConfig = (name, mode) => {
     },
     plugins: [leanHtml, compressed(outDir)],
     // The API of a platform that `npm run up` started, for `npx vite apps/NAME`.
-    server: { proxy: { '/v1': loadEnv(mode, '.', 'GATEWAY_URL').GATEWAY_URL ?? 'http://127.0.0.1:8080' } },
+    server: {
+      proxy: {
+        '^/(?:v1|pictures/[0-9a-f]{64})': loadEnv(mode, '.', 'GATEWAY_URL').GATEWAY_URL ?? 'http://127.0.0.1:8080',
+      },
+    },
   };
 };
 

@@ -9,9 +9,8 @@ const connectionsOfInstance = 13;
 const connectionsOfOthers = 20;
 /** All paths that the gateway serves, with parameters such as `{saleId}`: those of the API, and its pages. */
 const publicPaths = Object.keys({ ...document.paths, ...document['x-outside'] });
-/** Paths that buyers, payment providers and sales partners do not need: admin API, console, development log-in, the demo's pictures, probes, metrics. */
-const isInternal = (name: string): boolean =>
-  /^\/(?:v1\/(?:admin|dev)\/|console\/|pictures\/|livez$|readyz$|metrics$)/.test(name);
+/** Paths that buyers, payment providers and sales partners do not need: admin API, console, development log-in, probes, metrics. */
+const isInternal = (name: string): boolean => /^\/(?:v1\/(?:admin|dev)\/|console\/|livez$|readyz$|metrics$)/.test(name);
 
 /** The names of the object stores that archive the log of a Postgres cluster. */
 const archives = (cluster: Manifest): string[] =>

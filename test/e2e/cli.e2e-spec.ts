@@ -9,6 +9,7 @@ import { failedRefund } from '../support/admin-operations.js';
 import { apiKeyCases } from '../support/api-key.cases.js';
 import { Api, expectStatus } from '../support/api.js';
 import { floodgate, type CliOptions, type CliRun } from '../support/cli.js';
+import { pictureCases } from '../support/picture.cases.js';
 import { codeFileCases } from '../support/code-file.cases.js';
 import { deadLetterCases } from '../support/dead-letter.cases.js';
 import { eventCases } from '../support/event.cases.js';
@@ -65,6 +66,7 @@ const cases: Record<string, () => Promise<void>> = {
   ...unsoldCodeCases(() => api, ended),
   ...saleCases(() => ({ api, stories, ended })),
   ...steerCases(() => ({ api, dir, ended })),
+  ...pictureCases(() => ({ api, dir, ended })),
   ...lineCases(() => ({ api, ended })),
   ...orderCases(() => ({ api, dir, ended })),
   ...eventCases(() => ({ api, ended })),

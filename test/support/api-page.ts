@@ -37,7 +37,7 @@ const features: Readonly<Record<string, RegExp>> = {
   Waitlist: /\/wishes$/,
   'Orders and payments': /^\/v1\/(orders|payments)/,
   Accounts: /^\/v1\/(login|me|dev)/,
-  Sales: /^\/v1\/admin\/(sales|shop)/,
+  Sales: /^\/v1\/admin\/(sales|shop|pictures)/,
   Activities: /^\/v1\/admin\/activities/,
   'Stock and audiences': /^\/v1\/admin\/(inventory|.*\/(stock|audience))/,
   'Running a sale': /^\/v1\/admin\/(live|lines|rehearsals|sales\/.*\/(rehearsal|pause|resume|close|withdraw))/,

@@ -1,6 +1,7 @@
 import { expect } from '@jest/globals';
 import type pg from 'pg';
 import { expectStatus, type Api } from './api.js';
+import { newJpeg } from './picture.cases.js';
 
 /** The data that the operations share. Each may use what earlier ones have created. */
 export interface Stage {
@@ -114,6 +115,20 @@ export const draftOperations: Record<string, AdminOperation> = {
       expectStatus(200, await stage.api.admin('approver', 'POST', `/activities/${id}/approve`));
       return saleId;
     },
+  },
+  uploadPicture: {
+    role: 'merchant',
+    act: async ({ api }) => {
+      const headers = { authorization: `Bearer ${api.as('m-test', 'merchant')}` };
+      const answer = await fetch(new URL('/v1/admin/pictures', api.run.gatewayUrl), {
+        method: 'POST',
+        headers,
+        body: newJpeg(),
+      });
+      expect(answer.status).toBe(200);
+      return 'm-test';
+    },
+    entry: { action: 'upload-picture', after: some({ bytes: 100 }) },
   },
   saveShop: {
     role: 'merchant',

@@ -16,6 +16,7 @@ import { orderExportCommands } from './orders/export.commands.js';
 import { orderCommands } from './orders/order.commands.js';
 import { shipCommands } from './orders/ship.commands.js';
 import { personCommands } from './persons/person.commands.js';
+import { pictureCommands } from './pictures/picture.commands.js';
 import { queueCommands } from './queues/queue.commands.js';
 import { reconcileCommands } from './reconcile/reconcile.commands.js';
 import { rehearseCommands } from './rehearse/rehearse.commands.js';
@@ -35,6 +36,7 @@ export const commands: readonly Command[] = [
   ...saleCommands,
   ...steerCommands,
   ...activityCommands,
+  ...pictureCommands,
   ...rehearseCommands,
   ...tailCommands,
   ...lineCommands,
@@ -68,6 +70,7 @@ export const commands: readonly Command[] = [
 export const groups: Readonly<Record<string, string>> = {
   sale: 'make, approve and control sales',
   activity: 'several sales that are made and approved together',
+  pictures: 'the pictures of sales, items and logos',
   line: 'the waiting lines of sales with a crowd, and their pace',
   queues: 'the messages between the services',
   'dead-letters': 'messages that could not be processed: inspect, replay, discard',

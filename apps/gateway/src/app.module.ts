@@ -98,6 +98,8 @@ import { SaleListController } from './sale/sale-list.controller.js';
 import { SaleSearch } from './sale/sale-search.js';
 import { SalePartsController } from './sale/sale-parts.controller.js';
 import { PageFiles } from './pages/page-files.js';
+import { PictureUploadController } from './pictures/picture-upload.controller.js';
+import { Pictures } from './pictures/pictures.js';
 import { OrderNotices } from './status/order-notices.js';
 import { OrderProgress } from './status/order-progress.js';
 import { OrderWatchers } from './status/order-watchers.js';
@@ -128,6 +130,7 @@ const controllers = [
   PartnerController,
   SaleAdminController,
   ActivityController,
+  PictureUploadController,
   RehearsalController,
   ForwardingController,
   StockController,
@@ -196,6 +199,7 @@ const providers = [
   DirectEndpoints,
   IssueEntryToken,
   PageFiles,
+  Pictures,
   LookPace,
   Newcomers,
   ReservationRoute,

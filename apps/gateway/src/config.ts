@@ -96,6 +96,8 @@ export const configSchema = z
      * The scopes that the pages ask for. `email` gives the buyer's mail address, and `offline_access` renews the login.
      */
     LOGIN_SCOPE: z.string().min(1).default('openid'),
+    /** The memory for uploaded pictures. If it is full, those that were not asked for the longest are loaded again when needed. */
+    PICTURE_MEMORY_MB: z.coerce.number().int().min(8).max(65_536).default(128),
     /**
      * The gateway's address for buyers, such as `https://shop.example.com`. Previews of shared links need it for
      * pictures on this host.

@@ -26,6 +26,7 @@ const timeoutsMs: Partial<Record<RequestName, number>> = {
   'create-activity': 10_000,
   'start-order-export': 10_000,
   'move-activity': 10_000,
+  'store-picture': 15_000,
   'save-channel': 10_000,
   'test-channel': 20_000,
   'save-partner': 10_000,

@@ -49,6 +49,10 @@ import { AddCollectBy1770000047001 } from './migrations/1770000047001-collect-by
 import { CopiedFrom1769000047001 } from './migrations/1769000047001-copied-from.migration.js';
 import { ApiKey1772000059201 } from './migrations/1772000059201-api-key.migration.js';
 import { MoreTerms1773000063001 } from './migrations/1773000063001-more-terms.migration.js';
+import { Picture1774000065001 } from './migrations/1774000065001-picture.migration.js';
+import { PictureController } from './picture/picture.controller.js';
+import { PictureStore } from './picture/picture.store.js';
+import { UnusedPicturesJob } from './picture/unused-pictures.job.js';
 import { RehearsalController } from './rehearsal/rehearsal.controller.js';
 import { RehearsalJob } from './rehearsal/rehearsal.job.js';
 import { RehearsalStore } from './rehearsal/rehearsal.store.js';
@@ -118,6 +122,7 @@ const migrations = [
   ApiKey1772000059201,
   AuditText1772000059303,
   MoreTerms1773000063001,
+  Picture1774000065001,
 ];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {
@@ -156,6 +161,7 @@ export class AppModule {
         AudienceController,
         SwitchController,
         ShopController,
+        PictureController,
         ApiKeyController,
         SearchController,
         CopyController,
@@ -182,6 +188,8 @@ export class AppModule {
         AudienceMembers,
         SwitchStore,
         ShopStore,
+        PictureStore,
+        UnusedPicturesJob,
         ApiKeyStore,
         SaleWords,
         ...settings(config),

@@ -45,6 +45,7 @@ spec:
         - path: { type: Exact, value: / }
         - path: { type: PathPrefix, value: /sale }
         - path: { type: PathPrefix, value: /assets }
+        - path: { type: PathPrefix, value: /pictures }
         - path: { type: Exact, value: /floodgate-sale.js }
         - path: { type: Exact, value: /favicon.svg }
       backendRefs: [{ name: gateway, port: 80 }]
@@ -73,6 +74,7 @@ spec:
     - matches:
         - path: { type: PathPrefix, value: /console }
         - path: { type: PathPrefix, value: /v1/admin }
+        - path: { type: PathPrefix, value: /pictures }
         - path: { type: Exact, value: /v1/login }
         - path: { type: Exact, value: /v1/me }
         - path: { type: PathPrefix, value: /v1/sales }

@@ -697,6 +697,22 @@ export interface components {
             returnsUrl?: string;
             privacyUrl?: string;
         };
+        Picture: {
+            /** @description A path on the gateway's host, for `imageUrl`, `logoUrl` and lists of pictures. */
+            url: string;
+            /** @description Such as `image/jpeg`. */
+            type: string;
+            bytes: number;
+            uploadedAt: components["schemas"]["Timestamp"];
+        };
+        PicturePage: {
+            items: components["schemas"]["Picture"][];
+            nextCursor: components["schemas"]["NextCursor"];
+            /** @description The size of all pictures of the merchant. */
+            usedBytes: number;
+            /** @description The most that they may have. */
+            bytesMax: number;
+        };
         /** @description Set by the platform. Requests may contain it; it is ignored. */
         SetByPlatform: unknown;
         /**

@@ -11,6 +11,7 @@ import { orderExportRequests } from './requests/order-export.requests.js';
 import { parcelRequests } from './requests/parcel.requests.js';
 import { partnerRequests } from './requests/partner.requests.js';
 import { personRequests } from './requests/person.requests.js';
+import { pictureRequests } from './requests/picture.requests.js';
 import { platformRequests } from './requests/platform.requests.js';
 import { purchaseRequests } from './requests/purchase.requests.js';
 import { queueRequests } from './requests/queue.requests.js';
@@ -29,6 +30,8 @@ import type { RequestQueueName } from './topology.js';
 export const requests = {
   /** promotion: an operator makes a sale and its audience. */
   ...saleRequests,
+  /** promotion: a merchant uploads pictures, and the gateways read them. */
+  ...pictureRequests,
   /** promotion: a merchant makes several sales at once. */
   ...activityRequests,
   /** promotion and seckill: an operator rehearses a sale. */

@@ -178,6 +178,14 @@ export const switches = {
     default: 500,
     meaning: 'Staff requests under way, per gateway.',
   },
+  'pictures.megabytes-per-merchant': {
+    type: 'integer',
+    min: 0,
+    max: 1_000_000,
+    default: 5_000,
+    meaning:
+      'Total size of the uploaded pictures of one merchant. 0: no new pictures. Stored ones stay if it is lowered.',
+  },
   'support.changes-per-day': {
     type: 'integer',
     min: 0,

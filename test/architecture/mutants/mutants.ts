@@ -28,6 +28,7 @@ const others = await Promise.all(
     'partner',
     'person',
     'preview',
+    'picture',
     'proof',
     'recipient',
     'reconcile',

@@ -66,7 +66,8 @@ const written: Record<string, Row> = {
   ...each(
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
-    getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey`,
+    getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
+    listPictures uploadPicture`,
   ),
 
   // Sales.

@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { SaleView } from '@floodgate/contracts';
 import { command, type Command, type Parameter, type Result } from '../command/command.js';
 import { repeatedLines, saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
 import { forGatewayToCheck } from '../gateway/checked-input.js';
+import { withUploadedPictures } from '../pictures/local-pictures.js';
 
 const reason = { flags: '--reason <text>', about: 'the reason', required: true } as const;
 const units: Parameter = { name: 'units', about: 'units to add, such as 20; to take back unsold ones, -20' };
@@ -14,7 +16,10 @@ export const steerCommands: readonly Command[] = [
   command({
     name: 'sale create',
     about: 'make a draft from a JSON file with the fields of the operation createSale',
-    details: ['The same file again makes no second draft. See docs/build/sales.md#make-a-sale.'],
+    details: [
+      'The same file again makes no second draft. See docs/build/sales.md#make-a-sale.',
+      'Pictures that the file names by a relative path, such as ./shoe.jpg, are uploaded first. The path begins at the folder of the file.',
+    ],
     role: 'merchant (own sales)',
     parameters: [{ name: 'file', about: 'the file; - is the standard input' }],
     async run({ gateway, args: [file] }) {
@@ -22,8 +27,9 @@ export const steerCommands: readonly Command[] = [
       // The same file again makes no second draft.
       const merchant = (content as { merchantId?: unknown } | null)?.merchantId;
       const own = typeof merchant === 'string' ? gateway.asAccount(merchant) : gateway;
-      const { value: sale } = await own.callOnce('createSale', { body: forGatewayToCheck(content) });
-      return changed(sale);
+      const uploaded = await withUploadedPictures(own, content, resolve(dirname(file)));
+      const { value: sale } = await own.callOnce('createSale', { body: forGatewayToCheck(uploaded.sale) });
+      return changed(sale, uploaded.lines);
     },
   }),
   command({
@@ -90,7 +96,7 @@ async function contentOf(file: string): Promise<unknown> {
   }
 }
 
-const changed = (sale: SaleView): Result => ({
+const changed = (sale: SaleView, notes: readonly string[] = []): Result => ({
   value: sale,
-  lines: [`${sale.id} is ${sale.state}`, ...(sale.warnings ?? []).map(({ detail }) => detail)],
+  lines: [`${sale.id} is ${sale.state}`, ...notes, ...(sale.warnings ?? []).map(({ detail }) => detail)],
 });

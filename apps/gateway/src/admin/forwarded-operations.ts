@@ -185,6 +185,7 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
   removeChannel: ask('remove-channel', ({ actor, path }) => ({ actor, name: path.name })),
   testChannel: ask('test-channel', ({ actor, path }) => ({ actor, name: path.name })),
 
+  listPictures: ask('list-pictures', ({ actor, query }) => ({ actor, ...pageQuery(query) })),
   getShop: ask('get-shop', ({ actor }) => ({ actor })),
   saveShop: ask('save-shop', ({ actor, body }) => ({ actor, input: body })),
   listAuditLog: ask('list-audit-log', ({ query }) => ({

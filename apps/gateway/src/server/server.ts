@@ -15,6 +15,8 @@ import { ProblemFilter } from './problem.filter.js';
 import { headersMax, isPlainUtf8, requestId, unreadableStatus, urlCharactersMax } from '../http/readable-request.js';
 import { RushListener } from './rush.listener.js';
 import { PageFiles } from '../pages/page-files.js';
+import { servePictures } from '../pictures/picture.route.js';
+import { Pictures } from '../pictures/pictures.js';
 import { routedUrl } from '../http/callback-url.js';
 import { StaffHosts } from '../identity/console-host.js';
 import { BrowserHeaders, fixedHeaderLines, fixedHeaders } from '../http/server-headers.js';
@@ -53,6 +55,8 @@ export const serverOptions = {
 
 /** Body types that are read as streams. */
 const streamedTypes = ['text/csv', 'application/x-ndjson'];
+/** An operation with this body type gets the bytes, whatever type the request names. */
+const anyFile = 'application/octet-stream';
 
 /** Adds admission, body parsers and problem documents to the server. Call it before the routes are registered. */
 export function configureServer(app: NestFastifyApplication): void {
@@ -80,6 +84,7 @@ export function configureServer(app: NestFastifyApplication): void {
     routes.add(route);
   });
   app.get(PageFiles).serve(server);
+  servePictures(server, app.get(Pictures));
   acceptJsonOnly(app, server);
   app.useGlobalFilters(new ProblemFilter(routes));
   app.get(RushListener).listen(app.getHttpServer());
@@ -97,6 +102,7 @@ function allowSlowBodies(route: RouteOptions): void {
   // After the caller's role was checked, before the body is read.
   route.preParsing = (request, _reply, _payload, done) => {
     allowSlowBody(request);
+    if (operation.bodyTypes.includes(anyFile)) request.headers['content-type'] = anyFile;
     done();
   };
 }
@@ -117,7 +123,7 @@ function unreadable(status: keyof typeof unreadableBecause): Refusal {
   return refuseField(path, message, detail);
 }
 
-/** Accepts JSON bodies, streams and the notices of payment providers, and refuses all other types. Replaces Nest's own parsers. */
+/** Accepts JSON bodies, files, streams and the notices of payment providers, and refuses all other types. Replaces Nest's own parsers. */
 function acceptJsonOnly(app: NestFastifyApplication, server: FastifyInstance): void {
   server.removeAllContentTypeParsers();
   app.useBodyParser('application/json', {}, (request, raw, done) => {
@@ -133,8 +139,9 @@ function acceptJsonOnly(app: NestFastifyApplication, server: FastifyInstance): v
       else done(unsupported());
     });
   // An empty body may have any type: `curl -d ''` sends one.
-  app.useBodyParser('*', {}, (_request, raw, done) => {
+  app.useBodyParser('*', {}, (request, raw, done) => {
     if (raw.length === 0) done(null, undefined);
+    else if (request.routeOptions.config.route?.operation.bodyTypes.includes(anyFile)) done(null, raw);
     else done(unsupported());
   });
   streamBodies(server, streamedTypes, unsupported);

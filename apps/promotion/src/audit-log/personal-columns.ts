@@ -2,7 +2,7 @@ import { erasedText } from '@floodgate/contracts';
 import { isPerson, mentionsPerson, namesPerson, outboxDeclaration, type Declaration } from '@floodgate/platform';
 import { textMembers, tokenPattern } from './audit-texts.js';
 
-/* Which columns of the schema `promotion` have personal data. A merchant's texts about a sale or a shop are public, and not personal. */
+/* Which columns of the schema `promotion` have personal data. A merchant's texts and pictures of a sale or a shop are public, and not personal. */
 
 /** Audiences have only hashes, which each sale makes with its own secret. AccountDataController passes those of the person. */
 const inAudience = '(t.sale_id, t.hash) IN (SELECT * FROM unnest(:hashSaleIds, :hashes::bigint[]))';
@@ -58,6 +58,7 @@ export const accountColumns: Declaration = {
   activity: { plain: 'id title request_key request_body' },
   api_key: { plain: 'id name rights hash ending', staff: 'merchant_id created_by' },
   audience_code: { plain: 'sale_id code plain' },
+  picture: { plain: 'name type content', staff: 'merchant_id' },
   refusal_report: { plain: 'report_id' },
   sale_words: { plain: 'sale_id words' },
   shop: { plain: 'profile', staff: 'merchant_id' },

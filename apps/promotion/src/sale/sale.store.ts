@@ -5,6 +5,7 @@ import { accept, isRehearsalSql, type Ask, type Outcome, type Refusal } from '@f
 import { Database, type Transaction } from '@floodgate/platform';
 import { AudienceMembers } from '../audience/audience.members.js';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
+import { notePictureUses, refuseMissingPictures, saleUseChange } from '../picture/picture-use.js';
 import { notFound } from './draft/edit-sale.js';
 import { judgeSale } from './judge/judge-sale.js';
 import { madeEarlier, type KeyedRequest } from './keyed-request.js';
@@ -55,21 +56,25 @@ export class SaleStore {
 
   /**
    * Stores a new sale. If an earlier request with the same key has stored one, returns that sale instead, as it is now. Refuses with
-   * `IDEMPOTENCY_KEY_REUSED` if the earlier request was another one.
+   * `IDEMPOTENCY_KEY_REUSED` if the earlier request was another one, and with `INVALID_REQUEST` if an uploaded picture is missing.
    */
   async insert(sale: Sale, request: KeyedRequest | null = null): Promise<Outcome<{ sale: Sale; isNew: boolean }>> {
     return this.database.transaction(async (tx) => {
       const earlier = request && (await madeEarlier(tx, this.rows, request));
       if (earlier && !earlier.ok) return earlier;
       const made = earlier && (await lockSale(tx.with(this.rows), earlier.value));
-      if (!made) await this.add(tx, sale, request);
-      return accept({ sale: made ?? sale, isNew: !made });
+      if (made) return accept({ sale: made, isNew: false });
+      const refusal = await refuseMissingPictures(tx, saleUseChange(sale.merchantId, null, sale));
+      if (refusal) return refusal;
+      await this.add(tx, sale, request);
+      return accept({ sale, isNew: true });
     });
   }
 
   /** Stores a new sale in the caller's transaction. */
   async add(tx: Transaction, sale: Sale, request: KeyedRequest | null = null): Promise<void> {
     await insertSale(tx.with(this.rows), sale, request);
+    await notePictureUses(tx, saleUseChange(sale.merchantId, null, sale));
     if (sale.audience) await this.members.add(tx, sale, sale.audience.accounts);
     const after = auditedPart(sale);
     await this.auditLog.add(tx, { accountId: sale.merchantId, action: 'create', subject: sale.id, after });
@@ -145,22 +150,25 @@ export class SaleStore {
       // Two sessions that change at the same moment must see each other.
       if (sale.activity?.oneSessionPerBuyer)
         await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`sessions of ${sale.activity.id}`]);
-      const refusal = await this.judge(sale, decision.value, tx.with(this.rows));
+      const refusal = await this.judge(sale, decision.value, tx);
       return refusal ?? accept(await this.write(tx, sale, change, decision.value));
     });
   }
 
   /** Why {@link change} would refuse these new fields; null if it would not. */
-  async judge(sale: Sale, changes: Partial<Sale>, rows = this.rows): Promise<Refusal | null> {
+  async judge(sale: Sale, changes: Partial<Sale>, tx?: Transaction): Promise<Refusal | null> {
+    const rows = tx?.with(this.rows) ?? this.rows;
     const { activity } = sale;
     const sessions = activity?.oneSessionPerBuyer ? await findSales(rows, { where: { activityId: activity.id } }) : [];
-    return judgeSale(sale, changes, sessions, Date.now());
+    const pictures = saleUseChange(sale.merchantId, sale, { ...sale, ...changes });
+    return judgeSale(sale, changes, sessions, Date.now()) ?? refuseMissingPictures(tx ?? this.database, pictures);
   }
 
   /** Changes a sale whose row the caller's transaction has locked. */
   async write(tx: Transaction, before: Sale, change: Change, changes: Partial<Sale>): Promise<Sale> {
     const after = changed(before, changes);
     await updateSale(tx.with(this.rows), after);
+    await notePictureUses(tx, saleUseChange(after.merchantId, before, after));
     if (after.audience !== before.audience) await this.members.change(tx, after, before.audience);
     const entry = { ...change, subject: after.id, before: auditedPart(before), after: auditedPart(after) };
     await this.auditLog.add(tx, entry);
@@ -177,6 +185,7 @@ export class SaleStore {
       if (!judged.ok) return judged;
       await this.members.remove(tx, id);
       await tx.with(this.rows).delete(id);
+      await notePictureUses(tx, saleUseChange(sale.merchantId, sale, null));
       if (sale.activity)
         await tx.query('DELETE FROM activity WHERE id = $1 AND NOT EXISTS (SELECT FROM sale WHERE activity_id = $1)', [
           sale.activity.id,

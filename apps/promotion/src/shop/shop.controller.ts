@@ -22,8 +22,7 @@ export class ShopController {
   async save({ actor, input }: Ask<'save-shop'>): Promise<Answer<'save-shop'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const shop = readShop(input);
-    if (shop.ok) await this.shops.save(merchantOf(actor), shop.value, actor.accountId);
-    return shop;
+    return shop.ok ? this.shops.save(merchantOf(actor), shop.value, actor.accountId) : shop;
   }
 }
 

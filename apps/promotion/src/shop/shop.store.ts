@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import type { Repository } from 'typeorm';
-import type { Shop } from '@floodgate/contracts';
+import { accept, type Outcome, type Shop } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
+import { notePictureUses, refuseMissingPictures, usesOfShop } from '../picture/picture-use.js';
 import { ShopEntity } from './shop.entity.js';
 
 /** Stores one profile for each merchant. */
@@ -19,10 +20,14 @@ export class ShopStore {
     return (await this.shops.findOneBy({ merchantId }))?.profile ?? null;
   }
 
-  async save(merchantId: string, shop: Shop, accountId: string): Promise<void> {
-    await this.database.transaction(async (tx) => {
+  /** Refuses with `INVALID_REQUEST` if the logo is an uploaded picture that the merchant does not have. */
+  save(merchantId: string, shop: Shop, accountId: string): Promise<Outcome<Shop>> {
+    return this.database.transaction(async (tx) => {
       const shops = tx.with(this.shops);
       const before = await shops.findOne({ where: { merchantId }, lock: { mode: 'pessimistic_write' } });
+      const pictures = { merchantId, before: usesOfShop(before?.profile), after: usesOfShop(shop) };
+      const refusal = await refuseMissingPictures(tx, pictures);
+      if (refusal) return refusal;
       await shops.upsert({ merchantId, profile: shop }, ['merchantId']);
       // An unchanged write marks the merchant's sales as changed, so the next listing of each gateway has them with the new profile.
       await tx.query(
@@ -30,8 +35,10 @@ export class ShopStore {
            SELECT id FROM sale WHERE merchant_id = $1 AND closes_at > clock_timestamp() - interval '2 days' ORDER BY id FOR UPDATE)`,
         [merchantId],
       );
+      await notePictureUses(tx, pictures);
       const entry = { accountId, action: 'save-shop', subject: merchantId };
       await this.auditLog.add(tx, { ...entry, before: before && { ...before.profile }, after: { ...shop } });
+      return accept(shop);
     });
   }
 }

@@ -694,6 +694,22 @@ export interface Schemas {
         returnsUrl?: string;
         privacyUrl?: string;
     };
+    Picture: {
+        /** @description A path on the gateway's host, for `imageUrl`, `logoUrl` and lists of pictures. */
+        url: string;
+        /** @description Such as `image/jpeg`. */
+        type: string;
+        bytes: number;
+        uploadedAt: Schemas["Timestamp"];
+    };
+    PicturePage: {
+        items: Schemas["Picture"][];
+        nextCursor: Schemas["NextCursor"];
+        /** @description The size of all pictures of the merchant. */
+        usedBytes: number;
+        /** @description The most that they may have. */
+        bytesMax: number;
+    };
     /** @description Set by the platform. Requests may contain it; it is ignored. */
     SetByPlatform: unknown;
     /**
@@ -2886,6 +2902,26 @@ export interface Operations {
         answer: Schemas["Shop"];
         /** @constant */
         answerName: "Shop";
+    };
+    listPictures: {
+        input: {
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["PicturePage"];
+        /** @constant */
+        answerName: "PicturePage";
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    uploadPicture: {
+        input: Record<string, never>;
+        answer: Schemas["Picture"];
+        /** @constant */
+        answerName: "Picture";
     };
     listAdminSales: {
         input: {

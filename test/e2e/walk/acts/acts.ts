@@ -33,8 +33,8 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     ...['blockAccount', 'unblockAccount', 'removePartner'],
   ],
   'it decides who may call the API, and moves no unit and no money': ['createApiKey', 'revokeApiKey'],
-  'it changes only texts, or where messages go': [
-    ...['saveShop', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
+  'it changes only texts or pictures, or where messages go': [
+    ...['saveShop', 'uploadPicture', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
     ...['saveWebhook', 'removeWebhook', 'testWebhook', 'changeWebhookSecret', 'sendEventsAgain'],
   ],
   'it concerns the whole platform, which many walks share': ['setSwitch', 'startRehearsal', 'endRehearsal'],

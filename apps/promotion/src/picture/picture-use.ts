@@ -1,0 +1,91 @@
+import { pictureNamePattern, type Refusal, type Shop } from '@floodgate/contracts';
+import type { Transaction } from '@floodgate/platform';
+import { applied } from '../sale/change/changed-fields.js';
+import { invalid } from '../sale/draft/sale-input.js';
+import type { Sale } from '../sale/sale.js';
+
+/*
+ * Only the rows of sales and shops say which pictures are in use. A transaction that begins or ends a use also sets the picture's
+ * `used_at`. So UnusedPicturesJob, which removes only pictures with an old `used_at`, cannot overlook a use that begins while it runs.
+ */
+
+type Queries = Pick<Transaction, 'query'>;
+
+/** A field that names an uploaded picture. */
+export interface PictureUse {
+  /** A JSON pointer into the input. */
+  path: string;
+  name: string;
+  /** False for a whole address. Its host may be this platform or another, so it keeps the picture, but need not exist. */
+  isPath: boolean;
+}
+
+const address = new RegExp(`/pictures/(${pictureNamePattern})(?:[?#]|$)`);
+
+function useIn(url: string | null | undefined, path: string): PictureUse[] {
+  const found = address.exec(url ?? '');
+  return found ? [{ path, name: found[1]!, isPath: found.index === 0 }] : [];
+}
+
+export const usesOfShop = (shop: Shop | null | undefined): PictureUse[] => useIn(shop?.logoUrl, '/logoUrl');
+
+/** The uploaded pictures of a sale, and of its proposed change. */
+export function usesOfSale(sale: Sale): PictureUse[] {
+  const versions = sale.proposal ? [sale, { ...sale, ...applied(sale, sale.proposal.changes) }] : [sale];
+  return versions.flatMap(({ imageUrls, items }) => [
+    ...(imageUrls ?? []).flatMap((url, at) => useIn(url, `/imageUrls/${at}`)),
+    ...items.flatMap(({ imageUrl, moreImageUrls }, row) => [
+      ...useIn(imageUrl, `/items/${row}/imageUrl`),
+      ...(moreImageUrls ?? []).flatMap((url, at) => useIn(url, `/items/${row}/moreImageUrls/${at}`)),
+    ]),
+  ]);
+}
+
+/** The uses before and after a change. */
+export interface UseChange {
+  merchantId: string;
+  before: readonly PictureUse[];
+  after: readonly PictureUse[];
+}
+
+/** Null: the sale does not exist before, or after. */
+export const saleUseChange = (merchantId: string, before: Sale | null, after: Sale | null): UseChange => ({
+  merchantId,
+  before: before ? usesOfSale(before) : [],
+  after: after ? usesOfSale(after) : [],
+});
+
+/** Refuses new paths of pictures that the merchant does not have. The others cannot be removed until the transaction ends. */
+export async function refuseMissingPictures(tx: Queries, change: UseChange): Promise<Refusal | null> {
+  const added = without(change.after, change.before).filter(({ isPath }) => isPath);
+  if (added.length === 0) return null;
+  const stored = await tx.query<{ name: string }>(
+    'SELECT name FROM picture WHERE name = ANY ($1) AND merchant_id = $2 FOR KEY SHARE',
+    [namesOf(added), change.merchantId],
+  );
+  const missing = without(added, stored);
+  const message = 'is no picture of this shop: it was never uploaded, or was removed as unused. Upload it';
+  return missing.length > 0 ? invalid(missing.map(({ path }) => ({ path, message }))) : null;
+}
+
+/** Call it in the transaction that writes the change. */
+export function notePictureUses(tx: Queries, { merchantId, before, after }: UseChange): Promise<void> {
+  return markUsed(tx, merchantId, namesOf([...without(after, before), ...without(before, after)]));
+}
+
+/** Locks the rows in the order of their names, so that concurrent changes cannot wait for each other. */
+export async function markUsed(tx: Queries, merchantId: string, names: readonly string[]): Promise<void> {
+  if (names.length === 0) return;
+  await tx.query(
+    `UPDATE picture SET used_at = clock_timestamp() WHERE merchant_id = $2 AND name IN (
+       SELECT name FROM picture WHERE name = ANY ($1) AND merchant_id = $2 ORDER BY name FOR NO KEY UPDATE)`,
+    [names, merchantId],
+  );
+}
+
+export const namesOf = (uses: readonly { name: string }[]): string[] => [...new Set(uses.map(({ name }) => name))];
+
+function without(uses: readonly PictureUse[], others: readonly { name: string }[]): PictureUse[] {
+  const names = new Set(namesOf(others));
+  return uses.filter(({ name }) => !names.has(name));
+}

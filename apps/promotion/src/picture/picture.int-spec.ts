@@ -1,0 +1,170 @@
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import { megabyte, pictureBytesMax, type Actor, type Outcome } from '@floodgate/contracts';
+import { Database } from '@floodgate/platform';
+import { fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
+import { saleInput } from '../support/sale.samples.js';
+import { refuseMissingPictures, usesOfShop } from './picture-use.js';
+import { UnusedPicturesJob } from './unused-pictures.job.js';
+
+let promotion: PromotionFixture;
+let database: Database;
+beforeAll(async () => {
+  promotion = await PromotionFixture.start();
+  database = promotion.service.app.get(Database);
+});
+beforeEach(() => setTotal(100));
+afterAll(() => promotion?.service.stop());
+
+const setTotal = (value: number) =>
+  promotion.client.ask('set-switch', { actor: operator, name: 'pictures.megabytes-per-merchant', value });
+const newMerchant = (): Actor => ({ accountId: randomUUID(), roles: ['merchant'] });
+const newJpeg = (bytes = 100): Buffer => Buffer.alloc(bytes, `\xff\xd8\xff${randomUUID()}`, 'latin1');
+const store = (file: Buffer, actor = merchant) =>
+  promotion.client.ask('store-picture', { actor, content: file.toString('base64') }, { timeoutMs: 20_000 });
+const upload = async (actor = merchant, file = newJpeg()): Promise<string> => valueOf(await store(file, actor)).url;
+const list = async (actor: Actor, limit = 100, cursor: string | null = null) =>
+  valueOf(await promotion.client.ask('list-pictures', { actor, limit, cursor }));
+const nameOf = (url: string): string => url.slice('/pictures/'.length);
+const exists = async (url: string): Promise<boolean> =>
+  (await promotion.client.ask('find-pictures', { names: [nameOf(url)] })).pictures.length === 1;
+const itemsWith = (fields: object) => saleInput().items.map((item) => ({ ...item, ...fields }));
+const update = (saleId: string, patch: object) =>
+  promotion.client.ask('update-sale', { actor: merchant, saleId, patch, nowMs: Date.now() });
+const later = () => ({ opensAt: fromNow(600 * minuteMs), closesAt: fromNow(660 * minuteMs) });
+
+function valueOf<T>(outcome: Outcome<T>): T {
+  if (!outcome.ok) throw new Error(JSON.stringify(outcome));
+  return outcome.value;
+}
+
+describe('an upload', () => {
+  it('of the largest size passes the broker, and is read back in parts', async () => {
+    const file = newJpeg(pictureBytesMax);
+    const name = nameOf(await upload(newMerchant(), file));
+    let read = Buffer.alloc(0);
+    while (read.length < file.length) {
+      const part = valueOf(await promotion.client.ask('read-picture', { name, offset: read.length }));
+      read = Buffer.concat([read, Buffer.from(part, 'base64')]);
+    }
+    expect(read.equals(file)).toBe(true);
+  });
+
+  it('of the same file counts once for each merchant, who sees only their own pictures', async () => {
+    const [one, other, file] = [newMerchant(), newMerchant(), newJpeg()];
+    const urls = await Promise.all([upload(one, file), upload(one, file), upload(other, file)]);
+    expect(new Set(urls).size).toBe(1);
+    const second = await upload(one);
+    expect(await list(other)).toMatchObject({ items: [{ url: urls[0] }], usedBytes: 100, bytesMax: 100 * megabyte });
+    const page = await list(one, 1);
+    expect(page).toMatchObject({ items: [{ url: second }], usedBytes: 200 });
+    expect(await list(one, 1, page.nextCursor)).toMatchObject({ items: [{ url: urls[0] }], nextCursor: null });
+  });
+
+  it('is refused above the total, also among simultaneous uploads', async () => {
+    await setTotal(1);
+    const actor = newMerchant();
+    const files = Array.from({ length: 8 }, () => newJpeg(megabyte / 2));
+    const answers = await Promise.all(files.map((file) => store(file, actor)));
+    const refusal = { code: 'LIMIT_REACHED', detail: expect.stringContaining('use 1 MB of 1 MB') };
+    expect(answers.filter(({ ok }) => !ok)).toMatchObject(Array.from({ length: 6 }, () => refusal));
+    expect((await list(actor)).usedBytes).toBe(megabyte);
+    expect((await store(files[answers.findIndex(({ ok }) => ok)]!, actor)).ok).toBe(true);
+  });
+
+  it('is refused if it is no picture, or not from a merchant', async () => {
+    const actor = newMerchant();
+    expect(await store(Buffer.from('GIF89a'), actor)).toMatchObject({ code: 'UNSUPPORTED_MEDIA_TYPE' });
+    expect(await store(newJpeg(), operator)).toMatchObject({ code: 'FORBIDDEN' });
+    expect((await list(actor)).items).toEqual([]);
+  });
+});
+
+it('a picture that the merchant does not have is refused in a sale, a change and a profile', async () => {
+  const url = await upload(newMerchant());
+  const at = (path: string) => ({ code: 'INVALID_REQUEST', extra: { errors: [{ path }] } });
+  const input = { ...saleInput(), imageUrls: [await upload(), url] };
+  expect(await promotion.client.ask('create-sale', { actor: merchant, input })).toMatchObject(at('/imageUrls/1'));
+  for (const { id } of [await promotion.draft(), await promotion.approved(later())])
+    expect(await update(id, { imageUrls: [url] })).toMatchObject(at('/imageUrls/0'));
+  const shop = { actor: merchant, input: { name: 'Lantern', logoUrl: url } };
+  expect(await promotion.client.ask('save-shop', shop)).toMatchObject(at('/logoUrl'));
+  expect((await update((await promotion.draft()).id, { imageUrls: [`https://other.example${url}`] })).ok).toBe(true);
+});
+
+describe('the removal of unused pictures', () => {
+  const pass = (days: number) =>
+    database.query('UPDATE picture SET used_at = used_at - make_interval(days => $1)', [days]);
+  const run = () => promotion.service.app.get(UnusedPicturesJob).run(new AbortController().signal);
+  const runAfter = (days: number) => pass(days).then(run);
+
+  it.each<[string, (url: string) => Promise<unknown>]>([
+    ["a draft's item", (imageUrl) => promotion.draft({ items: itemsWith({ imageUrl }) })],
+    ["an item's gallery", (url) => promotion.draft({ items: itemsWith({ moreImageUrls: [url] }) })],
+    ['a whole address', (url) => promotion.draft({ items: itemsWith({ imageUrl: `https://shop.example${url}?v=1` }) })],
+    [
+      'a change of an approved sale',
+      async (url) => valueOf(await update((await promotion.approved(later())).id, { imageUrls: [url] })),
+    ],
+    [
+      'a proposed change',
+      async (url) => {
+        const proposal = { by: merchant.accountId, atMs: 0, changes: [{ field: 'imageUrls', from: null, to: [url] }] };
+        const { id } = await promotion.approved(later());
+        await database.query('UPDATE sale SET proposal = $2 WHERE id = $1', [id, JSON.stringify(proposal)]);
+      },
+    ],
+    [
+      'a logo',
+      (logoUrl) => promotion.client.ask('save-shop', { actor: merchant, input: { name: 'Lantern', logoUrl } }),
+    ],
+    [
+      'the copy of a deleted draft',
+      async (imageUrl) => {
+        const { id: saleId } = await promotion.draft({ items: itemsWith({ imageUrl }) });
+        valueOf(await promotion.client.ask('copy-sale', { actor: merchant, saleId, ...later() }));
+        valueOf(await promotion.client.ask('delete-sale', { actor: merchant, saleId, nowMs: Date.now() }));
+      },
+    ],
+  ])('keeps the picture of %s', async (_what, use) => {
+    const [used, unused] = [await upload(), await upload()];
+    await use(used);
+    await runAfter(8);
+    expect([await exists(used), await exists(unused)]).toEqual([true, false]);
+  });
+
+  it('waits seven days from the last use', async () => {
+    const url = await upload();
+    const { id } = await promotion.draft({ items: itemsWith({ imageUrl: url }) });
+    await pass(6);
+    valueOf(await update(id, { items: itemsWith({ imageUrl: null }) }));
+    await runAfter(6);
+    expect(await exists(url)).toBe(true);
+    await runAfter(2);
+    expect(await exists(url)).toBe(false);
+  });
+
+  it('keeps the same picture of another merchant', async () => {
+    const [file, other] = [newJpeg(), newMerchant()];
+    await upload(other, file);
+    const imageUrl = await upload(merchant, file);
+    await promotion.draft({ items: itemsWith({ imageUrl }) });
+    await runAfter(8);
+    expect([await exists(imageUrl), (await list(other)).usedBytes]).toEqual([true, 0]);
+  });
+
+  it('keeps a picture that an open transaction begins to use', async () => {
+    const logoUrl = await upload();
+    await pass(8);
+    const change = { merchantId: merchant.accountId, before: [], after: usesOfShop({ name: 'Lantern', logoUrl }) };
+    const [checked, commit] = [Promise.withResolvers<unknown>(), Promise.withResolvers<void>()];
+    const open = database.transaction(async (tx) => {
+      checked.resolve(await refuseMissingPictures(tx, change));
+      await commit.promise;
+    });
+    expect(await checked.promise).toBeNull();
+    await run().finally(commit.resolve);
+    await open;
+    expect(await exists(logoUrl)).toBe(true);
+  });
+});

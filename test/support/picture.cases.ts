@@ -1,0 +1,47 @@
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect } from '@jest/globals';
+import { pictureBytesMax } from '@floodgate/contracts';
+import type { RecordsStage } from './records.cases.js';
+
+/** A file that begins like a JPEG, and is like no other. */
+export const newJpeg = (bytes = 100): Buffer => Buffer.alloc(bytes, `\xff\xd8\xff${randomUUID()}`, 'latin1');
+
+/** The commands for pictures. The cases build on each other. */
+export function pictureCases(
+  stage: () => Pick<RecordsStage, 'api' | 'dir' | 'ended'>,
+): Record<string, () => Promise<void>> {
+  const merchantId = `shop-${randomUUID()}`;
+  const [large, small] = [newJpeg(pictureBytesMax), newJpeg()];
+  const listed = async () => (await stage().ended(0, `pictures list --merchant ${merchantId}`)).out;
+  return {
+    'pictures upload': async () => {
+      const { api, dir, ended } = stage();
+      const folder = path.join(dir, 'photos');
+      mkdirSync(folder);
+      writeFileSync(path.join(folder, 'large.jpg'), large);
+      writeFileSync(path.join(folder, 'moving.gif'), 'GIF89a');
+      const refused = await ended(2, `pictures upload ${folder} --merchant ${merchantId}`);
+      expect(refused.err).toContain('moving.gif: The file is a GIF');
+      expect(await listed()).toContain('0 MB of 5000 MB used');
+      const { out } = await ended(0, `pictures upload ${folder}/large.jpg --merchant ${merchantId}`);
+      const served = await fetch(new URL(/\/pictures\/\w{64}\.jpg/.exec(out)![0], api.run.gatewayUrl));
+      expect(large.equals(await served.bytes())).toBe(true);
+    },
+    // Also lists what `sale create` has uploaded.
+    'pictures list': async () => {
+      const { api, dir, ended } = stage();
+      const file = path.join(dir, 'with-pictures.json');
+      const write = (...imageUrls: string[]) =>
+        writeFileSync(file, JSON.stringify({ ...api.saleInput([{}]), merchantId, imageUrls }));
+      writeFileSync(path.join(dir, 'small.jpg'), small);
+      write('small.jpg', './missing.jpg');
+      expect((await ended(2, `sale create ${file}`)).err).toContain('missing.jpg cannot be read');
+      write('small.jpg', './photos/large.jpg', '/images/star.webp');
+      const { imageUrls } = JSON.parse((await ended(0, `sale create ${file} --json`)).out);
+      expect(imageUrls).toEqual([expect.stringMatching(/^\/pictures\//), expect.any(String), '/images/star.webp']);
+      expect(await listed()).toMatch(new RegExp(`${imageUrls[0]} +0.01 MB.*\n${imageUrls[1]} +5 MB.*\n5.01 MB of`));
+    },
+  };
+}
