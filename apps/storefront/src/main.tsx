@@ -2,6 +2,7 @@ import { finishReturnedLogin } from '@floodgate/pages';
 import { render } from 'preact';
 import { loginStoreOf } from './login/logins.js';
 import { styles } from './look/styles.js';
+import { Footer } from './pages/shop-frame.js';
 import { Storefront } from './pages/storefront.js';
 import { defineSaleElement } from './sale/sale-element.js';
 
@@ -13,7 +14,7 @@ const gateway = setting('gateway');
 const logins = loginStoreOf(gateway);
 document.adoptedStyleSheets = [styles];
 const payment = new URLSearchParams(location.search).get('pay');
-if (payment) (await import('./pay/pay.page.js')).showPaymentPage(logins.client, payment);
+if (payment) (await import('./pay/pay.page.js')).showPaymentPage(logins.client, payment, Footer);
 else {
   await finishReturnedLogin(logins);
   defineSaleElement(gateway);

@@ -655,6 +655,11 @@ export interface components {
              * @enum {string}
              */
             order?: "payable" | "closing" | "paid" | "ended";
+            saleId?: components["schemas"]["Id"];
+            /** @description The number that buyers see, such as `204-881-537`. */
+            orderNumber?: string;
+            /** @description True: the buyer has paid, and the provider still confirms it. */
+            isConfirming?: boolean;
             /** @description The payment with which the buyer can pay the order now, if it is not this one. */
             replacedBy?: components["schemas"]["Id"] | null;
             /** @description The name of the shop, if it had a profile when the sale was armed. */

@@ -7,6 +7,9 @@ export { eventsIn } from './follow/event-stream.js';
 export { follow } from './follow/follow.js';
 export type { KeyStore } from './browser/key-store.js';
 export { cancel, checkPayment, getOrder, getReservation, listMyOrders, listMyReservations, pay } from './orders.js';
+export { describeOrder, refundText, type Formats, type OrderDescription } from './order/describe-order.js';
+export { orderNumber } from './order/order-number.js';
+export type { OrderFacts, OrderStatus } from './order/order-status.js';
 export { getRecipient, setRecipient } from './recipient.js';
 export { answerOf, noAnswer } from './http/answer.js';
 export type { ProblemCode, Refusal, RefusalCode, Result } from './http/refusal.js';
@@ -18,6 +21,6 @@ export { nextUnitsAt, type SalePhase, type SaleView } from './session/sale-view.
 export type { TabChannel, Tabs } from './browser/tabs.js';
 export { currencyDecimals, formatCount, formatDuration, formatMoney, formatTime } from './texts/format.js';
 export { browserLanguage, type Language } from './texts/language.js';
-export { placeText, refundText, refusalText, saleText, stateText } from './texts/texts.js';
+export { placeText, refusalText, saleText, stateText } from './texts/texts.js';
 export type * from './types.js';
 export { getWish, makeWish, removeWish } from './wishes.js';

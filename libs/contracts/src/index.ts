@@ -11,6 +11,7 @@ export * from './messages.js';
 export { orderCreatedSample } from './order-created.sample.js';
 export * from './money.js';
 export * from './order-lines.js';
+export * from './order-number.js';
 export * from './person.js';
 export * from './personal-data.js';
 export * from './picture-file.js';

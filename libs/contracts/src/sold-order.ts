@@ -1,4 +1,3 @@
-import { quotedText } from './code-text.js';
 import type { OrderView, ParcelView } from './views.js';
 
 /**
@@ -32,13 +31,3 @@ export const soldPartSql = 'substr(o.rid, length(o.sale_id) + 2, 1)';
 export const soldSumSql = (state: string, linesVersion: string): string =>
   `count(*) AS count, bit_xor(hashtextextended(o.rid, hashtextextended(coalesce(o.reference, ''), jsonb_hash_extended(o.items,
     hashfloat8extended(date_part('epoch', o.paid_at), hashtextextended(${state}, hashint4extended(${linesVersion}, o.version)))))))::text AS hash`;
-
-/**
- * The short order number in a text, in small letters; null if the text is something else. Pages and mails show the last six characters of
- * an order's id, and people copy the word and the dots before them too.
- */
-export const shortOrderNumberIn = (text: string): string | null =>
-  /^(?:order\b|订单)?[ #.:]*((?:[\w-] ?){6})$/i.exec(quotedText(text))?.[1]?.replaceAll(' ', '').toLowerCase() ?? null;
-
-/** The same number of an order's id. An index of the list of paid orders has this expression. @param rid an SQL expression */
-export const shortOrderNumberSql = (rid: string): string => `lower(right(${rid}, 6) COLLATE "C")`;

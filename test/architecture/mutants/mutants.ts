@@ -24,6 +24,7 @@ const others = await Promise.all(
     'lines',
     'money',
     'notification',
+    'order-status',
     'parcel',
     'partner',
     'person',

@@ -59,7 +59,7 @@ describe('the payment page', () => {
       const page = await show(() => answer, look);
       await page.getByText(text).waitFor();
       expect(await page.locator('main').textContent()).toMatch(/^Hearth & Home <b>.*gift box× 2青瓷茶杯× 1/);
-      expect(await page.getByRole('link').getAttribute('href')).toBe(open.returnUrl);
+      expect(await page.locator('main').getByRole('link').getAttribute('href')).toBe(open.returnUrl);
       expect(await layoutFaults(page, `pay-${name}`)).toEqual([]);
     }),
   );

@@ -108,7 +108,7 @@ describe('the pages of the storefront', () => {
     const codes = page.locator('.codes');
     await codes.waitFor();
     const texts = ['Your codes', 'Adult', 'KJ3-0012', 'Child', 'PQ7-0044', 'PQ7-0045'];
-    expect(await codes.locator('> *').allTextContents()).toEqual(texts);
+    expect(await codes.locator('h3, p, code').allTextContents()).toEqual(texts);
   });
 
   it('what a buyer has reserved comes before the place in the waiting line', async () => {
@@ -148,7 +148,7 @@ describe('the pages of the storefront', () => {
   it('a refund stays in sight until the money has arrived', async () => {
     const page = await open(scenes['refunded']!());
     await eventually(async () =>
-      expect(await page.locator('.reservation h3').textContent()).toMatch(
+      expect(await page.locator('.reservation .refund').textContent()).toMatch(
         /^£19\.99 refunded on \d+ \w+ \d+\. It arrives by \d+ \w+ \d+\.$/,
       ),
     );

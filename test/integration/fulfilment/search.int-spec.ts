@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
-import type { Ask, Recipient, SaleDocument } from '@floodgate/contracts';
+import { orderNumber, type Ask, type Recipient, type SaleDocument } from '@floodgate/contracts';
 import { Database, Jobs, KeyedHash } from '@floodgate/platform';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
@@ -63,6 +63,9 @@ describe('a search finds', () => {
     for (const order of [await bought(own), await vouchers.at.order(pickup)]) {
       const short = order.rid.slice(-6);
       const quotes = [short, short.toUpperCase(), `Order …${short}`, `订单 ${short}`, `#${short}`];
+      const number = orderNumber(order.rid);
+      await expectFound([number, `Order ${number.replaceAll('-', ' ')}`], order);
+      expect(await found(number, { actor: stranger })).toEqual([]);
       await expectFound([...quotes, `\u200e${order.rid} `], order);
       expect(await found(short, { actor: stranger })).toEqual([]);
     }

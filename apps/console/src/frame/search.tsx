@@ -1,3 +1,4 @@
+import { orderNumber } from '@floodgate/client';
 import type { JSX, TargetedKeyboardEvent, TargetedSubmitEvent } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useAnswer } from '../parts/answer.js';
@@ -105,7 +106,7 @@ function useHits(typed: string, areas: readonly Area[]): Hit[] {
     ...(query === typed ? (orders?.items ?? []) : []).map(({ id, sale, paidAt }): Hit => ({
       key: id,
       icon: 'orders',
-      title: t.order(id.slice(-6)),
+      title: t.order(orderNumber(id)),
       detail: [sale.title, paidAt && timeText(paidAt, language)].filter(Boolean).join(' · '),
       link: addressOf('orders', [id]),
     })),

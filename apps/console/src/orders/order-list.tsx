@@ -1,4 +1,4 @@
-import { formatCount } from '@floodgate/client';
+import { formatCount, orderNumber } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
@@ -14,7 +14,7 @@ import { Amount, Time, useLanguage } from '../parts/values.js';
 import { BulkBar } from './bulk-bar.js';
 import { collectedMax } from './collect.js';
 import { emptied, FilterBar } from './filter-bar.js';
-import { filtersIn, remaining, shortId, type Filters, type Order } from './order.js';
+import { filtersIn, remaining, type Filters, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { StandingChip } from './standing.js';
 import { itemsText } from './story.texts.js';
@@ -98,8 +98,8 @@ function useColumns(): Column<Order>[] {
         title: t.recipient,
         show: (order) => (
           <>
-            <span dir="auto">{order.recipient?.name ?? order.reference ?? t.order(shortId(order.id))}</span>
-            <small class="id">…{shortId(order.id)}</small>
+            <span dir="auto">{order.recipient?.name ?? order.reference ?? t.order(orderNumber(order.id))}</span>
+            <small class="id">{orderNumber(order.id)}</small>
           </>
         ),
       },

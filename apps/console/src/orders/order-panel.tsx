@@ -1,3 +1,4 @@
+import { orderNumber } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
@@ -13,7 +14,6 @@ import { Amount, Time, useLanguage } from '../parts/values.js';
 import {
   addressLines,
   itemsOf,
-  shortId,
   standingOf,
   toPack,
   type Item,
@@ -49,9 +49,9 @@ export function OrderPanel({ id, me, place }: Props): JSX.Element {
   };
   useKeys({ Escape: { does: t.keys.close, press: close } });
   return (
-    <article class="order card" aria-label={t.order(shortId(id))}>
+    <article class="order card" aria-label={t.order(orderNumber(id))}>
       <div class="head">
-        <h1>{t.order(shortId(id))}</h1>
+        <h1>{t.order(orderNumber(id))}</h1>
         {order && <StandingChip order={order} />}
         <a class="button close" href={place.link([])} aria-label={t.closeOrder}>
           <span aria-hidden="true">×</span>
@@ -137,7 +137,7 @@ export function CancelOrder({ order }: { order: Order }): JSX.Element {
   const t = useOrdersTexts();
   return (
     <Confirm
-      title={t.cancelTitle(shortId(order.id))}
+      title={t.cancelTitle(orderNumber(order.id))}
       action={t.cancelOrder}
       isDangerous
       onConfirm={(run) => run('cancelBuyersOrder', { path: { id: order.id }, body: { reason: t.cancelReason } })}

@@ -71,9 +71,6 @@ export function remaining(order: Order): Pick<Order, 'items'> {
   return items.length === 0 || order.refunding || order.state === 'RELEASED' ? order : { items };
 }
 
-/** The end of an order's number, by which people tell orders apart. */
-export const shortId = (id: string): string => id.slice(-6);
-
 /** An address as it stands on a parcel. */
 export function addressLines({ name, lines = [], postalCode, city, region, country }: Recipient): string[] {
   const place = [postalCode, city].filter(Boolean).join(' ');

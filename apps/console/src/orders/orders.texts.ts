@@ -8,7 +8,7 @@ const zhOrders = (count: number): string => `${formatCount(count)} 个订单`;
 export const useOrdersTexts = textsOf({
   en: {
     title: 'Orders',
-    order: (id: string) => `Order …${id}`,
+    order: (id: string) => `Order ${id}`,
     standings: {
       unpaid: 'Not paid yet',
       released: 'Released',
@@ -111,7 +111,7 @@ export const useOrdersTexts = textsOf({
     unitsOwed: (count: number) => `${count} to ship`,
     // Refund
     refund: 'Refund',
-    refundTitle: (id: string) => `Refund order …${id}`,
+    refundTitle: (id: string) => `Refund order ${id}`,
     money: 'How much money goes back?',
     everything: (amount: string) => `Everything, ${amount}`,
     aPart: 'An amount',
@@ -130,7 +130,7 @@ export const useOrdersTexts = textsOf({
     noUnits: 'Choose at least one unit.',
     refundStarted: (amount: string) => `${amount} go back to the buyer.`,
     cancelOrder: 'Cancel order',
-    cancelTitle: (id: string) => `Cancel order …${id}?`,
+    cancelTitle: (id: string) => `Cancel order ${id}?`,
     cancelHint: 'The buyer has not paid. The units are sold again.',
     cancelReason: 'The buyer asked for it',
     cancelled: 'The order is cancelled.',
@@ -140,6 +140,7 @@ export const useOrdersTexts = textsOf({
     printSlips: (count: number) => `Print ${formatCount(count)} ${count === 1 ? 'page' : 'pages'}`,
     noSlips: (count: number) => `No slip for ${orders(count)} with nothing to pack.`,
     orderNumber: 'Order',
+    shortNumber: 'Short number',
     phone: 'Phone',
     quantity: 'Quantity',
     packedTick: 'In the parcel',
@@ -147,7 +148,7 @@ export const useOrdersTexts = textsOf({
   },
   'zh-CN': {
     title: '订单',
-    order: (id) => `订单 …${id}`,
+    order: (id) => `订单 ${id}`,
     standings: {
       unpaid: '待付款',
       released: '已释放',
@@ -245,7 +246,7 @@ export const useOrdersTexts = textsOf({
     unitsRefunded: (count) => `已退款 ${count} 件`,
     unitsOwed: (count) => `待发货 ${count} 件`,
     refund: '退款',
-    refundTitle: (id) => `订单 …${id} 退款`,
+    refundTitle: (id) => `订单 ${id} 退款`,
     money: '退还多少钱？',
     everything: (amount) => `全部，${amount}`,
     aPart: '指定金额',
@@ -264,7 +265,7 @@ export const useOrdersTexts = textsOf({
     noUnits: '请至少选择一件。',
     refundStarted: (amount) => `${amount} 将退还买家。`,
     cancelOrder: '取消订单',
-    cancelTitle: (id) => `取消订单 …${id}？`,
+    cancelTitle: (id) => `取消订单 ${id}？`,
     cancelHint: '买家尚未付款，商品将重新销售。',
     cancelReason: '买家要求取消',
     cancelled: '订单已取消。',
@@ -273,6 +274,7 @@ export const useOrdersTexts = textsOf({
     printSlips: (count) => `打印 ${formatCount(count)} 页`,
     noSlips: (count) => `${zhOrders(count)}没有需要打包的商品，不打印装箱单。`,
     orderNumber: '订单',
+    shortNumber: '订单短号',
     phone: '电话',
     quantity: '数量',
     packedTick: '已装入',

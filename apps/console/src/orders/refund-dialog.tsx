@@ -1,4 +1,4 @@
-import { formatMoney, type Money, type Schemas } from '@floodgate/client';
+import { formatMoney, orderNumber, type Money, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
@@ -7,7 +7,7 @@ import { Input } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { say } from '../parts/notice.js';
 import { useLanguage } from '../parts/values.js';
-import { itemsOf, minorUnits, notRefunded, shortId, type Order } from './order.js';
+import { itemsOf, minorUnits, notRefunded, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 
 type Share = 'all' | 'amount' | 'items';
@@ -40,7 +40,7 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
     </label>
   );
   return (
-    <Dialog title={t.refundTitle(shortId(order.id))} onClose={onClose}>
+    <Dialog title={t.refundTitle(orderNumber(order.id))} onClose={onClose}>
       <Form class="consequence refund" onSend={refund}>
         <UsedVouchers order={order} />
         <fieldset>

@@ -1,8 +1,8 @@
+import { orderNumber } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Dialog } from '../parts/confirm.js';
 import { Submit } from '../parts/form.js';
 import { useLanguage } from '../parts/values.js';
-import { shortId } from './order.js';
 import { refusalText, useOrdersTexts } from './orders.texts.js';
 import type { ParcelRow } from './parcels.js';
 
@@ -38,7 +38,7 @@ export function ResultTable({
           {sorted.slice(0, shownMax).map(({ line, orderId, trackingNumber, result, message, warning }) => (
             <tr key={`${line} ${orderId}`}>
               {withLines && <td>{line}</td>}
-              <td title={orderId}>{orderId && `…${shortId(orderId)}`}</td>
+              <td title={orderId}>{orderId && orderNumber(orderId)}</td>
               {withLines && <td>{trackingNumber}</td>}
               <td class={result}>
                 {result === 'refused'

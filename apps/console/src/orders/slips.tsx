@@ -1,4 +1,4 @@
-import type { Refusal } from '@floodgate/client';
+import { orderNumber, type Refusal } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Place } from '../frame/place.js';
@@ -80,6 +80,8 @@ function Slip({ order }: { order: Order }): JSX.Element {
       <dl>
         <dt>{t.orderNumber}</dt>
         <dd>{reference ?? id}</dd>
+<dt>{t.shortNumber}</dt>
+<dd>{orderNumber(id)}</dd>
         {recipient?.phone && <dt>{t.phone}</dt>}
         {recipient?.phone && <dd>{recipient.phone}</dd>}
         {paidAt && <dt>{t.paidAt}</dt>}

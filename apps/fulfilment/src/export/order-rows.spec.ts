@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import type { OrderDocumentView } from '@floodgate/contracts';
+import { orderNumber, type OrderDocumentView } from '@floodgate/contracts';
 import { columnNames, rowsOf } from './order-rows.js';
 
 const eur = (amount: number) => ({ amount, currency: 'EUR' });
@@ -42,11 +42,16 @@ it.each([
   ['refunded', { state: 'RELEASED' }, { dropped: 3 }, ['0', '3']],
 ])('has the units to pack and the refunded ones of an order that is %s', (_, more, line, units) => {
   const order = {
-    ...{ sale: {}, paidAt: '2026-12-01T09:30:15.250Z', amount: eur(1), payments: [], refunds: [], ...more },
+    ...{ id: 'S.1', sale: {}, paidAt: '2026-12-01T09:30:15.250Z', amount: eur(1), payments: [], refunds: [], ...more },
     money: { taken: eur(1), returned: eur(0), waiting: eur(0), refunded: eur(0) },
     items: [{ itemId: 'S-1', quantity: 3, price: eur(1) }],
     lines: [{ itemId: 'S-1', kind: 'goods', ordered: 3, out: 0, dropped: 0, owed: 0, ...line }],
   } as unknown as OrderDocumentView;
   const cells = ['units to pack', 'units refunded'].map((name) => rowsOf(order)[0]![columnNames.indexOf(name)]);
   expect(cells).toMatchObject(units.map((digits) => ({ digits })));
+  expect(rowsOf(order)[0]![columnNames.indexOf('short number')]).toBe(orderNumber(order.id));
+});
+
+it('has only one column that an upload of parcels can take for the order', () => {
+  expect(columnNames.filter((name) => name.includes('order'))).toEqual(['order']);
 });

@@ -1,6 +1,7 @@
 import {
   amountText,
   decimalsOf,
+  orderNumber,
   type Money,
   type OrderLineView,
   type OrderDocumentView,
@@ -61,6 +62,8 @@ const columns: Readonly<Record<string, (row: Row) => Cell>> = {
   'units to pack': (row) => ofLine(row, (line) => unitsToPack(row.order, line)),
   'units refunded': (row) => ofLine(row, (line) => unitsRefunded(row.order, line)),
   cause: ({ order }) => order.cause ?? null,
+  // Merchants upload this file with their tracking numbers, and the upload takes a column `order number` for the id.
+  'short number': ({ order }) => orderNumber(order.id),
 };
 const valuesOf = Object.values(columns);
 

@@ -1,8 +1,8 @@
 import {
   deliveryStates,
   owedGoods,
-  shortOrderNumberIn,
-  shortOrderNumberSql,
+  idEndIn,
+  idEndSql,
   soldPartSql,
   soldStates,
   soldSumSql,
@@ -153,9 +153,9 @@ export class SoldOrderStore {
   /** Orders with this short number, or with this reference of the shop. */
   async withNumber(text: string, scope: SearchScope): Promise<string[]> {
     const rows = await this.database.query<{ rid: string }>(
-      `SELECT o.rid FROM sold_order o WHERE (o.reference IN ($3, $4) OR ${shortOrderNumberSql('o.rid')} = $5)
+      `SELECT o.rid FROM sold_order o WHERE (o.reference IN ($3, $4) OR ${idEndSql('o.rid')} = $5)
          AND ${inScopeSql('o.rid')} LIMIT ${foundMax}`,
-      [...scopeValues(scope), text, withoutBlanks(text), shortOrderNumberIn(text)],
+      [...scopeValues(scope), text, withoutBlanks(text), idEndIn(text)],
     );
     return rows.map(({ rid }) => rid);
   }

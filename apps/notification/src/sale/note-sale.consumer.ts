@@ -14,7 +14,10 @@ export class NoteSaleConsumer {
       if (isRehearsal(body.saleId)) continue;
       if (name === 'sale.approved') await this.sales.note(body);
       else if (name === 'stock.changed') await this.sales.noteStock(body);
-      else await this.sales.noteChange(body);
+      else {
+        await this.sales.noteChange(body);
+        if (body.reworded) await this.sales.renewNotes(body.saleId);
+      }
     }
   }
 }

@@ -6,6 +6,8 @@ import { Injectable } from '@nestjs/common';
 export interface Goods {
   itemId: string;
   title: string;
+  /** How the item is delivered, or where it is collected. */
+  deliveryNote?: string | undefined;
   quota: number;
   /** Rises with each change of the quota after the approval; absent before the first. */
   stockVersion?: number | undefined;
@@ -67,6 +69,22 @@ export class SaleStore {
     );
   }
 
+  /** Reads the items' delivery notes again, because they say where buyers collect. If promotion does not answer, the old ones stay. */
+  async renewNotes(saleId: string): Promise<void> {
+    const items = await this.askForItems(saleId);
+    if (!items) return;
+    const notes = new Map(items.map(({ itemId, deliveryNote }) => [itemId, deliveryNote]));
+    await this.database.transaction(async (tx) => {
+      const goods = await lockGoods(tx, saleId);
+      if (goods)
+        await keepGoods(
+          tx,
+          saleId,
+          goods.map((item) => ({ ...item, deliveryNote: notes.get(item.itemId) })),
+        );
+    });
+  }
+
   async noteStock({ saleId, itemId, ...stock }: MessageBody<'stock.changed'>): Promise<void> {
     const { quota, stockVersion, wavesAddedAtMs } = stock;
     await this.find([saleId]);
@@ -94,15 +112,19 @@ export class SaleStore {
 
   /** Asks promotion for the items of a sale that an earlier release stored without them. Null while promotion does not answer. */
   private async fetchGoods(saleId: string): Promise<Goods[] | null> {
-    const ask = { actor: saleReader, saleId, nowMs: Date.now() };
-    const sale = await unlessSilent(this.client.ask('get-sale', ask, { timeoutMs: askMs }));
-    if (!sale?.ok) return null;
-    const items = sale.value.items.map((item) => ({ ...item, itemId: item.id }));
+    const items = await this.askForItems(saleId);
+    if (!items) return null;
     return this.database.transaction(async (tx) => {
       const goods = newest((await lockGoods(tx, saleId)) ?? [], items);
       await keepGoods(tx, saleId, goods);
       return goods;
     });
+  }
+
+  private async askForItems(saleId: string): Promise<Goods[] | null> {
+    const ask = { actor: saleReader, saleId, nowMs: Date.now() };
+    const sale = await unlessSilent(this.client.ask('get-sale', ask, { timeoutMs: askMs }));
+    return sale?.ok ? sale.value.items.map((item) => ({ ...item, itemId: item.id })) : null;
   }
 }
 
@@ -125,11 +147,11 @@ async function keepGoods(tx: Transaction, saleId: string, goods: readonly Goods[
 
 /** The given items, each with the stock that changed last. */
 const newest = (known: readonly Goods[], items: readonly Goods[]): Goods[] =>
-  items.map(({ itemId, title, laterWaves: later, ...item }) => {
+  items.map(({ itemId, title, deliveryNote, laterWaves: later, ...item }) => {
     const stored = known.find((one) => one.itemId === itemId);
     const isOld = (stored?.stockVersion ?? 0) > (item.stockVersion ?? 0);
     const { quota, stockVersion, wavesAddedAtMs } = isOld ? stored! : item;
-    return { itemId, title, laterWaves: later, quota, stockVersion, wavesAddedAtMs };
+    return { itemId, title, deliveryNote, laterWaves: later, quota, stockVersion, wavesAddedAtMs };
   });
 
 const goodsOf = ({ waves, ...item }: Goods & { waves?: readonly Wave[] | undefined }): Goods => ({

@@ -46,6 +46,10 @@ interface Wording {
   /** All money that was returned, if there were several refunds. */
   returnedInAll: string | null;
   isFree: boolean;
+  /** The order has ended, and its money goes back. */
+  isRefunded: boolean;
+  /** The number of the order that has replaced this one. */
+  replacedBy: string | null;
   /** The buyer pays when collecting the goods. */
   isPickup: boolean;
   /** Null if there is nothing to pay any more. */
@@ -54,14 +58,15 @@ interface Wording {
   at: string;
 }
 
-/** All texts in one language. A missing kind or reason does not compile. */
+/** All texts in one language. A missing kind does not compile. */
 export interface LetterTexts {
-  readonly letters: Readonly<Record<LetterKind, (wording: Wording) => { heading: string; sentences: string[] }>>;
+  /** What a letter adds to the description of its order. Only news that is no state of the order has a `heading` of its own. */
+  readonly letters: Readonly<Record<LetterKind, (wording: Wording) => { heading?: string; sentences: string[] }>>;
   readonly saleLetters: Readonly<
     Record<SaleNews['kind'], (times: { opensAt: string; told: string }) => { heading: string; sentences: string[] }>
   >;
   readonly goods: (quantity: number, title: string) => string;
-  readonly names: Readonly<Record<'sale' | 'amount' | 'order' | 'to' | 'carrier' | 'trackingNumber', string>>;
+  readonly names: Readonly<Record<'sale' | 'amount' | 'order' | 'to', string>>;
   readonly buttons: Readonly<Record<'pay' | 'codes' | 'order', string>>;
   /** Where the buyer finds the order, if the platform has no link to it. */
   readonly noLink: string;

@@ -1,3 +1,4 @@
+import { orderNumber } from '@floodgate/client';
 import type { MessageLanguage } from '@floodgate/contracts';
 import { encode } from 'uqr';
 import type { Letter } from './letter.js';
@@ -8,7 +9,7 @@ export function plainText({ heading, sentences, goods, details, button, shown }:
     heading,
     sentences.join('\n'),
     goods.join('\n'),
-    shown ? `${shown.label}\n${shown.orderId.slice(-6)}` : '',
+    shown ? `${shown.label}\n${orderNumber(shown.orderId)}` : '',
     button === null ? '' : `${button.label}:\n${button.link}`,
     details.map(([name, value]) => `${name}: ${value}`).join('\n'),
   ];
@@ -75,7 +76,7 @@ ${facts}
 }
 
 /**
- * The end of the order's id, and the whole id as a QR code. Its squares are cells of a table, because many mail programs hide pictures.
+ * The order's number, and its id as a QR code. Its squares are cells of a table, because many mail programs hide pictures.
  * Neighbours of the same colour share a cell, so that the mail stays small.
  */
 function pickupCode({ label, orderId }: NonNullable<Letter['shown']>): string {
@@ -93,7 +94,7 @@ function pickupCode({ label, orderId }: NonNullable<Letter['shown']>): string {
   });
   const columns = `<col width="${cellPixels}">`.repeat(size);
   return `<p style="margin:20px 0 4px">${escaped(label)}</p>
-<p style="margin:0 0 12px;font:700 28px/1.2 ui-monospace,Menlo,Consolas,monospace;letter-spacing:2px">${escaped(orderId.slice(-6))}</p>
+<p style="margin:0 0 12px;font:700 28px/1.2 ui-monospace,Menlo,Consolas,monospace;letter-spacing:2px">${orderNumber(orderId)}</p>
 <table role="presentation" cellpadding="0" cellspacing="0" border="0" width="${size * cellPixels}" style="table-layout:fixed;border-collapse:collapse;background:#ffffff;font-size:0;line-height:0">${columns}${rows.join('')}</table>`;
 }
 

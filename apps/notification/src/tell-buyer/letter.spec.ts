@@ -1,3 +1,4 @@
+import { orderNumber } from '@floodgate/client';
 import {
   endCauses,
   messageLanguages,
@@ -44,7 +45,7 @@ const text = (kind: LetterKind, about: Case = {}): string => plainText(letter(ki
 
 describe('a message to a buyer', () => {
   it('reads like this', () => {
-    expect(text('created', { timeZone: 'Europe/Berlin' })).toBe(`Reserved for you
+    expect(text('created', { timeZone: 'Europe/Berlin' })).toBe(`Reserved for you. Please pay in time
 
 Please pay £12.34 by Friday 27 November at 11:32 CET. Until then, it is yours.
 
@@ -55,7 +56,7 @@ https://shop.example/#/orders?of=S1&id=S1.abc
 
 Sale: Autumn
 Amount: £12.34
-Order: S1.abc`);
+Order: ${orderNumber('S1.abc')}`);
   });
 
   it.each(messageLanguages.flatMap((language) => kinds.map((kind) => [language, kind] as const)))(
@@ -63,7 +64,7 @@ Order: S1.abc`);
     (language, kind) => {
       const parts = [text(kind, { language }), html(letter(kind, { language }), language)];
       for (const part of parts)
-        for (const fact of ['3 × Teapot', 'Autumn', 'S1.abc', 'https://shop.example/#/orders'])
+        for (const fact of ['3 × Teapot', 'Autumn', orderNumber('S1.abc'), 'https://shop.example/#/orders'])
           expect(part).toContain(fact);
       expect(letter(kind, { language }).subject).toContain('3 × Teapot');
     },
@@ -72,8 +73,8 @@ Order: S1.abc`);
   it('says where to pay an order that is collected, and shows its code', () => {
     const of = { ...sale(), isPickup: true };
     const made = letter('created', { of });
-    expect(plainText(made)).toContain('Please collect it by Friday 27 November at 10:32 UTC, and pay £12.34 there.');
-    expect(plainText(made)).toContain('Show this when you collect your order:\n');
+    expect(plainText(made)).toContain('Please collect it by Friday 27 November at 10:32 UTC.\nYou pay £12.34 when');
+    expect(plainText(made)).toContain('Show this when you collect your order:\n' + orderNumber(order.rid));
     expect(plainText(made)).not.toContain('Pay now');
     const cells = [...html(made, 'en').matchAll(/<tr height="5">(.*?)<\/tr>/g)].map(([, row = '']) =>
       [...row.matchAll(/colspan="(\d+)"/g)].reduce((sum, [, span]) => sum + Number(span), 0),
@@ -85,9 +86,9 @@ Order: S1.abc`);
   });
 
   it('speaks of codes only if the order has some', () => {
-    expect(text('fulfilled')).toContain('Here are your codes');
+    expect(text('fulfilled')).toContain('Your codes are ready');
     const handedOver = text('fulfilled', { changes: { handedOver: true } });
-    expect(handedOver).toContain('You have your order');
+    expect(handedOver).toContain('You have collected your order');
     expect(handedOver).not.toContain('codes');
   });
 

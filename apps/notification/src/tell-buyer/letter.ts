@@ -1,8 +1,10 @@
+import { describeOrder, orderNumber } from '@floodgate/client';
 import { currencyDecimals, type MessageLanguage, type MessageSettingsView } from '@floodgate/contracts';
 import type { SaleFacts } from '../sale/sale.store.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
 import type { LetterKind, LetterTexts, OrderNews, SaleNews } from './letter-texts.js';
+import { factsOf } from './order-facts.js';
 import QuickLRU from 'quick-lru';
 
 /** A message to a buyer in its parts, from which the mail's text and HTML are made. All of it is plain text. */
@@ -15,7 +17,7 @@ export interface Letter {
   /** Names and values, such as the order's number. */
   details: [name: string, value: string][];
   button: { label: string; link: string } | null;
-  /** What the buyer shows when collecting the order: its id, as a QR code too. Absent: there is nothing to show. */
+  /** What the buyer shows when collecting the order: its number, and its id as a QR code. Absent: there is nothing to show. */
   shown?: { label: string; orderId: string };
 }
 
@@ -43,28 +45,15 @@ export function letterOf(
   link: string | null,
 ): Letter {
   const texts = letterTexts[reader.language];
-  const money = (minorUnits: number): string => moneyFor(minorUnits, order.currency, reader.language);
-  const amount = money(order.amount);
-  const taken = order.taken ?? order.amount;
-  const returned = order.part?.amount ?? taken - (order.returnedBefore ?? 0);
-  const returnedInAll = order.returned ?? taken;
-  const { heading, sentences } = texts.letters[kind]({
-    order,
-    amount,
-    returned: money(returned),
-    returnedInAll: returnedInAll > returned ? money(returnedInAll) : null,
-    isFree: order.amount === 0,
-    isPickup: sale?.isPickup ?? false,
-    payBy: order.payByMs === null ? null : timeFor(order.payByMs, reader),
-    at: timeFor(order.returnedAtMs ?? order.updatedAtMs, reader),
-  });
+  const { heading, sentences, isToCollect } = wordsOf(kind, order, sale, reader);
+  const amount = moneyFor(order.amount, order.currency, reader.language);
+  const number = orderNumber(order.rid);
   const goods = order.items.flatMap(({ itemId, quantity }) => {
     const item = sale?.goods?.find((one) => one.itemId === itemId);
     return item ? [texts.goods(quantity, oneLine(item.title))] : [];
   });
   const saleId = order.rid.split('.', 1)[0]!;
   const page = link?.replaceAll('{orderId}', order.rid).replaceAll('{saleId}', saleId) ?? null;
-  const isToCollect = kind === 'created' && sale?.isPickup === true;
   const button =
     kind === 'created' && !isToCollect ? 'pay' : kind === 'fulfilled' && !order.handedOver ? 'codes' : 'order';
   return {
@@ -75,15 +64,45 @@ export function letterOf(
     details: [
       ...(sale ? [[texts.names.sale, oneLine(sale.title)] as [string, string]] : []),
       ...(order.amount === 0 ? [] : [[texts.names.amount, amount] as [string, string]]),
-      ...(['to', 'carrier', 'trackingNumber'] as const).flatMap((name): [string, string][] => {
-        const value = order.parcel?.[name];
-        return value ? [[texts.names[name], oneLine(value)]] : [];
-      }),
-      [texts.names.order, order.reference ? `${oneLine(order.reference)} (${order.rid})` : order.rid],
+      ...(order.parcel?.to ? [[texts.names.to, oneLine(order.parcel.to)] as [string, string]] : []),
+      [texts.names.order, order.reference ? `${oneLine(order.reference)} (${number})` : number],
     ],
     button: page === null ? null : { label: texts.buttons[button], link: page },
     ...(isToCollect ? { shown: { label: texts.show, orderId: order.rid } } : {}),
   };
+}
+
+/** The order's state in the words of the pages, and what only this letter says. */
+function wordsOf(
+  kind: LetterKind,
+  order: OrderNews,
+  sale: SaleFacts | undefined,
+  reader: Reader,
+): Pick<Letter, 'heading' | 'sentences'> & { isToCollect: boolean } {
+  const money = (minorUnits: number): string => moneyFor(minorUnits, order.currency, reader.language);
+  const { status, title, details } = describeOrder(factsOf(kind, order, sale), reader.language, {
+    time: (time) => timeFor(Date.parse(time), reader),
+    money: ({ amount }) => money(amount),
+  });
+  const taken = order.taken ?? order.amount;
+  const returned = order.part?.amount ?? taken - (order.returnedBefore ?? 0);
+  const returnedInAll = order.returned ?? taken;
+  const { heading = title.replace(/[.。]$/, ''), sentences } = letterTexts[reader.language].letters[kind]({
+    order,
+    amount: money(order.amount),
+    returned: money(returned),
+    returnedInAll: returnedInAll > returned ? money(returnedInAll) : null,
+    isFree: order.amount === 0,
+    isRefunded: status === 'refunded',
+    replacedBy: order.replacedBy === undefined ? null : orderNumber(order.replacedBy),
+    isPickup: sale?.isPickup ?? false,
+    payBy: order.payByMs === null ? null : timeFor(order.payByMs, reader),
+    at: timeFor(order.returnedAtMs ?? order.updatedAtMs, reader),
+  });
+  const described = details.map(oneLine);
+  // Why an order has ended comes before what happens to its money.
+  const all = kind === 'closed' ? [...described, ...sentences] : [...sentences, ...described];
+  return { heading, sentences: all, isToCollect: status === 'to-collect' };
 }
 
 export function saleLetterOf({ kind, title, opensAtMs, toldOpensAtMs }: SaleNews, reader: Reader): Letter {

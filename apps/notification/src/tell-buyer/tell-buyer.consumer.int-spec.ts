@@ -4,6 +4,7 @@ import { Answers, Database, Jobs } from '@floodgate/platform';
 import { eventually, gate, neverStopping, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
+import { SaleStore } from '../sale/sale.store.js';
 import { Channel, ChannelAwayError, MessageRefusedError, type BuyerMessage } from '../channels/channel.js';
 import { DeliverJob } from './deliver.job.js';
 
@@ -21,11 +22,13 @@ class KeptChannel extends Channel {
 }
 
 /** Promotion, which knows the items of every sale. */
+let deliveryNote = 'Ships on Monday';
+
 @Controller()
 class FakePromotion {
   @Answers('get-sale')
   get({ saleId }: Ask<'get-sale'>): Answer<'get-sale'> {
-    const item = { id: `${saleId}-1`, title: 'Teapot', quota: 9 };
+    const item = { id: `${saleId}-1`, title: 'Teapot', quota: 9, deliveryNote };
     return accept({ id: saleId, items: [item] } as unknown as SaleView);
   }
 }
@@ -108,7 +111,7 @@ describe('messages to buyers', () => {
     expect(toldTo(paid.rid)).toEqual([
       expect.stringContaining('Please pay £1.99 by Friday 27 November at 10:00 UTC.'),
       expect.stringContaining('We have received £1.99.'),
-      expect.stringContaining('has been handed over'),
+      expect.stringContaining('Your codes are ready'),
     ]);
     expect(toldTo(closed.rid).at(-1)).toContain('The time to pay is over');
   });
@@ -134,7 +137,20 @@ describe('messages to buyers', () => {
     const order = newOrder({ items: [{ itemId: 'Sale000001-1', quantity: 3 }] });
     await publish('order.created', order);
     await eventually(() => expect(toldTo(order.rid)).toEqual([expect.stringMatching(/^3 × Teapot$[^]*Autumn/m)]));
-    expect(channel.delivered.at(-1)!.letter!.subject).toBe('Reserved for you: 3 × Teapot');
+    expect(channel.delivered.at(-1)!.letter!.subject).toBe('Reserved for you. Please pay in time: 3 × Teapot');
+  });
+
+  it('have the delivery note that the merchant has written last', async () => {
+    deliveryNote = 'Ships on Friday';
+    const change = { saleId: 'Sale000001', version: 2, state: 'APPROVED', reworded: true } as const;
+    await service.publisher.publish('sale.changed', change);
+    await eventually(async () => {
+      const sales = await service.get(SaleStore).find(['Sale000001']);
+      expect(sales.get('Sale000001')?.goods).toMatchObject([{ deliveryNote }]);
+    });
+    const order = newOrder({ state: 'PAID' });
+    await publish('order.paid', order);
+    await eventually(() => expect(toldTo(order.rid)).toEqual([expect.stringContaining('Ships on Friday')]));
   });
 
   it("say once that an order without a price is the buyer's", async () => {
@@ -172,7 +188,7 @@ describe('a buyer', () => {
     const other = newOrder();
     await publish('order.created', order, other);
     await eventually(() => expect([toldTo(order.rid), toldTo(other.rid)].map((one) => one.length)).toEqual([1, 1]));
-    expect(toldTo(order.rid)[0]).toMatch(/^已为您预留[^]*18:00/);
+    expect(toldTo(order.rid)[0]).toMatch(/^已抢到[^]*18:00/);
     expect(toldTo(other.rid)[0]).toMatch(/^Reserved for you[^]*10:00 UTC/);
     expect(channel.delivered.find(({ rid }) => rid === order.rid)).toMatchObject({ accountId, language: 'zh-CN' });
   });
@@ -252,7 +268,7 @@ describe('a message', () => {
     answer.open();
     expect(early).toEqual([]);
     await eventually(() =>
-      expect(toldTo(slow.rid)).toEqual([expect.stringMatching(/^Reserved/), expect.stringMatching(/^Thank/)]),
+      expect(toldTo(slow.rid)).toEqual([expect.stringMatching(/^Reserved/), expect.stringMatching(/^Paid/)]),
     );
   });
 

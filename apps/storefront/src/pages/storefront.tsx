@@ -86,7 +86,9 @@ function Page({ logins, merchantId, onLanguage }: PageProps): JSX.Element {
         )}
         {route.page === 'sale' &&
           h('floodgate-sale', { sale: route.saleId, lang: language, 'onfloodgate-shown': showSale })}
-        {route.page === 'orders' && orders && <orders.OrdersPage logins={logins} isLoggedIn={login !== null} />}
+        {route.page === 'orders' && orders && (
+          <orders.OrdersPage logins={logins} isLoggedIn={login !== null} merchantId={merchantId} onShop={setShop} />
+        )}
       </main>
       <Footer shop={shop}>
         <button class="link" lang={other} onClick={() => onLanguage(other)}>

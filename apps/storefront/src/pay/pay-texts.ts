@@ -1,7 +1,9 @@
-import type { Language, Schemas } from '@floodgate/client';
+import type { Language, OrderStatus } from '@floodgate/client';
 
 interface PayTexts {
   title: string;
+  /** The title when there is nothing to pay here. */
+  yourOrder: string;
   choose: string;
   other: string;
   /** `time` is a duration such as 14:59. */
@@ -9,12 +11,10 @@ interface PayTexts {
   opening: string;
   scan: string;
   scanHint: string;
-  paid: string;
-  paidHint: string;
-  /**
-   * Why this payment can no longer be made, by the state of its order. No text says that no money was taken: money can still be on its way.
-   */
-  over: Record<Exclude<Schemas['PaymentPage']['order'], 'paid' | undefined> | 'unknown', [title: string, hint: string]>;
+  /** What happens next on this page. */
+  next: Partial<Record<OrderStatus, string>>;
+  /** Why this payment can no longer be made. No text says that no money was taken: money can still be on its way. */
+  over: Record<'payable' | 'unknown', [title: string, hint: string]>;
   missing: string;
   refused: string;
   back: string;
@@ -28,21 +28,19 @@ interface PayTexts {
 export const payTexts: Record<Language, PayTexts> = {
   en: {
     title: 'Pay your order',
+    yourOrder: 'Your order',
     choose: 'How would you like to pay?',
     other: 'Other ways to pay',
     left: (time) => `${time} left to pay`,
     opening: 'One moment…',
     scan: 'Scan with WeChat',
     scanHint: 'Open WeChat on your phone, choose “Scan”, and confirm the payment. This page notices it by itself.',
-    paid: 'Paid',
-    paidHint: 'Thank you. We take you back to the shop.',
+    next: {
+      paid: 'Thank you. We take you back to the shop.',
+      ended: 'If you have paid, your orders show what happens next.',
+    },
     over: {
       payable: ['This payment did not go through', 'Your order is still reserved. Go back to start a new payment.'],
-      closing: [
-        'Checking your order',
-        'It is too late to start a payment. If you have just paid, this page will show it.',
-      ],
-      ended: ['This order has ended', 'If you have paid, your orders show what happens next.'],
       unknown: [
         'This payment can no longer be made',
         'Your order shows whether it is paid, and whether you can still pay.',
@@ -64,18 +62,16 @@ export const payTexts: Record<Language, PayTexts> = {
   },
   'zh-CN': {
     title: '收银台',
+    yourOrder: '您的订单',
     choose: '请选择支付方式',
     other: '其他支付方式',
     left: (time) => `支付剩余时间 ${time}`,
     opening: '正在打开…',
     scan: '微信扫码支付',
     scanHint: '打开手机微信，使用“扫一扫”扫描二维码并确认付款。支付完成后本页会自动更新。',
-    paid: '支付成功',
-    paidHint: '感谢您的购买，正在返回商家页面。',
+    next: { paid: '感谢您的购买，正在返回商家页面。', ended: '如您已付款，请在“我的订单”中查看后续处理。' },
     over: {
       payable: ['本次支付未完成', '订单仍为您保留，请返回后重新支付。'],
-      closing: ['正在确认订单状态', '已无法发起支付。如您刚刚完成付款，本页稍后会自动更新。'],
-      ended: ['订单已关闭', '如您已付款，请在“我的订单”中查看后续处理。'],
       unknown: ['该笔支付已失效', '请在订单中查看支付结果及是否仍可支付。'],
     },
     missing: '找不到该笔支付。',

@@ -1,9 +1,20 @@
-import { formatDuration, formatMoney, refusalText, type Client } from '@floodgate/client';
-import { useLanguageChoice } from '@floodgate/pages';
-import { render, type JSX } from 'preact';
-import { useEffect } from 'preact/hooks';
-import { renderSVG } from 'uqr';
+import {
+  describeOrder,
+  formatDuration,
+  formatMoney,
+  refusalText,
+  type Client,
+  type OrderDescription,
+  type OrderFacts,
+  type Schemas,
+} from '@floodgate/client';
+import { LanguageContext, useLanguageChoice } from '@floodgate/pages';
+import { render, type ComponentChildren, type ComponentType, type JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
 import { useCountdown } from '../look/countdown.js';
+import { showColours } from '../look/shop-colours.js';
+import { QrCode } from '../pickup/qr-code.js';
+import { useWords } from '../texts/words.js';
 import { Mark } from './marks.js';
 import { payTexts } from './pay-texts.js';
 import type { Page } from './payment-follower.js';
@@ -11,15 +22,18 @@ import { usePayment, type Payment } from './use-payment.js';
 import css from './pay.css?inline';
 
 type Texts = (typeof payTexts)['en'];
+type Shop = Schemas['Shop'];
+/** The footer of all pages, with the shop's legal links. */
+type FooterOfPages = ComponentType<{ shop: Shop | undefined; children: ComponentChildren }>;
 
 /** The page on which buyers choose between the payment providers, and scan the QR code of WeChat Pay. */
-export function showPaymentPage(client: Client, paymentId: string): void {
+export function showPaymentPage(client: Client, paymentId: string, Footer: FooterOfPages): void {
   sendOriginAsReferrer();
   const styles = new CSSStyleSheet();
   styles.replaceSync(css);
   document.adoptedStyleSheets.push(styles);
   const code = new URLSearchParams(location.search).get('code');
-  render(<PayPage client={client} first={paymentId} code={code} />, document.getElementById('app')!);
+  render(<PayPage {...{ client, code, Footer }} first={paymentId} />, document.getElementById('app')!);
 }
 
 /**
@@ -34,39 +48,81 @@ interface Props {
   client: Client;
   first: string;
   code: string | null;
+  Footer: FooterOfPages;
 }
 
-function PayPage({ client, first, code }: Props): JSX.Element {
+function PayPage({ client, first, code, Footer }: Props): JSX.Element {
   const [language] = useLanguageChoice();
-  const t = payTexts[language];
   const payment = usePayment(client, first, code);
-  const { page, refusal, hint, home } = payment;
-  const leftMs = useCountdown(client.clock, page ? Date.parse(page.expiresAt) : null);
+  const shop = useShop(client, payment.page?.saleId);
+  return (
+    <LanguageContext.Provider value={language}>
+      <Main client={client} payment={payment} shopName={shop?.name ?? payment.page?.shop} />
+      <Footer shop={shop}>{null}</Footer>
+    </LanguageContext.Provider>
+  );
+}
+
+/** The profile of the shop that has this sale. The page takes its colours. */
+function useShop(client: Client, saleId: string | undefined): Shop | undefined {
+  const [shop, setShop] = useState<Shop>();
   useEffect(() => {
-    document.title = t.title;
-  }, [t]);
+    if (saleId === undefined) return;
+    void client
+      .request<Schemas['SaleDescription']>(`/v1/sales/${saleId}/description`, { anonymous: true })
+      .then((answer) => answer.ok && setShop(answer.value.shop));
+  }, [client, saleId]);
+  useEffect(() => showColours(document.documentElement, shop, true), [shop]);
+  return shop;
+}
+
+/** What the page knows about the order. It needs no login, so it learns nothing about the delivery. */
+function factsOf({ state, order, isConfirming }: Page): OrderFacts {
+  if (state === 'paid') return { state: 'PAID', reason: null };
+  if (order === 'ended') return { state: 'RELEASED', reason: null };
+  return { state: 'ORDERED', reason: null, payment: order === 'closing' ? order : isConfirming ? 'confirming' : null };
+}
+
+function Main({
+  client,
+  payment,
+  shopName,
+}: {
+  client: Client;
+  payment: Payment;
+  shopName: Page['shop'];
+}): JSX.Element {
+  const { language, t: words } = useWords();
+  const t = payTexts[language];
+  const { page, refusal, hint, home } = payment;
+  const description = page && describeOrder(factsOf(page), language);
+  const isToPay = page?.state === 'open' && description?.status === 'to-pay';
+  const leftMs = useCountdown(client.clock, page ? Date.parse(page.expiresAt) : null);
+  const title = !page || isToPay ? t.title : t.yourOrder;
+  useEffect(() => {
+    document.title = [title, shopName].filter(Boolean).join(' · ');
+  }, [title, shopName]);
   return (
     <main class="pay-page">
       <header>
-        {page?.shop && (
+        {shopName && (
           <p class="shop-name">
-            <bdi>{page.shop}</bdi>
+            <bdi>{shopName}</bdi>
           </p>
         )}
-        <h1>{t.title}</h1>
+        <h1>{title}</h1>
       </header>
       {page && (
         <p class="sum">
           <strong>{formatMoney(page.amount, language)}</strong>
-          {page.state === 'open' && leftMs !== null && (
-            <span role="timer">{t.left(formatDuration(leftMs, language))}</span>
-          )}
+          {page.orderNumber && <span>{words.order(page.orderNumber)}</span>}
+          {isToPay && leftMs !== null && <span role="timer">{t.left(formatDuration(leftMs, language))}</span>}
         </p>
       )}
       {page?.goods && <Goods goods={page.goods} />}
-      {page?.state === 'open' && page.way?.kind === 'code' && <Code text={page.way.text ?? ''} t={t} />}
-      {page?.state === 'open' && <Ways page={page} payment={payment} t={t} />}
-      {page && page.state !== 'open' && <Result page={page} t={t} />}
+      {isToPay && page.way?.kind === 'code' && <Code text={page.way.text ?? ''} t={t} />}
+      {isToPay && <Ways page={page} payment={payment} t={t} />}
+      {page && description && !isToPay && <Result page={page} description={description} t={t} />}
       {hint && <p role="status">{t[hint]}</p>}
       {refusal && (
         <p class="fault" role="alert">
@@ -77,7 +133,7 @@ function PayPage({ client, first, code }: Props): JSX.Element {
               : refusalText(refusal, language)}
         </p>
       )}
-      <a class={page?.state === 'open' ? 'back' : 'back button'} href={home}>
+      <a class={isToPay ? 'back' : 'back button'} href={home}>
         {page?.returnUrl ? t.back : t.orders}
       </a>
     </main>
@@ -87,7 +143,7 @@ function PayPage({ client, first, code }: Props): JSX.Element {
 const Code = ({ text, t }: { text: string; t: Texts }): JSX.Element => (
   <section class="card code">
     <h2>{t.scan}</h2>
-    <div role="img" aria-label={t.scan} dangerouslySetInnerHTML={{ __html: renderSVG(text) }} />
+    <QrCode text={text} label={t.scan} />
     <p class="hint">{t.scanHint}</p>
   </section>
 );
@@ -103,15 +159,20 @@ const Goods = ({ goods }: Required<Pick<Page, 'goods'>>): JSX.Element => (
   </ul>
 );
 
-function Result({ page, t }: { page: Page; t: Texts }): JSX.Element {
-  // During an update, an older order service does not say how the order stands.
-  const order = page.state === 'paid' ? 'paid' : (page.order ?? 'unknown');
-  const [title, hint] = order === 'paid' ? [t.paid, t.paidHint] : t.over[order];
+function Result({ page, description, t }: { page: Page; description: OrderDescription; t: Texts }): JSX.Element {
+  const { status, title, details } = description;
+  // The order is unpaid, and only this payment is over. During an update, an older order service does not say how the order stands.
+  const [heading, ...hints] =
+    status === 'to-pay' ? t.over[page.order ? 'payable' : 'unknown'] : [title, ...details, t.next[status]];
   return (
     <section class="card done" role="status">
-      {order === 'paid' && <b aria-hidden="true">✓</b>}
-      <h2>{title}</h2>
-      <p class="hint">{hint}</p>
+      {status === 'paid' && <b aria-hidden="true">✓</b>}
+      <h2>{heading}</h2>
+      {hints.filter(Boolean).map((text) => (
+        <p key={text} class="hint">
+          {text}
+        </p>
+      ))}
     </section>
   );
 }

@@ -1,5 +1,6 @@
 import type { Client } from '@floodgate/client';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { whileVisible } from '../look/while-visible.js';
 import { PaymentFollower, type Page, type PageRequest, type Shown } from './payment-follower.js';
 import { payInWechat } from './wechat-bridge.js';
 
@@ -76,14 +77,8 @@ export function usePayment(client: Client, first: string, code: string | null): 
 /** Looks at the start, regularly, and when the buyer comes back from a wallet's app. @param everyMs null: stops looking */
 function useLooks(follower: PaymentFollower, everyMs: number | null): void {
   useEffect(() => void follower.look(), [follower]);
-  useEffect(() => {
-    if (everyMs === null) return;
-    const look = (): void => void (document.hidden || follower.look());
-    const timer = setInterval(look, everyMs);
-    document.addEventListener('visibilitychange', look);
-    return () => {
-      clearInterval(timer);
-      document.removeEventListener('visibilitychange', look);
-    };
-  }, [follower, everyMs]);
+  useEffect(
+    () => (everyMs === null ? undefined : whileVisible(() => void follower.look(), everyMs)),
+    [follower, everyMs],
+  );
 }

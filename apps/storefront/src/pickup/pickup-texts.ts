@@ -1,17 +1,25 @@
 import { textsOf } from '@floodgate/pages';
 
-/** Beside the card, because the first view of the page does not need them. */
+/** The texts of what buyers show at a counter. They are beside it, because the first view of the page does not need them. */
 export const usePickupTexts = textsOf({
   en: {
-    title: 'Collect it',
-    collect: (until: string, amount: string) => `Collect it by ${until}, and pay ${amount} there. Show this code:`,
-    code: 'QR code with the number of your order',
-    orSay: 'Or say:',
+    show: 'Show this when you collect your order:',
+    code: 'QR code of your order',
+    codes: 'Your codes',
+    showCodes: 'Show the codes',
+    voucher: (code: string) => `QR code of ${code}`,
+    copy: 'Copy',
+    copied: 'Copied',
+    copyByHand: 'The code is selected. Copy it from there.',
   },
   'zh-CN': {
-    title: '取货',
-    collect: (until, amount) => `请在 ${until} 前到店取货，并当场付款 ${amount}。取货时请出示此码：`,
-    code: '包含订单号的二维码',
-    orSay: '或报出：',
+    show: '取货时请出示：',
+    code: '订单二维码',
+    codes: '您的兑换码',
+    showCodes: '查看兑换码',
+    voucher: (code) => `${code} 的二维码`,
+    copy: '复制',
+    copied: '已复制',
+    copyByHand: '已选中兑换码，请手动复制。',
   },
 });

@@ -12,10 +12,12 @@ interface Props {
   asked: Schemas['RecipientKind'];
   isPaid: boolean;
   client: Client;
+  /** Called with what the platform has stored, after each load and each change. */
+  onStored?: (stored: OrderRecipient) => void;
 }
 
 /** Asks who gets an order, and where. Then shows it, until the buyer wants to change it. */
-export function RecipientCard({ orderId, asked, isPaid, client }: Props): JSX.Element | null {
+export function RecipientCard({ orderId, asked, isPaid, client, onStored }: Props): JSX.Element | null {
   const t = useRecipientTexts();
   const root = useRef<HTMLElement>(null);
   useRecipientStyles(root);
@@ -30,6 +32,7 @@ export function RecipientCard({ orderId, asked, isPaid, client }: Props): JSX.El
     setLast({ recipient });
   };
   useEffect(() => void load(), [client, orderId]);
+  useEffect(() => void (stored && onStored?.(stored)), [stored]);
 
   const isGiven = Boolean(stored?.recipient) && !isChanging;
   if (last && !stored?.recipient && stored?.mayChange === false) return null;

@@ -1,9 +1,11 @@
 import {
+  describeOrder,
   formatDuration,
   formatMoney,
+  orderNumber,
   refusalText,
-  stateText,
   type Client,
+  type OrderRecipient,
   type Sale,
   type SaleView,
   type MyReservation,
@@ -14,6 +16,8 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { useCountdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
 import { useWords } from '../texts/words.js';
+import { OrderState } from './order-state.js';
+import { lacksRecipient, useOrderFacts } from './use-order-facts.js';
 import type { Purchase } from './use-purchase.js';
 
 interface Props {
@@ -37,40 +41,38 @@ export function ReservationCard(props: Props): JSX.Element {
     heading.current?.focus({ preventScroll: true });
     heading.current?.scrollIntoView({ block: 'center', behavior: 'smooth' });
   }, [isNew]);
-  const items = new Map(sale.items.map((item) => [item.id, item]));
-  const isConfirming = reservation.payment === 'confirming';
-  const asked = state === 'RELEASED' ? undefined : sale.recipient;
+  const [stored, setStored] = useState<OrderRecipient | null>(null);
+  const facts = useOrderFacts(reservation, sale, client);
+  const description = describeOrder({ ...facts, lacksRecipient: lacksRecipient(stored) }, language);
+  const { status } = description;
+  const isConfirming = status === 'confirming';
+  const asked = status === 'ended' || status === 'refunded' ? undefined : sale.recipient;
   const recipient = useLater(!!asked, () => import('../recipient/recipient-card.js'));
-  const pickup = useLater(reservation.payment === 'at-pickup', () => import('../pickup/pickup-card.js'));
+  const pickup = useLater(status === 'to-collect', () => import('../pickup/pickup-card.js'));
+  const hasCodes =
+    state === 'FULFILLED' && status !== 'refunded' && !!facts.lines?.some(({ kind }) => kind === 'voucher');
+  const codes = useLater(hasCodes, () => import('./codes.js'));
   return (
     <li class={`reservation card ${isConfirming ? 'confirming' : state.toLowerCase()}`}>
-      <div role="status">
+      <OrderState description={description}>
         <h3 ref={heading} tabIndex={-1}>
-          {stateText(asShown(props), language)}
+          {description.title}
         </h3>
-      </div>
-      <ul class="held">
-        {reservation.items.map(({ itemId, quantity }) => (
-          <li key={itemId}>
-            <Picture
-              url={items.get(itemId)?.imageUrl}
-              title={items.get(itemId)?.title ?? ''}
-              base={client.url}
-              isFirst
-            />
-            <span dir="auto">
-              {quantity} × {items.get(itemId)?.title ?? itemId}
-            </span>
-          </li>
-        ))}
-      </ul>
+      </OrderState>
+      <Held {...props} />
       {asked && recipient && (
-        <recipient.RecipientCard orderId={reservation.id} asked={asked} isPaid={!reservation.payBy} client={client} />
+        <recipient.RecipientCard
+          orderId={reservation.id}
+          asked={asked}
+          isPaid={state === 'PAID' || state === 'FULFILLED'}
+          client={client}
+          onStored={setStored}
+        />
       )}
       <div class="due">
         {reservation.amount && (
           <p class="total">
-            <small>{reservation.orderId && t.order(reservation.orderId.slice(-6))}</small>
+            <small>{reservation.orderId && t.order(orderNumber(reservation.orderId))}</small>
             <strong>{reservation.amount.amount === 0 ? t.free : formatMoney(reservation.amount, language)}</strong>
           </p>
         )}
@@ -82,9 +84,9 @@ export function ReservationCard(props: Props): JSX.Element {
             <span />
           </span>
         )}
-        {pickup && state === 'ORDERED' && <pickup.PickupCard reservation={reservation} />}
+        {pickup && status === 'to-collect' && <pickup.PickupCard orderId={reservation.id} />}
         {state === 'ORDERED' && !isConfirming && <ToPay {...props} />}
-        {(state === 'PAID' || state === 'FULFILLED') && <Next {...props} />}
+        {codes && hasCodes && <codes.Codes orderId={reservation.id} client={client} />}
         {refusal && (
           <p class="fault" role="alert">
             {refusalText(refusal, language)}
@@ -95,30 +97,21 @@ export function ReservationCard(props: Props): JSX.Element {
   );
 }
 
-/** An order with vouchers and goods is FULFILLED as soon as it has its codes, so it is not called delivered. */
-function asShown({ reservation, sale }: Props): MyReservation {
-  const items = sale.items.filter(({ id }) => reservation.items.some(({ itemId }) => itemId === id));
-  const isMixed = new Set(items.map(({ kind }) => kind)).size > 1;
-  return reservation.state === 'FULFILLED' && isMixed ? { ...reservation, state: 'PAID' } : reservation;
-}
-
-/** What happens after the payment. */
-function Next({ reservation, sale, client }: Props): JSX.Element {
-  const { t } = useWords();
-  const items = sale.items.filter(({ id }) => reservation.items.some(({ itemId }) => itemId === id));
-  const notes = new Set(items.map(({ deliveryNote, kind }) => deliveryNote ?? (kind === 'goods' ? t.nextGoods : '')));
-  const isVoucher = items.some(({ kind }) => kind === 'voucher');
-  const codes = useLater(isVoucher && reservation.state === 'FULFILLED', () => import('./codes.js'));
+function Held({ reservation, sale, client }: Props): JSX.Element {
   return (
-    <>
-      {[...notes].filter(Boolean).map((note) => (
-        <p key={note} dir="auto">
-          {note}
-        </p>
-      ))}
-      {isVoucher && reservation.state === 'PAID' && <p>{t.nextVoucher}</p>}
-      {codes && <codes.Codes orderId={reservation.id} client={client} />}
-    </>
+    <ul class="held">
+      {reservation.items.map(({ itemId, quantity }) => {
+        const item = sale.items.find(({ id }) => id === itemId);
+        return (
+          <li key={itemId}>
+            <Picture url={item?.imageUrl} title={item?.title ?? ''} base={client.url} isFirst />
+            <span dir="auto">
+              {quantity} × {item?.title ?? itemId}
+            </span>
+          </li>
+        );
+      })}
+    </ul>
   );
 }
 

@@ -57,13 +57,6 @@ export const english = {
   endedToPay: 'This sale has ended. Your reservation is safe: you can still pay for it.',
   withdrawn:
     'The shop called this sale off. Paid orders that were not delivered yet are refunded. What you have received stays yours, without a refund.',
-  /** Of a delivered order whose sale was withdrawn. */
-  kept: 'The shop called this sale off after the delivery. This order stays yours and is not refunded automatically. If it was for an event that does not take place, please ask the shop for your money.',
-  parcel: {
-    packed: 'Your parcel is packed.',
-    shipped: 'Your parcel is on its way.',
-    delivered: 'Your parcel has arrived.',
-  },
   allTaken: 'Everything is taken for now.',
   mayReturn: (count: number) =>
     `${units(count)} ${count === 1 ? 'is' : 'are'} not paid yet. If the time to pay runs out, ${count === 1 ? 'it comes' : 'they come'} back here, first come, first served.`,
@@ -162,12 +155,7 @@ export const english = {
   cancelSure: 'Let it go',
   cancelHint: 'Somebody else can then have it.',
   keep: 'Keep it',
-  /** What happens after the payment. */
-  nextGoods: 'The shop has your order and prepares it for you.',
-  nextVoucher: 'Your code is ready as soon as the payment has arrived.',
   ahead: (count: number) => `${count} ahead of you. Nothing more to do: it is reserved.`,
-  codes: 'Your codes',
-  showCodes: 'Show the codes',
   toSale: 'To the sale',
 
   noOrders: 'No orders yet',

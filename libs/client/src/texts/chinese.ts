@@ -58,28 +58,6 @@ export const chinese: TextTable = {
     ended: '活动已结束。',
   },
   moreAt: (time) => `本轮已抢完，${time} 继续放出。`,
-  states: {
-    QUEUED: '已抢到，正在生成订单。',
-    ORDERED: '已抢到，请按时付款。',
-    PAID: '付款成功，商品归您了。',
-    FULFILLED: '付款成功，商品已交付。',
-    RELEASED: '预留已失效。',
-  },
-  reasons: {
-    'payment-timeout': '付款时间已过，预留已失效。',
-    'payment-declined': '付款被拒绝，预留已失效。',
-    'cancelled-by-buyer': '该订单已取消。',
-    'out-of-inventory': '商品实际缺货。您无需付款；如已付款，将原路退款。',
-    'order-rejected': '订单未能受理，您无需付款。',
-    'sale-withdrawn': '商家已撤销本场活动。如已付款，将原路退款。',
-  },
-  payments: {
-    confirming: '正在确认您的付款，无需其他操作。',
-    'at-pickup': '已为您保留，取货时付款。',
-    declined: '付款被拒绝，但商品仍为您保留。请重试，或更换付款方式。',
-  },
-  refund: (amount, madeAt, arrivesBy) =>
-    madeAt === null ? `${amount} 正在退款中。` : `${amount} 已于${madeAt}退款，最晚${arrivesBy}到账。`,
   repeated: '该商品已为您保留。如需更多，请选择其他数量，或先付款。',
   places: {
     joining: ({ ahead, unitsLeft }) =>

@@ -64,31 +64,6 @@ export const english: TextTable = {
     ended: 'The sale has ended.',
   },
   moreAt: (time) => `Everything is taken for now. More at ${time}.`,
-  states: {
-    QUEUED: 'Reserved for you. Your order is being created.',
-    ORDERED: 'Reserved for you. Please pay in time.',
-    PAID: 'Paid. It is yours.',
-    FULFILLED: 'Paid and delivered.',
-    RELEASED: 'Your reservation has ended.',
-  },
-  reasons: {
-    'payment-timeout': 'The time to pay is over, so your reservation has ended.',
-    'payment-declined': 'The payment was declined, so your reservation has ended.',
-    'cancelled-by-buyer': 'This order was cancelled.',
-    'out-of-inventory':
-      'The item turned out to be unavailable. You do not pay anything; if you have paid, you get your money back.',
-    'order-rejected': 'The order could not be accepted. You do not pay anything.',
-    'sale-withdrawn': 'The shop withdrew this sale. If you have paid, you get your money back.',
-  },
-  payments: {
-    confirming: 'Your payment is being confirmed. There is nothing more to do.',
-    'at-pickup': 'Reserved for you. You pay when you collect it.',
-    declined: 'The payment was declined. Your reservation is still there: try again, or pay in another way.',
-  },
-  refund: (amount, madeAt, arrivesBy) =>
-    madeAt === null
-      ? `You get ${amount} back. The refund is under way.`
-      : `${amount} refunded on ${madeAt}. It arrives by ${arrivesBy}.`,
   repeated: 'This is already reserved for you. To get more, choose another quantity, or pay first.',
   places: {
     joining: ({ ahead, unitsLeft }) =>

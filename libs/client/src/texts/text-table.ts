@@ -1,9 +1,8 @@
 import type { Refusal, RefusalCode } from '../http/refusal.js';
 import type { Odds, Place, PlaceState } from '../line/place.js';
 import type { SalePhase } from '../session/sale-view.js';
-import type { ReleaseReason, ReservationState } from '../types.js';
 
-/** All texts in one language. If a code, a state or a reason has no text, the code does not compile. */
+/** All texts in one language. If a code or a state has no text, the code does not compile. */
 export interface TextTable {
   refusals: {
     [Code in RefusalCode]: string | ((refusal: Extract<Refusal, { code: Code }>) => string);
@@ -11,12 +10,6 @@ export interface TextTable {
   phases: Record<SalePhase, string>;
   /** Instead of the phase `sold-out`, if the sale releases more units. */
   moreAt: (time: string) => string;
-  states: Record<ReservationState, string>;
-  reasons: Record<ReleaseReason, string>;
-  /** For an order that can still be paid. */
-  payments: Record<'confirming' | 'declined' | 'at-pickup', string>;
-  /** Dates are null until the provider has sent the money. */
-  refund: (amount: string, madeAt: string | null, arrivesBy: string | null) => string;
   /** The buyer has pressed again for exactly the items that are reserved already. */
   repeated: string;
   /** One or two sentences. */

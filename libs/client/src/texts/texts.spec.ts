@@ -97,7 +97,7 @@ it('says that the buyer keeps an order of which only a part was refunded', () =>
   const refund = { amount: { amount: 250, currency: 'GBP' }, madeAt: null, arrivesBy: null };
   const text = (isPart: boolean) => stateText({ state: 'PAID', reason: null, refund: { ...refund, isPart } }, 'en');
   expect([text(true), text(false)]).toEqual([
-    'Paid. It is yours. You get £2.50 back. The refund is under way.',
+    'You get a part of your money back. You get £2.50 back. The refund is under way.',
     'You get £2.50 back. The refund is under way.',
   ]);
 });

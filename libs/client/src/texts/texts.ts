@@ -1,10 +1,11 @@
 import type { Refusal } from '../http/refusal.js';
 import type { Place } from '../line/place.js';
+import { describeOrder } from '../order/describe-order.js';
 import { nextUnitsAt, type SaleView } from '../session/sale-view.js';
-import type { MyReservation, OrderRefund, Reservation } from '../types.js';
+import type { MyReservation, Reservation } from '../types.js';
 import { english } from './english.js';
 import { chinese } from './chinese.js';
-import { formatMoney, formatTime, regionOf } from './format.js';
+import { formatTime } from './format.js';
 import type { Language } from './language.js';
 
 const texts = { en: english, 'zh-CN': chinese };
@@ -43,13 +44,6 @@ export function placeText(place: Place, language: Language): string {
 /** Chinese has no spaces between sentences. */
 const joined = (language: Language, ...sentences: string[]): string => sentences.join(language === 'en' ? ' ' : '');
 
-/** A text for the buyer: the amount that goes back, when it was refunded, and when it arrives. */
-export function refundText({ amount, madeAt, arrivesBy }: OrderRefund, language: Language): string {
-  const date = (time: string | null): string | null =>
-    time && new Date(time).toLocaleDateString(regionOf(language), { dateStyle: 'long' });
-  return texts[language].refund(formatMoney(amount, language), date(madeAt), date(arrivesBy));
-}
-
 /** A text for the buyer: why an action failed, and what to do. */
 export function refusalText(refusal: Refusal, language: Language): string {
   // A newer gateway may have codes that this package does not know.
@@ -59,16 +53,19 @@ export function refusalText(refusal: Refusal, language: Language): string {
 
 /**
  * A text for the buyer: the state of a reservation or an order. It says why one was released, that a payment is being confirmed or was
- * declined, and when refunded money arrives.
+ * declined, and when refunded money arrives. It is the short form of {@link describeOrder}.
  */
 export function stateText(
-  { state, reason, refund, payment }: Pick<Reservation, 'state' | 'reason' | 'refund'> & Partial<MyReservation>,
+  { state, reason, refund, payment = null }: Pick<Reservation, 'state' | 'reason' | 'refund'> & Partial<MyReservation>,
   language: Language,
 ): string {
-  const { states, reasons, payments } = texts[language];
-  // The buyer keeps an order of which only a part was refunded.
-  if (refund?.isPart) return `${states[state]}${language === 'en' ? ' ' : ''}${refundText(refund, language)}`;
-  if (refund) return refundText(refund, language);
-  if (state === 'ORDERED' && payment && payment in payments) return payments[payment as keyof typeof payments];
-  return state === 'RELEASED' && reason ? reasons[reason] : states[state];
+  const {
+    status,
+    title,
+    details,
+    refund: money,
+  } = describeOrder({ state, reason, payment, ...(refund && { refund }) }, language);
+  // The reason or the refund says all that the title says.
+  if (status === 'ended' || status === 'refunded') return money ?? details[0] ?? title;
+  return joined(language, title, ...details, ...(money ? [money] : []));
 }

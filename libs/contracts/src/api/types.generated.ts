@@ -652,6 +652,11 @@ export interface Schemas {
          * @enum {string}
          */
         order?: "payable" | "closing" | "paid" | "ended";
+        saleId?: Schemas["Id"];
+        /** @description The number that buyers see, such as `204-881-537`. */
+        orderNumber?: string;
+        /** @description True: the buyer has paid, and the provider still confirms it. */
+        isConfirming?: boolean;
         /** @description The payment with which the buyer can pay the order now, if it is not this one. */
         replacedBy?: Schemas["Id"] | null;
         /** @description The name of the shop, if it had a profile when the sale was armed. */

@@ -19,8 +19,8 @@ paths:
 
         - the id of an order or payment, a receipt, the shop's reference and an account as a whole. Blanks and invisible marks
           around them do not matter.
-        - the short order number (the last six characters of the id) in any letter case, also as `Order …x7Kp2Q` or `#x7Kp2Q`. Two
-          orders can have the same.
+        - the order number that buyers see, as `204-881-537`, `204881537` or `Order #204 881 537`, and the last six characters of the id
+          in any letter case. Two orders can have the same, with a chance of 1 in 220 million.
         - a voucher's code with or without its PIN, in small letters or capitals, with other blanks and dashes. Codes are stored
           encrypted, so one that mixes capitals and small letters must be quoted with them, and one whose groups do not all have
           three, four or five characters must be quoted in its groups.

@@ -64,6 +64,9 @@ components:
           type: string
           enum: [payable, closing, paid, ended]
           description: '`closing`: no payment can begin, but money that is on its way may still pay the order. `ended`: it was closed or refunded.'
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        orderNumber: { type: string, description: 'The number that buyers see, such as `204-881-537`.' }
+        isConfirming: { type: boolean, description: 'True: the buyer has paid, and the provider still confirms it.' }
         replacedBy:
           description: The payment with which the buyer can pay the order now, if it is not this one.
           oneOf: [{ $ref: 'common.yaml#/components/schemas/Id' }, { type: 'null' }]

@@ -175,7 +175,7 @@ components:
     OrderFilter:
       name: id
       in: query
-      description: Only the order with this id.
+      description: Only the order with this id, or with this number (`204-881-537`).
       schema: { $ref: 'common.yaml#/components/schemas/Id' }
     ReferenceFilter:
       name: reference

@@ -1,4 +1,4 @@
-import { itemId, type SaleDocument, type View } from '@floodgate/contracts';
+import { itemId, orderNumber, type SaleDocument, type View } from '@floodgate/contracts';
 import { FakeProvider } from '@floodgate/payment-providers/testing';
 import { afterAll, afterEach, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { accepted } from '../../support/accepted.js';
@@ -56,7 +56,15 @@ describe('the payment page', () => {
       { title: '茶杯', quantity: 1 },
     ];
     expect(page).toMatchObject({ state: 'open', order: 'payable', replacedBy: null, shop: 'Hearth & Home', goods });
+    expect(page).toMatchObject({ saleId: 'lights', orderNumber: orderNumber(placed.rid), isConfirming: false });
     for (const id of [placed.accountId, placed.rid]) expect(JSON.stringify(page)).not.toContain(id);
+  });
+
+  it('says that the provider still confirms the payment, also when it does not ask again', async () => {
+    const { paymentId } = await at.payment(await orderOf(1));
+    Object.assign(at.provider.payments.get(paymentId)!, { isConfirming: true });
+    for (let look = 0; look < 2; look++)
+      expect(await pageOf(paymentId)).toMatchObject({ state: 'open', isConfirming: true });
   });
 
   it('of a replaced payment leads to the new one, and says paid when that has paid the order', async () => {

@@ -1,5 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import { accept, refuse, type Answer, type Ask, type Outcome, type Refusal, type View } from '@floodgate/contracts';
+import {
+  accept,
+  orderNumber,
+  refuse,
+  type Answer,
+  type Ask,
+  type Outcome,
+  type Refusal,
+  type View,
+} from '@floodgate/contracts';
 import {
   PaymentRefusedError,
   ProviderBusyError,
@@ -26,7 +35,8 @@ const askEveryMs = 10_000;
  */
 @Controller()
 export class PaymentPage {
-  private readonly asked = new QuickLRU<string, true>({ maxSize: 10_000, maxAge: askEveryMs });
+  /** The payments about which a provider was asked lately, and whether it still confirms them. */
+  private readonly asked = new QuickLRU<string, { isConfirming: boolean }>({ maxSize: 10_000, maxAge: askEveryMs });
 
   constructor(
     private readonly payments: PaymentPageStore,
@@ -42,7 +52,7 @@ export class PaymentPage {
     if (!payment) return noSuchPayment();
     if (!isOpen(payment)) return accept(this.view(payment, null));
     if (ask.provider === null) return accept(this.view(await this.lookedAt(payment), null));
-    this.asked.set(ask.paymentId, true);
+    this.asked.set(ask.paymentId, { isConfirming: false });
     const isStarted = payment.provider === ask.provider && payment.state !== 'STARTING';
     return isStarted ? this.payHere(payment, ask) : this.startAt(payment, ask);
   }
@@ -84,9 +94,10 @@ export class PaymentPage {
   /** The payment after a question to its provider, if none was asked lately. */
   private async lookedAt(payment: PagePayment): Promise<PagePayment> {
     if (this.asked.has(payment.paymentId)) return payment;
-    this.asked.set(payment.paymentId, true);
+    const answer = { isConfirming: false };
+    this.asked.set(payment.paymentId, answer);
     try {
-      await this.checks.progressOf(payment);
+      answer.isConfirming = (await this.checks.progressOf(payment)) === 'confirming';
     } catch (error) {
       if (!(error instanceof ProviderUnavailableError)) throw error;
     }
@@ -113,6 +124,9 @@ export class PaymentPage {
       expiresAt: isoTime(payment.expiresAt.getTime()),
       state,
       order,
+      saleId: payment.saleId,
+      orderNumber: orderNumber(payment.rid),
+      isConfirming: state === 'open' && (this.asked.peek(paymentId)?.isConfirming ?? false),
       replacedBy: order === 'payable' && liveId !== paymentId ? liveId : null,
       returnUrl: payment.returnUrl,
       way: state === 'open' ? way : null,

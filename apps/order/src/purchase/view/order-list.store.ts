@@ -1,4 +1,4 @@
-import type { OrderView, ReservationState } from '@floodgate/contracts';
+import { idEndIn, idEndSql, type OrderView, type ReservationState } from '@floodgate/contracts';
 import { Database, packCursor, texts, unpackCursor, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { linesOf, standingOuts } from '../order/lines.js';
@@ -41,9 +41,6 @@ interface LaterRow {
 /** Whether the buyer keeps this order, so that only parts of its money can have gone back. */
 const isPaidOrder = ({ state }: OrderRow): boolean => state === 'PAID' || state === 'FULFILLED';
 
-/** Buyers see the last characters of an order's id, and say them when they collect it. Letter case does not matter. */
-const shownLength = 6;
-
 /** Later than any row (the year 5138), and valid in Postgres and in JavaScript. */
 const endOfTimeMs = 1e14;
 
@@ -81,10 +78,10 @@ export class OrderListStore {
     const orders = await this.database.page<OrderRow>(
       `SELECT ${orderColumns} FROM orders o WHERE o.sale_id = $1 AND o.rid > $2
          AND ($4::text IS NULL OR ${publicStateSql} = $4) AND ($5::text IS NULL OR o.account_id = $5)
-         AND ($6::text IS NULL OR o.rid = $6 OR length($6) = ${shownLength} AND upper(right(o.rid, ${shownLength})) = upper($6)) AND ($7::text IS NULL OR o.reference = $7) ORDER BY o.rid LIMIT $3`,
+         AND ($6::text IS NULL OR o.rid = $6 OR ${idEndSql('o.rid')} = $8) AND ($7::text IS NULL OR o.reference = $7) ORDER BY o.rid LIMIT $3`,
       [
         ...[saleId, String(after[0]), page.limit + 1, page.state ?? null],
-        ...[page.accountId ?? null, page.id ?? null, page.reference ?? null],
+        ...[page.accountId ?? null, page.id ?? null, page.reference ?? null, idEndIn(page.id ?? '')],
       ],
     );
     return pageOf(orders, page.limit, (order) => packCursor([order.rid]));

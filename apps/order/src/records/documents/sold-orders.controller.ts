@@ -1,7 +1,7 @@
 import {
   personOf,
-  shortOrderNumberIn,
-  shortOrderNumberSql,
+  idEndIn,
+  idEndSql,
   soldPartSql,
   soldSumSql,
   withoutBlanks,
@@ -48,8 +48,8 @@ export class SoldOrdersController {
        UNION (SELECT o.rid FROM orders o JOIN sale s USING (sale_id) WHERE o.account_id = ANY ($2::text[]) AND o.paid_at IS NOT NULL
          AND ${inScope} ORDER BY o.created_at DESC LIMIT ${ordersMax})
        UNION (SELECT o.rid FROM ${waitingSql} AND ${inScope}
-         AND (o.account_id = ANY ($2::text[]) OR o.reference = ANY ($1::text[]) OR ${shortOrderNumberSql('o.rid')} = $3) LIMIT ${ordersMax})`,
-      [spellings, [...spellings, ...spellings.map(personOf)], shortOrderNumberIn(text), merchantId, saleId],
+         AND (o.account_id = ANY ($2::text[]) OR o.reference = ANY ($1::text[]) OR ${idEndSql('o.rid')} = $3) LIMIT ${ordersMax})`,
+      [spellings, [...spellings, ...spellings.map(personOf)], idEndIn(text), merchantId, saleId],
     );
     return { rids: [...rows.map(({ rid }) => rid), ...(await this.codes.owners(text, merchantId))] };
   }

@@ -1,0 +1,41 @@
+import type { OrderFacts } from '@floodgate/client';
+import type { SaleFacts } from '../sale/sale.store.js';
+import type { LetterKind, OrderNews } from './letter-texts.js';
+
+/** What an event says about its order, for `describeOrder`. A letter speaks of its event, so it leaves out the facts of other events. */
+export function factsOf(kind: LetterKind, order: OrderNews, sale: SaleFacts | undefined): OrderFacts {
+  const { reason, cause, payByMs, parcel, refunded, paidBack, handedOver, updatedAtMs } = order;
+  const amount = { amount: order.amount, currency: order.currency };
+  const refund = { amount, madeAt: null, arrivesBy: null };
+  const paid = { state: 'PAID', reason: null, amount } as const;
+  const delivery = {
+    atPickup: sale?.isPickup ?? false,
+    payBy: payByMs === null ? null : new Date(payByMs).toISOString(),
+    notes: order.items.map(({ itemId }) => sale?.goods?.find((one) => one.itemId === itemId)?.deliveryNote),
+  };
+  switch (kind) {
+    case 'created':
+      return { ...paid, ...delivery, state: 'ORDERED' };
+    case 'paid':
+      // An order that costs money is paid at the counter, where the buyer collects it.
+      return delivery.atPickup && order.amount > 0 ? paid : { ...paid, ...delivery };
+    case 'fulfilled':
+      return handedOver
+        ? { ...paid, state: 'FULFILLED', handedOverAt: new Date(updatedAtMs).toISOString() }
+        : { ...paid, state: 'FULFILLED', lines: [{ kind: 'voucher', owed: 1 }] };
+    case 'shipped':
+    case 'delivered':
+      return { ...paid, parcels: [{ carrier: null, trackingNumber: null, ...parcel, state: kind }] };
+    case 'part-refunded':
+      return { ...paid, refund: { ...refund, isPart: true } };
+    case 'closed':
+      return {
+        state: 'RELEASED',
+        reason: paidBack ? null : reason,
+        ...(cause && { cause }),
+        ...(order.amount > 0 && (refunded || paidBack) && { refund }),
+      };
+    default:
+      return paid;
+  }
+}

@@ -1,0 +1,127 @@
+import {
+  checkPayment,
+  describeOrder,
+  formatMoney,
+  orderNumber,
+  type Client,
+  type Order,
+  type OrderRecipient,
+  type PaymentProgress,
+} from '@floodgate/client';
+import { textsOf, useLater } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { whileVisible } from '../look/while-visible.js';
+import { OrderState } from '../sale/order-state.js';
+import { lacksRecipient, lookAtOrdersMs } from '../sale/use-order-facts.js';
+import { useWords } from '../texts/words.js';
+import type { SaleDescription } from './order-sales.js';
+import { linkTo } from './route.js';
+
+interface Props {
+  order: Order;
+  sale: SaleDescription | undefined;
+  client: Client;
+  /** Loads the orders again. */
+  onChanged: () => void;
+}
+
+/** An order in "My orders": its state, its items, and what the buyer can do. */
+export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Element {
+  const { t, time, language } = useWords();
+  const { total } = useCardTexts();
+  const { id, state, reference } = order;
+  const payment = usePaymentOf(order, client, onChanged);
+  const [stored, setStored] = useState<OrderRecipient | null>(null);
+  const notes = order.items.map(({ itemId }) => sale?.items.find((item) => item.id === itemId)?.deliveryNote);
+  const description = describeOrder(
+    { ...order, payment: payment ?? null, notes, lacksRecipient: lacksRecipient(stored) },
+    language,
+  );
+  const { status } = description;
+  const isToPay = payment !== undefined && (status === 'to-pay' || status === 'declined');
+  const isKept = (state === 'PAID' || state === 'FULFILLED') && status !== 'refunded';
+  const asked =
+    isKept && !order.parcel && !order.handedOverAt && sale?.recipient !== 'none' ? sale?.recipient : undefined;
+  const hasCodes = isKept && state === 'FULFILLED' && (order.lines?.some(({ kind }) => kind === 'voucher') ?? true);
+  const recipient = useLater(!!asked, () => import('../recipient/recipient-card.js'));
+  const pickup = useLater(status === 'to-collect', () => import('../pickup/pickup-card.js'));
+  const codes = useLater(hasCodes, () => import('../sale/codes.js'));
+  return (
+    <li class={`card ${state.toLowerCase()}`}>
+      <header>
+        <h2>
+          {t.order(orderNumber(id))} {reference && <bdi>({reference})</bdi>}
+        </h2>
+        <p class="when">{time(order.createdAt)}</p>
+      </header>
+      <OrderState description={description}>
+        <h3>{payment === undefined ? t.loading : description.title}</h3>
+      </OrderState>
+      <Items order={order} />
+      <p class="total">
+        <small>{total}</small>
+        <strong>{order.amount.amount === 0 ? t.free : formatMoney(order.amount, language)}</strong>
+      </p>
+      {isToPay && order.payBy && <p class="pay-until">{t.payBy(time(order.payBy))}</p>}
+      {asked && recipient && (
+        <recipient.RecipientCard orderId={id} asked={asked} isPaid client={client} onStored={setStored} />
+      )}
+      {pickup && status === 'to-collect' && <pickup.PickupCard orderId={id} />}
+      {codes && hasCodes && <codes.Codes orderId={id} client={client} />}
+      <a class={`button ${isToPay ? 'primary' : ''}`} href={linkTo.sale(order.saleId)}>
+        {isToPay ? t.pay(formatMoney(order.amount, language)) : t.toSale}
+      </a>
+    </li>
+  );
+}
+
+const useCardTexts = textsOf({
+  en: { total: 'Total', refunded: (count: number) => `${count} refunded` },
+  'zh-CN': { total: '合计', refunded: (count) => `已退款 ${count} 件` },
+});
+
+function Items({ order }: { order: Order }): JSX.Element {
+  const { language } = useWords();
+  const t = useCardTexts();
+  const refundedOf = (id: string): number => order.lines?.find(({ itemId }) => itemId === id)?.refunded ?? 0;
+  return (
+    <ul class="lines">
+      {order.items.map(({ itemId, title, quantity, price }) => (
+        <li key={itemId}>
+          <span dir="auto">
+            {quantity} × {title} {refundedOf(itemId) > 0 && <small>({t.refunded(refundedOf(itemId))})</small>}
+          </span>
+          <span>{formatMoney({ ...price, amount: price.amount * quantity }, language)}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const confirmAgainMs = 4_000;
+
+/**
+ * How far the payment of an unpaid order is. Undefined until the first answer, because a buyer who has paid must not be asked to pay. Null:
+ * the order needs no payment here, or nothing is known.
+ */
+function usePaymentOf(
+  { id, state, atPickup }: Order,
+  client: Client,
+  onChanged: () => void,
+): PaymentProgress | null | undefined {
+  const [progress, setProgress] = useState<PaymentProgress | null>();
+  const isOpen = state === 'ORDERED' && !atPickup;
+  const isConfirming = progress === 'confirming';
+  useEffect(() => {
+    if (!isOpen) return;
+    const look = async (): Promise<void> => {
+      const answer = await checkPayment(client, id);
+      setProgress((known) => (answer.ok ? answer.value : (known ?? null)));
+      if (isConfirming) onChanged();
+    };
+    void look();
+    return whileVisible(() => void look(), isConfirming ? confirmAgainMs : lookAtOrdersMs);
+  }, [client, id, isOpen, isConfirming]);
+  return isOpen ? progress : null;
+}

@@ -1,0 +1,37 @@
+import { listSales, type Client, type Order, type Schemas } from '@floodgate/client';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { Shop } from './shop-frame.js';
+
+export type SaleDescription = Schemas['SaleDescription'];
+
+/** The sales of these orders, by id. Caches have them. A sale that is not loaded yet, or was deleted, is missing. */
+export function useSalesOf(client: Client, orders: readonly Order[] | null): ReadonlyMap<string, SaleDescription> {
+  const [sales, setSales] = useState<ReadonlyMap<string, SaleDescription>>(new Map());
+  const asked = useRef(new Set<string>());
+  useEffect(() => {
+    const load = async (saleId: string): Promise<void> => {
+      asked.current.add(saleId);
+      const answer = await client.request<SaleDescription>(`/v1/sales/${saleId}/description`, { anonymous: true });
+      if (answer.ok) setSales((known) => new Map(known).set(saleId, answer.value));
+      else if (answer.code !== 'SALE_NOT_FOUND') asked.current.delete(saleId);
+    };
+    for (const { saleId } of orders ?? []) if (!asked.current.has(saleId)) void load(saleId);
+  }, [client, orders]);
+  return sales;
+}
+
+/** The one shop that all listed sales belong to, or else all sales in which the buyer has ordered. */
+export function useShopOf(
+  client: Client,
+  merchantId: string | undefined,
+  ordered: readonly SaleDescription[],
+): Shop | undefined {
+  const [listed, setListed] = useState<Shop>();
+  useEffect(() => {
+    void listSales(client, null, { merchantId }).then((answer) => answer.ok && setListed(shopOf(answer.value.items)));
+  }, [client, merchantId]);
+  return listed ?? shopOf(ordered);
+}
+
+const shopOf = (sales: readonly { merchantId?: string; shop?: Shop }[]): Shop | undefined =>
+  new Set(sales.map((sale) => sale.merchantId)).size === 1 ? sales[0]?.shop : undefined;

@@ -1,0 +1,96 @@
+import { formatMoney, formatTime, regionOf } from '../texts/format.js';
+import type { Language } from '../texts/language.js';
+import type { Money, OrderRefund } from '../types.js';
+import { orderStatus, type OrderFacts, type OrderStatus } from './order-status.js';
+import { orderTexts } from './order-texts.js';
+
+export interface OrderDescription {
+  status: OrderStatus;
+  title: string;
+  /** Sentences for below the title. They can contain texts of the merchant. */
+  details: string[];
+  /** How much money goes back, and when it arrives. Null: none. */
+  refund: string | null;
+}
+
+/** How times and amounts are written. */
+export interface Formats {
+  time: (time: string, language: Language) => string;
+  money: (amount: Money, language: Language) => string;
+}
+
+/**
+ * Says what the state of an order means for its buyer. All pages and mails use it, so that they agree.
+ * @param formats by default those of the browser
+ */
+export function describeOrder(
+  facts: OrderFacts,
+  language: Language,
+  formats: Formats = { time: formatTime, money: formatMoney },
+): OrderDescription {
+  const t = orderTexts[language];
+  const status = orderStatus(facts);
+  const isKept = facts.saleWithdrawn && keptAfterWithdrawal.includes(status);
+  const details = [...detailsOf(status, facts, language, formats), isKept && t.kept];
+  return {
+    status,
+    title: titleOf(status, facts, language),
+    details: [...new Set(details)].filter((text) => typeof text === 'string'),
+    refund: facts.refund ? refundText(facts.refund, language) : null,
+  };
+}
+
+/** A text for the buyer: the amount that goes back, when it was refunded, and when it arrives. */
+export function refundText({ amount, madeAt, arrivesBy }: OrderRefund, language: Language): string {
+  const date = (time: string | null): string | null =>
+    time && new Date(time).toLocaleDateString(regionOf(language), { dateStyle: 'long' });
+  return orderTexts[language].refund(formatMoney(amount, language), date(madeAt), date(arrivesBy));
+}
+
+const keptAfterWithdrawal: OrderStatus[] = ['codes-ready', 'shipped', 'delivered', 'collected', 'fulfilled'];
+
+function titleOf(status: OrderStatus, { amount, lacksRecipient }: OrderFacts, language: Language): string {
+  const t = orderTexts[language];
+  if (status === 'paid' && amount?.amount === 0) return t.free;
+  return status === 'address-missing' && lacksRecipient === 'contact' ? t.contactMissing : t.titles[status];
+}
+
+/** Entries that are no texts do not apply to this order. */
+function detailsOf(
+  status: OrderStatus,
+  { state, reason, cause = '', amount, payBy, handedOverAt, lines = [], parcels = [], notes = [] }: OrderFacts,
+  language: Language,
+  { time, money }: Formats,
+): (string | false | null | undefined)[] {
+  const t = orderTexts[language];
+  switch (status) {
+    case 'ended':
+    case 'refunded':
+      return [t.causes[cause] ?? (reason && t.reasons[reason])];
+    case 'to-collect':
+      return [
+        payBy ? t.collectBy(time(payBy, language)) : null,
+        state === 'ORDERED' && t.payThere(amount ? money(amount, language) : null),
+        ...notes.map((note) => note && t.place(note)),
+      ];
+    case 'collected':
+      return [handedOverAt && t.collectedAt(time(handedOverAt, language))];
+    case 'packed':
+    case 'shipped':
+    case 'delivered':
+      return parcels.map(({ state: step, carrier, trackingNumber }) => {
+        const tracking = [carrier, trackingNumber].filter(Boolean).join(' ');
+        return tracking !== '' && t.tracking(tracking, step === status ? null : t.parcels[step]);
+      });
+    case 'paid':
+    case 'partly-refunded':
+    case 'codes-ready':
+      return [
+        state === 'PAID' && lines.some(({ kind }) => kind === 'voucher') && t.codesFollow,
+        lines.some(({ kind, owed }) => kind === 'goods' && owed > 0) && t.preparing,
+        ...notes,
+      ];
+    default:
+      return [t.hints[status]];
+  }
+}

@@ -1,0 +1,71 @@
+import type { Money, MyReservation, Order, Schemas } from '../types.js';
+
+/** What is known about an order. An `Order` and a `Reservation` fit. Leave out what you do not know: the result then says less. */
+export interface OrderFacts
+  extends
+    Pick<Order, 'state' | 'reason'>,
+    Partial<Pick<Order, 'cause' | 'refund' | 'payBy' | 'atPickup' | 'handedOverAt' | 'saleWithdrawn'>> {
+  amount?: Money | null;
+  /** `closing`: the time to pay is over, but money that is on its way may still pay the order. */
+  payment?: MyReservation['payment'] | 'closing';
+  lines?: readonly Pick<Schemas['OrderLine'], 'kind' | 'owed'>[];
+  parcels?: readonly Pick<Schemas['Parcel'], 'state' | 'carrier' | 'trackingNumber'>[];
+  /** The sale asks for an address (or only for a `contact`), and the buyer has not given it. */
+  lacksRecipient?: boolean | 'contact';
+  /** The `deliveryNote` of each item. For a pickup, they say where. */
+  notes?: readonly (string | undefined)[];
+}
+
+/** What the state of an order means for its buyer. `fulfilled`: it is complete, but the facts do not say how. */
+export type OrderStatus =
+  | 'reserving'
+  | 'to-pay'
+  | 'declined'
+  | 'confirming'
+  | 'closing'
+  | 'to-collect'
+  | 'address-missing'
+  | 'paid'
+  | 'partly-refunded'
+  | 'codes-ready'
+  | 'packed'
+  | 'shipped'
+  | 'delivered'
+  | 'collected'
+  | 'fulfilled'
+  | 'refunded'
+  | 'ended';
+
+export function orderStatus(facts: OrderFacts): OrderStatus {
+  const { state, refund, payment, atPickup } = facts;
+  if (state === 'QUEUED') return 'reserving';
+  if (state === 'ORDERED') {
+    if (atPickup || payment === 'at-pickup') return 'to-collect';
+    return payment === 'confirming' || payment === 'declined' || payment === 'closing' ? payment : 'to-pay';
+  }
+  // An order is still PAID while all its money is on the way back.
+  if (refund && !refund.isPart) return 'refunded';
+  return state === 'RELEASED' ? 'ended' : paidStatus(facts);
+}
+
+/** What the buyer has to do or waits for comes first. A partial refund is the status only if nothing else is new. */
+function paidStatus({
+  state,
+  refund,
+  atPickup,
+  handedOverAt,
+  parcels,
+  lacksRecipient,
+  lines,
+}: OrderFacts): OrderStatus {
+  if (handedOverAt) return 'collected';
+  const leastFar = (['packed', 'shipped', 'delivered'] as const).find((step) =>
+    parcels?.some((one) => one.state === step),
+  );
+  if (leastFar) return leastFar;
+  if (atPickup) return state === 'PAID' ? 'to-collect' : 'collected';
+  if (lacksRecipient) return 'address-missing';
+  if (state === 'FULFILLED' && lines?.some(({ kind }) => kind === 'voucher')) return 'codes-ready';
+  if (refund) return 'partly-refunded';
+  return state === 'PAID' ? 'paid' : 'fulfilled';
+}
