@@ -2,17 +2,19 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 import { document } from '../../apps/gateway/src/openapi/openapi.document.js';
+import { addressCode } from '../support/address-code.js';
 import { codeOf } from '../support/api-code.js';
 import { files, root } from './source.js';
 
 const code = await codeOf(document);
+const generated = { ...code, ...addressCode() };
+
+it.each(Object.keys(generated))('the generated code is current in %s (npm run docs)', (name) => {
+  if (process.env['WRITE_PAGES'] === 'true') writeFileSync(path.join(root, name), generated[name]!);
+  expect(files(name).map((file) => file.text)).toEqual([generated[name]]);
+});
 
 describe('the code that is generated from the OpenAPI document', () => {
-  it.each(Object.keys(code))('is current in %s (npm run docs)', (name) => {
-    if (process.env['WRITE_PAGES'] === 'true') writeFileSync(path.join(root, name), code[name]!);
-    expect(files(name).map((file) => file.text)).toEqual([code[name]]);
-  });
-
   it('changes with the document', async () => {
     const changed = structuredClone(document);
     changed.components.schemas['Code'] = { type: 'integer' };

@@ -424,7 +424,7 @@ export interface components {
             /** @description A state or province. */
             region?: components["schemas"]["RecipientText"];
             postalCode?: components["schemas"]["RecipientText"];
-            /** @description ISO 3166-1, two letters. */
+            /** @description ISO 3166-1 with two letters, or `XK` (Kosovo), `AC` or `TA`. `UK` is stored as `GB`. */
             country?: string;
         };
         RecipientText: string;
@@ -691,6 +691,8 @@ export interface components {
             imprintUrl?: string | null;
             returnsUrl?: string | null;
             privacyUrl?: string | null;
+            /** @description Codes such as `DE`. The address form offers these countries first, and all others after them. */
+            countries?: string[] | null;
         };
         /** @description How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent. */
         Shop: {
@@ -701,6 +703,7 @@ export interface components {
             imprintUrl?: string;
             returnsUrl?: string;
             privacyUrl?: string;
+            countries?: string[];
         };
         Picture: {
             /** @description A path on the gateway's host, for `imageUrl`, `logoUrl` and lists of pictures. */

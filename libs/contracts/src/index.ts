@@ -1,4 +1,5 @@
 export * from './account.js';
+export * from './address/address.js';
 export * from './api-key.js';
 export * from './board.js';
 export * from './changed-price.js';

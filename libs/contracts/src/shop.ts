@@ -10,6 +10,8 @@ const shopSchema = z.object({
   imprintUrl: z.string().optional(),
   returnsUrl: z.string().optional(),
   privacyUrl: z.string().optional(),
+  /** The address form offers these countries first. */
+  countries: z.array(z.string()).optional(),
 });
 export type Shop = z.infer<typeof shopSchema>;
 

@@ -1,4 +1,5 @@
 import { orderNumber } from '@floodgate/client';
+import { addressLines } from '@floodgate/contracts/address';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
@@ -11,16 +12,7 @@ import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/notice.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
-import {
-  addressLines,
-  itemsOf,
-  standingOf,
-  toPack,
-  type Item,
-  type Order,
-  type Parcel,
-  type Recipient,
-} from './order.js';
+import { itemsOf, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { moveParcels, type ParcelInput, type ParcelRow, type ParcelStep } from './parcels.js';
 import { RefundDialog } from './refund-dialog.js';
@@ -224,7 +216,7 @@ function ParcelFacts({ parcel }: { parcel: Parcel }): JSX.Element {
 
 function Address({ recipient }: { recipient: Recipient }): JSX.Element {
   const t = useOrdersTexts();
-  const lines = addressLines(recipient);
+  const lines = addressLines(recipient, useLanguage());
   return (
     <>
       <address dir="auto">

@@ -71,12 +71,6 @@ export function remaining(order: Order): Pick<Order, 'items'> {
   return items.length === 0 || order.refunding || order.state === 'RELEASED' ? order : { items };
 }
 
-/** An address as it stands on a parcel. */
-export function addressLines({ name, lines = [], postalCode, city, region, country }: Recipient): string[] {
-  const place = [postalCode, city].filter(Boolean).join(' ');
-  return [name, ...lines, place, region, country].flatMap((line) => line || []);
-}
-
 /** `12.50` or `12,5` in minor units; null if it is no amount of this currency. */
 export function minorUnits(text: string, currency: string): number | null {
   const decimals = currencyDecimals(currency);

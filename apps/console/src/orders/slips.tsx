@@ -1,13 +1,14 @@
 import { orderNumber, type Refusal } from '@floodgate/client';
+import { addressLines } from '@floodgate/contracts/address';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Place } from '../frame/place.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
-import { Time } from '../parts/values.js';
+import { Time, useLanguage } from '../parts/values.js';
 import { collect, ordersOf } from './collect.js';
-import { addressLines, filtersIn, toPack, type Order } from './order.js';
+import { filtersIn, toPack, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 
 /** More pages would keep the browser busy for minutes. */
@@ -65,7 +66,8 @@ export function Slips({ place }: { place: Place }): JSX.Element {
 function Slip({ order }: { order: Order }): JSX.Element {
   const t = useOrdersTexts();
   const { recipient, reference, paidAt, sale, id } = order;
-  const lines = recipient ? addressLines(recipient) : [t.noRecipient];
+  const language = useLanguage();
+  const lines = recipient ? addressLines(recipient, language) : [t.noRecipient];
   return (
     <section class="slip">
       <header>
@@ -80,8 +82,8 @@ function Slip({ order }: { order: Order }): JSX.Element {
       <dl>
         <dt>{t.orderNumber}</dt>
         <dd>{reference ?? id}</dd>
-<dt>{t.shortNumber}</dt>
-<dd>{orderNumber(id)}</dd>
+        <dt>{t.shortNumber}</dt>
+        <dd>{orderNumber(id)}</dd>
         {recipient?.phone && <dt>{t.phone}</dt>}
         {recipient?.phone && <dd>{recipient.phone}</dd>}
         {paidAt && <dt>{t.paidAt}</dt>}

@@ -55,3 +55,15 @@ it.each([
 it('has only one column that an upload of parcels can take for the order', () => {
   expect(columnNames.filter((name) => name.includes('order'))).toEqual(['order']);
 });
+
+it('has the address as its country writes it', () => {
+  const order = {
+    ...{ id: 'S.1', sale: {}, paidAt: null, amount: eur(1), payments: [], refunds: [] },
+    money: { taken: eur(1), returned: eur(0), waiting: eur(0), refunded: eur(0) },
+    items: [{ itemId: 'S-1', quantity: 3, price: eur(1) }],
+    recipient: { name: 'Ann', lines: ['1 Loop'], city: 'Cupertino', region: 'CA', postalCode: '95014', country: 'US' },
+  } as unknown as OrderDocumentView;
+  const at = columnNames.indexOf('full address');
+  expect(at).toBeGreaterThan(columnNames.indexOf('cause'));
+  expect(rowsOf(order)[0]![at]).toBe('Ann, 1 Loop, Cupertino, CA 95014, United States');
+});

@@ -1,4 +1,5 @@
 import {
+  addressLines,
   amountText,
   decimalsOf,
   orderNumber,
@@ -64,6 +65,8 @@ const columns: Readonly<Record<string, (row: Row) => Cell>> = {
   cause: ({ order }) => order.cause ?? null,
   // Merchants upload this file with their tracking numbers, and the upload takes a column `order number` for the id.
   'short number': ({ order }) => orderNumber(order.id),
+  // In one line, because programs read the file line by line.
+  'full address': ({ order: { recipient } }) => (recipient?.lines ? addressLines(recipient).join(', ') : null),
 };
 const valuesOf = Object.values(columns);
 

@@ -1,7 +1,8 @@
-import type { MessageBody, OrderDocumentView, Recipient } from '@floodgate/contracts';
+import { addressLines, type MessageBody, type OrderDocumentView } from '@floodgate/contracts';
 import { Database, Job, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
+import { noticeOf } from '../document/order-notice.js';
 import type { Parcel } from './parcel.js';
 import { ParcelStore, type ToldParcel } from './parcel.store.js';
 
@@ -52,7 +53,7 @@ function noticesOf(
 ): MessageBody<'order.shipped'>[] {
   const known = told.flatMap(({ rid, parcel }) => {
     const order = documents.get(rid);
-    return order ? [{ saleId: order.saleId, notice: noticeOf(order, parcel) }] : [];
+    return order ? [{ saleId: order.saleId, notice: parcelNoticeOf(order, parcel) }] : [];
   });
   return [...Map.groupBy(known, ({ saleId }) => saleId)].map(([saleId, ofSale]) => ({
     saleId,
@@ -60,20 +61,14 @@ function noticesOf(
   }));
 }
 
-const noticeOf = (order: OrderDocumentView, { carrier, trackingNumber, shippedAt, deliveredAt }: Parcel): Notice => ({
-  rid: order.id,
-  accountId: order.accountId,
-  version: order.version,
-  state: order.state,
-  reason: order.reason,
-  amount: order.amount.amount,
-  currency: order.amount.currency,
-  payByMs: null,
+const parcelNoticeOf = (
+  order: OrderDocumentView,
+  { carrier, trackingNumber, shippedAt, deliveredAt }: Parcel,
+): Notice => ({
+  ...noticeOf(order),
   updatedAtMs: Date.parse(deliveredAt ?? shippedAt ?? order.updatedAt),
   items: sentItems(order),
-  number: order.number,
-  reference: order.reference,
-  parcel: { carrier, trackingNumber, to: order.recipient ? addressOf(order.recipient) : null },
+  parcel: { carrier, trackingNumber, to: order.recipient ? addressLines(order.recipient).join(', ') : null },
 });
 
 /** The goods that have left, without refunded units. All items if the parcel has only printed vouchers. */
@@ -84,6 +79,3 @@ function sentItems({ items, lines }: OrderDocumentView): Notice['items'] {
     ? goods.map(({ itemId, out }) => ({ itemId, quantity: out }))
     : items.map(({ itemId, quantity }) => ({ itemId, quantity }));
 }
-
-const addressOf = ({ name, lines = [], postalCode, city, region, country }: Recipient): string =>
-  [name, ...lines, [postalCode, city].filter(Boolean).join(' '), region, country].filter(Boolean).join(', ');

@@ -1,4 +1,4 @@
-import { quotedText, type Recipient } from '@floodgate/contracts';
+import { quotedText, withCorrectedCountry, type Recipient } from '@floodgate/contracts';
 import { KeyedHash, searchWords, TextCipher, type CipherKey, type SealedText } from '@floodgate/platform';
 import { isPhone, phoneEnds } from './phone-numbers.js';
 
@@ -27,8 +27,9 @@ export class RecipientCipher {
     return { ...sealed, hashes: this.storedHashes(sealed.keyId, recipient) };
   }
 
+  /** Stored recipients may have `UK`, or a code that is no country. */
   open(rid: string, sealed: SealedText): Recipient {
-    return JSON.parse(this.texts.open(sealed, rid)) as Recipient;
+    return withCorrectedCountry(JSON.parse(this.texts.open(sealed, rid)) as Recipient);
   }
 
   /** The array of hashes for the row of a recipient who was encrypted with this key. */

@@ -151,3 +151,11 @@ it('is part of what a person can get, and is erased with the person', async () =
   await at.client.ask('erase-recipients', { rids: ['H.1'] });
   expect(await get('H.1')).toBeNull();
 });
+
+it.each([
+  ['UK', 'GB'],
+  ['EU', 'EU'],
+])('that is stored with the country %s opens with %s', async (stored, country) => {
+  await set(`Old.${stored}`, { ...odd, country: stored });
+  expect(await get(`Old.${stored}`)).toEqual({ ...odd, country });
+});

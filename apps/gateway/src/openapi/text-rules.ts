@@ -1,4 +1,4 @@
-const countries = new Intl.DisplayNames('en', { type: 'region', fallback: 'none' });
+import { countryFault, isCountry } from '@floodgate/contracts';
 
 /** Kinds of text that a pattern cannot express, or not in words that explain a fault. The OpenAPI document names them in `x-text`. */
 export const textRules = {
@@ -6,9 +6,6 @@ export const textRules = {
   line: { accepts: (text) => /\S/.test(text) && !/\p{Cc}/u.test(text), message: 'must be one line of text' },
   /** Also with letters outside of ASCII. */
   mail: { accepts: (text) => /^[^\s@\p{Cc}]+@[^\s@\p{Cc}]+$/u.test(text), message: 'must be a mail address' },
-  country: {
-    accepts: (text) => /^[A-Z]{2}$/.test(text) && countries.of(text) !== undefined,
-    message: 'must be a code of ISO 3166-1 with two letters, such as DE',
-  },
+  country: { accepts: isCountry, message: countryFault },
 } as const satisfies Record<string, { accepts: (text: string) => boolean; message: string }>;
 export type TextRule = keyof typeof textRules;

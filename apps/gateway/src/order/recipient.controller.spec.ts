@@ -78,6 +78,23 @@ describe('the recipient of an order', () => {
     expect(client.count('set-recipient')).toBe(paths.length === 0 ? 1 : 0);
   });
 
+  it.each(['EU', 'UN', 'ZZ', 'SU', 'DD', 'de', 'constructor'])('is refused with the country %s', async (country) => {
+    const { json } = await put(orderIn('address'), { ...address, country }, 'shop', 'merchant');
+    expect(json.errors).toEqual([{ path: '/country', message: expect.stringContaining('code of a country') }]);
+    expect(client.count('set-recipient')).toBe(0);
+  });
+
+  // Only the form asks for China's province and phone number, because programs send addresses without them.
+  it.each([
+    ['XK', 'XK'],
+    ['UK', 'GB'],
+    ['CN', 'CN'],
+  ])('with the country %s is stored with %s', async (sent, country) => {
+    const recipient = { ...address, country };
+    expect((await put(orderIn('address'), { ...address, country: sent })).json).toMatchObject({ recipient });
+    expect(client.bodies('set-recipient')).toMatchObject([{ recipient }]);
+  });
+
   it('says that the records of a purged sale were deleted', async () => {
     const rid = orderIn('address');
     client.on('find-sold-sales', ({ saleIds }) => ({ sales: [], purged: saleIds }));

@@ -4,6 +4,7 @@ import {
   hasRight,
   refuse,
   saleOfReservation,
+  withCorrectedCountry,
   type Actor,
   type Outcome,
   type Recipient,
@@ -39,12 +40,13 @@ export class RecipientController {
   }
 
   @Operation('setRecipient')
-  async setRecipient({ path, body: recipient, actor }: Call<'setRecipient'>): Promise<Answer<RecipientView>> {
+  async setRecipient({ path, body, actor }: Call<'setRecipient'>): Promise<Answer<RecipientView>> {
     const order = await this.find(path.id, actor);
     if (!order.ok) return order;
     const { state, asked, isReplaceable } = order.value;
     if (state === 'RELEASED')
       return refuse('INVALID_TRANSITION', 'This order is released, so it has no recipient.', { state });
+    const recipient = withCorrectedCountry(body);
     const errors = missingFields(recipient, asked);
     if (errors.length > 0) return refuse('INVALID_REQUEST', `${errors[0]!.path}: ${errors[0]!.message}.`, { errors });
     const stored = await this.services.ask('set-recipient', { rid: path.id, recipient, isReplaceable });

@@ -1,4 +1,14 @@
-import { accept, pictureSchema, textSchema, type Outcome, type Shop } from '@floodgate/contracts';
+import {
+  accept,
+  correctedCountry,
+  countryCodes,
+  countryFault,
+  isCountry,
+  pictureSchema,
+  textSchema,
+  type Outcome,
+  type Shop,
+} from '@floodgate/contracts';
 import { z } from 'zod';
 import { faultsOf, invalid } from '../sale/draft/sale-input.js';
 
@@ -7,6 +17,10 @@ const page = textSchema(2_048).refine(
   (url) => URL.canParse(url) && new URL(url).protocol === 'https:',
   'must begin with https://',
 );
+const countries = z
+  .array(z.string().refine(isCountry, countryFault))
+  .max(countryCodes.length)
+  .transform((codes) => [...new Set(codes.map(correctedCountry))]);
 
 const shopInputSchema = z.strictObject({
   name: textSchema(100),
@@ -16,6 +30,7 @@ const shopInputSchema = z.strictObject({
   imprintUrl: page.nullish(),
   returnsUrl: page.nullish(),
   privacyUrl: page.nullish(),
+  countries: countries.nullish(),
 }) satisfies z.ZodType<{ [Field in keyof Shop]: Shop[Field] | null }>;
 
 /** Checks a profile, and leaves out the fields that are null. Refuses with `INVALID_REQUEST` and every fault in `errors`. */

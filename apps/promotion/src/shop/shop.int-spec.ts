@@ -15,6 +15,7 @@ const shop = {
   logoUrl: '/logo.svg',
   accentColor: '#0A7d4f',
   imprintUrl: 'https://lantern.example/imprint',
+  countries: ['GB', 'XK'],
 };
 const save = (input: unknown, actor: Actor = merchant) => promotion.client.ask('save-shop', { actor, input });
 const published = async (since?: string) =>
@@ -28,7 +29,7 @@ it('gateways get the new profile with every sale of the merchant', async () => {
   });
   const before = await published();
   expect(before.sales.find(({ saleId }) => saleId === id)).not.toHaveProperty('shop');
-  expect(await save({ ...shop, returnsUrl: null })).toEqual({ ok: true, value: shop });
+  expect(await save({ ...shop, returnsUrl: null, countries: ['UK', 'XK', 'GB'] })).toEqual({ ok: true, value: shop });
   expect(await promotion.client.ask('get-shop', { actor: merchant })).toEqual({ ok: true, value: shop });
   expect((await published(before.mark)).sales.find(({ saleId }) => saleId === id)).toMatchObject({ shop });
   expect(await entriesAbout(promotion.service, merchant.accountId)).toMatchObject([
@@ -41,6 +42,7 @@ it.each([
   ['a link that runs a script', { imprintUrl: 'javascript:alert(1)' }, '/imprintUrl'],
   ['a logo that no browser shows', { logoUrl: 'http://lantern.example/logo.png' }, '/logoUrl'],
   ['a colour with more style in it', { accentColor: '#fff;display:none' }, '/accentColor'],
+  ['a code that is no country', { countries: ['DE', 'EU'] }, '/countries/1'],
   ['an unknown field', { phone: '1' }, '/phone'],
 ])('refuses %s', async (_what, change, path) => {
   expect(await save({ ...shop, ...change })).toMatchObject({ code: 'INVALID_REQUEST', extra: { errors: [{ path }] } });

@@ -75,6 +75,7 @@ paths:
         - For the warehouse: `units to pack` is what the order still owes, or what a waiting pickup order has reserved. `quantity`
           is what the buyer ordered, and `units refunded` what was refunded. `cause` says why an order has ended.
           `short number` is the order number that the buyer sees.
+          `full address` is the address in one line, as its country writes it.
         - For the accountant: `account`, `provider`, `payment` and `payment reference` name the buyer and the payment. The sums of
           `taken`, `returned` and `waiting` equal `money` of the sale's report. So do `amount` and `refunded`, over the orders that
           are `PAID` or `FULFILLED`. `refunds` and `refunded at (UTC)` list each refund, separated by semicolons. `other payments`

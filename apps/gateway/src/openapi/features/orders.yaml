@@ -168,7 +168,10 @@ components:
         city: { $ref: '#/components/schemas/RecipientText' }
         region: { $ref: '#/components/schemas/RecipientText', description: A state or province. }
         postalCode: { $ref: '#/components/schemas/RecipientText' }
-        country: { type: string, x-text: country, description: 'ISO 3166-1, two letters.' }
+        country:
+          type: string
+          x-text: country
+          description: ISO 3166-1 with two letters, or `XK` (Kosovo), `AC` or `TA`. `UK` is stored as `GB`.
       additionalProperties: false
       description: >-
         A sale with `recipient: contact` also needs `mail` or `phone`, and one with `recipient: address` needs `lines`, `city` and `country`.

@@ -40,6 +40,11 @@ components:
         imprintUrl: { type: [string, 'null'], description: Pages begin with `https://`. }
         returnsUrl: { type: [string, 'null'] }
         privacyUrl: { type: [string, 'null'] }
+        countries:
+          type: [array, 'null']
+          maxItems: 252
+          items: { type: string }
+          description: Codes such as `DE`. The address form offers these countries first, and all others after them.
       additionalProperties: false
     Shop:
       type: object
@@ -52,4 +57,5 @@ components:
         imprintUrl: { type: string }
         returnsUrl: { type: string }
         privacyUrl: { type: string }
+        countries: { type: array, items: { type: string } }
       description: How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent.

@@ -1,0 +1,17 @@
+import type { OrderDocumentView, OrderNotice } from '@floodgate/contracts';
+
+/** What a message about a paid order says of it. */
+export const noticeOf = (order: OrderDocumentView): OrderNotice => ({
+  rid: order.id,
+  accountId: order.accountId,
+  version: order.version,
+  state: order.state,
+  reason: order.reason,
+  amount: order.amount.amount,
+  currency: order.amount.currency,
+  payByMs: null,
+  updatedAtMs: Date.parse(order.updatedAt),
+  items: order.items.map(({ itemId, quantity }) => ({ itemId, quantity })),
+  number: order.number,
+  reference: order.reference,
+});

@@ -1,0 +1,12 @@
+// Pages import this part alone, because it needs no schemas.
+export type { AddressFormat } from './address-format.js';
+export { addressLines, isLatin } from './address-lines.js';
+export {
+  addressFormatOf,
+  correctedCountry,
+  countryCodes,
+  countryFault,
+  countryName,
+  isCountry,
+  withCorrectedCountry,
+} from './countries.js';
