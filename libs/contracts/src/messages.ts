@@ -346,6 +346,8 @@ export const messages = {
   'order.closed': orderNotices,
   /** order: the sale was withdrawn after these orders were handed over. Their buyers keep what they have, and are not refunded. */
   'order.kept': orderNotices,
+  /** fulfilment: these orders are paid, and still lack the address that their sale asks for. */
+  'order.address-requested': orderNotices,
   /** fulfilment: the goods are on their way to the buyer. */
   'order.shipped': parcelNotices,
   /** fulfilment: the buyer has the goods. */

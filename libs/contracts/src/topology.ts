@@ -60,6 +60,7 @@ export const queues = {
       'order.part-refunded',
       'order.closed',
       'order.kept',
+      'order.address-requested',
       'order.shipped',
       'order.delivered',
     ],

@@ -57,6 +57,7 @@ export const orderStates: Record<string, OrderState> = {
     state: 'PAID',
     sale: { recipient: 'address' },
     title: 'We still need your address.',
+    mail: ['address-missing'],
     payPage: paid,
   },
   packed: { state: 'PAID', order: withParcel('packed'), title: 'Your order is packed.', payPage: paid },

@@ -12,6 +12,7 @@ import { ErasedOrder1772000059302 } from './1772000059302-erased-order.migration
 import { ShortNumber1772000059400 } from './1772000059400-short-number.migration.js';
 import { TrackingKey1772000059410 } from './1772000059410-tracking-key.migration.js';
 import { Rehash1772000059420 } from './1772000059420-rehash.migration.js';
+import { AddressReminder1773000065700 } from './1773000065700-address-reminder.migration.js';
 
 /**
  * In the order in which they run. Each part has its own numbers: `sold-orders` 17700000461xx, `recipient` 462xx, `parcel` 463xx,
@@ -32,4 +33,5 @@ export const migrations = [
   ShortNumber1772000059400,
   TrackingKey1772000059410,
   Rehash1772000059420,
+  AddressReminder1773000065700,
 ];

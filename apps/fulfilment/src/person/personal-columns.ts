@@ -73,7 +73,7 @@ export const personalColumns: Declaration = {
   merchant: { staff: 'merchant_id' },
   new_event: { plain: 'type subject' },
   sale_news: { plain: 'sale_id state told_state sold_out' },
-  sale_recipient: { plain: 'sale_id asked' },
+  sale_recipient: { plain: 'sale_id asked checked_rid' },
   shipment_doubt: { plain: 'rid' },
   sold_sale: { plain: 'sale_id' },
   webhook: { plain: 'name url types key_id sealed', staff: 'saved_by' },

@@ -27,6 +27,7 @@ export const chinese: LetterTexts = {
         '如果您购买的是无法如期举行的演出或活动，请联系商家退款。',
       ],
     }),
+    'address-missing': () => ({ sentences: ['感谢您的订购。请在订单页面填写收货地址。'] }),
     shipped: () => ({ sentences: ['商家已将您的包裹交给快递公司。'] }),
     delivered: () => ({ sentences: ['您的包裹已送达。如未收到，请联系商家。'] }),
     replaced: ({ replacedBy }) => ({
@@ -67,7 +68,7 @@ export const chinese: LetterTexts = {
   },
   goods: (quantity, title) => `${quantity} × ${title}`,
   names: { sale: '活动', amount: '金额', order: '订单', to: '收件人' },
-  buttons: { pay: '去付款', codes: '查看兑换码', order: '查看订单' },
+  buttons: { pay: '去付款', address: '填写收货地址', codes: '查看兑换码', order: '查看订单' },
   noLink: '您可以在商店的订单列表中找到该订单。',
   show: '取货时请出示：',
 };

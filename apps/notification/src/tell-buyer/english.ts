@@ -29,6 +29,9 @@ export const english: LetterTexts = {
         'If it was for an event that does not take place, please ask the shop for your money.',
       ],
     }),
+    'address-missing': () => ({
+      sentences: ['Thank you for your order. Please enter your delivery address on its page.'],
+    }),
     shipped: () => ({
       sentences: ['The shop has handed your parcel over for delivery.'],
     }),
@@ -78,7 +81,7 @@ export const english: LetterTexts = {
     order: 'Order',
     to: 'To',
   },
-  buttons: { pay: 'Pay now', codes: 'Show my codes', order: 'See my order' },
+  buttons: { pay: 'Pay now', address: 'Enter my address', codes: 'Show my codes', order: 'See my order' },
   noLink: 'You find your order in the shop, under your orders.',
   show: 'Show this when you collect your order:',
 };

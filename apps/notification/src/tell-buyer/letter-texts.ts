@@ -11,6 +11,7 @@ export const kinds = {
   'order.part-refunded': 'part-refunded',
   'order.closed': 'closed',
   'order.kept': 'kept',
+  'order.address-requested': 'address-missing',
   'order.shipped': 'shipped',
   'order.delivered': 'delivered',
 } as const satisfies Record<DeliveryOf<'notification.tell-buyer'>['name'], string>;
@@ -67,7 +68,7 @@ export interface LetterTexts {
   >;
   readonly goods: (quantity: number, title: string) => string;
   readonly names: Readonly<Record<'sale' | 'amount' | 'order' | 'to', string>>;
-  readonly buttons: Readonly<Record<'pay' | 'codes' | 'order', string>>;
+  readonly buttons: Readonly<Record<'pay' | 'address' | 'codes' | 'order', string>>;
   /** Where the buyer finds the order, if the platform has no link to it. */
   readonly noLink: string;
   /** Above the code that the buyer shows when collecting the order. */

@@ -67,7 +67,8 @@ export function letterOf(
       ...(order.parcel?.to ? [[texts.names.to, oneLine(order.parcel.to)] as [string, string]] : []),
       [texts.names.order, order.reference ? `${oneLine(order.reference)} (${number})` : number],
     ],
-    button: page === null ? null : { label: texts.buttons[button], link: page },
+    button:
+      page === null ? null : { label: texts.buttons[kind === 'address-missing' ? 'address' : button], link: page },
     ...(isToCollect ? { shown: { label: texts.show, orderId: order.rid } } : {}),
   };
 }

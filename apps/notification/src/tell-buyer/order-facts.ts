@@ -23,6 +23,8 @@ export function factsOf(kind: LetterKind, order: OrderNews, sale: SaleFacts | un
       return handedOver
         ? { ...paid, state: 'FULFILLED', handedOverAt: new Date(updatedAtMs).toISOString() }
         : { ...paid, state: 'FULFILLED', lines: [{ kind: 'voucher', owed: 1 }] };
+    case 'address-missing':
+      return { ...paid, lacksRecipient: true };
     case 'shipped':
     case 'delivered':
       return { ...paid, parcels: [{ carrier: null, trackingNumber: null, ...parcel, state: kind }] };

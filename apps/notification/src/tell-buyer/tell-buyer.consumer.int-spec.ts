@@ -66,8 +66,10 @@ const newOrder = (changes: Partial<OrderNotice> = {}): OrderNotice => ({
   number: serial,
   ...changes,
 });
-const publish = (name: 'order.created' | 'order.paid' | 'order.fulfilled' | 'order.closed', ...orders: OrderNotice[]) =>
-  service.publisher.publish(name, { saleId: 'Sale000001', orders });
+const publish = (
+  name: 'order.created' | 'order.paid' | 'order.address-requested' | 'order.fulfilled' | 'order.closed',
+  ...orders: OrderNotice[]
+) => service.publisher.publish(name, { saleId: 'Sale000001', orders });
 const toldTo = (rid: string) =>
   channel.delivered.filter((message) => message.rid === rid).map((message) => message.body);
 const stateOf = async (rid: string) =>
@@ -128,6 +130,16 @@ describe('messages to buyers', () => {
     await publish('order.created', order, last);
     await eventually(() => expect(toldTo(last.rid)).toHaveLength(1));
     expect(toldTo(order.rid)).toHaveLength(1);
+  });
+
+  it('ask once for a missing address, after the payment', async () => {
+    const [order, last] = [newOrder({ version: 2, state: 'PAID' }), newOrder()];
+    await publish('order.paid', order);
+    await eventually(() => expect(toldTo(order.rid)).toHaveLength(1));
+    await publish('order.address-requested', order, order);
+    await publish('order.created', last);
+    await eventually(() => expect([toldTo(order.rid).length, toldTo(last.rid).length]).toEqual([2, 1]));
+    expect(toldTo(order.rid)[1]).toContain('We still need your address');
   });
 
   it('name the goods, also if an earlier release stored the sale without them', async () => {

@@ -30,6 +30,7 @@ const rowsOf: Partial<Record<string, string>> = {
   'order.part-refunded': 'orders',
   'order.closed': 'orders',
   'order.kept': 'orders',
+  'order.address-requested': 'orders',
   'order.shipped': 'orders',
   'order.delivered': 'orders',
 } satisfies Partial<Record<MessageName, string>>;
