@@ -1,5 +1,6 @@
 import { defineConfig, mergeConfig } from 'vite';
 import { pagesConfig } from '../../libs/pages/vite.pages.mjs';
+import { regions } from './vite.regions.mjs';
 
 /** Vite's code for loading a script later also loads its styles. Ours have none, and each page would load this code first. */
 const plainImports = {
@@ -11,7 +12,7 @@ const plainImports = {
 
 export default defineConfig(({ mode }) =>
   mergeConfig(pagesConfig('storefront', mode), {
-    plugins: [plainImports],
+    plugins: [regions, plainImports],
     build: {
       rolldownOptions: {
         input: { index: 'index.html', 'floodgate-sale': 'src/floodgate-sale.ts' },

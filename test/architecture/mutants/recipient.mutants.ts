@@ -1,8 +1,11 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
 const path = 'apps/fulfilment/src/recipient/recipient.int-spec.ts';
+const requests = 'apps/fulfilment/src/recipient/request-addresses.int-spec.ts';
+const gateway = 'apps/gateway/src/order/recipient.controller.spec.ts';
+const form = 'apps/storefront/src/recipient/recipient-fields.spec.ts';
 
-/** Mutants of the code that keeps names and addresses no longer, and changes them no later, than it may. */
+/** Mutants of the code that asks for names and addresses, checks them, and keeps them no longer than it may. */
 export const recipientMutants: readonly Mutant[] = [
   {
     name: 'released-order-gets-recipient',
@@ -19,5 +22,53 @@ export const recipientMutants: readonly Mutant[] = [
     find: "order.delivery !== 'open'",
     replace: "order.delivery === ''",
     test: { path, name: 'can change until the order is packed' },
+  },
+  {
+    name: 'any-code-is-a-country',
+    guard: 'codes that are no countries are refused',
+    file: 'apps/gateway/src/openapi/text-rules.ts',
+    find: 'accepts: isCountry',
+    replace: 'accepts: () => true',
+    test: { path: gateway, name: 'is refused with the country EU' },
+  },
+  {
+    name: 'uk-is-stored',
+    guard: 'UK is stored as GB',
+    file: 'apps/gateway/src/order/recipient.controller.ts',
+    find: 'withCorrectedCountry(body)',
+    replace: 'body',
+    test: { path: gateway, name: 'with the country UK is stored with GB' },
+  },
+  {
+    name: 'form-takes-any-text',
+    guard: 'the form catches a wrong mail address, phone number or postal code',
+    file: 'apps/storefront/src/recipient/recipient-fields.ts',
+    find: "faults[field] = 'invalid'",
+    replace: 'continue',
+    test: { path: form, name: 'catches the phone abc' },
+  },
+  {
+    name: 'given-address-is-requested',
+    guard: 'a buyer who has just given the address gets no mail about it',
+    file: 'apps/fulfilment/src/recipient/request-addresses.job.ts',
+    find: '!recipient && !refunding',
+    replace: '!refunding',
+    test: { path: requests, name: 'asks once for an address' },
+  },
+  {
+    name: 'address-is-requested-twice',
+    guard: 'two instances do not ask the same buyer for the address',
+    file: 'apps/fulfilment/src/recipient/request-addresses.job.ts',
+    find: 'if (moved.length === 0) return;',
+    replace: '',
+    test: { path: requests, name: 'also if two instances run' },
+  },
+  {
+    name: 'pays-without-being-asked',
+    guard: 'a buyer without an address is asked before paying',
+    file: 'apps/storefront/src/sale/use-purchase.ts',
+    find: 'askFirst ? askFirst(go) : go()',
+    replace: 'go()',
+    test: { path: 'test/browser/storefront/address.int-spec.ts', name: 'asks a buyer without an address' },
   },
 ];

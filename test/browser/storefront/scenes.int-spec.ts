@@ -189,21 +189,22 @@ describe('the pages of the storefront', () => {
     phone: 'Phone number (optional)',
   };
   async function typeAddress(page: Page): Promise<void> {
+    await page.getByLabel('Country or region').selectOption('Germany');
     for (const [field, label] of Object.entries(labels)) {
       const text = oddRecipient[field as keyof typeof labels]!;
       await page.getByLabel(label).fill(typeof text === 'string' ? text : text.join('\n'));
     }
-    await page.getByLabel('Country or region').selectOption('Germany');
   }
 
   it('the buyer says where an order goes by keyboard, and the first missing field gets the focus', async () => {
     const made = withRecipient('ORDERED');
     const page = await open(made);
+    await page.getByLabel('Country or region').selectOption('Germany');
     await page.getByLabel('Full name').fill('Ann');
     await page.keyboard.press('Enter');
     const isInStreet = () => page.getByLabel('Street and number').evaluate((field) => (field as any).matches(':focus'));
     await eventually(async () => expect(await isInStreet()).toBe(true));
-    expect(await page.getByText('Please fill this in.').count()).toBe(4);
+    expect(await page.getByText('Please fill this in.').count()).toBe(3);
     await typeAddress(page);
     await button(page, 'Save').press('Enter');
     await page.getByText('Goes to').waitFor();

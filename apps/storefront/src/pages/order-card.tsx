@@ -65,7 +65,14 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
       </p>
       {isToPay && order.payBy && <p class="pay-until">{t.payBy(time(order.payBy))}</p>}
       {asked && recipient && (
-        <recipient.RecipientCard orderId={id} asked={asked} isPaid client={client} onStored={setStored} />
+        <recipient.RecipientCard
+          orderId={id}
+          asked={asked}
+          countries={sale?.shop?.countries}
+          isPaid
+          client={client}
+          onStored={setStored}
+        />
       )}
       {pickup && status === 'to-collect' && <pickup.PickupCard orderId={id} />}
       {codes && hasCodes && <codes.Codes orderId={id} client={client} />}

@@ -1,29 +1,48 @@
+import type { AddressFormat } from '@floodgate/contracts/address';
 import type { JSX, TargetedEvent } from 'preact';
-import { useMemo } from 'preact/hooks';
-import { useWords } from '../texts/words.js';
-import { countries, type Field } from './recipient-fields.js';
+import type { Faults, Field, Row } from './recipient-fields.js';
 import { useRecipientTexts } from './recipient-texts.js';
 
-interface Props {
-  field: Field;
+interface Props extends Row {
   id: string;
-  /** The name by which browsers fill in the field. */
-  autocomplete: string;
+  /** Null: the form asks for no address. */
+  format: AddressFormat | null;
   text: string;
-  isOptional: boolean;
-  fault: string | undefined;
+  /** The options, if the buyer chooses from a list. */
+  choices: JSX.Element | null;
+  fault: Faults[Field];
   onText: (text: string) => void;
 }
 
+/** The names by which browsers fill in the fields. */
+const autocompletes: Record<Field, string> = {
+  name: 'name',
+  lines: 'street-address',
+  postalCode: 'postal-code',
+  city: 'address-level2',
+  region: 'address-level1',
+  country: 'country',
+  phone: 'tel',
+  mail: 'email',
+};
 const keyboards: Partial<Record<Field, 'email' | 'tel'>> = { mail: 'email', phone: 'tel' };
 
 /** A field with its label and its fault. */
-export function FieldRow({ field, id, autocomplete, text, isOptional, fault, onText }: Props): JSX.Element {
+export function FieldRow({ field, id, format, text, choices, isOptional, isHalf, fault, onText }: Props): JSX.Element {
   const t = useRecipientTexts();
+  const { postalName, regionName, cityName, postalExample, layout = '' } = format ?? {};
+  const ownNames: Partial<Record<Field, keyof typeof t.labels>> = {
+    postalCode: postalName,
+    region: format?.required.includes('S') ? (regionName ?? 'province') : regionName,
+    city: cityName,
+    lines: layout.includes('%D') ? 'linesWithDistrict' : undefined,
+  };
+  const label = t.labels[ownNames[field] ?? field];
+  const invalid: Partial<Record<Field, string>> = { ...t.invalid, postalCode: t.postalCodeLike(postalExample) };
   const common = {
     id,
     name: field,
-    autocomplete,
+    autocomplete: `${format ? 'shipping ' : ''}${autocompletes[field]}`,
     value: text,
     required: !isOptional,
     'aria-invalid': fault !== undefined,
@@ -32,14 +51,14 @@ export function FieldRow({ field, id, autocomplete, text, isOptional, fault, onT
       onText(currentTarget.value),
   };
   return (
-    <div class={`field ${field}`}>
+    <div class={`field ${field} ${isHalf ? 'half' : ''}`}>
       <label for={id}>
-        {t.labels[field]} {isOptional && <small>({t.optional})</small>}
+        {label} {isOptional && <small>({t.optional})</small>}
       </label>
-      {field === 'country' ? (
+      {choices ? (
         <select {...common}>
           <option value="">{t.choose}</option>
-          <Countries />
+          {choices}
         </select>
       ) : field === 'lines' ? (
         <textarea {...common} rows={2} dir="auto" />
@@ -48,30 +67,9 @@ export function FieldRow({ field, id, autocomplete, text, isOptional, fault, onT
       )}
       {fault && (
         <small id={`${id}-fault`} class="fault">
-          {fault}
+          {fault === 'missing' ? t.missing : (fault === 'invalid' && invalid[field]) || t.wrong}
         </small>
       )}
     </div>
-  );
-}
-
-/** The countries, in the language of the page and in its alphabetical order. */
-function Countries(): JSX.Element {
-  const { language } = useWords();
-  const named = useMemo(() => {
-    const names = new Intl.DisplayNames(language, { type: 'region' });
-    const { compare } = new Intl.Collator(language);
-    return countries
-      .map((code) => ({ code, name: names.of(code) ?? code }))
-      .sort((one, other) => compare(one.name, other.name));
-  }, [language]);
-  return (
-    <>
-      {named.map(({ code, name }) => (
-        <option key={code} value={code}>
-          {name}
-        </option>
-      ))}
-    </>
   );
 }

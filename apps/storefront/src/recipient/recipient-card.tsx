@@ -1,15 +1,19 @@
 import { getRecipient, type Client, type OrderRecipient, type Recipient, type Schemas } from '@floodgate/client';
+import { addressLines } from '@floodgate/contracts/address';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
-import { RecipientForm, type Occasion } from './recipient-form.js';
+import { RecipientForm } from './recipient-form.js';
 import { useRecipientTexts } from './recipient-texts.js';
 import { useRecipientStyles } from './recipient-styles.js';
 import { remembered } from './remembered.js';
+import type { Occasion } from './use-recipient.js';
 
 interface Props {
   orderId: string;
   asked: Schemas['RecipientKind'];
+  /** The countries of the shop. */
+  countries?: readonly string[];
   isPaid: boolean;
   client: Client;
   /** Called with what the platform has stored, after each load and each change. */
@@ -17,7 +21,7 @@ interface Props {
 }
 
 /** Asks who gets an order, and where. Then shows it, until the buyer wants to change it. */
-export function RecipientCard({ orderId, asked, isPaid, client, onStored }: Props): JSX.Element | null {
+export function RecipientCard({ orderId, asked, countries = [], isPaid, client, onStored }: Props): JSX.Element | null {
   const t = useRecipientTexts();
   const root = useRef<HTMLElement>(null);
   useRecipientStyles(root);
@@ -47,8 +51,7 @@ export function RecipientCard({ orderId, asked, isPaid, client, onStored }: Prop
     <section ref={root} class="recipient" tabIndex={-1} aria-label={asked === 'address' ? t.where : t.who}>
       {last && !isGiven && (
         <RecipientForm
-          {...{ orderId, asked, client }}
-          hint={isPaid ? t.paidHint : t.whereHint}
+          {...{ orderId, asked, countries, isPaid, client }}
           given={stored?.recipient ?? null}
           remembered={last.recipient}
           onSaved={onSaved}
@@ -67,13 +70,11 @@ export function RecipientCard({ orderId, asked, isPaid, client, onStored }: Prop
 function Given({ recipient }: { recipient: Recipient }): JSX.Element {
   const t = useRecipientTexts();
   const { language } = useWords();
-  const { name, lines = [], postalCode, city, region, country, phone, mail } = recipient;
-  const place = [postalCode, city, region].filter(Boolean).join(' ');
-  const land = country && new Intl.DisplayNames(language, { type: 'region' }).of(country);
+  const { phone, mail } = recipient;
   return (
     <>
       <h4>{t.goesTo}</h4>
-      <p dir="auto">{[name, ...lines, place, land, phone, mail].filter(Boolean).join('\n')}</p>
+      <p dir="auto">{[...addressLines(recipient, language), phone, mail].filter(Boolean).join('\n')}</p>
     </>
   );
 }

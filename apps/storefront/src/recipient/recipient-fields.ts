@@ -1,58 +1,106 @@
 import type { Recipient, Schemas } from '@floodgate/client';
+import { addressFormatOf, isCountry, isLatin, type AddressFormat } from '@floodgate/contracts/address';
+import type { Region } from 'virtual:regions';
 
 export type Field = keyof Recipient;
 /** What stands in the fields of the form. */
 export type Typed = Partial<Record<Field, string>>;
+export type Faults = Partial<Record<Field, 'missing' | 'invalid' | 'refused'>>;
 
-/** The fields of the form in their sequence, with the names by which browsers fill them in. */
-export const fieldsOf: Record<Schemas['RecipientKind'], readonly (readonly [Field, autocomplete: string])[]> = {
-  none: [],
-  contact: [
-    ['name', 'name'],
-    ['mail', 'email'],
-    ['phone', 'tel'],
-  ],
-  address: [
-    ['name', 'shipping name'],
-    ['lines', 'shipping street-address'],
-    ['postalCode', 'shipping postal-code'],
-    ['city', 'shipping address-level2'],
-    ['region', 'shipping address-level1'],
-    ['country', 'shipping country'],
-    ['phone', 'shipping tel'],
-    ['mail', 'shipping email'],
-  ],
+/** A field of the form. `isHalf`: it shares a line with its neighbour. */
+export interface Row {
+  field: Field;
+  isOptional: boolean;
+  isHalf?: boolean;
+}
+
+const fieldsByLetter: Readonly<Record<string, Field>> = { A: 'lines', C: 'city', S: 'region', Z: 'postalCode' };
+
+/** The fields of the form, in the order in which readers of this language write an address of the chosen country. */
+export function rowsOf(asked: Schemas['RecipientKind'], { country, mail, phone }: Typed, language: string): Row[] {
+  const name: Row = { field: 'name', isOptional: false };
+  if (asked !== 'address')
+    return [name, { field: 'mail', isOptional: Boolean(phone) }, { field: 'phone', isOptional: Boolean(mail) }];
+  const format = addressFormatOf(country);
+  const layout = (language === 'en' && format.latinLayout) || format.layout;
+  const parts = (layout.match(/(?<=%)[ACSZ]/g) ?? [])
+    // The API needs a city in every country.
+    .map((letter) => ({ field: fieldsByLetter[letter]!, isOptional: !`${format.required}AC`.includes(letter) }))
+    .filter(({ field }) => field !== 'city' || !format.city);
+  // China writes its postal code first, but does not need it.
+  if (parts[0]?.isOptional) parts.push(...parts.splice(0, 1));
+  return paired([
+    { field: 'country', isOptional: false },
+    name,
+    ...parts,
+    { field: 'phone', isOptional: !format.required.includes('P') },
+    { field: 'mail', isOptional: true },
+  ]);
+}
+
+const shortFields: readonly (Field | undefined)[] = ['city', 'region', 'postalCode'];
+
+/** Two short fields that follow each other share a line. */
+function paired(rows: Row[]): Row[] {
+  for (const [at, row] of rows.entries()) {
+    const next = rows[at + 1];
+    if (next && !row.isHalf && shortFields.includes(row.field) && shortFields.includes(next.field))
+      row.isHalf = next.isHalf = true;
+  }
+  return rows;
+}
+
+/** Chinese keyboards also write digits and signs in full width. */
+const plain = (text: string): string => text.normalize('NFKC').trim();
+
+const checks: Partial<Record<Field, (text: string, format: AddressFormat) => boolean>> = {
+  country: isCountry,
+  mail: (text) => /^[^\s@,;<>]+@(?:[\p{L}\p{M}\p{N}-]+\.)+[\p{L}\p{M}\p{N}-]{2,}$/u.test(text),
+  // The shortest numbers have five digits. An extension may follow, in any language.
+  phone: (text) => /^[+(]*(?:\p{Nd}[ ()/.\p{Pd}]*){5,17}(?:\P{Nd}{1,15}\p{Nd}{1,6}\)?)?$/u.test(text),
+  postalCode: (text, { postalPattern = '.*', postalPrefix = '' }) =>
+    new RegExp(`^(?:${postalPrefix})?(?:${postalPattern})$`, 'i').test(text),
 };
 
-/** Countries and regions of ISO 3166-1. */
-export const countries =
-  'AD AE AF AG AI AL AM AO AQ AR AS AT AU AW AX AZ BA BB BD BE BF BG BH BI BJ BL BM BN BO BQ BR BS BT BV BW BY BZ CA CC CD CF CG CH CI CK CL CM CN CO CR CU CV CW CX CY CZ DE DJ DK DM DO DZ EC EE EG EH ER ES ET FI FJ FK FM FO FR GA GB GD GE GF GG GH GI GL GM GN GP GQ GR GS GT GU GW GY HK HM HN HR HT HU ID IE IL IM IN IO IQ IR IS IT JE JM JO JP KE KG KH KI KM KN KP KR KW KY KZ LA LB LC LI LK LR LS LT LU LV LY MA MC MD ME MF MG MH MK ML MM MN MO MP MQ MR MS MT MU MV MW MX MY MZ NA NC NE NF NG NI NL NO NP NR NU NZ OM PA PE PF PG PH PK PL PM PN PR PS PT PW PY QA RE RO RS RU RW SA SB SC SD SE SG SH SI SJ SK SL SM SN SO SR SS ST SV SX SY SZ TC TD TF TG TH TJ TK TL TM TN TO TR TT TV TW TZ UA UG UM US UY UZ VA VC VE VG VI VN VU WF WS YE YT ZA ZM ZW'.split(
-    ' ',
-  );
-/** Where many or all addresses have no postal code. */
-const withoutPostalCodes =
-  'AE AG AO AW BF BI BJ BO BQ BS BW BZ CD CF CG CI CK CM CW DJ DM ER FJ GA GD GH GM GN GQ GY HK HM IE JM KE KI KM KN KP LC LY ML MO MR MS MW NR NU PA QA RW SB SC SL SO SR ST SX SY TD TF TG TK TL TO TT TV UG VU YE ZM ZW';
-
-/** Whether the buyer may leave a field empty. */
-export function isOptional(field: Field, kind: Schemas['RecipientKind'], { country, mail, phone }: Typed): boolean {
-  if (field === 'region') return true;
-  if (field === 'postalCode') return country !== undefined && withoutPostalCodes.includes(country);
-  if (field !== 'mail' && field !== 'phone') return false;
-  return kind === 'address' || Boolean(field === 'mail' ? phone : mail);
+export function faultsOf(rows: readonly Row[], typed: Typed): Faults {
+  const faults: Faults = {};
+  for (const { field, isOptional } of rows) {
+    const text = textOf(field, typed);
+    if (!text && !isOptional) faults[field] = 'missing';
+    if (text && checks[field]?.(text, addressFormatOf(typed.country)) === false) faults[field] = 'invalid';
+  }
+  return faults;
 }
 
-export const missingFields = (kind: Schemas['RecipientKind'], typed: Typed): Field[] =>
-  fieldsOf[kind].flatMap(([field]) => (typed[field]?.trim() || isOptional(field, kind, typed) ? [] : [field]));
-
-/** The texts of the fields that are not empty. What another sale asked for is left out. */
-export function recipientOf(kind: Schemas['RecipientKind'], typed: Typed): Recipient {
-  const { lines = '', ...others } = Object.fromEntries(fieldsOf[kind].map(([field]) => [field, typed[field] ?? '']));
-  const filled = Object.entries(others).flatMap(([field, text]) => (text.trim() ? [[field, text.trim()]] : []));
-  const street = lines.split('\n').flatMap((line) => line.trim() || []);
-  return { ...(Object.fromEntries(filled) as unknown as Recipient), ...(street.length > 0 ? { lines: street } : {}) };
+/** Numbers that are copied from a phone's contacts have invisible marks around them. */
+function textOf(field: Field, typed: Typed): string {
+  const text = typed[field] ?? '';
+  if (field === 'postalCode') return plain(text).toUpperCase();
+  return field === 'phone' || field === 'mail' ? plain(text.replaceAll(/\p{Cf}/gu, '')) : text.trim();
 }
 
-export const typedOf = ({ lines, ...others }: Recipient): Typed => ({
+/** The region that a text names, by its code or one of its names. */
+export const regionIn = (regions: readonly Region[], text = ''): Region | undefined =>
+  regions.find(({ code, name, latin }) => [code, name, latin].some((one) => one?.toLowerCase() === text.toLowerCase()));
+
+/** The texts of the fields that are not empty. What another sale or another country asked for is left out. */
+export function recipientOf(rows: readonly Row[], typed: Typed, regions: readonly Region[]): Recipient {
+  const recipient: Recipient = { name: '' };
+  for (const { field } of rows) {
+    const text = textOf(field, typed);
+    if (text && field === 'lines') recipient.lines = text.split('\n').flatMap((line) => line.trim() || []);
+    else if (text && field !== 'lines') recipient[field] = text;
+  }
+  const { city, hasRegionCodes } = addressFormatOf(recipient.country);
+  if (city) recipient.city = city;
+  const region = regionIn(regions, recipient.region);
+  // The name of the region is written in the letters of the rest of the address.
+  const latin = isLatin(`${typed.lines}${typed.city}`) ? region?.latin : undefined;
+  if (region) recipient.region = hasRegionCodes ? region.code : (latin ?? region.name);
+  return recipient;
+}
+
+export const typedOf = ({ lines, ...others }: Partial<Recipient>): Typed => ({
   ...others,
   ...(lines ? { lines: lines.join('\n') } : {}),
 });

@@ -1,49 +1,35 @@
-import { setRecipient, type Client, type OrderRecipient, type Recipient, type Schemas } from '@floodgate/client';
-import { useStoredState } from '@floodgate/pages';
+import { addressFormatOf } from '@floodgate/contracts/address';
 import type { JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { openForms } from './before-paying.js';
+import { Countries, Regions } from './choices.js';
 import { FieldRow } from './field-row.js';
-import {
-  fieldsOf,
-  isOptional,
-  missingFields,
-  recipientOf,
-  typedOf,
-  type Field,
-  type Typed,
-} from './recipient-fields.js';
+import { regionIn, type Field } from './recipient-fields.js';
 import { useRecipientTexts } from './recipient-texts.js';
-import { remember } from './remembered.js';
+import { useRecipient, type RecipientOptions } from './use-recipient.js';
 
-/** Why the form is sent: it is complete from the beginning, the buyer left it, or pressed its button. */
-export type Occasion = 'begin' | 'leave' | 'press';
+/** A payment waits this long for the address to be stored. What was not stored is sent when the buyer comes back from paying. */
+const savingMsMax = 2_000;
 
-interface Props {
-  orderId: string;
-  asked: Schemas['RecipientKind'];
-  client: Client;
-  hint: string;
-  /** What the buyer wants to change. */
-  given: Recipient | null;
-  remembered: Recipient | null;
-  /** @param saved null: it could not be changed any more */
-  onSaved: (saved: OrderRecipient | null, occasion: Occasion) => void;
-}
-
-/**
- * The form is sent by its button, and also when the buyer leaves it with all that is needed, because many then press "Pay". What was not
- * sent is still there when the buyer comes back from paying.
- */
-export function RecipientForm(props: Props): JSX.Element {
-  const { orderId, asked, hint, given } = props;
+/** The form is sent by its button, by a press on "Pay", and when the buyer leaves it with all that is needed. */
+export function RecipientForm(props: RecipientOptions & { isPaid: boolean }): JSX.Element {
+  const { orderId, asked, isPaid, given } = props;
   const t = useRecipientTexts();
   const form = useRef<HTMLFormElement>(null);
-  const focus = (field: Field | undefined): void => {
-    if (field) (form.current?.elements.namedItem(field) as HTMLElement | null)?.focus();
-  };
-  const { typed, faults, state, isKept, setKept, isChanged, change, save } = useRecipient(props, focus);
-  // The buyer has typed it before, here or for another order.
-  useEffect(() => (given ? focus('name') : void save('begin')), []);
+  const focus = (field: Field | undefined): void =>
+    form.current?.querySelector<HTMLElement>(`[name=${field}]`)?.focus();
+  const recipient = useRecipient(props, focus);
+  const { state, isKept, setKept, isChanged, save } = recipient;
+  const payAnyway = useAskingBeforePaying(orderId, given && !isChanged ? null : () => save('press'));
+  const isReady = recipient.regions !== null;
+  const hasBegun = useRef(false);
+  useEffect(() => {
+    if (!isReady || hasBegun.current) return;
+    hasBegun.current = true;
+    // The buyer has typed it before, here or for another order.
+    if (given) focus('name');
+    else void save('begin');
+  }, [isReady]);
   return (
     <form
       ref={form}
@@ -53,24 +39,21 @@ export function RecipientForm(props: Props): JSX.Element {
         void save('press');
       }}
       onFocusOut={({ relatedTarget }) => {
-        if (!form.current?.contains(relatedTarget as Node | null) && isChanged) void save('leave');
+        const isInside = relatedTarget instanceof Node && form.current?.contains(relatedTarget);
+        if (!isInside && isChanged) void save('leave');
       }}
     >
       <h4>{asked === 'address' ? t.where : t.who}</h4>
-      <small>{hint}</small>
-      <div class="fields">
-        {fieldsOf[asked].map(([field, autocomplete]) => (
-          <FieldRow
-            key={field}
-            {...{ field, autocomplete }}
-            id={`${field}-${orderId}`}
-            text={typed[field] ?? ''}
-            isOptional={isOptional(field, asked, typed)}
-            fault={faults[field]}
-            onText={(text) => change(field, text)}
-          />
-        ))}
-      </div>
+      {isPaid && <small>{t.paidHint}</small>}
+      {payAnyway && !isPaid && state !== 'saved' && (
+        <div class="before-paying">
+          <p role="alert">{asked === 'address' ? t.addressFirst : t.contactFirst}</p>
+          <button type="button" class="link" onClick={payAnyway}>
+            {t.payFirst}
+          </button>
+        </div>
+      )}
+      <Fields {...props} recipient={recipient} />
       <label class="remember">
         <input type="checkbox" checked={isKept} onChange={({ currentTarget }) => setKept(currentTarget.checked)} />
         {t.remember}
@@ -87,50 +70,55 @@ export function RecipientForm(props: Props): JSX.Element {
   );
 }
 
-/** What the buyer has typed, and how it is stored. @param focus moves the focus to the first faulty field */
-function useRecipient(
-  { orderId, asked, client, given, remembered, onSaved }: Props,
-  focus: (field: Field | undefined) => void,
-) {
-  const t = useRecipientTexts();
-  const [draft, setDraft] = useStoredState<Typed | null>(`floodgate recipient ${orderId}`, null);
-  const typed = draft ?? typedOf(given ?? remembered ?? ({} as Recipient));
-  const newest = useRef(draft);
-  newest.current = draft;
-  const [isKept, setKept] = useState(remembered !== null);
-  const [faults, setFaults] = useState<Partial<Record<Field, string>>>({});
-  const [state, setState] = useState<'typing' | 'saving' | 'saved' | 'failed'>('typing');
+function Fields(props: RecipientOptions & { recipient: ReturnType<typeof useRecipient> }): JSX.Element {
+  const { orderId, asked, countries } = props;
+  const { typed, rows, regions, faults, change } = props.recipient;
+  const listed = regions ?? [];
+  const region = regionIn(listed, typed.region)?.code ?? typed.region ?? '';
+  // A shop's server may have stored a region that the list lacks.
+  const all = region && !regionIn(listed, region) ? [...listed, { code: region, name: region }] : listed;
+  const choices: Partial<Record<Field, JSX.Element>> = {
+    country: <Countries ofShop={countries} />,
+    region: regions?.length === 0 ? undefined : <Regions regions={all} />,
+  };
+  return (
+    <div class="fields">
+      {rows.map((row) => (
+        <FieldRow
+          key={row.field}
+          {...row}
+          id={`${row.field}-${orderId}`}
+          format={asked === 'address' ? addressFormatOf(typed.country) : null}
+          text={row.field === 'region' ? region : (typed[row.field] ?? '')}
+          choices={choices[row.field] ?? null}
+          fault={faults[row.field]}
+          onText={(text) => change(row.field, text)}
+        />
+      ))}
+    </div>
+  );
+}
 
-  const show = (faulty: readonly (string | undefined)[], text: string): void => {
-    setState('typing');
-    setFaults(Object.fromEntries(faulty.map((field) => [field, text])));
-    focus(fieldsOf[asked].find(([field]) => faulty.includes(field))?.[0]);
-  };
-  const save = async (occasion: Occasion): Promise<void> => {
-    const missing = missingFields(asked, typed);
-    if (missing.length > 0 && occasion === 'press') show(missing, t.missing);
-    if (missing.length > 0 || state === 'saving') return;
-    setState('saving');
-    const recipient = recipientOf(asked, typed);
-    const answer = await setRecipient(client, orderId, recipient);
-    // The buyer has continued to type. This text is sent next time.
-    if (newest.current !== draft) return setState('typing');
-    setState(answer.ok ? 'saved' : 'failed');
-    if (answer.ok) {
-      setDraft(null);
-      if (isKept || remembered) await remember(client, isKept ? recipient : null);
-      onSaved(answer.value, occasion);
-    } else if (answer.code === 'INVALID_TRANSITION') onSaved(null, occasion);
-    else if (answer.code === 'INVALID_REQUEST')
-      show(
-        answer.errors.map(({ path }) => path.split('/')[1]),
-        t.wrong,
-      );
-  };
-  const change = (field: Field, text: string): void => {
-    setDraft({ ...typed, [field]: text });
-    setFaults({ ...faults, [field]: undefined });
-    setState('typing');
-  };
-  return { typed, faults, state, isKept, setKept, isChanged: draft !== null, change, save };
+/**
+ * Saves the form before the payment. If the buyer has to correct something, returns a function that pays all the same.
+ * @param save null: there is nothing to save
+ */
+function useAskingBeforePaying(orderId: string, save: (() => Promise<boolean>) | null): (() => void) | null {
+  const [held, setHeld] = useState<{ pay: () => void } | null>(null);
+  const isAsking = useRef(false);
+  useLayoutEffect(() => {
+    if (!save) return undefined;
+    const ask = async (pay: () => void): Promise<void> => {
+      if (isAsking.current) return;
+      isAsking.current = true;
+      const late = new Promise<boolean>((resolve) => setTimeout(resolve, savingMsMax, true));
+      const mayPay = await Promise.race([save(), late]);
+      isAsking.current = false;
+      setHeld(mayPay ? null : { pay });
+      if (mayPay) pay();
+    };
+    openForms.set(orderId, (pay) => void ask(pay));
+    return () => void openForms.delete(orderId);
+  });
+  return held?.pay ?? null;
 }

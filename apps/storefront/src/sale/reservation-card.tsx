@@ -64,6 +64,7 @@ export function ReservationCard(props: Props): JSX.Element {
         <recipient.RecipientCard
           orderId={reservation.id}
           asked={asked}
+          countries={sale.shop?.countries}
           isPaid={state === 'PAID' || state === 'FULFILLED'}
           client={client}
           onStored={setStored}

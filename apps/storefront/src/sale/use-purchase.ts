@@ -2,6 +2,7 @@ import type { Refusal, ReservationItem, SaleSession, SaleView } from '@floodgate
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isOwnLogin, ShopLogin, type Logins } from '../login/logins.js';
+import { openForms } from '../recipient/before-paying.js';
 import { laterIn, noChoice, textOf, withinLimit, type Later } from './choice.js';
 import { beginSteps, type TellStep } from './sale-steps.js';
 import { useChoice, type KeptChoice } from './use-choice.js';
@@ -127,7 +128,11 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
       setEarly(null);
     },
     again: () => void (press?.items && buy(press.of, press.items)),
-    act: (reservationId, action) => void act(reservationId, action),
+    act: (reservationId, action) => {
+      const go = (): void => void act(reservationId, action);
+      const askFirst = action === 'pay' && openForms.get(reservationId);
+      return askFirst ? askFirst(go) : go();
+    },
     forgetLogin: () => setEarly(null),
   };
 }

@@ -1,0 +1,48 @@
+import { countryCodes, countryName, isCountry } from '@floodgate/contracts/address';
+import type { JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
+import type { Region } from 'virtual:regions';
+import { useWords } from '../texts/words.js';
+import { useRecipientTexts } from './recipient-texts.js';
+
+/** The countries that the browser's languages name, such as `AT` of `de-AT`. */
+const ownCountries = (): string[] =>
+  navigator.languages.flatMap((language) => /(?<=-)[A-Z]{2}\b/.exec(language) ?? []).filter(isCountry);
+
+/** The country with which a form begins. A browser's language alone is too weak a hint: many buyers use `en-US`. */
+export const firstCountry = (ofShop: readonly string[]): string | undefined =>
+  ownCountries().find((code) => ofShop.includes(code)) ?? ofShop[0];
+
+/** The shop's countries, or else the browser's. Then all others, in the alphabetical order of the page's language. */
+export function Countries({ ofShop }: { ofShop: readonly string[] }): JSX.Element {
+  const { language } = useWords();
+  const t = useRecipientTexts();
+  return useMemo(() => {
+    const { compare } = new Intl.Collator(language);
+    const named = (code: string) => ({ code, name: countryName(code, language) });
+    const first = [...new Set(ofShop.length > 0 ? ofShop : ownCountries())];
+    const others = countryCodes.filter((code) => !first.includes(code)).map(named);
+    const all = options(others.sort((one, other) => compare(one.name, other.name)));
+    return (
+      <>
+        {options(first.map(named))}
+        {first.length > 0 ? <optgroup label={t.otherCountries}>{all}</optgroup> : all}
+      </>
+    );
+  }, [language, ofShop.join()]);
+}
+
+/** English readers get the names in Latin letters. */
+export function Regions({ regions }: { regions: readonly Region[] }): JSX.Element {
+  const { language } = useWords();
+  if (language !== 'en') return <>{options(regions)}</>;
+  const named = regions.map(({ code, name, latin }) => ({ code, name: latin ?? name }));
+  return <>{options(named.sort((one, other) => one.name.localeCompare(other.name, language)))}</>;
+}
+
+const options = (named: readonly { code: string; name: string }[]): JSX.Element[] =>
+  named.map(({ code, name }) => (
+    <option key={code} value={code}>
+      {name}
+    </option>
+  ));
