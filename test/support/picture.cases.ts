@@ -14,24 +14,26 @@ export function pictureCases(
 ): Record<string, () => Promise<void>> {
   const merchantId = `shop-${randomUUID()}`;
   const [large, small] = [newJpeg(pictureBytesMax), newJpeg()];
-  const listed = async () => (await stage().ended(0, `pictures list --merchant ${merchantId}`)).out;
+  const ended = (exit: number, args: string) =>
+    stage().ended(exit, args, { env: { FLOODGATE_TOKEN: stage().api.as(merchantId, 'merchant') } });
+  const listed = async () => (await ended(0, 'pictures list')).out;
   return {
     'pictures upload': async () => {
-      const { api, dir, ended } = stage();
+      const { api, dir } = stage();
       const folder = path.join(dir, 'photos');
       mkdirSync(folder);
       writeFileSync(path.join(folder, 'large.jpg'), large);
       writeFileSync(path.join(folder, 'moving.gif'), 'GIF89a');
-      const refused = await ended(2, `pictures upload ${folder} --merchant ${merchantId}`);
+      const refused = await ended(2, `pictures upload ${folder}`);
       expect(refused.err).toContain('moving.gif: The file is a GIF');
       expect(await listed()).toContain('0 MB of 5000 MB used');
-      const { out } = await ended(0, `pictures upload ${folder}/large.jpg --merchant ${merchantId}`);
+      const { out } = await ended(0, `pictures upload ${folder}/large.jpg`);
       const served = await fetch(new URL(/\/pictures\/\w{64}\.jpg/.exec(out)![0], api.run.gatewayUrl));
       expect(large.equals(await served.bytes())).toBe(true);
     },
     // Also lists what `sale create` has uploaded.
     'pictures list': async () => {
-      const { api, dir, ended } = stage();
+      const { api, dir } = stage();
       const file = path.join(dir, 'with-pictures.json');
       const write = (...imageUrls: string[]) =>
         writeFileSync(file, JSON.stringify({ ...api.saleInput([{}]), merchantId, imageUrls }));

@@ -1,0 +1,45 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, it } from '@jest/globals';
+import { repositoryRoot } from '../../tools/local-platform/src/config.js';
+import { Api } from '../support/api.js';
+import { startBrowser } from '../support/browser.js';
+import { eventually } from '../support/eventually.js';
+import { sharedPlatform, type Platform } from '../support/platform.js';
+import { serveShopPage } from '../support/shop-page.js';
+
+let platform: Platform;
+beforeAll(async () => {
+  platform = await sharedPlatform();
+});
+afterAll(() => platform?.stop());
+
+it("an uploaded picture is shown in the storefront, and in a shop's page on another origin", async () => {
+  const { gatewayUrl, jwtSecret } = platform.run;
+  const api = new Api(platform.run);
+  const merchantId = crypto.randomUUID();
+  const uploaded = await fetch(new URL('/v1/admin/pictures', gatewayUrl), {
+    method: 'POST',
+    headers: { authorization: `Bearer ${api.as(merchantId, 'merchant')}` },
+    body: readFileSync(path.join(repositoryRoot(), 'docs/pictures/storefront-phone.webp')),
+  });
+  const { url } = (await uploaded.json()) as { url: string };
+  const item = { title: 'Lamp', imageUrl: url };
+  const sale = await api.armedSale([item], { merchantId });
+
+  process.env['JWT_SECRET'] = jwtSecret;
+  const shop = await serveShopPage(sale.id, `customer-${sale.id}`);
+  const browser = await startBrowser({ 'localhost:5173': shop.host, 'localhost:8080': new URL(gatewayUrl).host });
+  try {
+    for (const address of [`${gatewayUrl}/#/sale/${sale.id}`, 'http://localhost:5173/']) {
+      const page = await browser.newPage();
+      await page.goto(address);
+      const picture = page.locator(`img[src$="${url}"]`).first();
+      await picture.waitFor();
+      await eventually(async () => expect(await picture.evaluate((img) => img.naturalWidth)).toBeGreaterThan(0));
+    }
+  } finally {
+    await browser.close();
+    await shop.close();
+  }
+});
