@@ -10,7 +10,7 @@ const layers: Record<string, string[][]> = {
   gateway: [
     ['warm-up'],
     ['server'],
-    ['admin', 'order', 'pages', 'partner', 'reservation'],
+    ['admin', 'order', 'pages', 'partner', 'pictures', 'reservation'],
     ['direct', 'sale', 'status'],
     ['entry'],
     ['figures', 'identity'],
