@@ -44,8 +44,8 @@ const others = await Promise.all(
     'walk',
     'wechat',
     'wish',
-  ].map(
-    async (name) => ((await import(`./${name}.mutants.ts`)) as Record<string, readonly Mutant[]>)[`${name}Mutants`]!,
+  ].map(async (name) =>
+    Object.values((await import(`./${name}.mutants.ts`)) as Record<string, readonly Mutant[]>).flat(),
   ),
 );
 
