@@ -7,3 +7,4 @@ export { useStoredState } from './look/stored-state.js';
 export { useLater } from './look/use-later.js';
 export { useLanguageChoice } from './texts/language-choice.js';
 export { LanguageContext, textsOf } from './texts/texts-of.js';
+export { homePath, homeUrl } from './home.js';

@@ -1,6 +1,6 @@
+import { homeUrl } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { linkTo } from '../pages/route.js';
 
 interface Props {
   url: string | null | undefined;
@@ -39,7 +39,7 @@ export function Picture({ url, title, base, isFirst = false, onLoad }: Props): J
 /** Merchants write addresses with https, or paths on the platform's host. Browsers load no other pictures into the pages. */
 function sourceOf(url: string, base: string): string | null {
   try {
-    const host = new URL(base || linkTo.sales, location.href);
+    const host = new URL(base || homeUrl(), location.href);
     const source = new URL(url, host);
     return source.protocol === 'https:' || source.origin === host.origin ? source.href : null;
   } catch {

@@ -1,3 +1,4 @@
+import { homePath } from '@floodgate/pages';
 import { useEffect, useState } from 'preact/hooks';
 
 /** A page of the storefront. */
@@ -7,8 +8,8 @@ export type Route =
   | { page: 'activity'; activityId: string }
   | { page: 'orders' };
 
-/** The gateway adds this element, because it also serves the storefront at `/sale/ID`. A host of static files has only one address. */
-const hasPaths = document.querySelector('meta[name="floodgate-home"]') !== null;
+/** Only the gateway also serves the storefront at `/sale/ID`. */
+const hasPaths = homePath() !== undefined;
 const root = hasPaths ? '/' : '#/';
 
 /** A sale has a path, so that a shared link has a preview. All other pages are in the part after `#`. */

@@ -1,4 +1,5 @@
 import type { Schemas } from '@floodgate/client';
+import { homeUrl } from '@floodgate/pages';
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Picture } from '../look/picture.js';
@@ -27,9 +28,7 @@ export function Brand({ shop, base, isHere }: { shop: Shop | undefined; base: st
           onLoad={({ width, height }) => setIsName(width >= nameRatioMin * height)}
         />
       ) : (
-        !shop && (
-          <img src={new URL('favicon.svg', new URL(linkTo.sales, location.href)).href} alt="" width="28" height="28" />
-        )
+        !shop && <img src={new URL('favicon.svg', homeUrl()).href} alt="" width="28" height="28" />
       )}
       <span dir="auto" class={isName && shop?.logoUrl ? 'unseen' : ''}>
         {shop?.name ?? t.sales}

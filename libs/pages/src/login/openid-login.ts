@@ -1,5 +1,6 @@
 import type { Client } from '@floodgate/client';
 import { UserManager, WebStorageStateStore, type User } from 'oidc-client-ts';
+import { homeUrl } from '../home.js';
 import type { Login, LoginOffer } from './login.js';
 
 /** What this file needs of the LoginStore. */
@@ -34,16 +35,12 @@ export async function renewLogin(logins: Logins, offer: LoginOffer): Promise<Log
   );
 }
 
-/** Providers accept only the registered address: without the part after `#`, and without the path of a sale. `state` keeps both. */
-const homeUrl = (): string =>
-  location.origin +
-  (document.querySelector<HTMLMetaElement>('meta[name="floodgate-home"]')?.content ?? location.pathname);
-
 function managerOf({ area }: Logins, { issuer = '', clientId = '', scope = 'openid' }: LoginOffer): UserManager {
   return new UserManager({
     authority: issuer,
     client_id: clientId,
     scope,
+    // Providers accept only the registered address. `state` keeps the path of a sale and the part after `#`.
     redirect_uri: homeUrl(),
     userStore: new WebStorageStateStore({ store: localStorage, prefix: `${area}oidc.` }),
     automaticSilentRenew: false,
