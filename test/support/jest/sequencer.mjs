@@ -5,6 +5,7 @@ import Sequencer from '@jest/test-sequencer';
 /** About how many seconds the slowest files take, by their names without `-spec.ts`. */
 const secondsOf = {
   'scenes.int': 60,
+  'choice.int': 60,
   'reacquire.int': 30,
   'play.int': 40,
 

@@ -30,13 +30,10 @@ function ShopLoginCard({ logins, reason }: { logins: ShopLogin; reason: string }
   return (
     <div class="login card">
       <p>{reason}</p>
-      {logins.hasNoWay ? (
-        <small role="alert">{t.logInAtShop}</small>
-      ) : (
-        <button class="primary" onClick={logins.ask}>
-          {t.logIn}
-        </button>
-      )}
+      <button class="primary" onClick={logins.ask}>
+        {t.logIn}
+      </button>
+      {logins.hasNoWay && <p role="alert">{t.logInAtShop}</p>}
     </div>
   );
 }

@@ -111,7 +111,7 @@ async function run(
   urls: InfraUrls,
   stop: AbortSignal,
 ): Promise<TestReport | null> {
-  const needsBuild = mutants.some(({ test }) => /\.(?:e2e|drill)-spec\.ts$/.test(test.path));
+  const needsBuild = mutants.some(({ test }) => /^test\/browser\/|\.(?:e2e|drill)-spec\.ts$/.test(test.path));
   const problem = needsBuild ? await copy.build(stop) : null;
   if (problem !== null)
     return { testResults: [{ name: copy.root, message: `the build failed: ${problem.trim()}`, assertionResults: [] }] };
