@@ -5,6 +5,7 @@ import { eventually } from '../../support/eventually.js';
 import { takePicture } from '../../support/picture.js';
 import { gatewayUrl, layoutFaults } from '../scene-tabs.js';
 import { fake, shopUrl } from './fake.js';
+import { shoeSale } from './product-scenes.js';
 import { reservation, scene, scenes, type Scene } from './scenes.js';
 
 const mug = { title: 'Stoneware mug, forest', items: [{ itemId: 'S1-2', quantity: 1 }] };
@@ -230,6 +231,33 @@ describe('a choice in an open sale', () => {
   });
 });
 
+describe('a size of a shoe', () => {
+  it('that sells out during the wait is named, and another size is reserved at the turn', async () => {
+    const made = shoeSale(scenes['waiting']!());
+    made.line!.counter = 1_283;
+    await start(made);
+    const page = await open();
+    const ask = page.getByRole('button', { name: 'Reserve at my turn: ' });
+    await ask.click();
+    await shows(page, promise);
+    const title = await page.locator('.choice small').textContent();
+    const { id } = made.sale.items.find((item) => item.title === title)!;
+    made.stock.items.find((item) => item.id === id)!.remaining = 0;
+    await shows(page, `${title} is sold out.`);
+    await takePicture(page, 'choice-size-sold-out');
+    await button(page, 'Choose another').press('Enter');
+    await page.locator('[data-items] :focus').waitFor();
+    await page.getByRole('radio', { name: '46', exact: true }).check();
+    await ask.click();
+    made.line!.counter = 1_290;
+    await shows(page, reserved);
+    const titles = itemsIn(made)
+      .flat()
+      .map(({ itemId }) => made.sale.items.find((item) => item.id === itemId)!.title);
+    expect(titles).toEqual([expect.stringContaining('46')]);
+  });
+});
+
 describe('a page stays true', () => {
   it('an invitation code can be entered before the opening, and stays accepted', async () => {
     const made = before({ enterCode: () => ({ saleId: 'S1' }) });
@@ -262,6 +290,7 @@ describe('a page stays true', () => {
     await page.locator('li.card').last().scrollIntoViewIfNeeded();
     await context.setOffline(true);
     const { y, height } = (await page.getByText('You are offline.').boundingBox())!;
+    await takePicture(page, 'choice-offline');
     expect([y >= 0, y + height < 844, await page.evaluate('scrollY > 200')]).toEqual([true, true, true]);
   });
 });

@@ -111,7 +111,11 @@ function Loading({ refusal, onRetry }: { refusal: Refusal | null; onRetry: () =>
   return refusal ? (
     <div class="empty card" role="alert">
       <p>{refusalText(refusal, language)}</p>
-      {refusal.code === 'NO_ANSWER' && refusal.blockedOrigin && <small lang="en">{refusal.detail}</small>}
+      {refusal.code === 'NO_ANSWER' && refusal.blockedOrigin && (
+        <p lang="en" class="advice">
+          {refusal.detail}
+        </p>
+      )}
       <button onClick={onRetry}>{t.retry}</button>
     </div>
   ) : (

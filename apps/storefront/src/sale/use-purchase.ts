@@ -47,7 +47,7 @@ export interface Purchase {
   refusalOf: (id: string) => Refusal | null;
   buy: (of: string, items: readonly ReservationItem[]) => void;
   /** Selects an item, or removes it with a quantity of 0. */
-  choose: (itemId: string, quantity: number, insteadOf?: string) => void;
+  choose: (itemId: string, quantity: number) => void;
   clear: () => void;
   /** Repeats the last attempt to reserve. */
   again: () => void;
@@ -94,9 +94,9 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
     if (!isAtTurn && Date.now() - early.atMs < forgottenMs && isOwnLogin(logins)) buy(early.of, early.items);
   }, [canContinue]);
 
-  const choose = (itemId: string, quantity: number, insteadOf?: string): void => {
+  const choose = (itemId: string, quantity: number): void => {
     const { items, isAsked = false } = kept.read();
-    const others = items.filter((one) => one.itemId !== itemId && one.itemId !== insteadOf);
+    const others = items.filter((one) => one.itemId !== itemId);
     if (press?.of === selection && !view.busy) setPress(null);
     if (quantity === 0 || !view.sale) return kept.write({ items: others, isAsked: isAsked && others.length > 0 });
     const chosen = withinLimit([...others, { itemId, quantity }], view.sale, view.reservations);
@@ -169,6 +169,10 @@ function useReserving(session: SaleSession, view: SaleView, kept: KeptChoice, op
       void session.refresh();
     },
   });
+
+  useEffect(() => {
+    if (view.phase === 'ended') kept.write(noChoice);
+  }, [view.phase, kept.name]);
 
   // The gateway may know of a line before the page does. Then the session waits, but only the kept choice survives a reload.
   const { items, isAsked } = kept.read();
