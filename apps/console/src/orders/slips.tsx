@@ -76,7 +76,9 @@ function Slip({ order }: { order: Order }): JSX.Element {
       </header>
       <address dir="auto">
         {lines.map((line, at) => (
-          <span key={at}>{line}</span>
+          <span key={at} class={line === recipient?.name ? 'name' : undefined}>
+            {line}
+          </span>
         ))}
       </address>
       <dl>
