@@ -339,7 +339,7 @@ describe("the element in a shop's page", () => {
     const page = await open(shopUrl);
     const advice = `Add ${shopUrl} to the gateway's CORS_ORIGINS.`;
     await page.waitForEvent('console', (message) => message.text().endsWith(advice));
-    await shows(page, advice);
+    expect(await page.getByRole('alert').textContent()).toContain(advice);
     await takePicture(page, 'choice-cors');
   });
 });

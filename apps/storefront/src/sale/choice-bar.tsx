@@ -40,7 +40,7 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
         {!isWaiting && <MainButton view={view} purchase={purchase} isShort={short.length > 0} />}
       </div>
       <p class={`promise ${isWaiting ? 'is-on' : ''}`} role="status">
-        {isWaiting ? t.willReserve : isAsked && !isLoggedIn && t.logInForTurn}
+        {isWaiting ? (short.length > 0 ? t.reserveIfBack : t.willReserve) : isAsked && !isLoggedIn && t.logInForTurn}
       </p>
       {refusal && !(refused && short.length > 0) && (
         <p class="fault" role="alert">

@@ -68,7 +68,7 @@ const passing: readonly Refusal['code'][] = ['NO_ANSWER', 'SALE_PAUSED', 'SALE_N
 
 /** What the buyer selects and presses in a sale. A press without a login continues after the login. */
 export function usePurchase(session: SaleSession, view: SaleView, options: Options): Purchase {
-  const { saleId, logins, account, tell, isPaidInShop } = options;
+  const { saleId, logins, account, isPaidInShop } = options;
   const { isLoggedIn } = logins;
   const kept = useChoice(logins, saleId, account);
   const { press, setPress, newest, reserve } = useReserving(session, view, kept, options);
@@ -102,14 +102,6 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
     const chosen = withinLimit([...others, { itemId, quantity }], view.sale, view.reservations);
     kept.write({ items: chosen, isAsked: later !== null });
   };
-  const act = async (reservationId: string, action: ReservationAction): Promise<void> => {
-    const reservation = view.reservations.find(({ id }) => id === reservationId);
-    if (action === 'pay' && isPaidInShop) return reservation && tell('ordered', reservation);
-    setPress({ of: reservationId, action });
-    if (action === 'cancel') return void (await session.cancel(reservationId));
-    const payment = await session.pay(reservationId, { returnUrl: location.href });
-    if (payment.ok) location.assign(payment.value.redirectUrl);
-  };
   const { items: chosen, isAsked = false } = kept.read();
   return {
     press,
@@ -128,12 +120,30 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
       setEarly(null);
     },
     again: () => void (press?.items && buy(press.of, press.items)),
-    act: (reservationId, action) => {
-      const go = (): void => void act(reservationId, action);
-      const askFirst = action === 'pay' && openForms.get(reservationId);
-      return askFirst ? askFirst(go) : go();
-    },
+    act: actsOf(session, view, options, setPress),
     forgetLogin: () => setEarly(null),
+  };
+}
+
+/** Pays for a reservation, or cancels it. */
+function actsOf(
+  session: SaleSession,
+  view: SaleView,
+  { tell, isPaidInShop }: Options,
+  setPress: (press: Press) => void,
+): Purchase['act'] {
+  const act = async (reservationId: string, action: ReservationAction): Promise<void> => {
+    const reservation = view.reservations.find(({ id }) => id === reservationId);
+    if (action === 'pay' && isPaidInShop) return reservation && tell('ordered', reservation);
+    setPress({ of: reservationId, action });
+    if (action === 'cancel') return void (await session.cancel(reservationId));
+    const payment = await session.pay(reservationId, { returnUrl: location.href });
+    if (payment.ok) location.assign(payment.value.redirectUrl);
+  };
+  return (reservationId, action) => {
+    const go = (): void => void act(reservationId, action);
+    const askFirst = action === 'pay' && openForms.get(reservationId);
+    return askFirst ? askFirst(go) : go();
   };
 }
 

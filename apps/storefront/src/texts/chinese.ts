@@ -95,6 +95,7 @@ export const chinese: TextTable = {
   reserveOne: '立即抢购',
   reserveLater: { opening: '开抢时自动抢购', turn: '轮到我时抢购' },
   willReserve: '轮到您时会自动为您抢购，请不要关闭页面。',
+  reserveIfBack: '轮到您时若有库存释放，才能为您抢购。',
   goneOf: (item) => `${item} 已售罄。`,
   fewOf: (item, count) => `${item} 仅剩 ${count} 件。`,
   take: (count) => `改为 ${count} 件`,

@@ -112,6 +112,7 @@ export const english = {
   /** On the button that asks the page to reserve later. */
   reserveLater: { opening: 'Reserve at the opening', turn: 'Reserve at my turn' },
   willReserve: 'We reserve this for you at your turn. Keep this page open.',
+  reserveIfBack: 'We can only reserve this if units come back by your turn.',
   goneOf: (item: string) => `${item} is sold out.`,
   fewOf: (item: string, count: number) => `Only ${count} left of ${item}.`,
   take: (count: number) => `Change to ${count}`,

@@ -2,9 +2,9 @@ import type { SalePhase } from '@floodgate/client';
 import { LoginForm, LoginSheet } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Purchase } from '../sale/use-purchase.js';
+import { ShopLogin, type Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
-import { ShopLogin, type Logins } from './logins.js';
+import type { Purchase } from './use-purchase.js';
 
 interface Props {
   logins: Logins;
