@@ -17,7 +17,7 @@ const shoe = (): Stocked[] =>
       return {
         id: `S1-${colour}-${size}`,
         skuId: `R-${colour}-${size}`,
-        title: `Runner One – ${colour} / ${size}`,
+        title: `Runner One (${colour}, ${size})`,
         product: 'Runner One',
         options: [
           { name: 'Colour', value: colour },

@@ -100,13 +100,13 @@ describe('products in the storefront', () => {
   it('the shown size does not change when it sells out, and a picked one survives a reload', async () => {
     const made = shoeSale();
     const page = await open(made);
-    await button(page, 'Buy Runner One – Ember / 40').waitFor();
+    await button(page, 'Buy Runner One (Ember, 40)').waitFor();
     made.stock.items.find(({ id }) => id === 'S1-Ember-40')!.remaining = 0;
     await page.evaluate(() => (globalThis as any).document.dispatchEvent(new Event('visibilitychange')));
     expect(await radio(page, '40, Sold out').isChecked()).toBe(true);
     await radio(page, '45').check();
     await page.reload();
-    await button(page, 'Buy Runner One – Ember / 45').waitFor();
+    await button(page, 'Buy Runner One (Ember, 45)').waitFor();
   });
 
   it('the gallery moves by a swipe and by keyboard, and enlarges the current picture', async () => {
@@ -202,7 +202,7 @@ describe('products in the storefront', () => {
     const page = await open(shoeSale());
     await page.goto(shopUrl);
     await radio(page, 'Ocean').check();
-    await button(page, 'Buy Runner One – Ocean / 40').waitFor();
+    await button(page, 'Buy Runner One (Ocean, 40)').waitFor();
     await button(page, 'Enlarge the picture').click();
     await eventually(async () => expect((await page.locator('dialog img').first().boundingBox())?.width).toBe(390));
     await page.goto(gatewayUrl);

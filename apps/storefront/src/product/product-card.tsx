@@ -4,7 +4,7 @@ import { BuyRow, type Buying } from './buy-row.js';
 import { Gallery, Pictures } from './gallery.js';
 import { Options } from './options.js';
 import { Price, Stock } from './price.js';
-import { nameOf, pictured, type Variants } from './products.js';
+import { nameOf, pictured, picturesOf, type Variants } from './products.js';
 import { useVariant } from './use-variant.js';
 
 interface Props extends Buying {
@@ -24,11 +24,7 @@ export function ProductCard({ variants, pictureBase, isFirst, isPage, ...buying 
   const model = pictured(variants, shown.values);
   const item = shown.item ?? model ?? variants[0];
   const title = nameOf(item);
-  const urls = model?.imageUrl
-    ? [model.imageUrl, ...(model.moreImageUrls ?? [])]
-    : isPage
-      ? (sale.imageUrls ?? [])
-      : [];
+  const urls = model ? picturesOf(model) : isPage ? (sale.imageUrls ?? []) : [];
   const pictures = { urls, title, base: pictureBase, isFirst };
   // Merchants often describe only one of the variants.
   const description = item.description ?? variants.find((one) => one.description)?.description;

@@ -38,6 +38,9 @@ export function optionsOf(variants: readonly SaleItem[]): Map<string, Set<string
   return all;
 }
 
+export const picturesOf = ({ imageUrl, moreImageUrls = [] }: SaleItem): string[] =>
+  imageUrl ? [imageUrl, ...moreImageUrls] : moreImageUrls;
+
 /**
  * The variant whose pictures stand for these values, also if their combination does not exist or has no picture. The option with the
  * fewest values counts most, because that is usually the colour and not the size.
@@ -49,7 +52,7 @@ export function pictured(variants: readonly SaleItem[], values: Values): SaleIte
       (sum, { name, value }) => sum + (values.get(name) === value ? 1 / (options.get(name)?.size ?? 1) : 0),
       0,
     );
-  return variants.filter(({ imageUrl }) => imageUrl).sort((a, b) => likeness(b) - likeness(a))[0];
+  return variants.filter((item) => picturesOf(item).length > 0).sort((a, b) => likeness(b) - likeness(a))[0];
 }
 
 /** The discount in whole percent. It is rounded down, so that the page never promises too much. */
