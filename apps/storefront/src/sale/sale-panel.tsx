@@ -3,7 +3,7 @@ import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Logins } from '../login/logins.js';
-import { ProductList } from '../product/product-list.js';
+import { ProductList } from './product/product-list.js';
 import { useWords } from '../texts/words.js';
 import { Dock } from './dock.js';
 import { LineCard } from './line-card.js';

@@ -2,7 +2,7 @@ import { nextUnitsAt, type Sale, type ServerClock, type SaleView } from '@floodg
 import type { JSX } from 'preact';
 import { Countdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
-import { isOneProduct, nameOf } from '../product/products.js';
+import { isOneProduct, nameOf } from './product/products.js';
 import { useWords } from '../texts/words.js';
 
 interface Props {

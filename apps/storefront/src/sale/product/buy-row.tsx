@@ -1,10 +1,10 @@
 import { formatMoney, refusalText, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { allowanceOf } from '../sale/limits.js';
-import type { Purchase } from '../sale/use-purchase.js';
-import type { Wishing } from '../sale/use-wish.js';
-import { useWords, type Words } from '../texts/words.js';
+import { allowanceOf } from '../limits.js';
+import type { Purchase } from '../use-purchase.js';
+import type { Wishing } from '../use-wish.js';
+import { useWords, type Words } from '../../texts/words.js';
 
 /** The sale, and what this buyer can do in it. */
 export interface Buying {

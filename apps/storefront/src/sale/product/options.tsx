@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { useWords } from '../texts/words.js';
+import { useWords } from '../../texts/words.js';
 import { optionsOf, variantWith, type Variants } from './products.js';
 import type { ShownVariant } from './use-variant.js';
 

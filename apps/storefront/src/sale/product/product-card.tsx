@@ -1,8 +1,9 @@
 import type { JSX } from 'preact';
-import { useWords } from '../texts/words.js';
+import { useWords } from '../../texts/words.js';
 import { BuyRow, type Buying } from './buy-row.js';
-import { Gallery, Pictures } from './gallery.js';
+import { Gallery } from './gallery.js';
 import { Options } from './options.js';
+import { Pictures } from './pictures.js';
 import { Price, Stock } from './price.js';
 import { nameOf, pictured, picturesOf, type Variants } from './products.js';
 import { useVariant } from './use-variant.js';

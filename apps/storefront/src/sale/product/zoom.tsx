@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { useWords } from '../texts/words.js';
-import { Pictures, type PicturesProps } from './gallery.js';
+import { useWords } from '../../texts/words.js';
+import { Pictures, type PicturesProps } from './pictures.js';
 import css from './zoom.css?inline';
 
 const styles = new CSSStyleSheet();

@@ -1,6 +1,6 @@
 import { formatMoney, type SaleItem } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useWords } from '../texts/words.js';
+import { useWords } from '../../texts/words.js';
 import { discountOf } from './products.js';
 
 /** If so few units are left, their number is highlighted. */

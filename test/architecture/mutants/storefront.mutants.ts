@@ -1,10 +1,10 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-const products = 'apps/storefront/src/product/products.ts';
-const path = 'apps/storefront/src/product/products.spec.ts';
+const products = 'apps/storefront/src/sale/product/products.ts';
+const path = 'apps/storefront/src/sale/product/products.spec.ts';
 
 /** What the storefront says about a product. */
-export const productPageMutants: readonly Mutant[] = [
+export const storefrontMutants: readonly Mutant[] = [
   {
     name: 'discount-rounded-up',
     guard: 'the page never shows a larger discount than the buyer gets',

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { useWords } from '../texts/words.js';
+import { useWords } from '../../texts/words.js';
 import type { Buying } from './buy-row.js';
 import { findItems } from './find-items.js';
 import { ProductCard } from './product-card.js';
