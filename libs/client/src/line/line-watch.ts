@@ -137,8 +137,10 @@ class Watch implements LineWatch {
     const mine = await soon(joining);
     if (mine === null && !this.isJoining) {
       this.isJoining = true;
-      void joining.then(() => {
+      void joining.then(async () => {
         this.isJoining = false;
+        // A look that is under way began without the number.
+        await this.looking;
         if (this.subscribers.size > 0) void this.look();
       });
     }
