@@ -388,14 +388,6 @@ describe('a buyer in the line', () => {
     expect(session.view.place?.state).toBe('sold-out');
   });
 
-  it('is told before the opening that the sale is not open', async () => {
-    opensAtMs = Date.now() + minute;
-    line = lineAt({ state: 'drawn', counter: 0, validFrom: 1 });
-    const session = open();
-    await after(second);
-    expect(saleText(session.view, 'en')).toMatch(/^The sale has not opened yet. You have a place in the line/);
-  });
-
   it('also waits for the turn if a program calls only `reserve`', async () => {
     const { client } = buyer();
     let waited = 0;

@@ -1,9 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import { currencyDecimals as contractDecimals, problems } from '@floodgate/contracts';
+import { createClient } from '../client.js';
 import type { Refusal } from '../http/refusal.js';
+import { openSale } from '../session/sale-session.js';
 import { currencyDecimals, formatDuration, formatMoney } from './format.js';
 import { browserLanguage, type Language } from './language.js';
-import { refusalText, stateText } from './texts.js';
+import { refusalText, saleText, stateText } from './texts.js';
 
 const languages: Language[] = ['en', 'zh-CN'];
 const refusal = (code: string, members: object = {}): Refusal =>
@@ -35,6 +37,15 @@ it('a sold-out item of which the sale releases more says when, in the time zone 
   const soldOut = refusal('SOLD_OUT', { remaining: 0, mayReturn: true, nextUnitsAt: noon.toISOString() });
   expect(refusalText(soldOut, 'en')).toBe('Everything is taken for now. More at 12:00.');
   expect(refusalText(soldOut, 'zh-CN')).toBe('本轮已抢完，12:00 继续放出。');
+});
+
+it('before the opening, a buyer with a place reads that the sale is not open', () => {
+  const counts = { number: 1, ahead: 0, joined: 1, unitsLeft: 1, unitsUnpaid: 0 };
+  const place = { ...counts, state: 'waiting', nextUnitsAt: null, waitMs: null, odds: null } as const;
+  const { view } = openSale(createClient(), 'S1');
+  expect(saleText({ ...view, phase: 'upcoming', place }, 'en')).toBe(
+    'The sale has not opened yet. Nobody is ahead of you. 1 unit left.',
+  );
 });
 
 it('a released order says why', () => {
