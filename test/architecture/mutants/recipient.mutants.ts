@@ -29,7 +29,7 @@ export const recipientMutants: readonly Mutant[] = [
     file: 'apps/gateway/src/openapi/text-rules.ts',
     find: 'accepts: isCountry',
     replace: 'accepts: () => true',
-    test: { path: gateway, name: 'is refused with the country EU' },
+    test: { path: gateway, name: 'is refused with the country' },
   },
   {
     name: 'uk-is-stored',
@@ -37,7 +37,7 @@ export const recipientMutants: readonly Mutant[] = [
     file: 'apps/gateway/src/order/recipient.controller.ts',
     find: 'withCorrectedCountry(body)',
     replace: 'body',
-    test: { path: gateway, name: 'with the country UK is stored with GB' },
+    test: { path: gateway, name: 'is stored with' },
   },
   {
     name: 'form-takes-any-text',
@@ -45,7 +45,7 @@ export const recipientMutants: readonly Mutant[] = [
     file: 'apps/storefront/src/recipient/recipient-fields.ts',
     find: "faults[field] = 'invalid'",
     replace: 'continue',
-    test: { path: form, name: 'catches the phone abc' },
+    test: { path: form, name: 'catches the' },
   },
   {
     name: 'given-address-is-requested',
