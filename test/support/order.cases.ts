@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { orderNumber } from '@floodgate/contracts';
 import { expect } from '@jest/globals';
 import { eventually } from './eventually.js';
 import { ordered } from './order-operations.js';
@@ -54,6 +55,9 @@ export const orderCases = (
     const { out } = await ended(0, `orders show ${id}`);
     expect(out).toMatch(new RegExp(`^buyer +${buyer.accountId}$`, 'm'));
     expect(out).toMatch(/^state +ORDERED$/m);
+    const paid = await listed(stage());
+    expect((await ended(0, `orders show ${orderNumber(paid)}`)).out).toContain(paid);
+    expect((await ended(2, `orders show ${orderNumber(id)}`)).err).toContain('by its id');
     expect((await ended(1, 'orders show no-such-order')).err).toContain('NOT_FOUND');
   },
   'orders explain': async () => {

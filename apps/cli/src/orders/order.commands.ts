@@ -1,6 +1,8 @@
 import {
+  idEndIn,
   minorUnits,
   moneyText,
+  orderNumber,
   type ItemQuantity,
   type Money,
   type OrderLineView,
@@ -14,7 +16,11 @@ import { pairs } from '../output/table.js';
 import { storyLines } from '../persons/story.lines.js';
 import { filterOptions, filtersIn } from './order-filters.js';
 
-const orderId: Parameter = { name: 'order-id', about: 'the number that the buyer sees' };
+const orderId: Parameter = {
+  name: 'order-id',
+  about: 'the id of the order, which `orders list --search NUMBER` finds',
+};
+const idOrNumber: Parameter = { name: 'order-id', about: 'the id of the order, or the number that the buyer sees' };
 
 export const orderCommands: readonly Command[] = [
   command({
@@ -31,17 +37,20 @@ export const orderCommands: readonly Command[] = [
         { head: 'items', cell: ({ items }) => items.map(({ quantity, title }) => `${quantity} x ${title}`).join(', ') },
         { head: 'buyer', cell: (order) => order.accountId, widthMax: 40 },
         { head: 'reference', cell: (order) => order.reference, widthMax: 30 },
+        { head: 'number', cell: (order) => orderNumber(order.id) },
       ]),
   }),
   command({
     name: 'orders show',
     about: 'one order: its state, items and refund',
     role: 'merchant (own sales), approver, operator, auditor or support',
-    parameters: [orderId],
-    async run({ gateway, args: [id] }) {
+    parameters: [idOrNumber],
+    async run({ gateway, args: [text] }) {
+      const id = await idOf(gateway, text);
       const order = await gateway.call('getStaffOrder', { path: { id } });
       const lines = pairs([
         ['order', order.id],
+        ['number', orderNumber(order.id)],
         ['sale', order.saleId],
         ['buyer', order.accountId ?? ''],
         ['state', order.reason === null ? order.state : `${order.state} (${order.reason})`],
@@ -59,8 +68,9 @@ export const orderCommands: readonly Command[] = [
     name: 'orders explain',
     about: 'what happened to an order and why, from the waiting line to the refund',
     role: 'merchant (own sales), operator or support',
-    parameters: [orderId],
-    async run({ gateway, args: [id] }) {
+    parameters: [idOrNumber],
+    async run({ gateway, args: [text] }) {
+      const id = await idOf(gateway, text);
       const story = await gateway.call('explainReservation', { path: { id } });
       return { value: story, lines: storyLines(story) };
     },
@@ -102,6 +112,18 @@ export const orderCommands: readonly Command[] = [
     },
   }),
 ];
+
+/** The id of the order that has this number. Any other text is an id. Commands that change an order take only ids: a number can be misheard. */
+async function idOf(gateway: Call['gateway'], text: string): Promise<string> {
+  if (!/^\d{3}-?\d{3}-?\d{3}$/.test(text)) return text;
+  const { items } = await gateway.call('listSoldOrders', { query: { search: text, limit: 100 } });
+  const isMeant = (id: string): boolean => idEndIn(orderNumber(id)) === idEndIn(text);
+  const [id, ...others] = items.map((order) => order.id).filter(isMeant);
+  if (id === undefined)
+    throw usageFailure(`no paid or waiting order has the number ${text}: name an unpaid order by its id`);
+  if (others.length > 0) throw usageFailure(`several orders have the number ${text}: ${[id, ...others].join(', ')}`);
+  return id;
+}
 
 const linePair = ({ itemId, kind, out, dropped, owed }: OrderLineView) =>
   ['units', `${itemId}: ${out} ${kind === 'voucher' ? 'redeemed' : 'out'}, ${dropped} dropped, ${owed} owed`] as const;
