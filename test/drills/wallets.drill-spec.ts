@@ -43,7 +43,7 @@ describe('promise: buyers in China pay as they are used to, on every device', ()
     await buttonOf(page, isChinese ? /付款/ : 'Pay CN¥129.00').click();
     await page.waitForURL(/\?pay=/);
     const isPaid = async (): Promise<unknown> => {
-      await shows(page, isChinese ? '支付成功' : 'Thank you. We take you back to the shop.');
+      await shows(page, isChinese ? '感谢您的购买，正在返回商家页面。' : 'Thank you. We take you back to the shop.');
       await page.waitForURL(/\/sale\//);
       const { body } = await api.call('GET', `/v1/sales/${saleId}/reservations`, { token: buyer.token });
       return body.items.map(({ state }: { state: string }) => state);

@@ -10,6 +10,7 @@ export { cancel, checkPayment, getOrder, getReservation, listMyOrders, listMyRes
 export { describeOrder, refundText, type Formats, type OrderDescription } from './order/describe-order.js';
 export { orderNumber } from './order/order-number.js';
 export type { OrderFacts, OrderStatus } from './order/order-status.js';
+export { orderTitle } from './order/order-title.js';
 export { getRecipient, setRecipient } from './recipient.js';
 export { answerOf, noAnswer } from './http/answer.js';
 export type { ProblemCode, Refusal, RefusalCode, Result } from './http/refusal.js';
@@ -21,6 +22,7 @@ export { nextUnitsAt, type SalePhase, type SaleView } from './session/sale-view.
 export type { TabChannel, Tabs } from './browser/tabs.js';
 export { currencyDecimals, formatCount, formatDuration, formatMoney, formatTime } from './texts/format.js';
 export { browserLanguage, type Language } from './texts/language.js';
-export { placeText, refusalText, saleText, stateText } from './texts/texts.js';
+export { saleText, stateText } from './texts/state-texts.js';
+export { placeText, refusalText } from './texts/texts.js';
 export type * from './types.js';
 export { getWish, makeWish, removeWish } from './wishes.js';

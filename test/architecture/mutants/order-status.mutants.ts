@@ -27,7 +27,7 @@ export const orderStatusMutants: readonly Mutant[] = [
     file: 'apps/storefront/src/pages/order-card.tsx',
     find: 'payment: payment ?? null',
     replace: 'payment: null',
-    test: { path: placesTest, name: 'confirming says so in My orders' },
+    test: { path: placesTest, name: 'says so in' },
   },
   {
     name: 'pay-page-asks-who-has-paid',
@@ -35,7 +35,7 @@ export const orderStatusMutants: readonly Mutant[] = [
     file: 'apps/storefront/src/pay/pay.page.tsx',
     find: "isConfirming ? 'confirming' : null",
     replace: 'null',
-    test: { path: placesTest, name: 'confirming says so on the payment page' },
+    test: { path: placesTest, name: 'says so on the payment page' },
   },
   {
     name: 'order-number-wraps-around',

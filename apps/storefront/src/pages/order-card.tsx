@@ -1,8 +1,8 @@
 import {
   checkPayment,
-  describeOrder,
   formatMoney,
   orderNumber,
+  orderTitle,
   type Client,
   type Order,
   type OrderRecipient,
@@ -34,11 +34,8 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
   const payment = usePaymentOf(order, client, onChanged);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
   const notes = order.items.map(({ itemId }) => sale?.items.find((item) => item.id === itemId)?.deliveryNote);
-  const description = describeOrder(
-    { ...order, payment: payment ?? null, notes, lacksRecipient: lacksRecipient(stored) },
-    language,
-  );
-  const { status } = description;
+  const facts = { ...order, payment: payment ?? null, notes, lacksRecipient: lacksRecipient(stored) };
+  const { status, title } = orderTitle(facts, language);
   const isToPay = payment !== undefined && (status === 'to-pay' || status === 'declined');
   const isKept = (state === 'PAID' || state === 'FULFILLED') && status !== 'refunded';
   const asked =
@@ -55,8 +52,8 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
         </h2>
         <p class="when">{time(order.createdAt)}</p>
       </header>
-      <OrderState description={description}>
-        <h3>{payment === undefined ? t.loading : description.title}</h3>
+      <OrderState facts={facts} status={status}>
+        <h3>{payment === undefined ? t.loading : title}</h3>
       </OrderState>
       <Items order={order} />
       <p class="total">

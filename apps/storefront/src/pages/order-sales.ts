@@ -20,18 +20,16 @@ export function useSalesOf(client: Client, orders: readonly Order[] | null): Rea
   return sales;
 }
 
-/** The one shop that all listed sales belong to, or else all sales in which the buyer has ordered. */
-export function useShopOf(
-  client: Client,
-  merchantId: string | undefined,
-  ordered: readonly SaleDescription[],
-): Shop | undefined {
-  const [listed, setListed] = useState<Shop>();
+/** The one shop that all listed sales belong to. It stands for the storefront while no order names a shop. */
+export function useListedShop(client: Client, merchantId: string | undefined, isNeeded: boolean): Shop | undefined {
+  const [shop, setShop] = useState<Shop>();
   useEffect(() => {
-    void listSales(client, null, { merchantId }).then((answer) => answer.ok && setListed(shopOf(answer.value.items)));
-  }, [client, merchantId]);
-  return listed ?? shopOf(ordered);
+    if (isNeeded)
+      void listSales(client, null, { merchantId }).then((answer) => answer.ok && setShop(shopOf(answer.value.items)));
+  }, [client, merchantId, isNeeded]);
+  return shop;
 }
 
-const shopOf = (sales: readonly { merchantId?: string; shop?: Shop }[]): Shop | undefined =>
+/** Undefined unless all these sales are of one shop. */
+export const shopOf = (sales: readonly { merchantId?: string; shop?: Shop }[]): Shop | undefined =>
   new Set(sales.map((sale) => sale.merchantId)).size === 1 ? sales[0]?.shop : undefined;

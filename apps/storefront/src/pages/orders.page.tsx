@@ -6,7 +6,7 @@ import { whileVisible } from '../look/while-visible.js';
 import { lookAtOrdersMs } from '../sale/use-order-facts.js';
 import { useWords } from '../texts/words.js';
 import { OrderCard } from './order-card.js';
-import { useSalesOf, useShopOf, type SaleDescription } from './order-sales.js';
+import { shopOf, useListedShop, useSalesOf, type SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
 import type { Shop } from './shop-frame.js';
 
@@ -22,8 +22,9 @@ interface Props {
 /** The buyer's orders in all sales, newest first. */
 export function OrdersPage({ logins, isLoggedIn, merchantId, onShop }: Props): JSX.Element {
   const { t } = useWords();
-  const [sales, setSales] = useState<SaleDescription[]>([]);
-  const shop = useShopOf(logins.client, merchantId, sales);
+  const [sales, setSales] = useState<SaleDescription[] | null>(null);
+  const listed = useListedShop(logins.client, merchantId, !isLoggedIn || sales?.length === 0);
+  const shop = shopOf(sales ?? []) ?? listed;
   useEffect(() => void (shop && onShop(shop)), [shop]);
   return (
     <>
@@ -56,7 +57,8 @@ function Orders({ client, onSales }: { client: Client; onSales: (sales: SaleDesc
   const renewAll = useCallback(() => void renew(client, setOrders), [client]);
   useEffect(() => whileVisible(renewAll, lookAtOrdersMs), [renewAll]);
   const sales = useSalesOf(client, orders);
-  useEffect(() => onSales([...sales.values()]), [sales]);
+  const isEmpty = orders?.length === 0;
+  useEffect(() => void ((isEmpty || sales.size > 0) && onSales([...sales.values()])), [sales, isEmpty]);
   return (
     <>
       {refusal && (

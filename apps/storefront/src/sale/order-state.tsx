@@ -1,23 +1,23 @@
-import type { OrderDescription } from '@floodgate/client';
+import type { OrderFacts, OrderStatus } from '@floodgate/client';
+import { useLater } from '@floodgate/pages';
 import type { ComponentChildren, JSX } from 'preact';
 
 interface Props {
-  description: OrderDescription;
-  /** The heading, with the description's title. */
+  facts: OrderFacts;
+  status: OrderStatus;
+  /** The heading, with the order's title. */
   children: ComponentChildren;
 }
 
 /** What the state of an order means for the buyer. Screen readers announce each change. */
-export function OrderState({ description: { status, details, refund }, children }: Props): JSX.Element {
+export function OrderState({ facts, status, children }: Props): JSX.Element {
+  // A new order has only a title, so the other texts are no part of the first view.
+  const isNew = (status === 'reserving' || status === 'to-pay') && !facts.refund;
+  const details = useLater(!isNew, () => import('./order-details.js'));
   return (
     <div class="order-state" data-status={status} role="status">
       {children}
-      {details.map((text) => (
-        <p key={text}>
-          <bdi>{text}</bdi>
-        </p>
-      ))}
-      {refund && <p class="refund">{refund}</p>}
+      {details && <details.OrderDetails facts={facts} />}
     </div>
   );
 }

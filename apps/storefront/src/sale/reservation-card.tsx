@@ -1,8 +1,8 @@
 import {
-  describeOrder,
   formatDuration,
   formatMoney,
   orderNumber,
+  orderTitle,
   refusalText,
   type Client,
   type OrderRecipient,
@@ -42,9 +42,8 @@ export function ReservationCard(props: Props): JSX.Element {
     heading.current?.scrollIntoView({ block: 'center', behavior: 'smooth' });
   }, [isNew]);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
-  const facts = useOrderFacts(reservation, sale, client);
-  const description = describeOrder({ ...facts, lacksRecipient: lacksRecipient(stored) }, language);
-  const { status } = description;
+  const facts = { ...useOrderFacts(reservation, sale, client), lacksRecipient: lacksRecipient(stored) };
+  const { status, title } = orderTitle(facts, language);
   const isConfirming = status === 'confirming';
   const asked = status === 'ended' || status === 'refunded' ? undefined : sale.recipient;
   const recipient = useLater(!!asked, () => import('../recipient/recipient-card.js'));
@@ -54,9 +53,9 @@ export function ReservationCard(props: Props): JSX.Element {
   const codes = useLater(hasCodes, () => import('./codes.js'));
   return (
     <li class={`reservation card ${isConfirming ? 'confirming' : state.toLowerCase()}`}>
-      <OrderState description={description}>
+      <OrderState facts={facts} status={status}>
         <h3 ref={heading} tabIndex={-1}>
-          {description.title}
+          {title}
         </h3>
       </OrderState>
       <Held {...props} />

@@ -1,12 +1,11 @@
 import { formatMoney, formatTime, regionOf } from '../texts/format.js';
 import type { Language } from '../texts/language.js';
 import type { Money, OrderRefund } from '../types.js';
-import { orderStatus, type OrderFacts, type OrderStatus } from './order-status.js';
+import type { OrderFacts, OrderStatus } from './order-status.js';
 import { orderTexts } from './order-texts.js';
+import { orderTitle, type OrderTitle } from './order-title.js';
 
-export interface OrderDescription {
-  status: OrderStatus;
-  title: string;
+export interface OrderDescription extends OrderTitle {
   /** Sentences for below the title. They can contain texts of the merchant. */
   details: string[];
   /** How much money goes back, and when it arrives. Null: none. */
@@ -29,12 +28,12 @@ export function describeOrder(
   formats: Formats = { time: formatTime, money: formatMoney },
 ): OrderDescription {
   const t = orderTexts[language];
-  const status = orderStatus(facts);
+  const { status, title } = orderTitle(facts, language);
   const isKept = facts.saleWithdrawn && keptAfterWithdrawal.includes(status);
   const details = [...detailsOf(status, facts, language, formats), isKept && t.kept];
   return {
     status,
-    title: titleOf(status, facts, language),
+    title,
     details: [...new Set(details)].filter((text) => typeof text === 'string'),
     refund: facts.refund ? refundText(facts.refund, language) : null,
   };
@@ -48,12 +47,6 @@ export function refundText({ amount, madeAt, arrivesBy }: OrderRefund, language:
 }
 
 const keptAfterWithdrawal: OrderStatus[] = ['codes-ready', 'shipped', 'delivered', 'collected', 'fulfilled'];
-
-function titleOf(status: OrderStatus, { amount, lacksRecipient }: OrderFacts, language: Language): string {
-  const t = orderTexts[language];
-  if (status === 'paid' && amount?.amount === 0) return t.free;
-  return status === 'address-missing' && lacksRecipient === 'contact' ? t.contactMissing : t.titles[status];
-}
 
 /** Entries that are no texts do not apply to this order. */
 function detailsOf(

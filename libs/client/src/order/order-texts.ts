@@ -2,12 +2,8 @@ import type { Language } from '../texts/language.js';
 import type { ReleaseReason, Schemas } from '../types.js';
 import type { OrderStatus } from './order-status.js';
 
-/** The texts about an order in one language. If a status or a reason has no text, the code does not compile. */
+/** The texts below the title of an order, in one language. If a reason has no text, the code does not compile. */
 interface OrderTexts {
-  titles: Record<OrderStatus, string>;
-  /** Instead of the titles of `paid` and `address-missing`. */
-  free: string;
-  contactMissing: string;
   hints: Partial<Record<OrderStatus, string>>;
   reasons: Record<ReleaseReason, string>;
   /** These say more than the order's reason. */
@@ -28,27 +24,6 @@ interface OrderTexts {
 }
 
 const english: OrderTexts = {
-  titles: {
-    reserving: 'Reserved for you. Your order is being created.',
-    'to-pay': 'Reserved for you. Please pay in time.',
-    declined: 'The payment was declined.',
-    confirming: 'Your payment is being confirmed.',
-    closing: 'Checking your order.',
-    'to-collect': 'Ready to collect.',
-    'address-missing': 'We still need your address.',
-    paid: 'Paid. It is yours.',
-    'partly-refunded': 'You get a part of your money back.',
-    'codes-ready': 'Your codes are ready.',
-    packed: 'Your order is packed.',
-    shipped: 'Your order is on its way.',
-    delivered: 'Your order has arrived.',
-    collected: 'You have collected your order.',
-    fulfilled: 'Paid and delivered.',
-    refunded: 'You get your money back.',
-    ended: 'This order has ended.',
-  },
-  free: 'It is yours.',
-  contactMissing: 'We still need your contact details.',
   hints: {
     declined: 'Your reservation is still there: try again, or pay in another way.',
     confirming: 'There is nothing more to do.',
@@ -92,27 +67,6 @@ const english: OrderTexts = {
 };
 
 const chinese: OrderTexts = {
-  titles: {
-    reserving: '已抢到，正在生成订单。',
-    'to-pay': '已抢到，请按时付款。',
-    declined: '付款被拒绝。',
-    confirming: '正在确认您的付款。',
-    closing: '正在确认订单状态。',
-    'to-collect': '您的订单待取货。',
-    'address-missing': '请填写收货地址。',
-    paid: '付款成功，商品归您了。',
-    'partly-refunded': '您的订单已部分退款。',
-    'codes-ready': '您的兑换码已备好。',
-    packed: '您的订单已打包。',
-    shipped: '您的订单已发货。',
-    delivered: '您的订单已送达。',
-    collected: '您已取货。',
-    fulfilled: '付款成功，商品已交付。',
-    refunded: '您的付款将原路退回。',
-    ended: '订单已关闭。',
-  },
-  free: '商品归您了。',
-  contactMissing: '请填写联系方式。',
   hints: {
     declined: '商品仍为您保留。请重试，或更换付款方式。',
     confirming: '无需其他操作。',

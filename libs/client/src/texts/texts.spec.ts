@@ -5,7 +5,8 @@ import type { Refusal } from '../http/refusal.js';
 import { openSale } from '../session/sale-session.js';
 import { currencyDecimals, formatDuration, formatMoney } from './format.js';
 import { browserLanguage, type Language } from './language.js';
-import { refusalText, saleText, stateText } from './texts.js';
+import { saleText, stateText } from './state-texts.js';
+import { refusalText } from './texts.js';
 
 const languages: Language[] = ['en', 'zh-CN'];
 const refusal = (code: string, members: object = {}): Refusal =>

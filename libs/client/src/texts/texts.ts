@@ -1,35 +1,10 @@
 import type { Refusal } from '../http/refusal.js';
 import type { Place } from '../line/place.js';
-import { describeOrder } from '../order/describe-order.js';
-import { nextUnitsAt, type SaleView } from '../session/sale-view.js';
-import type { MyReservation, Reservation } from '../types.js';
 import { english } from './english.js';
 import { chinese } from './chinese.js';
-import { formatTime } from './format.js';
 import type { Language } from './language.js';
 
-const texts = { en: english, 'zh-CN': chinese };
-
-/**
- * The text that a buyer needs most now: why the last action failed or the sale does not load, otherwise the state of the newest reservation, of the place in the
- * waiting line, or of the sale.
- */
-export function saleText(view: SaleView, language: Language): string {
-  const { refusal, reservations, toPay, repeated, place, phase, sale, outdated } = view;
-  if (refusal) return refusalText(refusal, language);
-  if (!sale && outdated) return refusalText(outdated, language);
-  if (repeated) return texts[language].repeated;
-  // What the buyer still has to pay is more urgent than what has ended since.
-  const shown = toPay ?? reservations[0];
-  if (shown) return stateText(shown, language);
-  // A called buyer cannot buy while the sale is paused.
-  const isPaused = phase === 'paused' && place?.state === 'called';
-  if (place && phase === 'upcoming')
-    return joined(language, texts[language].phases.upcoming, placeText(place, language));
-  if (place && phase !== 'ended' && !isPaused) return placeText(place, language);
-  const more = phase === 'sold-out' && sale ? nextUnitsAt(sale) : null;
-  return more ? texts[language].moreAt(formatTime(more, language)) : texts[language].phases[phase];
-}
+export const texts = { en: english, 'zh-CN': chinese };
 
 /**
  * A text about the buyer's place in the waiting line and the units left. It includes the waiting time and the odds as soon as they are
@@ -42,30 +17,12 @@ export function placeText(place: Place, language: Language): string {
 }
 
 /** Chinese has no spaces between sentences. */
-const joined = (language: Language, ...sentences: string[]): string => sentences.join(language === 'en' ? ' ' : '');
+export const joined = (language: Language, ...sentences: string[]): string =>
+  sentences.join(language === 'en' ? ' ' : '');
 
 /** A text for the buyer: why an action failed, and what to do. */
 export function refusalText(refusal: Refusal, language: Language): string {
   // A newer gateway may have codes that this package does not know.
   const write = texts[language].refusals[refusal.code] ?? texts[language].refusals.INTERNAL;
   return typeof write === 'string' ? write : (write as (refusal: Refusal) => string)(refusal);
-}
-
-/**
- * A text for the buyer: the state of a reservation or an order. It says why one was released, that a payment is being confirmed or was
- * declined, and when refunded money arrives. It is the short form of {@link describeOrder}.
- */
-export function stateText(
-  { state, reason, refund, payment = null }: Pick<Reservation, 'state' | 'reason' | 'refund'> & Partial<MyReservation>,
-  language: Language,
-): string {
-  const {
-    status,
-    title,
-    details,
-    refund: money,
-  } = describeOrder({ state, reason, payment, ...(refund && { refund }) }, language);
-  // The reason or the refund says all that the title says.
-  if (status === 'ended' || status === 'refunded') return money ?? details[0] ?? title;
-  return joined(language, title, ...details, ...(money ? [money] : []));
 }
