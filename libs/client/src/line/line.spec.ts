@@ -5,8 +5,7 @@ import { reserve } from '../reserve/reserve.js';
 import { openSale, type SaleSession } from '../session/sale-session.js';
 import { connectedTabs } from '../testing/connected-tabs.js';
 import { problem, scriptedClient, tokenOf, type Sent } from '../testing/scripted-client.js';
-import { saleText } from '../texts/state-texts.js';
-import { placeText } from '../texts/texts.js';
+import { placeText, saleText } from '../index.js';
 import type { SaleLine } from '../types.js';
 import { nextLookMs, numberOf, placeOf, placeOfNewcomer, type PlaceState } from './place.js';
 
