@@ -155,7 +155,8 @@ describe('the pages of an order', () => {
     await page.getByText('The shop is preparing your items.').waitFor();
     made.orders = [sceneOf(orderStates['shipped']!).order];
     await wake(page);
-    await page.getByText('Your order is on its way.').waitFor();
+    await expectText(page.locator('.order-state'), 'Your order is on its way.');
+    expect(await page.getByText('preparing').count()).toBe(0);
   });
 
   it('keep the shop in My orders for a buyer who is not logged in', async () => {

@@ -1,5 +1,5 @@
 import { listMyOrders, refusalText, type Client, type Order, type Refusal } from '@floodgate/client';
-import { LoginForm, useLater, type LoginStore } from '@floodgate/pages';
+import { LoginForm, type LoginStore } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useCallback, useEffect, useState, type Dispatch, type StateUpdater } from 'preact/hooks';
 import { whileVisible } from '../look/while-visible.js';
