@@ -40,6 +40,6 @@ it("an uploaded picture is shown in the storefront, and in a shop's page on anot
     }
   } finally {
     await browser.close();
-    await shop.close();
+    shop.close();
   }
 });
