@@ -149,12 +149,12 @@ describe('a line of a running seckill', () => {
     const called = await waitingLineWhen(({ counter }) => counter === 3);
     // Only one process got the request to join. The other one finds the line by itself.
     for (const instance of [0, 1])
-      await eventually(() =>
-        expect(seckill.get(WaitingLineKeeper, instance).known.get(saleId)).toMatchObject({
-          counter: 3,
-          stillSinceMs: null,
-        }),
-      );
+      await eventually(() => {
+        const known = seckill.get(WaitingLineKeeper, instance).known.get(saleId);
+        expect(known).toMatchObject({ counter: 3, stillSinceMs: null });
+        // The first buyers are called before the opening too, so the counter does not show that the line has the sale's times.
+        expect(known!.opensAtMs).toBeLessThan(Date.now());
+      });
     expect(called).toMatchObject({ validFrom: 1, last: 3, stopped: null });
     expect((await seckill.client.ask('get-board', { saleIds: null })).lines).toContainEqual(
       expect.objectContaining({
