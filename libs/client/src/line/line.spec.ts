@@ -1,110 +1,15 @@
-import { createHash } from 'node:crypto';
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { drawnNumber } from '@floodgate/contracts';
 import { reserve } from '../reserve/reserve.js';
 import { openSale, type SaleSession } from '../session/sale-session.js';
 import { connectedTabs } from '../testing/connected-tabs.js';
+import { draw, key, lineAt } from '../testing/line.sample.js';
 import { problem, scriptedClient, tokenOf, type Sent } from '../testing/scripted-client.js';
-import { placeText, saleText } from '../index.js';
+import { saleText } from '../index.js';
 import type { SaleLine } from '../types.js';
-import { nextLookMs, numberOf, placeOf, placeOfNewcomer, type PlaceState } from './place.js';
 
 const second = 1_000;
 const minute = 60_000;
-const key = createHash('sha256').update('key').digest('hex');
-const draw = { joined: 5_000, key, seed: key, digest: key, beacon: null };
-const lineAt = (changes: Partial<SaleLine> = {}): SaleLine => ({
-  saleId: 'S1',
-  at: '',
-  state: 'calling',
-  drawAt: '2030-01-01T09:59:00.000Z',
-  opensAt: '2030-01-01T10:00:00.000Z',
-  joined: 5_000,
-  seedHash: key,
-  beacon: null,
-  digest: key,
-  draw,
-  counter: 100,
-  validFrom: 50,
-  last: 6_000,
-  perSecond: 10,
-  unitsPerNumber: 0.5,
-  unitsLeft: 200,
-  unitsUnpaid: 3,
-  ...changes,
-});
-
-it.each<[PlaceState, Partial<SaleLine>, number | null]>([
-  ['draw', { state: 'joining', draw: null }, null],
-  ['drawn', { state: 'drawn', counter: 0, validFrom: 1 }, 300],
-  ['waiting', {}, 300],
-  ['paused', { state: 'paused' }, 300],
-  ['called', {}, 100],
-  ['late', {}, 49],
-  ['sold-out', { state: 'sold-out', unitsLeft: 0 }, 300],
-  ['over', { state: 'over', unitsLeft: 0 }, 300],
-])('a place is %s, and has a text for it in each language', (state, changes, number) => {
-  const place = placeOf(lineAt(changes), number);
-  expect(place.state).toBe(state);
-  expect(placeText(place, 'en')).toMatch(/^[A-Z\d][\x20-\x7e]+[.]$/);
-  expect(placeText(place, 'zh-CN')).toMatch(/^[\p{Script=Han}\d, ，。：]+。$/u);
-});
-
-it('a place in a line that waits for more units says when they come, and looks at the line in time', () => {
-  const now = Date.parse('2030-01-01T11:59:50.000Z');
-  const line = lineAt({ state: 'sold-out', unitsLeft: 0, unitsUnpaid: 0, nextUnitsAt: '2030-01-01T12:00:00.000Z' });
-  const place = placeOf(line, 300);
-  expect(placeText(place, 'en')).toMatch(/More at .*:00: the line then continues by itself[.] 199 people/);
-  expect(nextLookMs(place, line, now)).toBeLessThanOrEqual(5 * second);
-});
-
-it('a buyer without a number sees the end of the line, with a text in each language, but only if others wait', () => {
-  const place = placeOfNewcomer(lineAt())!;
-  expect(place).toMatchObject({ state: 'joining', number: null, ahead: 5_900, odds: 'unlikely' });
-  expect(placeText(place, 'en')).toMatch(/^Many people [\x20-\x7e]+[.]$/);
-  expect(placeText(place, 'zh-CN')).toMatch(/^[\p{Script=Han}\d, ，。：]+。$/u);
-  for (const state of ['none', 'joining', 'drawn', 'over'] as const)
-    expect(placeOfNewcomer(lineAt({ state }))).toBeNull();
-});
-
-it.each([
-  [239, 'likely'],
-  [381, 'possible'],
-  [621, 'unlikely'],
-] as const)('number %d is told the time and that a unit is %s', (number, odds) => {
-  expect(placeOf(lineAt(), number)).toMatchObject({ odds, waitMs: (number - 100) * 100, ahead: number - 101 });
-  expect(placeOf(lineAt({ perSecond: null }), number)).toMatchObject({ odds: null, waitMs: null });
-});
-
-it('shows buyers the odds of getting a returned unit: only unpaid units can return, and most of them get paid', () => {
-  const soldOut = lineAt({ state: 'sold-out', unitsLeft: 0, unitsUnpaid: 40 });
-  expect(placeOf(soldOut, 130)).toMatchObject({ odds: 'possible', waitMs: null });
-  expect(placeOf(soldOut, 300)).toMatchObject({ odds: 'unlikely', waitMs: null });
-});
-
-it('the page looks again after half of the remaining time, and within a second to a minute', () => {
-  const laterMs = (number: number): number => nextLookMs(placeOf(lineAt(), number), lineAt(), 0)!;
-  for (const [number, mostMs] of [
-    [105, second],
-    [500, 20 * second],
-    [5_000, minute],
-  ] as const) {
-    expect(laterMs(number)).toBeLessThanOrEqual(mostMs);
-    expect(laterMs(number)).toBeGreaterThanOrEqual(mostMs * 0.8);
-  }
-  const beacon = { chain: key, round: 7, at: new Date(40 * second).toISOString() };
-  const closed = lineAt({ state: 'joining', draw: null, drawAt: new Date(0).toISOString(), beacon });
-  expect(nextLookMs(placeOf(closed, null), closed, 0)).toBeGreaterThanOrEqual(16 * second);
-  const over = lineAt({ state: 'over' });
-  expect(nextLookMs(placeOf(over, 300), over, 0)).toBeNull();
-});
-
-it("the page computes the platform's number", async () => {
-  for (let account = 0; account < 50; account++) {
-    const place = { number: null, pseudonym: `p${account}`, drawAt: '' };
-    expect(await numberOf(place, lineAt())).toBe(drawnNumber(key, place.pseudonym, draw.joined));
-  }
-});
 
 describe('a buyer in the line', () => {
   let line: SaleLine;
