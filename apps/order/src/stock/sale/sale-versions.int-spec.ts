@@ -68,7 +68,7 @@ describe('the price of an order', () => {
     expect(new Set(await Promise.all(orders.map(amountOf))).size).toBeGreaterThan(2);
     const dir = await harness.exported(sale.saleId);
     const verdict = await harness.verify(dir);
-    expect(verdict).toMatchObject({ code: 0, text: expect.stringMatching(`version ${version}: [1-9]\\d* orders`) });
+    expect(verdict).toMatchObject({ code: 0, text: expect.stringMatching(`version ${version}: [1-9]\\d* order`) });
     expect(JSON.parse(readFileSync(path.join(dir, 'certificate.json'), 'utf8')).format).toBe('floodgate-certificate/3');
     expect(linesOf(dir, 'orders.ndjson').length).toBe(orders.length);
   });
@@ -78,7 +78,7 @@ describe('the price of an order', () => {
     await change(sale, 5, { opensAtMs: sale.opensAtMs, closesAtMs: sale.closesAtMs + hourMs });
     await payOrder(at, await orderOf(sale));
     const dir = await harness.exported(sale.saleId);
-    expect(await harness.verify(dir)).toMatchObject({ code: 0, text: expect.stringContaining('version 5: 1 orders') });
+    expect(await harness.verify(dir)).toMatchObject({ code: 0, text: expect.stringContaining('version 5: 1 order') });
     expect(JSON.parse(readFileSync(path.join(dir, 'certificate.json'), 'utf8'))).toMatchObject({
       format: 'floodgate-certificate/1',
       terms: [{ version: 3 }, { version: 5, closesAt: new Date(sale.closesAtMs + hourMs).toISOString() }],
