@@ -9,18 +9,7 @@ import { promisify } from 'node:util';
 import { eventually } from './eventually.js';
 
 const root = path.resolve(import.meta.dirname, '../../../..');
-
-/** Builds an app like rolldown.config.mjs, but into a folder of its own, so that test files can build at the same time. */
-const buildScript = `
-  const { rolldown } = await import('rolldown');
-  const { cpSync, globSync } = await import('node:fs');
-  const path = await import('node:path');
-  const { default: config } = await import(path.resolve('rolldown.config.mjs'));
-  const { output, plugins, ...input } = config;
-  const bundle = await rolldown(input);
-  await bundle.write({ ...output, dir: process.env.OUT });
-  for (const file of globSync('apps/' + process.env.APP + '/src/**/*.{lua,sql,yaml,html}')) cpSync(file, path.join(process.env.OUT, path.basename(file)));
-`;
+const rolldown = path.join(root, 'node_modules/rolldown/bin/cli.mjs');
 
 /** A complete app in a process of its own, for tests that kill it or use it over the network. */
 export class AppProcess {
@@ -35,12 +24,12 @@ export class AppProcess {
 
   /** Builds the app, starts it, and waits until it is ready. `env` needs no INTERNAL_PORT and LOG_LEVEL. */
   static async start(app: string, env: Record<string, string>): Promise<AppProcess> {
-    // Inside the repository, so that its packages are found.
+    // Its own folder, so that test files can build at the same time. Inside the repository, so that its packages are found.
     await mkdir(path.join(root, 'dist'), { recursive: true });
     const folder = await mkdtemp(path.join(root, 'dist', `test-${app}-`));
-    await promisify(execFile)(process.execPath, ['--input-type=module', '-e', buildScript], {
+    await promisify(execFile)(process.execPath, [rolldown, '-c', 'rolldown.config.mjs'], {
       cwd: root,
-      env: { ...process.env, APP: app, OUT: folder, NODE_OPTIONS: '' },
+      env: { ...process.env, APP: app, BUILD_DIR: folder, NODE_OPTIONS: '' },
     });
     const internalPort = await freePort();
     const running = new AppProcess(
