@@ -33,7 +33,7 @@ describe('promise: a cache answers most requests of a crowd that waits for an op
       const paths: string[] = [];
       page.on('request', (request) => paths.push(new URL(request.url()).pathname));
       await page.goto(`${nginx.url}/${place}`);
-      await page.getByRole('button', { name: 'Not open yet' }).waitFor();
+      await page.getByRole('button', { name: 'Reserve at the opening' }).waitFor();
       await page.waitForLoadState('networkidle');
       return paths;
     } finally {
