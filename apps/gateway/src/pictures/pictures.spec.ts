@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { accept, megabyte, pictureBytesMax, picturePath } from '@floodgate/contracts';
+import { eventually } from '@floodgate/platform/testing';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { bearer, startGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
@@ -115,7 +116,9 @@ describe('an upload', () => {
     const promotion = Promise.withResolvers<void>();
     client.on('store-picture', () => promotion.promise.then(() => accept(view)));
     const uploads = Array.from({ length: 35 }, () => upload(jpeg('many')));
-    expect((await Promise.race(uploads)).json.code).toBe('OVERLOADED');
+    let code: unknown;
+    void Promise.race(uploads).then(({ json }) => (code = json.code));
+    await eventually(() => expect(code).toBe('OVERLOADED'));
     expect(client.count('store-picture')).toBe(2);
     promotion.resolve();
     expect((await Promise.all(uploads)).filter(({ status }) => status === 200)).toHaveLength(34);
