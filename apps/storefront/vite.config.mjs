@@ -28,7 +28,7 @@ export default defineConfig(({ mode }) =>
             groups: [
               {
                 name: 'sale-element',
-                test: /preact|libs.client.src(?!.entry.puzzle|.order.(describe|order-texts)|.texts.state-texts|.recipient)|libs.pages.src(?!.login.openid)|storefront.src.(sale(?!.(choice-bar|codes|order-details|code-form|wish-card|product.zoom))|texts|login|look.(?!calendar)|pages.(route|sale-link|use-clocked))/,
+                test: /preact|libs.client.src(?!.entry.puzzle|.session.blocked|.order.(describe|order-texts|reservation-texts)|.texts.state-texts|.recipient)|libs.pages.src(?!.login.openid)|storefront.src.(sale(?!.(choice-bar|codes|order-details|code-form|wish-card|product.zoom))|texts|login|look.(?!calendar)|pages.(route|sale-link|use-clocked))/,
               },
             ],
           },

@@ -90,7 +90,7 @@ export const choiceMutants: readonly Mutant[] = [
   {
     name: 'outage-taken-for-cors',
     guard: 'an origin counts as blocked only if it cannot read any answer',
-    file: 'libs/client/src/session/first-load.ts',
+    file: 'libs/client/src/session/blocked-origin.ts',
     find: " && !(await client.request('/v1/time', { anonymous: true })).ok",
     replace: '',
     test: { path: 'libs/client/src/session/first-load.spec.ts', name: 'is asked for again, with longer pauses' },

@@ -69,7 +69,7 @@ export async function entryToken(client: Client, saleId: string, refused?: strin
  */
 export async function entry(client: Client, saleId: string, refused?: string): Promise<Result<Entry>> {
   const account = await client.account();
-  if (account === null) return { ok: false, code: 'UNAUTHENTICATED', detail: 'There is no login.', status: 0 };
+  if (account === null) return { ok: false, code: 'UNAUTHENTICATED', detail: 'The buyer is not logged in.', status: 0 };
   const name = tokenName(account, saleId);
   const values = keptOf(client);
   const known = values.get(name);

@@ -1,9 +1,10 @@
-import { formatMoney, formatTime, regionOf } from '../texts/format.js';
+import { formatMoney, formatTime } from '../texts/format.js';
 import type { Language } from '../texts/language.js';
-import type { Money, OrderRefund } from '../types.js';
+import type { Money } from '../types.js';
 import type { OrderFacts, OrderStatus } from './order-status.js';
 import { orderTexts } from './order-texts.js';
 import { orderTitle, type OrderTitle } from './order-title.js';
+import { refundText, reservationTexts } from './reservation-texts.js';
 
 export interface OrderDescription extends OrderTitle {
   /** Sentences for below the title. They can contain texts of the merchant. */
@@ -39,13 +40,6 @@ export function describeOrder(
   };
 }
 
-/** A text for the buyer: the amount that goes back, when it was refunded, and when it arrives. */
-export function refundText({ amount, madeAt, arrivesBy }: OrderRefund, language: Language): string {
-  const date = (time: string | null): string | null =>
-    time && new Date(time).toLocaleDateString(regionOf(language), { dateStyle: 'long' });
-  return orderTexts[language].refund(formatMoney(amount, language), date(madeAt), date(arrivesBy));
-}
-
 const keptAfterWithdrawal: OrderStatus[] = ['codes-ready', 'shipped', 'delivered', 'collected', 'fulfilled'];
 
 /** Entries that are no texts do not apply to this order. */
@@ -56,14 +50,15 @@ function detailsOf(
   { time, money }: Formats,
 ): (string | false | null | undefined)[] {
   const t = orderTexts[language];
+  const { hints, reasons, payThere } = reservationTexts[language];
   switch (status) {
     case 'ended':
     case 'refunded':
-      return [t.causes[cause] ?? (reason && t.reasons[reason])];
+      return [t.causes[cause] ?? (reason && reasons[reason])];
     case 'to-collect':
       return [
         payBy ? t.collectBy(time(payBy, language)) : null,
-        state === 'ORDERED' && t.payThere(amount ? money(amount, language) : null),
+        state === 'ORDERED' && payThere(amount ? money(amount, language) : null),
         ...notes.map((note) => note && t.place(note)),
       ];
     case 'collected':
@@ -84,6 +79,6 @@ function detailsOf(
         ...notes,
       ];
     default:
-      return [t.hints[status]];
+      return [hints[status] ?? t.hints[status]];
   }
 }

@@ -16,48 +16,61 @@ export interface OrderFacts
   notes?: readonly (string | undefined)[];
 }
 
-/** What the state of an order means for its buyer. `fulfilled`: it is complete, but the facts do not say how. */
-export type OrderStatus =
+/** What a reservation alone says: nothing about the delivery. `fulfilled`: it is complete, but the facts do not say how. */
+export type ReservationStatus =
   | 'reserving'
   | 'to-pay'
   | 'declined'
   | 'confirming'
-  | 'closing'
   | 'to-collect'
-  | 'address-missing'
   | 'paid'
   | 'partly-refunded'
+  | 'fulfilled'
+  | 'refunded'
+  | 'ended';
+/** What only further facts say. */
+export type DetailedStatus =
+  | 'closing'
+  | 'address-missing'
   | 'codes-ready'
   | 'packed'
   | 'shipped'
   | 'delivered'
-  | 'collected'
-  | 'fulfilled'
-  | 'refunded'
-  | 'ended';
+  | 'collected';
 
+/** What the state of an order means for its buyer. */
+export type OrderStatus = ReservationStatus | DetailedStatus;
+
+/** What the buyer has to do or waits for comes first. A partial refund is the status only if nothing else is new. */
 export function orderStatus(facts: OrderFacts): OrderStatus {
-  const { state, refund, payment, atPickup } = facts;
+  const status = reservationStatus(facts);
+  if (status === 'to-pay' && facts.payment === 'closing') return 'closing';
+  const isPaid = status === 'paid' || status === 'partly-refunded' || status === 'fulfilled';
+  return (isPaid && deliveryStatus(facts)) || status;
+}
+
+/** Apart from the delivery, so that a page which shows only reservations loads none of its texts. */
+export function reservationStatus({ state, refund, payment, atPickup }: OrderFacts): ReservationStatus {
   if (state === 'QUEUED') return 'reserving';
   if (state === 'ORDERED') {
     if (atPickup || payment === 'at-pickup') return 'to-collect';
-    return payment === 'confirming' || payment === 'declined' || payment === 'closing' ? payment : 'to-pay';
+    return payment === 'confirming' || payment === 'declined' ? payment : 'to-pay';
   }
   // An order is still PAID while all its money is on the way back.
   if (refund && !refund.isPart) return 'refunded';
-  return state === 'RELEASED' ? 'ended' : paidStatus(facts);
+  if (state === 'RELEASED') return 'ended';
+  if (refund) return 'partly-refunded';
+  return state === 'PAID' ? 'paid' : 'fulfilled';
 }
 
-/** What the buyer has to do or waits for comes first. A partial refund is the status only if nothing else is new. */
-function paidStatus({
+function deliveryStatus({
   state,
-  refund,
   atPickup,
   handedOverAt,
   parcels,
   lacksRecipient,
   lines,
-}: OrderFacts): OrderStatus {
+}: OrderFacts): OrderStatus | null {
   if (handedOverAt) return 'collected';
   const leastFar = (['packed', 'shipped', 'delivered'] as const).find((step) =>
     parcels?.some((one) => one.state === step),
@@ -65,7 +78,5 @@ function paidStatus({
   if (leastFar) return leastFar;
   if (atPickup) return state === 'PAID' ? 'to-collect' : 'collected';
   if (lacksRecipient) return 'address-missing';
-  if (state === 'FULFILLED' && lines?.some(({ kind }) => kind === 'voucher')) return 'codes-ready';
-  if (refund) return 'partly-refunded';
-  return state === 'PAID' ? 'paid' : 'fulfilled';
+  return state === 'FULFILLED' && lines?.some(({ kind }) => kind === 'voucher') ? 'codes-ready' : null;
 }

@@ -1,5 +1,11 @@
 import type { Language } from '../texts/language.js';
-import { orderStatus, type OrderFacts, type OrderStatus } from './order-status.js';
+import {
+  orderStatus,
+  type DetailedStatus,
+  type OrderFacts,
+  type OrderStatus,
+  type ReservationStatus,
+} from './order-status.js';
 
 export interface OrderTitle {
   status: OrderStatus;
@@ -9,52 +15,59 @@ export interface OrderTitle {
 /** The first part of `describeOrder`. A page that must be small can load the other texts later. */
 export function orderTitle(facts: OrderFacts, language: Language): OrderTitle {
   const status = orderStatus(facts);
-  const t = titles[language];
+  const t = { ...reservationTitles[language], ...otherTitles[language] };
   if (status === 'paid' && facts.amount?.amount === 0) return { status, title: t.free };
   const lacksContact = status === 'address-missing' && facts.lacksRecipient === 'contact';
   return { status, title: t[lacksContact ? 'contact-missing' : status] };
 }
 
-const titles: Record<Language, Record<OrderStatus | 'free' | 'contact-missing', string>> = {
+export const reservationTitles: Record<Language, Record<ReservationStatus, string>> = {
   en: {
     reserving: 'Reserved for you. Your order is being created.',
     'to-pay': 'Reserved for you. Please pay in time.',
     declined: 'The payment was declined.',
     confirming: 'Your payment is being confirmed.',
-    closing: 'Checking your order.',
     'to-collect': 'Ready to collect.',
-    'address-missing': 'We still need your address.',
     paid: 'Paid. It is yours.',
     'partly-refunded': 'You get a part of your money back.',
-    'codes-ready': 'Your codes are ready.',
-    packed: 'Your order is packed.',
-    shipped: 'Your order is on its way.',
-    delivered: 'Your order has arrived.',
-    collected: 'You have collected your order.',
     fulfilled: 'Paid and delivered.',
     refunded: 'You get your money back.',
     ended: 'This order has ended.',
-    free: 'It is yours.',
-    'contact-missing': 'We still need your contact details.',
   },
   'zh-CN': {
     reserving: '已抢到，正在生成订单。',
     'to-pay': '已抢到，请按时付款。',
     declined: '付款被拒绝。',
     confirming: '正在确认您的付款。',
-    closing: '正在确认订单状态。',
     'to-collect': '您的订单待取货。',
-    'address-missing': '请填写收货地址。',
     paid: '付款成功，商品归您了。',
     'partly-refunded': '您的订单已部分退款。',
+    fulfilled: '付款成功，商品已交付。',
+    refunded: '您的付款将原路退回。',
+    ended: '订单已关闭。',
+  },
+};
+
+const otherTitles: Record<Language, Record<DetailedStatus | 'free' | 'contact-missing', string>> = {
+  en: {
+    closing: 'Checking your order.',
+    'address-missing': 'We still need your address.',
+    'codes-ready': 'Your codes are ready.',
+    packed: 'Your order is packed.',
+    shipped: 'Your order is on its way.',
+    delivered: 'Your order has arrived.',
+    collected: 'You have collected your order.',
+    free: 'It is yours.',
+    'contact-missing': 'We still need your contact details.',
+  },
+  'zh-CN': {
+    closing: '正在确认订单状态。',
+    'address-missing': '请填写收货地址。',
     'codes-ready': '您的兑换码已备好。',
     packed: '您的订单已打包。',
     shipped: '您的订单已发货。',
     delivered: '您的订单已送达。',
     collected: '您已取货。',
-    fulfilled: '付款成功，商品已交付。',
-    refunded: '您的付款将原路退回。',
-    ended: '订单已关闭。',
     free: '商品归您了。',
     'contact-missing': '请填写联系方式。',
   },

@@ -38,7 +38,7 @@ const notWanted: Result<Accepted> = {
   counter: 0,
 };
 
-const noLogin: Refusal = { ok: false, code: 'UNAUTHENTICATED', detail: 'There is no login.', status: 0 };
+const noLogin: Refusal = { ok: false, code: 'UNAUTHENTICATED', detail: 'The buyer is not logged in.', status: 0 };
 
 export interface ReserveOptions {
   /** Ends the waiting for the buyer's turn. The result is then `RATE_LIMITED`. */
@@ -165,7 +165,7 @@ async function send(
     const token = await entryToken(client, saleId, refused);
     if (!token.ok) return token;
     // Somebody else may have logged in during the wait.
-    if ((await client.account()) !== account) return { ...noLogin, detail: 'The login has changed since the press.' };
+    if ((await client.account()) !== account) return noLogin;
     used = token.value;
     const body = { entryToken: used, items: requested[next] };
     const answer = await client.request<Accepted>(`/v1/sales/${saleId}/reservations`, { method: 'POST', key, body });

@@ -19,17 +19,9 @@ export interface FailedLoad {
 export async function failedLoad(client: Client, refusal: Refusal, tries: number): Promise<FailedLoad> {
   if (refusal.status === 404 || refusal.status === 400) return { refusal, againMs: null };
   const againMs = Math.min(pauseMs.most, pauseMs.first * 2 ** (tries - 1));
-  if (refusal.code !== 'NO_ANSWER' || tries < blockedTriesMin || !(await isBlocked(client)))
-    return { refusal, againMs };
-  const { origin } = location;
-  const detail = `The gateway ${client.url} can be reached, but this page cannot read its answers. Add ${origin} to the gateway's CORS_ORIGINS.`;
-  console.error(`Floodgate: ${detail}`);
-  return { refusal: { ...refusal, detail, blockedOrigin: origin }, againMs: null };
-}
-
-/** To a script, a blocked origin looks like a failed network. But the gateway gives the element's script to every origin. */
-async function isBlocked(client: Client): Promise<boolean> {
-  if (typeof location === 'undefined' || new URL(client.url, location.href).origin === location.origin) return false;
-  const script = await client.request('/floodgate-sale.js', { method: 'HEAD', anonymous: true });
-  return !script.ok && script.status === 200 && !(await client.request('/v1/time', { anonymous: true })).ok;
+  if (refusal.code !== 'NO_ANSWER' || tries < blockedTriesMin) return { refusal, againMs };
+  // Few pages ever need this check. Without a network, it cannot be loaded either.
+  const check = await import('./blocked-origin.js').catch(() => null);
+  const blocked = await check?.blockedOrigin(client, refusal);
+  return blocked ? { refusal: blocked, againMs: null } : { refusal, againMs };
 }

@@ -1,4 +1,6 @@
-import { describeOrder } from '../order/describe-order.js';
+import { reservationStatus } from '../order/order-status.js';
+import { reservationTitles } from '../order/order-title.js';
+import { refundText, reservationTexts } from '../order/reservation-texts.js';
 import { nextUnitsAt, type SaleView } from '../session/sale-view.js';
 import type { MyReservation, Reservation } from '../types.js';
 import { formatTime } from './format.js';
@@ -28,19 +30,19 @@ export function saleText(view: SaleView, language: Language): string {
 
 /**
  * A text for the buyer: the state of a reservation or an order. It says why one was released, that a payment is being confirmed or was
- * declined, and when refunded money arrives. It is the short form of {@link describeOrder}.
+ * declined, and when refunded money arrives. It is the short form of `describeOrder`.
  */
 export function stateText(
-  { state, reason, refund, payment = null }: Pick<Reservation, 'state' | 'reason' | 'refund'> & Partial<MyReservation>,
+  reservation: Pick<Reservation, 'state' | 'reason' | 'refund'> & Partial<MyReservation>,
   language: Language,
 ): string {
-  const {
-    status,
-    title,
-    details,
-    refund: money,
-  } = describeOrder({ state, reason, payment, ...(refund && { refund }) }, language);
+  const { reason, refund } = reservation;
+  const status = reservationStatus(reservation);
+  const { hints, reasons, payThere } = reservationTexts[language];
+  const title = reservationTitles[language][status];
+  const money = refund && refundText(refund, language);
   // The reason or the refund says all that the title says.
-  if (status === 'ended' || status === 'refunded') return money ?? details[0] ?? title;
-  return joined(language, title, ...details, ...(money ? [money] : []));
+  if (status === 'ended' || status === 'refunded') return money ?? (reason ? reasons[reason] : title);
+  const detail = (status === 'to-collect' ? payThere(null) : hints[status]) ?? money;
+  return detail ? joined(language, title, detail) : title;
 }
