@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import type { Browser, BrowserContext, Page } from 'playwright-core';
+import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
 import { startBrowser } from '../../support/browser.js';
 import { eventually } from '../../support/eventually.js';
 import { takePicture } from '../../support/picture.js';
@@ -49,7 +49,8 @@ async function open(url = `${gatewayUrl}/#/sale/S1`): Promise<Page> {
   return page;
 }
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const shows = (page: Page, text: string) => page.getByText(text).first().waitFor();
+const appears = (element: Locator) => expect(element.waitFor()).resolves.toBeUndefined();
+const shows = (page: Page, text: string) => appears(page.getByText(text).first());
 const tick = (page: Page, { title }: typeof mug) =>
   page.locator('li.item', { hasText: title }).locator('button[aria-pressed]').click();
 const wake = (page: Page) => page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`);
@@ -133,7 +134,7 @@ describe('a choice from before the opening', () => {
     await tick(page, mug);
     await logIn(other);
     await other.close();
-    await page.locator('.choice').getByRole('button', { name: 'Reserve at the opening' }).waitFor();
+    await appears(page.locator('.choice').getByRole('button', { name: 'Reserve at the opening' }));
     await opening(made, page);
     await settled();
     expect(presses()).toBe(0);
@@ -193,7 +194,7 @@ describe('a choice in an open sale', () => {
     await shows(page, 'Iron lantern, tall is sold out.');
     expect(await layoutFaults(page, 'choice-sold-out')).toEqual([]);
     await button(page, 'Remove').press('Enter');
-    await button(page, 'Reserve').waitFor();
+    await appears(button(page, 'Reserve'));
     expect(presses()).toBe(0);
     await page.keyboard.press('Enter');
     await shows(page, reserved);
