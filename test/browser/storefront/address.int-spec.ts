@@ -77,7 +77,7 @@ describe('the address form', () => {
   it('asks a buyer without an address before paying, and lets the buyer pay first', async () => {
     const page = await open(withRecipient('ORDERED'), ['DE']);
     await pay(page);
-    await page.getByText('Enter your delivery address before you pay.').waitFor();
+    await expect(page.getByText('Enter your delivery address before you pay.').waitFor()).resolves.toBeUndefined();
     expect([await page.locator('[name=name]:focus').count(), writes()]).toEqual([1, []]);
     expect(await layoutFaults(page, 'address-before-paying')).toEqual([]);
     await page.getByRole('button', { name: 'Pay now, and enter it later' }).click();
