@@ -96,7 +96,7 @@ it('every test case is for an existing alert and existing metrics', () => {
 it('the list of what pages has exactly the alerts with that severity', () => {
   const list = files('docs/runbooks/README.md')[0]!.text.split('## What pages you')[1]!.split('\n## ')[0]!;
   const paging = alerts.filter(({ labels }) => labels?.['severity'] === 'page').map(({ alert }) => alert);
-  expect([...list.matchAll(/\[([A-Z]\w+)\]/g)].map(([, name]) => name).sort()).toEqual(paging.sort());
+  expect([...list.matchAll(/\[([A-Z]\w+)\]/g)].map(([, name]) => name!).sort()).toEqual(paging.sort());
 });
 
 describe.each(runbooks.map((page) => [path.basename(page.path), page.text] as const))('runbook %s', (_name, text) => {
