@@ -1,52 +1,12 @@
+import { globSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
 // Dynamic imports, because Node also loads this table directly, without compiling it.
 const others = await Promise.all(
-  [
-    'account',
-    'alipay',
-    'check',
-    'checkout',
-    'choice',
-    'client',
-    'code',
-    'douyin',
-    'event',
-    'fallback',
-    'fulfilment',
-    'gateway',
-    'instance',
-    'key',
-    'lane',
-    'letter',
-    'line',
-    'lines',
-    'money',
-    'notification',
-    'order-status',
-    'parcel',
-    'partner',
-    'person',
-    'preview',
-    'picture',
-    'proof',
-    'recipient',
-    'reconcile',
-    'redis',
-    'rehearsal',
-    'rights',
-    'sale',
-    'search',
-    'server',
-    'start',
-    'storefront',
-    'variant',
-    'walk',
-    'wechat',
-    'wish',
-  ].map(async (name) =>
-    Object.values((await import(`./${name}.mutants.ts`)) as Record<string, readonly Mutant[]>).flat(),
-  ),
+  globSync('*.mutants.ts', { cwd: fileURLToPath(new URL('.', import.meta.url)) })
+    .sort()
+    .map(async (file) => Object.values((await import(`./${file}`)) as Record<string, readonly Mutant[]>).flat()),
 );
 
 /**
