@@ -35,7 +35,7 @@ export const useQueueTexts = textsOf({
     prolongAction: 'More time',
     prolongTitle: 'Keep the orders open for longer?',
     prolongEffect: (orders: number) =>
-      `${counted(orders, 'order keeps its units', 'orders keep their units')} until then. Nobody else can buy them.`,
+      `${counted(orders, 'order keeps its units', 'orders keep their units')} until then. Other buyers cannot get these units.`,
     prolongBy: 'From now',
     discardAction: 'Discard',
     discardTitle: (letters: number) => `Discard ${counted(letters, 'message')}?`,

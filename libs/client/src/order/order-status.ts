@@ -16,7 +16,7 @@ export interface OrderFacts
   notes?: readonly (string | undefined)[];
 }
 
-/** What a reservation alone says: nothing about the delivery. `fulfilled`: it is complete, but the facts do not say how. */
+/** The statuses that need only the fields of a reservation. `fulfilled`: the order is complete, but its way of delivery is unknown. */
 export type ReservationStatus =
   | 'reserving'
   | 'to-pay'
@@ -28,7 +28,7 @@ export type ReservationStatus =
   | 'fulfilled'
   | 'refunded'
   | 'ended';
-/** What only further facts say. */
+/** The statuses that need more fields, such as the parcels or the recipient. */
 export type DetailedStatus =
   | 'closing'
   | 'address-missing'
@@ -49,7 +49,7 @@ export function orderStatus(facts: OrderFacts): OrderStatus {
   return (isPaid && deliveryStatus(facts)) || status;
 }
 
-/** Apart from the delivery, so that a page which shows only reservations loads none of its texts. */
+/** Ignores the delivery, so that a page with only reservations does not load the texts about it. */
 export function reservationStatus({ state, refund, payment, atPickup }: OrderFacts): ReservationStatus {
   if (state === 'QUEUED') return 'reserving';
   if (state === 'ORDERED') {
