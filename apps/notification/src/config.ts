@@ -66,7 +66,8 @@ export const configSchema = z
     MAIL_FROM: sender.optional(),
     /**
      * Open connections to the mail server. Each sends one mail after another, and the server may take ten minutes for
-     * one. After a crash, at most this many mails are sent again, with the same Message-ID.
+     * one. After a crash, at most this many mails are sent again, with the same Message-ID. Login codes may
+     * open one connection more.
      */
     SMTP_CONNECTIONS: z.coerce.number().int().min(1).max(100).default(5),
     /**

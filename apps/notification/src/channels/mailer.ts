@@ -1,6 +1,7 @@
 import { errorText } from '@floodgate/platform';
 import type { OnApplicationShutdown } from '@nestjs/common';
 import nodemailer, { type Transporter } from 'nodemailer';
+import { MailTurns, type MailPriority } from './mail-turns.js';
 import type { Sent, TeamMessage } from './team-channel.js';
 
 export interface Sender {
@@ -15,7 +16,7 @@ export interface MailOptions {
   from: Sender;
   /** Whether to refuse a server without TLS. */
   requireTls: boolean;
-  /** How many connections stay open to the server. Each sends one mail after another. */
+  /** How many connections stay open to the server. Each sends one mail after another. Login codes may open one more. */
   connections: number;
 }
 
@@ -26,6 +27,8 @@ export interface Mail {
   html?: string;
   /** The part of the Message-ID in front of the @. */
   id?: string;
+  /** Default: `usual`. */
+  priority?: MailPriority;
   /** When it is aborted, sending stops waiting for an answer. */
   until: AbortSignal;
 }
@@ -43,15 +46,17 @@ const teamMs = 20_000;
 /** Sends mail, if a server is configured. */
 export class Mailer implements OnApplicationShutdown {
   private readonly transporter: Transporter | null;
+  private readonly turns: MailTurns;
 
   constructor(private readonly options: MailOptions | null) {
+    this.turns = new MailTurns(this.connections);
     this.transporter =
       options === null
         ? null
         : nodemailer.createTransport({
             url: options.smtpUrl,
             pool: true,
-            maxConnections: options.connections,
+            maxConnections: options.connections + 1,
             requireTLS: options.requireTls,
             // The time for connection and greeting together.
             connectionTimeout: greetingMs,
@@ -72,16 +77,22 @@ export class Mailer implements OnApplicationShutdown {
     return this.options?.connections ?? 1;
   }
 
+  /** How many `bulk` mails are sent at the same time. More wait in memory, so a job should pass on only this many. */
+  get bulkConnections(): number {
+    return this.turns.bulkMax;
+  }
+
   /** Closes the connections, which would keep the process alive. */
   onApplicationShutdown(): void {
     this.transporter?.close();
   }
 
   /** @throws Error if the server has not accepted the mail; {@link mailFault} gives the reason */
-  async send({ to, subject, text, html, id, until }: Mail): Promise<void> {
-    if (!this.transporter || !this.options) throw new Error('no mail server is configured (SMTP_URL)');
+  async send({ to, subject, text, html, id, priority = 'usual', until }: Mail): Promise<void> {
+    const { transporter } = this;
+    if (!transporter || !this.options) throw new Error('no mail server is configured (SMTP_URL)');
     const { from } = this.options;
-    await this.transporter.sendMail({
+    const mail = {
       from,
       to,
       subject,
@@ -90,7 +101,8 @@ export class Mailer implements OnApplicationShutdown {
       signal: until,
       headers: { 'auto-submitted': 'auto-generated' },
       ...(id === undefined ? {} : { messageId: `<${id}@${from.address.split('@')[1]}>` }),
-    });
+    };
+    await this.turns.take(priority, until, () => transporter.sendMail(mail));
   }
 
   /** @param url `mailto:` with one mailbox */
