@@ -159,6 +159,28 @@ describe('promise: a refusal has the code of the first failed check in docs/buil
     await eventually(async () => expectStatus(202, await buyer.reserve(sale.id, items(1))));
   });
 
+  it('too many unpaid reservations: until one is paid', async () => {
+    const sale = await api.armedSale([{ quota: 5, perAccount: null }], { limits: { unpaidReservations: 2 } });
+    const buyer = api.buyer();
+    const reserve = () => buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
+    expectStatus(202, await buyer.cancel(expectStatus(202, await reserve()).reservationId));
+    const { reservationId } = expectStatus(202, await reserve());
+    expectProblem(await reserve(), 'LIMIT_REACHED', { limit: 2, scope: 'sale', unpaidReservations: true });
+    await buyer.until(reservationId, ['ORDERED']);
+    const story = expectStatus(200, await api.admin('support', 'GET', `/persons/${buyer.accountId}/story`));
+    expect(story.unpaidReservations).toMatchObject([{ saleId: sale.id, open: 1, abandoned: 1, left: 0 }]);
+    await buyer.pay(reservationId);
+    await eventually(async () => expectStatus(202, await reserve()));
+    expectProblem(await reserve(), 'LIMIT_REACHED', { unpaidReservations: true });
+  });
+
+  it('too many attempts of all accounts, by a limit of the sale', async () => {
+    const sale = await api.armedSale([{ quota: 9 }], { limits: { totalAttemptsPerMinute: 1 } });
+    const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
+    expectStatus(202, await api.buyer().reserve(sale.id, items));
+    expectProblem(await api.buyer().reserve(sale.id, items), 'RATE_LIMITED', { scope: 'sale' });
+  });
+
   it('too many attempts: checked after the item, and before limits and stock', async () => {
     const sale = await api.armedSale([{ quota: 1, perAccount: 1 }], { limits: { attemptsPerMinute: 1 } });
     const buyer = api.buyer();

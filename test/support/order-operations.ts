@@ -66,6 +66,23 @@ export const orderOperations: Record<string, AdminOperation> = {
       expectStatus(202, await api.admin('operator', 'POST', '/order-exports', { format: 'csv' })).id,
     entry: { action: 'export-orders', before: null, after: { format: 'csv', orders: expect.any(Number) } },
   },
+  resetUnpaidReservations: {
+    role: 'operator',
+    act: async ({ api }) => {
+      const sale = await api.armedSale([{ quota: 1 }], { limits: { unpaidReservations: 1 } });
+      const buyer = api.buyer();
+      const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
+      const { reservationId } = expectStatus(202, await buyer.reserve(sale.id, items));
+      expectStatus(202, await buyer.cancel(reservationId));
+      const body = { saleId: sale.id, reason: 'the buyer called' };
+      expectStatus(
+        200,
+        await api.admin('operator', 'POST', `/persons/${buyer.accountId}/unpaid-reservations/reset`, body),
+      );
+      return reservationId;
+    },
+    entry: { action: 'forgive-unpaid', reason: 'the buyer called', before: null, after: null },
+  },
   cancelBuyersOrder: {
     role: 'operator',
     act: async ({ api }) => {

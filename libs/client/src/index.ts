@@ -26,4 +26,5 @@ export { browserLanguage, type Language } from './texts/language.js';
 export { saleText, stateText } from './texts/state-texts.js';
 export { placeText, refusalText } from './texts/texts.js';
 export type * from './types.js';
+export { getUnpaidReservations } from './reserve/unpaid.js';
 export { getWish, makeWish, removeWish } from './wishes.js';

@@ -16,6 +16,7 @@ export type Accepted = Schemas['ReservationAccepted'];
 export type SaleLine = Schemas['SaleLine'];
 export type LinePlace = Schemas['LinePlace'];
 /** A buyer's wish for units that come back. */
+export type UnpaidReservations = Schemas['UnpaidReservations'];
 export type Wish = Schemas['Wish'];
 export type Order = Schemas['Order'];
 /** Who gets an order, and where. */

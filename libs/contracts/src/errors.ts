@@ -53,5 +53,13 @@ export const refuse = (code: ProblemCode, detail: string, extra?: Record<string,
 export const refuseField = (path: string, message: string, detail: string): Refusal =>
   refuse('INVALID_REQUEST', detail, { errors: [{ path, message }] });
 
+/** The refusal of an account with too many unpaid reservations. `scope` cannot get new values, because released programs look it up. */
+export const refuseUnpaid = (limit: number | undefined): Refusal =>
+  refuse('LIMIT_REACHED', 'This account has too many unpaid reservations in this sale.', {
+    limit,
+    scope: 'sale',
+    unpaidReservations: true,
+  });
+
 export const refuseCursor = (): Refusal =>
   refuseField('/query/cursor', 'no page gave this cursor', 'No page gave this cursor.');

@@ -72,6 +72,8 @@ export const laneLoadSchema = z.object({
   closesAtMs: timeMs,
   perAccount: z.int().min(1).nullable(),
   perIp: z.int().min(1).nullable(),
+  /** How many reservations of one person may be open or abandoned. Absent: any number. */
+  unpaidMax: z.int().min(1).optional(),
   items: z
     .array(
       z.object({
@@ -114,6 +116,8 @@ export const syncRowSchema = reservationSchema.extend({
   version: z.int().min(1),
   holds: z.boolean(),
   settled: z.boolean(),
+  /** The order has ended, and still counts for the sale's limit of unpaid reservations. Absent in sales without this limit. */
+  abandoned: z.boolean().optional(),
 });
 export type SyncRow = z.infer<typeof syncRowSchema>;
 

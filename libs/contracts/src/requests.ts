@@ -20,6 +20,7 @@ import { rehearsalRequests } from './requests/rehearsal.requests.js';
 import { reserveRequests } from './requests/reserve.requests.js';
 import { saleRequests } from './requests/sale.requests.js';
 import { soldOrderRequests } from './requests/sold-order.requests.js';
+import { unpaidRequests } from './requests/unpaid.requests.js';
 import { webhookRequests } from './requests/webhook.requests.js';
 import type { RequestQueueName } from './topology.js';
 
@@ -42,6 +43,8 @@ export const requests = {
   ...reserveRequests,
   /** order: buyers follow, pay and cancel their orders. */
   ...purchaseRequests,
+  /** order: a sale refuses buyers who reserve and do not pay. */
+  ...unpaidRequests,
   /** fulfilment: buyers say who gets their orders. */
   ...recipientRequests,
   /** order and seckill: paid orders get their redemption codes. */

@@ -84,7 +84,7 @@ export const switches = {
     min: 0,
     max: 100_000_000,
     default: 0,
-    meaning: 'Attempts of all accounts in any one sale.',
+    meaning: 'Attempts of all accounts in any one sale. A sale can have a lower limit of its own.',
   },
   'challenge.tries-easiest': {
     type: 'integer',

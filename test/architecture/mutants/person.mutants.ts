@@ -73,7 +73,7 @@ export const personMutants: readonly Mutant[] = [
   {
     name: 'erasure-of-one-spelling',
     guard: 'an erasure finds the orders of all spellings',
-    file: 'apps/order/src/records/person/person.store.ts',
+    file: 'apps/order/src/purchase/order/orders-of-person.sql.ts',
     find: 'beginning || upper(letter)',
     replace: 'beginning || letter',
     test: { path: 'test/e2e/person.e2e-spec.ts', name: 'a person who has used every feature' },

@@ -28,8 +28,8 @@ export const wishMutants: readonly Mutant[] = [
     name: 'wish-passes-limits',
     guard: 'a wish gives nobody more units than the limits allow',
     file: serving,
-    find: 'if (!mayHave(wish, got)) barred.push(wish);',
-    replace: 'if (!mayHave) barred.push(wish);',
+    find: 'if (!mayHave(wish, got) ||',
+    replace: 'if (!mayHave ||',
     test: { path, name: 'count for the limit per address' },
   },
   {

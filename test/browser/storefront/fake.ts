@@ -71,6 +71,7 @@ function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
   if (part === 'stock') return scene.stock;
   if (part === 'line') return scene.line;
   if (part === 'audience') return scene.enterCode?.(route.request().postDataJSON().code);
+  if (part === 'unpaid-reservations') return scene.unpaid;
   if (part === 'wishes') return wishAnswer(route, scene);
   if (part === 'entry-token')
     return { token: 't', expiresAt: new Date(Date.now() + 3.6e6).toISOString(), line: scene.place ?? null };
@@ -92,5 +93,5 @@ function recipientAnswer(route: Route, scene: Scene, orderId: string): Schemas['
 }
 
 /** The client reads only the account from a token. */
-const tokenOf = (account: string): string =>
+export const tokenOf = (account: string): string =>
   `e30.${Buffer.from(JSON.stringify({ sub: account })).toString('base64url')}.x`;

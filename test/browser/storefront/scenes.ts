@@ -15,6 +15,8 @@ export interface Scene {
   payment?: 'confirming' | 'declined';
   /** The buyer's wish for units that come back. */
   wish?: Schemas['Wish'] | undefined;
+  /** What counts for the sale's limit of unpaid reservations. */
+  unpaid?: Schemas['UnpaidReservations'];
   /** Who gets the order of the reservation. */
   recipient?: Schemas['Recipient'] | undefined;
   /** Whether the network fails for this address. */

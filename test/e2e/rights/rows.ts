@@ -67,7 +67,7 @@ const written: Record<string, Row> = {
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
     getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
-    listPictures uploadPicture`,
+    listPictures uploadPicture getUnpaidReservations`,
   ),
 
   // Sales.

@@ -27,6 +27,7 @@ const choices = {
   partner: [false, true, true],
   /** Where buyers pay. `in turn`: each order has the next provider. */
   provider: ['in turn', 'in turn', ...realProviders],
+  unpaidReservations: [null, 1, 2],
 } as const;
 
 export type Features = { readonly [Name in keyof typeof choices]: (typeof choices)[Name][number] };

@@ -20,14 +20,15 @@ export const newBuyer = ({ name }: World): string => `${name}-${randomUUID()}`;
 export const outcomeOf = ({ status, body, isAccepted }: Answer): string =>
   isAccepted ? 'done' : `refused with ${status} (${body.detail})`;
 
-/** A new buyer reserves. Returns the order, or why there is none. */
+/** A buyer reserves, by default a new one. Returns the order, or why there is none. */
 export async function reserve(
   scene: Scene,
   session: Session,
   wanted: ReadonlyMap<Product, number>,
+  account = newBuyer(scene),
 ): Promise<Order | string> {
   const { caller } = scene;
-  const [account, at] = [newBuyer(scene), [session.id]];
+  const at = [session.id];
   const buyer = asBuyer(account);
   const entry = await caller.send(buyer, 'createEntryToken', { at, body: {} });
   if (!entry.isAccepted) return outcomeOf(entry);

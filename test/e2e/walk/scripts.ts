@@ -79,5 +79,12 @@ export const scripts: readonly Script[] = [
     features: { products: ['lamp', 'ticket'] },
     acts: [buy('1 lamp, 1 ticket'), buy('1 lamp', 1), ['an operator withdraws %', /^done$/]],
   },
+  {
+    name: 'a hoarder',
+    features: { unpaidReservations: 2, units: 5 },
+    acts: [
+      ['a hoarder reserves and cancels in % up to the limit, and the support resets the count', /reset gets order 3$/],
+    ],
+  },
   ...realProviders.map(moneyAt),
 ];

@@ -90,7 +90,7 @@ export function uploadCodes(
 
 async function draft(caller: Caller, world: World, opensAtMs: number): Promise<Session> {
   const { name, features, cast, books } = world;
-  const { units, payment, returns, latePayment, afterDecline, recipient, codes } = features;
+  const { units, payment, returns, latePayment, afterDecline, recipient, codes, unpaidReservations } = features;
   const waveUnits = features.waves && books.sessions.length === 0 ? 1 : 0;
   const waves = [
     { at: timeOf(opensAtMs), units: units - waveUnits },
@@ -101,7 +101,7 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
     ...(waveUnits > 0 ? { waves } : { quota: units }),
   }));
   const body = {
-    ...{ title: 'Walk', merchantId: name, mode: 'race', limits: {}, challenge: 'none', items },
+    ...{ title: 'Walk', merchantId: name, mode: 'race', limits: { unpaidReservations }, challenge: 'none', items },
     ...{ opensAt: timeOf(opensAtMs), closesAt: timeOf(opensAtMs + hourMs), paymentWindowSeconds: 1_800 },
     ...{ payment, returns, latePayment, afterDecline, recipient },
     ...(payment === 'at-pickup' && { collectBy: timeOf(opensAtMs + 2 * hourMs) }),

@@ -1,5 +1,6 @@
 import { command, type Command, type Parameter } from '../command/command.js';
-import { storyLines } from './story.lines.js';
+import { auditReason } from '../command/options.js';
+import { storyLines, unpaidLine } from './story.lines.js';
 
 const account: Parameter = { name: 'account', about: "the person's account id" };
 
@@ -13,6 +14,17 @@ export const personCommands: readonly Command[] = [
     async run({ gateway, args: [accountId], options }) {
       const story = await gateway.call('tellPerson', { path: { accountId }, query: { saleId: options.sale } });
       return { value: story, lines: storyLines(story) };
+    },
+  }),
+  command({
+    name: 'person reset-unpaid',
+    about: 'let an account reserve again that has abandoned too many reservations in a sale',
+    role: 'operator or support',
+    parameters: [account, { name: 'sale', about: "the sale's id" }],
+    options: [auditReason],
+    async run({ gateway, args: [accountId, saleId], options: { reason } }) {
+      const counts = await gateway.call('resetUnpaidReservations', { path: { accountId }, body: { saleId, reason } });
+      return { value: counts, lines: [unpaidLine(counts)] };
     },
   }),
   command({

@@ -1,8 +1,8 @@
-import type { StoryView } from '@floodgate/contracts';
+import type { StoryView, View } from '@floodgate/contracts';
 import { table } from '../output/table.js';
 
 /** What happened to a person, one event a line. */
-export const storyLines = ({ accountId, events = [] }: Partial<StoryView>): string[] => [
+export const storyLines = ({ accountId, events = [], unpaidReservations = [] }: Partial<StoryView>): string[] => [
   `buyer ${accountId}`,
   ...table(
     [
@@ -12,4 +12,8 @@ export const storyLines = ({ accountId, events = [] }: Partial<StoryView>): stri
     ],
     events,
   ),
+  ...unpaidReservations.map(unpaidLine),
 ];
+
+export const unpaidLine = ({ saleId, limit, open, abandoned, left }: View.Schema<'UnpaidReservations'>): string =>
+  `unpaid reservations in ${saleId}: ${abandoned} abandoned, ${open} open, limit ${limit}; ${left > 0 ? `can make ${left} more` : 'cannot reserve'}`;

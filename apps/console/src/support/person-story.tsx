@@ -17,6 +17,7 @@ import { Time, useLanguage } from '../parts/values.js';
 import { answerFor, answerWithoutOrder, type Reader } from './answer.texts.js';
 import type { Person } from './find-persons.js';
 import { useSupportTexts } from './support.texts.js';
+import { UnpaidCard } from './unpaid-card.js';
 
 type StoryOf = Schemas['Story'];
 
@@ -36,6 +37,9 @@ export function PersonStory({ person, place }: { person: Person; place: Place })
         {person.name && <small>{accountId}</small>}
       </div>
       <Fault fault={fault} onRetry={reload} />
+      {story?.unpaidReservations?.map(
+        (counts) => counts.abandoned > 0 && <UnpaidCard key={counts.saleId} {...{ accountId, counts }} />,
+      )}
       {orderIds.map((id, at) => (
         <OrderCard key={id} id={id} reader={reader} isFirst={at === 0} />
       ))}

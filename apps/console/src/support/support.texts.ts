@@ -28,6 +28,18 @@ export const useSupportTexts = textsOf({
       'never-sold-out': (item: string) => `${item} was never sold out.`,
     },
     copyKey: 'Copy the newest answer',
+    unpaid: {
+      title: (sale: string) => `Unpaid reservations in “${sale}”`,
+      barred: (sale: string) => `Cannot reserve in “${sale}”`,
+      counts: (abandoned: number, open: number, limit: number) =>
+        `${abandoned} ${abandoned === 1 ? 'reservation' : 'reservations'} ended unpaid${open > 0 ? `, ${open} still open` : ''}. The sale allows ${limit}.`,
+      reset: 'Reset count',
+      ask: 'Reset the count of unpaid reservations?',
+      consequence:
+        'Reservations that ended unpaid no longer count for this buyer in this sale. Open and future ones still do.',
+      reason: 'Reset by support in the console',
+      done: 'Count reset.',
+    },
   },
   'zh-CN': {
     title: '客服',
@@ -55,5 +67,16 @@ export const useSupportTexts = textsOf({
       'never-sold-out': (item) => `${item} 从未售罄。`,
     },
     copyKey: '复制最新的答复',
+    unpaid: {
+      title: (sale) => `“${sale}”中的未付款订单`,
+      barred: (sale) => `无法在“${sale}”中抢购`,
+      counts: (abandoned, open, limit) =>
+        `${abandoned} 笔订单未付款即结束${open > 0 ? `，另有 ${open} 笔待付款` : ''}。本场活动最多允许 ${limit} 笔。`,
+      reset: '重置次数',
+      ask: '重置未付款次数？',
+      consequence: '该买家在本场活动中已结束的未付款订单将不再计入。待付款和今后的订单仍会计入。',
+      reason: '客服在控制台中重置',
+      done: '已重置次数。',
+    },
   },
 });

@@ -33,6 +33,10 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
   })),
   getMessageSettings: ask('get-message-settings', ({ actor }) => ({ accountId: actor.accountId })),
   setMessageSettings: ask('set-message-settings', ({ actor, body }) => ({ accountId: actor.accountId, ...body })),
+  getUnpaidReservations: ask('count-unpaid', ({ actor, path }) => ({
+    saleId: path.saleId,
+    accountId: actor.accountId,
+  })),
   deleteWish: ask('remove-wish', ({ actor, path }) => ({ saleId: path.saleId, accountId: actor.accountId })),
 
   listAdminSales: ask('list-sales', ({ actor, nowMs, query }) => ({
@@ -191,6 +195,11 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
   listAuditLog: ask('list-audit-log', ({ query }) => ({
     ...pageQuery(query),
     ...filtersIn(query, 'accountId', 'subject'),
+  })),
+  resetUnpaidReservations: ask('forgive-unpaid', ({ actor, path, body }) => ({
+    ...body,
+    actor,
+    accountId: path.accountId,
   })),
   getBlockedAccount: ask('get-block', ({ path }) => ({ accountId: path.accountId })),
   listSwitches: ask('list-switches', ({ query }) => pageQuery(query)),

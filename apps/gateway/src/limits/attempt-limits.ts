@@ -9,7 +9,8 @@ const salesMax = 1_024;
 
 /**
  * Limits attempts in a sale before they reach Redis, in each gateway separately: per account (`attemptsPerMinute` of
- * the sale, all of which may come at once) and for all accounts together (a switch).
+ * the sale, all of which may come at once) and for all accounts together (`totalAttemptsPerMinute` of the sale, or the
+ * switch for all sales, whichever is lower).
  */
 @Injectable()
 export class AttemptLimits {
@@ -22,16 +23,19 @@ export class AttemptLimits {
 
   /** Counts an attempt. @returns the exceeded limit, if any */
   count({ saleId, limits }: SaleDocument, accountId: string): Limited | null {
-    const { attemptsPerMinute } = limits;
-    const ofSale = this.switches.values['limits.sale.attempts-per-minute'];
-    if (!attemptsPerMinute && ofSale === 0) return null;
+    const { attemptsPerMinute, totalAttemptsPerMinute = Infinity } = limits;
+    const ofSale = Math.min(
+      totalAttemptsPerMinute,
+      this.switches.values['limits.sale.attempts-per-minute'] || Infinity,
+    );
+    if (!attemptsPerMinute && ofSale === Infinity) return null;
     const nowMs = this.now();
     let waitMs = attemptsPerMinute
       ? this.ofAccounts.take(`${saleId}|${personOf(accountId)}`, attemptsPerMinute, attemptsPerMinute, nowMs)
       : 0;
     // A tenth of a minute's attempts may come at once: enough for the burst at the opening, without leaving the next
     // seconds empty.
-    if (waitMs === 0 && ofSale > 0) waitMs = this.ofSales.take(saleId, ofSale, Math.ceil(ofSale / 10), nowMs);
+    if (waitMs === 0 && ofSale < Infinity) waitMs = this.ofSales.take(saleId, ofSale, Math.ceil(ofSale / 10), nowMs);
     return waitMs === 0 ? null : { scope: 'sale', waitMs };
   }
 }

@@ -245,6 +245,19 @@ describe('attempts in a sale', () => {
     expect(await codes(2, () => reserve(sale, 'a'))).toEqual([[409, 'LIMIT_REACHED', 'sale'], limited('sale')]);
   });
 
+  it.each([
+    [20, 0],
+    [20, 600],
+    [600, 20],
+  ])('of all accounts are limited by the lower of the sale (%i) and the switch (%i)', async (own, ofAll) => {
+    const sale = publish(aSale({ limits: { perAccount: 2, perIp: null, totalAttemptsPerMinute: own } }));
+    decide({ word: 'limit-reached', scope: 'sale', limit: 2 });
+    setSwitches({ 'limits.sale.attempts-per-minute': ofAll });
+    let number = 0;
+    const judged = [409, 'LIMIT_REACHED', 'sale'];
+    expect(await codes(3, () => reserve(sale, `a${number++}`))).toEqual([judged, judged, limited('sale')]);
+  });
+
   it('of all accounts are limited by a switch', async () => {
     const sale = publish(aSale());
     decide({ word: 'limit-reached', scope: 'sale', limit: 2 });

@@ -103,6 +103,7 @@ describe('the OpenAPI document and the routes', () => {
       'listSaleOrders',
       'listSoldOrders',
       'refundOrder',
+      'resetUnpaidReservations',
       'tellPerson',
     ]);
   });

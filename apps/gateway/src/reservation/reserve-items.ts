@@ -6,6 +6,7 @@ import {
   packItems,
   refuse,
   refuseField,
+  refuseUnpaid,
   reservationId,
   type AttemptResult,
   type BuyerAttempt,
@@ -211,6 +212,7 @@ function refusalOf(document: SaleDocument, attempt: BuyerAttempt, result: Checke
     case 'item-not-found':
       return itemNotFound(result.itemId ?? '');
     case 'limit-reached':
+      if (result.unpaid) return refuseUnpaid(result.limit);
       return refuse('LIMIT_REACHED', 'The limit is reached.', { limit: result.limit, scope: result.scope });
     case 'sold-out': {
       const { itemId = '', remaining = 0, mayReturn = false } = result;

@@ -32,6 +32,7 @@ import { AddSaleVersions1769000045011 } from './add-sale-versions.migration.js';
 import { AddStockChanges1765000003001 } from './add-stock-changes.migration.js';
 import { AddSupportDay1769000046002 } from './add-support-day.migration.js';
 import { AddStripeTurns1767000020005 } from './add-stripe-turns.migration.js';
+import { AddUnpaidLimit1775000066601 } from './add-unpaid-limit.migration.js';
 import { AddWalletTrades1770000047201 } from './add-wallet-trades.migration.js';
 import { AddWarehouseBlocks1765000003003 } from './add-warehouse-blocks.migration.js';
 import { AddWaves1769000033001 } from './add-waves.migration.js';
@@ -121,4 +122,5 @@ export const migrations = [
   AddPartnerSettlement1772000060301,
   AddPaymentDescriptions1772000060401,
   CreateProviderCheckTable1772000060402,
+  AddUnpaidLimit1775000066601,
 ];

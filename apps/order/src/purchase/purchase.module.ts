@@ -1,4 +1,5 @@
 import { Module, type DynamicModule } from '@nestjs/common';
+import { AdminActs } from '../common/admin-acts.js';
 import { CodeOwnerStore } from './codes/code-owner.store.js';
 import { CodeReader } from './codes/code-reader.js';
 import { DropUnits } from './ending/drop-units.js';
@@ -19,6 +20,8 @@ import { ClaimCodes } from './steps/claim-codes.js';
 import { CreateOrder } from './steps/create-order.js';
 import { HoldStock } from './steps/hold-stock.js';
 import { WriteOff } from './steps/write-off.js';
+import { UnpaidController } from './unpaid/unpaid.controller.js';
+import { UnpaidStore } from './unpaid/unpaid.store.js';
 import { OrderListStore } from './view/order-list.store.js';
 import { OrderController } from './view/order.controller.js';
 import { SetReference } from './view/set-reference.js';
@@ -37,11 +40,12 @@ const exported = [
   OrderListStore,
   OrderStore,
   StaffOrders,
+  UnpaidStore,
 ];
 
 /** Makes orders from reservations, by the saga. It owns the states and lines of orders, and calls no payment provider. */
 @Module({
-  controllers: [PlaceOrderConsumer, OrderController, SetReference, WishController],
+  controllers: [PlaceOrderConsumer, OrderController, SetReference, UnpaidController, WishController],
   providers: [
     ...exported,
     PurchaseSaga,
@@ -56,6 +60,7 @@ const exported = [
     WriteOff,
     ServeWishes,
     WishStore,
+    AdminActs,
   ],
   exports: exported,
 })

@@ -35,6 +35,7 @@ export const faults: Record<string, Fault[]> = {
   'payment-providers': [],
   limits: [
     { facts: (sale) => ({ stock: { ...stock(sale), copy: { ...stock(sale).copy!, perAccount: 9 } } }) },
+    { sale: { limits: { perAccount: 2, unpaidReservations: 3 } } },
     {
       facts: (sale) => ({
         stock: {

@@ -11,7 +11,10 @@ export interface LaneKeys {
   readonly allotment: string;
   /** Hash: rid → record (lane.record.ts). */
   readonly resv: string;
-  /** Hash: account and account|item → units held or paid. */
+  /**
+   * Hash: account and account|item → units held or paid. With a limit of unpaid reservations also account|#unpaid → their number, and
+   * |rid → 1 while this reservation is among them, then 0.
+   */
   readonly buyer: string;
   /** Hash: hashed address → units held or paid. */
   readonly ip: string;

@@ -4,15 +4,15 @@
 --
 -- KEYS[1] sale   KEYS[2] stock   KEYS[3] buyer   KEYS[4] ip   KEYS[5] admitted   KEYS[6] allotment
 -- ARGV[1] epoch   ARGV[2] version   ARGV[3] state   ARGV[4] opensAtMs   ARGV[5] closesAtMs   ARGV[6] perAccount ('' none)   ARGV[7] perIp ('' none)
--- ARGV[8] lane   ARGV[9] lanes of the sale
--- ARGV[10..] per item: itemId, allotment, version of the allotment, perAccount ('' none)
+-- ARGV[8] lane   ARGV[9] lanes of the sale   ARGV[10] unpaidMax ('' none)
+-- ARGV[11..] per item: itemId, allotment, version of the allotment, perAccount ('' none)
 -- Returns { word, load }
 --   word: loading | older (Redis has a later epoch) | selling (this epoch sells already) | restarted (this epoch sold before Redis restarted)
 --   load: the name of this load; the next scripts pass it, so that two loads of one lane cannot mix
 local saleKey, stockKey, buyerKey, ipKey, admittedKey, allotmentKey = KEYS[1], KEYS[2], KEYS[3], KEYS[4], KEYS[5], KEYS[6]
 local epoch, version, state, opensAtMs, closesAtMs, perAccount, perIp = ARGV[1], ARGV[2], ARGV[3], ARGV[4], ARGV[5], ARGV[6], ARGV[7]
-local lane, lanes = tonumber(ARGV[8]), ARGV[9]
-local FIRST, WIDTH = 10, 4
+local lane, lanes, unpaidMax = tonumber(ARGV[8]), ARGV[9], ARGV[10]
+local FIRST, WIDTH = 11, 4
 
 local runId = string.match(redis.call('INFO', 'server'), 'run_id:(%w+)')
 local sale = redis.call('HMGET', saleKey, 'epoch', 'selling', 'runId', 'load', 'version')
@@ -24,7 +24,8 @@ if laneEpoch == epoch and selling == '1' then return { laneRunId == runId and 's
 -- The name contains the time, because a Redis that has lost all data counts from 1 again. Readers would confuse the new load with the lost
 -- one.
 local load = epoch .. '.' .. redis.call('HINCRBY', saleKey, 'loads', 1) .. '.' .. table.concat(redis.call('TIME'), '.')
-redis.call('HSET', saleKey, 'epoch', epoch, 'selling', '0', 'runId', runId, 'load', load, 'perAccount', perAccount, 'perIp', perIp, 'lanes', lanes)
+redis.call('HSET', saleKey, 'epoch', epoch, 'selling', '0', 'runId', runId, 'load', load, 'perAccount', perAccount, 'perIp', perIp, 'lanes', lanes,
+  'unpaidMax', unpaidMax)
 -- Each lane gives every `lanes`-th number, so that numbers are unique in the sale.
 redis.call('HSETNX', saleKey, 'seq', string.format('%.0f', lane + 1 - lanes))
 -- Messages may overtake each other: Redis may have a newer state and newer times than this load.

@@ -42,6 +42,7 @@ export class LoadStore {
       lane.perIp ?? '',
       lane.lane,
       lane.lanes ?? 1,
+      lane.unpaidMax ?? '',
     ];
     for (const item of lane.items)
       args.push(item.itemId, item.allotment, item.allotmentVersion ?? 0, item.perAccount ?? '');

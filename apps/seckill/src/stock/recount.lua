@@ -11,9 +11,10 @@ local saleKey, stockKey, resvKey, buyerKey, ipKey, admittedKey = KEYS[1], KEYS[2
 local load, cursor, count = ARGV[1], ARGV[2], ARGV[3]
 local RECORD = '^(%d+)|([01])|([01])|(%d+)|(%d+)|([^|]*)|([^|]*)|([^|]*)|([^|]*)|(.*)$'
 
-local sale = redis.call('HMGET', saleKey, 'load', 'selling', 'perAccount', 'perIp', 'seq')
+local sale = redis.call('HMGET', saleKey, 'load', 'selling', 'perAccount', 'perIp', 'seq', 'unpaidMax')
 if sale[1] ~= load or sale[2] ~= '0' then return { 'superseded', '0' } end
 local perAccount, perIp, seq = sale[3] ~= '', sale[4] ~= '', tonumber(sale[5] or '0')
+local limitsUnpaid = sale[6] and sale[6] ~= ''
 
 -- One person has one limit for all spellings of a mail address: see libs/contracts/src/person.ts.
 local function personOf(accountId)
@@ -37,6 +38,13 @@ local function take(settled, accountId, ipHash, items)
   if perIp and ipHash ~= '' then redis.call('HINCRBY', ipKey, ipHash, total) end
 end
 
+-- Only Postgres knows which ended reservations count as unpaid: sync.lua adds them.
+local function countOpen(rid, accountId)
+  if string.sub(accountId, 1, 1) ~= '@' and redis.call('HSETNX', buyerKey, '|' .. rid, '1') == 1 then
+    redis.call('HINCRBY', buyerKey, personOf(accountId) .. '|#unpaid', 1)
+  end
+end
+
 local scan = redis.call('HSCAN', resvKey, cursor, 'COUNT', count)
 local page = scan[2]
 for at = 1, #page, 2 do
@@ -44,6 +52,7 @@ for at = 1, #page, 2 do
   local version, holds, settled, number, reservedAtMs, oldLoad, relayId, accountId, ipHash, items = string.match(record, RECORD)
   if oldLoad ~= load then
     if holds == '1' then take(settled, accountId, ipHash, items) end
+    if limitsUnpaid and settled == '0' then countOpen(rid, accountId) end
     redis.call('HSET', resvKey, rid, table.concat({ version, holds, settled, number, reservedAtMs, load, relayId, accountId, ipHash, items }, '|'))
     redis.call('RPUSH', admittedKey, accountId)
     seq = math.max(seq, tonumber(number))

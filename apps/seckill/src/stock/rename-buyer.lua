@@ -19,7 +19,7 @@ for at = 2, #ARGV do
   local head, account, list = string.match(redis.call('HGET', resvKey, ARGV[at]) or '', RECORD)
   if head and account ~= name then
     redis.call('HSET', resvKey, ARGV[at], head .. name .. '||' .. list)
-    items[account] = items[account] or { '' }
+    items[account] = items[account] or { '', '|#unpaid' }
     for itemId in string.gmatch(list, '([^,:]+):%d+') do table.insert(items[account], '|' .. itemId) end
   end
 end

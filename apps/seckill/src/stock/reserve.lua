@@ -23,10 +23,10 @@ local time = redis.call('TIME')
 local nowMs = tonumber(time[1]) * 1000 + math.floor(tonumber(time[2]) / 1000)
 local nowText = string.format('%.0f', nowMs)
 local sale = redis.call('HMGET', saleKey, 'epoch', 'selling', 'state', 'opensAtMs', 'closesAtMs', 'perAccount', 'perIp', 'seq', 'load',
-  'judgedNumber', 'judgedAtMs', 'behindSinceMs', 'lanes')
+  'judgedNumber', 'judgedAtMs', 'behindSinceMs', 'lanes', 'unpaidMax')
 local laneEpoch, selling, state = sale[1], sale[2], sale[3]
 local opensAtMs, closesAtMs = tonumber(sale[4]), tonumber(sale[5])
-local perAccount, perIp = tonumber(sale[6] or ''), tonumber(sale[7] or '')
+local perAccount, perIp, unpaidMax = tonumber(sale[6] or ''), tonumber(sale[7] or ''), tonumber(sale[14] or '')
 -- A lane gives every `lanes`-th number; the other lanes give the numbers in between.
 local number, load, lanes = tonumber(sale[8] or '0'), sale[9], tonumber(sale[13] or '1')
 -- The sluice. Postgres must decide every reservation, so without a limit orders would come later and later. Postgres counts as behind
@@ -135,12 +135,18 @@ local function personOf(accountId)
   return string.find(accountId, '@', 2, true) and string.lower(accountId) or accountId
 end
 
-local function limitRefusal(list, total, person, ipHash)
+-- A buyer with a late payment has paid. A sales partner needs one reservation for each voucher of an order.
+local function hasTooManyUnpaid(person, gate)
+  return gate == 'clear' and not string.find(person, '^partner:') and readUnits(used, buyerKey, person .. '|#unpaid') >= unpaidMax
+end
+
+local function limitRefusal(list, total, person, ipHash, gate)
   if perAccount and readUnits(used, buyerKey, person) + total > perAccount then return 'limit-reached|sale|' .. sale[6] end
   for _, item in ipairs(list) do
     local limit = itemLimit[item[1]]
     if limit and readUnits(used, buyerKey, person .. '|' .. item[1]) + item[2] > limit then return 'limit-reached|item|' .. limit end
   end
+  if unpaidMax and hasTooManyUnpaid(person, gate) then return 'limit-reached|unpaid|' .. sale[14] end
   if perIp and ipHash ~= '' and readUnits(usedByIp, ipKey, ipHash) + total > perIp then return 'limit-reached|ip|' .. sale[7] end
   return nil
 end
@@ -167,7 +173,7 @@ local function decide(rid, record, accountId, ipHash, gate, items)
   if list.missing then return 'item-not-found|' .. list.missing end
   if rateLimited then return 'gated' end
   local total, person = list.total, personOf(accountId)
-  refusal = (not byOperator and limitRefusal(list, total, person, ipHash)) or stockRefusal(list)
+  refusal = (not byOperator and limitRefusal(list, total, person, ipHash, gate)) or stockRefusal(list)
   if refusal then return refusal end
   if overloaded and gate == 'clear' then return 'overloaded' end
   for _, item in ipairs(list) do
@@ -178,6 +184,10 @@ local function decide(rid, record, accountId, ipHash, gate, items)
     if itemLimit[itemId] then used[person .. '|' .. itemId] = readUnits(used, buyerKey, person .. '|' .. itemId) + quantity end
   end
   if perAccount then used[person] = readUnits(used, buyerKey, person) + total end
+  if unpaidMax and not byOperator then
+    used[person .. '|#unpaid'] = readUnits(used, buyerKey, person .. '|#unpaid') + 1
+    used['|' .. rid] = 1
+  end
   if perIp and ipHash ~= '' then usedByIp[ipHash] = usedByIp[ipHash] + total end
   -- Buyers do not wait behind a transfer, so it takes no number of its own: it has the first number of the lane.
   if not transfer then number = number + lanes end

@@ -159,6 +159,7 @@ export class StockStore {
           packItems(row.items),
           row.number,
           row.reservedAtMs,
+          row.abandoned ? 1 : 0,
         );
       }
       const [word, applied, adopted, behind, restocked] = await scripts.sync.run<
@@ -260,6 +261,7 @@ function readResult(details: readonly string[]): AttemptResult {
     case 'item-not-found':
       return { word, itemId: a };
     case 'limit-reached':
+      if (a === 'unpaid') return { word, scope: 'sale', limit: Number(b), unpaid: true };
       return { word, scope: a as 'item' | 'sale' | 'ip', limit: Number(b) };
     case 'sold-out':
       return { word, itemId: a, remaining: Number(b), mayReturn: c === '1' };

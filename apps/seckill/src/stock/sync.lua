@@ -7,19 +7,21 @@
 --
 -- KEYS[1] sale   KEYS[2] stock   KEYS[3] resv   KEYS[4] buyer   KEYS[5] ip   KEYS[6] admitted   KEYS[7] allotment
 -- ARGV[1] how many allotments; then per allotment: itemId, version, units
--- ARGV per row after that: rid, version, holds (0, 1), settled (0, 1), accountId, ipHash, items (id:quantity,...), number, reservedAtMs
+-- ARGV per row after that: rid, version, holds (0, 1), settled (0, 1), accountId, ipHash, items (id:quantity,...), number, reservedAtMs,
+--   abandoned (0, 1)
 -- Returns { word, applied, adopted, behind, restocked }
 --   word: synced | no-lane (nothing was done: the load that creates the lane reads these rows itself)
 --         | allotment-unknown (nothing was done: Redis has lost the allotment to compare with; the lane must be loaded again)
 --   behind: rows with a higher number than Redis has given, although the lane sells, so Redis has lost reservations
 local saleKey, stockKey, resvKey, buyerKey, ipKey, admittedKey, allotmentKey = KEYS[1], KEYS[2], KEYS[3], KEYS[4], KEYS[5], KEYS[6], KEYS[7]
 local rowsFrom = 2 + tonumber(ARGV[1]) * 3
-local WIDTH = 9
+local WIDTH = 10
 local RECORD = '^%d+|([01])|([01])|(%d+)|(%d+)|[^|]*|([^|]*)|([^|]*)|([^|]*)|(.*)$'
 
-local sale = redis.call('HMGET', saleKey, 'epoch', 'selling', 'perAccount', 'perIp', 'seq', 'load', 'judgedNumber')
+local sale = redis.call('HMGET', saleKey, 'epoch', 'selling', 'perAccount', 'perIp', 'seq', 'load', 'judgedNumber', 'unpaidMax')
 if not sale[1] then return { 'no-lane', 0, 0, 0, 0 } end
 local selling, perAccount, perIp = sale[2] == '1', sale[3] and sale[3] ~= '', sale[4] and sale[4] ~= ''
+local limitsUnpaid = sale[8] and sale[8] ~= ''
 local seq, load = tonumber(sale[5] or '0'), sale[6]
 -- A wish may get added units before Redis has given any number. Its order has number 1, and comes with the larger allotment.
 if seq == 0 and selling and rowsFrom > 2 and ARGV[rowsFrom + 7] == '1' then
@@ -56,6 +58,15 @@ local function move(sign, settled, accountId, ipHash, items)
   if perIp and ipHash ~= '' then redis.call('HINCRBY', ipKey, ipHash, total) end
 end
 
+-- A reservation counts as unpaid until it is paid, ends without the buyer's fault, or is forgiven. It never counts again after that, so
+-- rows may come in any sequence. Their version is ignored, because a forgiven order keeps its version.
+local function countUnpaid(rid, accountId, counts)
+  local mark = redis.call('HGET', buyerKey, '|' .. rid)
+  if mark == '0' or (mark == '1' and counts) then return end
+  redis.call('HSET', buyerKey, '|' .. rid, counts and '1' or '0')
+  if counts or mark then redis.call('HINCRBY', buyerKey, personOf(accountId) .. '|#unpaid', counts and 1 or -1) end
+end
+
 local allotted = {}
 for at = 2, rowsFrom - 1, 3 do
   local version, units = string.match(redis.call('HGET', allotmentKey, ARGV[at]) or '', '^(%d+)|(%d+)$')
@@ -89,6 +100,7 @@ for at = rowsFrom, #ARGV, WIDTH do
     oldVersion = tonumber(digits)
   end
   if tonumber(ARGV[at + 7]) > judgedNumber then judgedNumber, judgedAtMs = tonumber(ARGV[at + 7]), ARGV[at + 8] end
+  if limitsUnpaid and string.sub(ARGV[at + 4], 1, 1) ~= '@' then countUnpaid(rid, ARGV[at + 4], settled == '0' or ARGV[at + 9] == '1') end
   if tonumber(version) > oldVersion then
     applied = applied + 1
     if oldLoad == load and oldState == holds .. '|' .. settled then

@@ -43,6 +43,8 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   const acceptsCodes = view.sale?.acceptsCodes === true;
   const mayUseCode = view.needsCode || (acceptsCodes && view.phase !== 'ended' && view.reservations.length === 0);
   const code = useLater(mayUseCode, () => import('./code-form.js'));
+  const limit = view.sale?.limits.unpaidReservations;
+  const unpaid = useLater(!!limit && !!account, () => import('../unpaid/unpaid-notice.js'));
   useEffect(() => tellStates(view.reservations, tell), [view.reservations]);
   const { sale, phase, reservations } = view;
   useTellShown(sale, tell);
@@ -69,6 +71,7 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
           hasPlace={place !== null}
           isBrief={place !== null || reservations.some(({ state }) => state !== 'RELEASED')}
         />
+        {unpaid && limit && account && <unpaid.UnpaidNotice key={account} {...{ client, saleId, limit, view }} />}
         {place && <LineCard place={place} sale={sale} view={withChoice} session={line} pictureBase={client.url} />}
         {wish && wishing?.waiting && <wish.WishCard wish={wishing.waiting} sale={sale} onRemove={wishing.remove} />}
         {account === null && <SaleLogin {...{ logins, phase, acceptsCodes, purchase }} />}

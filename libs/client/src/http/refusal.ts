@@ -14,7 +14,7 @@ interface Members {
   INVALID_REQUEST: Pick<Schemas['InvalidRequestProblem'], 'errors'>;
   INVALID_TRANSITION: Pick<Schemas['InvalidTransitionProblem'], 'state'>;
   SOLD_OUT: Pick<Schemas['SoldOutProblem'], 'itemId' | 'remaining' | 'mayReturn' | 'nextUnitsAt'>;
-  LIMIT_REACHED: Pick<Schemas['LimitReachedProblem'], 'limit' | 'scope' | 'otherSession'>;
+  LIMIT_REACHED: Pick<Schemas['LimitReachedProblem'], 'limit' | 'scope' | 'otherSession' | 'unpaidReservations'>;
   SALE_NOT_OPEN: Pick<Schemas['SaleNotOpenProblem'], 'opensAt'>;
   RATE_LIMITED: Pick<Schemas['RateLimitedProblem'], 'scope' | 'number' | 'counter'>;
   OUTCOME_UNKNOWN: Pick<Schemas['OutcomeUnknownProblem'], 'reservationId'>;

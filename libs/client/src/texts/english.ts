@@ -28,14 +28,16 @@ export const english: TextTable = {
         : `${remaining > 0 ? `Only ${remaining} left.` : 'Sold out.'}${mayReturn ? ' If others do not pay in time, units come back.' : ''}`,
     NOT_SOLD_OUT: 'There are units again: you can buy now.',
     NO_WISHES: 'In this sale, units that come back are sold to the people on this page.',
-    LIMIT_REACHED: ({ limit, scope, otherSession }) =>
-      otherSession
-        ? 'You have bought in another session. Each customer can buy in one of them.'
-        : {
-            item: `Each customer can buy at most ${limit} of this item.`,
-            sale: `Each customer can buy at most ${limit} in this sale.`,
-            ip: `At most ${limit} can be bought over one internet connection.`,
-          }[scope],
+    LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations }) =>
+      unpaidReservations
+        ? `You have reached this sale's limit of unpaid reservations (${limit}). Pay for an open one, or contact the shop.`
+        : otherSession
+          ? 'You have bought in another session. Each customer can buy in one of them.'
+          : {
+              item: `Each customer can buy at most ${limit} of this item.`,
+              sale: `Each customer can buy at most ${limit} in this sale.`,
+              ip: `At most ${limit} can be bought over one internet connection.`,
+            }[scope],
     SALE_PAUSED: 'The sale is paused. It will continue soon.',
     SALE_ENDED: 'The sale has ended. You can still pay for what you have reserved.',
     INSUFFICIENT_STOCK: 'There are not enough free units.',

@@ -764,13 +764,23 @@ export interface Schemas {
     Limits: {
         perAccount?: number | null;
         perIp?: number | null;
+        /** @description Of each account. */
         attemptsPerMinute?: number | null;
+        /** @description Of all accounts together, at each gateway. A tenth may come at once. If the switch `limits.sale.attempts-per-minute` is lower, it applies. */
+        totalAttemptsPerMinute?: number | null;
+        /** @description An account cannot reserve while it has this many reservations that are open, or that it has abandoned. */
+        unpaidReservations?: number | null;
     };
     /** @description Absent or null means no limit. */
     LimitsInput: {
         perAccount?: number | null;
         perIp?: number | null;
+        /** @description Of each account. */
         attemptsPerMinute?: number | null;
+        /** @description Of all accounts together, at each gateway. A tenth may come at once. If the switch `limits.sale.attempts-per-minute` is lower, it applies. */
+        totalAttemptsPerMinute?: number | null;
+        /** @description An account cannot reserve while it has this many reservations that are open, or that it has abandoned. */
+        unpaidReservations?: number | null;
     };
     SaleInput: {
         title: string;
@@ -2199,6 +2209,8 @@ export interface Schemas {
     Story: {
         accountId: string;
         events: Schemas["StoryEvent"][];
+        /** @description The sales with a limit of unpaid reservations that are not over, and in which the person has any. Absent if there are none. */
+        unpaidReservations?: Schemas["UnpaidReservations"][];
         /**
          * @description In which the buyer reads messages.
          * @enum {string}
@@ -2248,6 +2260,24 @@ export interface Schemas {
     AuditLogPage: {
         items: Schemas["AuditLogEntry"][];
         nextCursor: Schemas["NextCursor"];
+    };
+    /** @description The reservations of one person that count for `limits.unpaidReservations` of a sale. */
+    UnpaidReservations: {
+        saleId: Schemas["Id"];
+        /** @description The title of the sale when it was armed. */
+        title: string;
+        limit: number;
+        /** @description Orders that wait for payment. Each counts until it is paid. */
+        open: number;
+        /** @description Orders that expired, were not collected, were cancelled by the buyer, or ended with a declined payment. */
+        abandoned: number;
+        /** @description How many more reservations the person can make without paying one. */
+        left: number;
+    };
+    UnpaidReservationsReset: {
+        saleId: Schemas["Id"];
+        /** @description For the audit log. */
+        reason: string;
     };
     ProviderCheck: {
         provider: string;
@@ -2451,6 +2481,8 @@ export interface Schemas {
         scope: "item" | "sale" | "ip";
         /** @description The buyer has bought in another session of the activity, and can buy in one only. */
         otherSession?: boolean;
+        /** @description `limit` counts the reservations that the account has not paid in this sale, not units. */
+        unpaidReservations?: boolean;
     };
     /** @description A withdrawn sale counts as ended. */
     SaleClosedProblem: Schemas["Problem"] & {
@@ -2637,6 +2669,16 @@ export interface Operations {
         answer: Schemas["ReservationAccepted"];
         /** @constant */
         answerName: "ReservationAccepted";
+    };
+    getUnpaidReservations: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["UnpaidReservations"];
+        /** @constant */
+        answerName: "UnpaidReservations";
     };
     getWish: {
         input: {
@@ -4100,6 +4142,17 @@ export interface Operations {
         answerName: "ErasedPerson";
         /** @enum {unknown} */
         defaulted: "unfinished";
+    };
+    resetUnpaidReservations: {
+        input: {
+            path: {
+                accountId: Schemas["Account"];
+            };
+            body: Schemas["UnpaidReservationsReset"];
+        };
+        answer: Schemas["UnpaidReservations"];
+        /** @constant */
+        answerName: "UnpaidReservations";
     };
     checkPaymentProvider: {
         input: {

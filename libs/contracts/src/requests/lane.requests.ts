@@ -79,6 +79,8 @@ export interface StockCheck {
   copy: {
     perAccount: number | null;
     perIp: number | null;
+    /** Absent: the sale has no limit of unpaid reservations. */
+    unpaidMax?: number;
     items: { itemId: string; allotment: number; free: number; perAccount: number | null }[];
   } | null;
   /** The counted SKUs of the merchant, with the units that this sale can still offer. */

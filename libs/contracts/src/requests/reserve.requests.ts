@@ -66,6 +66,8 @@ const attemptResultSchema = z.object({
   /** limit-reached */
   scope: z.enum(['item', 'sale', 'ip']).optional(),
   limit: z.int().optional(),
+  /** limit-reached: `limit` counts unpaid reservations, not units. */
+  unpaid: z.boolean().optional(),
 });
 export type AttemptResult = z.infer<typeof attemptResultSchema>;
 

@@ -38,7 +38,7 @@ export const saleTerms = {
   recipient: saleTerm(kind.choice(recipientKinds, 'none'), always, rehearsedAs('none'), 'list'),
   opensAtMs: saleTerm(kind.time, beforeOpening, renewed, 'list'),
   paymentWindowSeconds: saleTerm(kind.plain(z.int().min(1).max(86_400), z.int()), consented, kept, 'list'),
-  /** `attemptsPerMinute` is per account; the gateways enforce it. */
+  /** The gateways enforce `attemptsPerMinute`, which is per account, and `totalAttemptsPerMinute`. */
   limits: saleTerm(kind.limits, beforeArming, { ...kept, rehearsal: (all) => ({ ...all, perIp: null }) }, 'list'),
   /** What a buyer has to solve before entering the sale. */
   challenge: saleTerm(kind.oneOf(['none', 'proof-of-work']), consented, rehearsedAs('none'), 'list'),

@@ -101,17 +101,32 @@ export const optionalPrice = { ...orNull(money, z.int().min(0)), send: (value: M
 /** Null means no limit. */
 export const limit = orNull(z.int().min(1).max(1e9), z.int().min(1));
 
-const givenLimits = z.strictObject({ perAccount: limit.input, perIp: limit.input, attemptsPerMinute: limit.input });
+const givenLimits = z.strictObject({
+  perAccount: limit.input,
+  perIp: limit.input,
+  attemptsPerMinute: limit.input,
+  totalAttemptsPerMinute: limit.input,
+  // A higher limit would not stop a hoarder.
+  unpaidReservations: z.int().min(1).max(100).nullish(),
+});
 /** Stored as the merchant sent them. */
 export const limits = {
   ...plain(
     givenLimits,
-    z.object({ perAccount: limit.message, perIp: limit.message, attemptsPerMinute: limit.message.optional() }),
+    z.object({
+      perAccount: limit.message,
+      perIp: limit.message,
+      attemptsPerMinute: limit.message.optional(),
+      totalAttemptsPerMinute: z.int().min(1).optional(),
+      unpaidReservations: z.int().min(1).optional(),
+    }),
   ),
-  send: ({ perAccount = null, perIp = null, attemptsPerMinute = null }: z.infer<typeof givenLimits>) => ({
+  send: ({ perAccount = null, perIp = null, attemptsPerMinute = null, ...more }: z.infer<typeof givenLimits>) => ({
     perAccount,
     perIp,
     attemptsPerMinute,
+    ...(more.totalAttemptsPerMinute ? { totalAttemptsPerMinute: more.totalAttemptsPerMinute } : {}),
+    ...(more.unpaidReservations ? { unpaidReservations: more.unpaidReservations } : {}),
   }),
 };
 

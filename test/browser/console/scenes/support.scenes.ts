@@ -27,6 +27,18 @@ const answers = {
 export const scenes: Scenes = {
   start: { ...support, at: '', answers, shows: '.find-person input' },
   'won-but-nothing': { ...support, at: '#/support?q=Li+Wei', answers, shows: '.answer .letter' },
+  'too-many-unpaid': {
+    ...support,
+    at: '#/support/liwei',
+    answers: {
+      ...answers,
+      'GET /v1/admin/persons/liwei/story': {
+        ...{ accountId: 'liwei', events: [event(late.id)] },
+        unpaidReservations: [{ saleId: 'S1', title: 'Autumn sale', limit: 3, open: 0, abandoned: 3, left: 0 }],
+      },
+    },
+    shows: '.unpaid button',
+  },
   several: {
     ...support,
     at: '#/support?q=Li',

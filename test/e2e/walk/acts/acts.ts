@@ -2,6 +2,7 @@ import type { Act } from './act.js';
 import { buyerActs } from './buyer.acts.js';
 import { deliveryActs } from './delivery.acts.js';
 import { deviceActs } from './device.acts.js';
+import { hoarderActs } from './hoarder.acts.js';
 import { moneyActs } from './money.acts.js';
 import { partnerActs } from './partner.acts.js';
 import { refusalActs } from './refusal.acts.js';
@@ -15,6 +16,7 @@ export const acts: readonly Act[] = [
   ...deliveryActs,
   ...partnerActs,
   ...saleActs,
+  ...hoarderActs,
 ];
 
 /** The operations that change something, and are no act, by the reason. */

@@ -164,7 +164,8 @@ function leftOf({ books }: World, product: Product): number {
   return held.reduce((left, { quantity }) => left - quantity, freeOf(books, product, true)[1]);
 }
 
-const inStock = (world: World): Product[] => world.books.products.filter((product) => leftOf(world, product) > 0);
+export const inStock = (world: World): Product[] =>
+  world.books.products.filter((product) => leftOf(world, product) > 0);
 const soldOut = (world: World): Product[] => world.books.products.filter((product) => leftOf(world, product) <= 0);
 
 /** One of everything, one product alone, or two units of one and one of the others. */

@@ -62,6 +62,7 @@ const en: Texts = {
     past: 'This time is over.',
     'before-opening': 'The sale must close after it opens.',
     'no-number': 'Please type a whole number.',
+    'over-hundred': 'Enter a number from 1 to 100.',
     'no-address': 'Each address must begin with https://',
   },
 };
@@ -115,6 +116,7 @@ const zh: Texts = {
     past: '此时间已过。',
     'before-opening': '结束时间必须晚于开始时间。',
     'no-number': '请输入整数。',
+    'over-hundred': '请输入 1 到 100 之间的数字。',
     'no-address': '每个地址必须以 https:// 开头',
   },
 };

@@ -7,7 +7,7 @@ export type Sale = Schemas['Sale'];
 export type Terms = Omit<Schemas['SaleInput'], 'items' | 'merchantId' | 'mode'>;
 type Term = keyof Terms & keyof Sale;
 
-export type FormFault = 'missing' | 'past' | 'before-opening' | 'no-number' | 'no-address';
+export type FormFault = 'missing' | 'past' | 'before-opening' | 'no-number' | 'over-hundred' | 'no-address';
 
 /** Everything that the console knows about one field of a sale, besides its texts. `Value` is what people type or choose. */
 export interface FormField<Value> {
@@ -45,7 +45,7 @@ export const periodEnd = (term: 'opensAt' | 'closesAt'): FormField<string> => ({
 });
 
 /** One of the sale's limits. An empty field means no limit. */
-export const limit = (name: 'perAccount' | 'perIp' | 'attemptsPerMinute'): FormField<string> => ({
+export const limit = (name: keyof Sale['limits']): FormField<string> => ({
   input: 'count',
   empty: '',
   read: ({ limits }) => String(limits[name] ?? ''),

@@ -12,7 +12,7 @@ describe('the form of a sale', () => {
   it('sends times with their zone, and no limits for empty fields', () => {
     expect(fieldsOf({ ...form, perAccount: '2', pictures: 'https://a.example/1.jpg\n/2.jpg' })).toMatchObject({
       ...{ title: 'Autumn', opensAt: '2030-01-01T10:00:00.000Z', closesAt: '2030-01-01T11:00:00.000Z' },
-      limits: { perAccount: 2, perIp: null, attemptsPerMinute: null },
+      limits: { perAccount: 2, perIp: null, attemptsPerMinute: null, unpaidReservations: 3 },
       imageUrls: ['https://a.example/1.jpg', '/2.jpg'],
     });
   });
@@ -30,6 +30,7 @@ describe('the form of a sale', () => {
       { perAccount: 'two', paymentMinutes: '' },
       { perAccount: 'no-number', paymentMinutes: 'missing' },
     ],
+    [{ unpaidReservations: '101' }, { unpaidReservations: 'over-hundred' }],
     [{ pictures: 'a.jpg' }, { pictures: 'no-address' }],
   ])('with %j has the faults %j', (change: Partial<FormValues>, faults) => {
     expect(formFaults({ ...form, ...change }, nowMs)).toEqual(faults);
@@ -44,7 +45,7 @@ const switches = fieldNames.filter((name) => formFields[name].input === 'switch'
 const changes: Partial<FormValues>[] = [
   {},
   { description: 'Warm', pictures: '/1.jpg\n/2.jpg', paymentMinutes: '3', recipient: 'contact' },
-  { perAccount: '1', perIp: '2', attemptsPerMinute: '3' },
+  { perAccount: '1', perIp: '2', attemptsPerMinute: '3', totalAttemptsPerMinute: '4', unpaidReservations: '' },
   ...switches.map((name) => ({ [name]: !emptyForm[name] })),
 ];
 

@@ -28,6 +28,12 @@ const rows = {
     fault: (text) => required(text) ?? (Number(text) > 1_440 ? 'no-number' : wholeNumber(text)),
     fact: (sale, t) => [t.payment, t.minutes(Math.round(sale.paymentWindowSeconds / 6) / 10)],
   }),
+  unpaidReservations: field({
+    ...limit('unpaidReservations'),
+    empty: '3',
+    fault: (text) => wholeNumber(text) ?? (Number(text) > 100 ? 'over-hundred' : null),
+    fact: ({ limits }, t) => [t.unpaid, limits.unpaidReservations ?? t.noLimit],
+  }),
   // The API gets it with each item.
   kind: field<Schemas['SaleItem']['kind']>({
     input: 'choice',
@@ -60,6 +66,7 @@ const rows = {
   }),
   perIp: field({ ...limit('perIp'), isRare: true }),
   attemptsPerMinute: field({ ...limit('attemptsPerMinute'), isRare: true }),
+  totalAttemptsPerMinute: field({ ...limit('totalAttemptsPerMinute'), isRare: true }),
   retry: field({ ...toggle('afterDecline', 'retry', 'release'), empty: true }),
   wishes: toggle('returns', 'list', 'line'),
   lateOrders: toggle('latePayment', 'reacquire', 'refund'),

@@ -116,6 +116,10 @@ components:
       properties:
         accountId: { type: string }
         events: { type: array, items: { $ref: '#/components/schemas/StoryEvent' } }
+        unpaidReservations:
+          type: array
+          description: The sales with a limit of unpaid reservations that are not over, and in which the person has any. Absent if there are none.
+          items: { $ref: 'unpaid-reservations.yaml#/components/schemas/UnpaidReservations' }
         language: { type: string, enum: [en, zh-CN], description: In which the buyer reads messages. }
         timeZone: { type: string, description: "The buyer's, such as `Europe/Berlin`." }
     Person:

@@ -361,6 +361,9 @@ components:
             otherSession:
               type: boolean
               description: 'The buyer has bought in another session of the activity, and can buy in one only.'
+            unpaidReservations:
+              type: boolean
+              description: '`limit` counts the reservations that the account has not paid in this sale, not units.'
     SaleClosedProblem:
       allOf:
         - { $ref: '#/components/schemas/Problem' }

@@ -31,7 +31,8 @@ paths:
         - `SALE_NOT_OPEN`: before `opensAt` by the platform's clock, to the millisecond.
         - `SALE_PAUSED`, `SALE_ENDED`: a withdrawn sale has ended. Open orders of a paused or ended sale can still be paid.
         - `SOLD_OUT`: fewer units are left than requested. `mayReturn` says whether there may be more later.
-        - `LIMIT_REACHED`: limits count units that are held or paid.
+        - `LIMIT_REACHED`: limits count units that are held or paid. With `unpaidReservations: true`, the account has not paid
+          too many reservations.
         - `RATE_LIMITED`: with `counter`, the account waits in line and is not called yet. This answer may come late
           (`docs/build/waiting-room.md#machines`).
         - `OVERLOADED`: `Retry-After` is the time in which the waiting buyers are served, 1 to 10 s and a random part.
@@ -86,6 +87,20 @@ paths:
         '422': { $ref: 'problems.yaml#/components/responses/IdempotencyKeyReused' }
         '425': { $ref: 'problems.yaml#/components/responses/SaleNotOpen' }
         '503': { $ref: 'problems.yaml#/components/responses/ReservationUnavailable' }
+
+  /v1/sales/{saleId}/unpaid-reservations:
+    get:
+      operationId: getUnpaidReservations
+      summary: How many more reservations the caller can leave unpaid
+      description: Only in armed sales with `limits.unpaidReservations`, otherwise 404. A reservation that is still `QUEUED` is not in the numbers yet.
+      x-roles: [buyer]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
+      responses:
+        '200':
+          description: What counts for the limit.
+          content:
+            application/json: { schema: { $ref: 'unpaid-reservations.yaml#/components/schemas/UnpaidReservations' } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
 
   /v1/sales/{saleId}/wishes:
     get:

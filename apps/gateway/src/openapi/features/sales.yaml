@@ -227,14 +227,32 @@ components:
       properties:
         perAccount: { type: [integer, 'null'], minimum: 1 }
         perIp: { type: [integer, 'null'], minimum: 1 }
-        attemptsPerMinute: { type: [integer, 'null'], minimum: 1 }
+        attemptsPerMinute: { type: [integer, 'null'], minimum: 1, description: Of each account. }
+        totalAttemptsPerMinute:
+          type: [integer, 'null']
+          minimum: 1
+          description: Of all accounts together, at each gateway. A tenth may come at once. If the switch `limits.sale.attempts-per-minute` is lower, it applies.
+        unpaidReservations:
+          type: [integer, 'null']
+          minimum: 1
+          maximum: 100
+          description: An account cannot reserve while it has this many reservations that are open, or that it has abandoned.
       description: Absent or null means no limit. Held and paid units count.
     LimitsInput:
       type: object
       properties:
         perAccount: { type: [integer, 'null'], minimum: 1 }
         perIp: { type: [integer, 'null'], minimum: 1 }
-        attemptsPerMinute: { type: [integer, 'null'], minimum: 1 }
+        attemptsPerMinute: { type: [integer, 'null'], minimum: 1, description: Of each account. }
+        totalAttemptsPerMinute:
+          type: [integer, 'null']
+          minimum: 1
+          description: Of all accounts together, at each gateway. A tenth may come at once. If the switch `limits.sale.attempts-per-minute` is lower, it applies.
+        unpaidReservations:
+          type: [integer, 'null']
+          minimum: 1
+          maximum: 100
+          description: An account cannot reserve while it has this many reservations that are open, or that it has abandoned.
       additionalProperties: false
       description: Absent or null means no limit.
     SaleInput:

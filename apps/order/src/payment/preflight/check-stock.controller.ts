@@ -44,7 +44,8 @@ export class CheckStockController {
          UNION ALL SELECT item_id, NULL, allotment, allotment - held - sold - burned FROM lane_item WHERE sale_id = $1) AS parts GROUP BY item_id`,
       [saleId],
     );
-    return { perAccount: sale.perAccount, perIp: sale.perIp, items };
+    const { perAccount, perIp, unpaidMax } = sale;
+    return { perAccount, perIp, ...(unpaidMax !== null && { unpaidMax }), items };
   }
 
   /** Free units of the counted SKUs, including units that this sale has set aside and not sold. */

@@ -13,6 +13,7 @@ import { chunks } from '../../common/chunks.js';
 import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
 import { moneyOfOrders } from '../money/order-money.js';
 import type { PaymentMoney } from '../money/payment-money.js';
+import { isAbandoned, type CountedOrder } from './abandoned.js';
 import { linesOf } from './lines.js';
 import { readLines } from './lines.store.js';
 import { countOrders } from './order.metrics.js';
@@ -56,7 +57,7 @@ export class OrderAnnouncer {
    * version.
    * @param allotments new allotments of the lane, if all orders belong to one lane; Redis applies them before the rows
    */
-  async sync(tx: Transaction, orders: readonly OrderRow[], allotments: readonly Allotment[] = []): Promise<void> {
+  async sync(tx: Transaction, orders: readonly CountedOrder[], allotments: readonly Allotment[] = []): Promise<void> {
     const lanes = Map.groupBy(orders, (order) => `${order.saleId}/${order.lane}`);
     const bodies = [...lanes.values()].flatMap((group) =>
       chunks(group, rowsMax).map((chunk, index) => ({
@@ -72,7 +73,7 @@ export class OrderAnnouncer {
   /** As {@link sync}, but always in one message, in this order. All orders belong to one lane. */
   async syncTogether(
     tx: Transaction,
-    orders: readonly OrderRow[],
+    orders: readonly CountedOrder[],
     allotments: readonly Allotment[] = [],
   ): Promise<void> {
     const [first] = orders;
@@ -230,7 +231,7 @@ const bodiesOfSale = (
 ) => chunks(orders, rowsMax).map((chunk) => ({ saleId, orders: chunk.map((order) => noticeOf(order)) }));
 
 /** What Redis has to store for this order. */
-export function syncRow(order: OrderRow): SyncRow {
+export function syncRow(order: CountedOrder): SyncRow {
   return {
     rid: order.rid,
     accountId: holderOf(order.accountId),
@@ -241,6 +242,7 @@ export function syncRow(order: OrderRow): SyncRow {
     version: order.version,
     holds: holdsUnits(order.state) || isBurned(order),
     settled: isSettled(order.state),
+    ...(order.isCounted && isAbandoned(order) ? { abandoned: true } : {}),
   };
 }
 

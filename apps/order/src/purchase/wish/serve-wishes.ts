@@ -8,6 +8,7 @@ import { AccountUsageStore } from '../steps/account-usage.store.js';
 import { CheckInventory } from '../steps/check-inventory.js';
 import { grantUnits, limitsOf } from '../steps/hold-stock.js';
 import type { Purchase, PurchaseWork } from '../steps/purchase.js';
+import { UnpaidStore } from '../unpaid/unpaid.store.js';
 import { WishStore, type Wish } from './wish.store.js';
 
 /** Wishes that are read at once. Most closings return a few units. */
@@ -40,6 +41,7 @@ export class ServeWishes {
     private readonly wishes: WishStore,
     private readonly usage: AccountUsageStore,
     private readonly inventory: CheckInventory,
+    private readonly unpaid: UnpaidStore,
   ) {}
 
   /** Gives the units of these closed orders to the next wishes that fit, and returns their reservations. Deletes wishes that break a limit. */
@@ -79,8 +81,12 @@ export class ServeWishes {
       const mayHave = await this.limitsOf(work, lane, wishes);
       for (const wish of wishes) {
         const got = ofAddress.get(wish.ipHash) ?? 0;
-        if (!mayHave(wish, got)) barred.push(wish);
-        else if (take(left, wish.items)) {
+        // Unpaid reservations cost a statement for each wish, so only wishes that would get units are asked for them.
+        const isNext = fits(left, wish.items);
+        if (!mayHave(wish, got) || (isNext && (await this.unpaid.hasTooMany(tx, sale, wish.accountId))))
+          barred.push(wish);
+        else if (isNext) {
+          take(left, wish.items);
           served.push(wish);
           ofAddress.set(wish.ipHash, got + unitsOf([wish]));
         }
@@ -126,15 +132,15 @@ function returnedUnits(closed: readonly Purchase[]): Map<string, number> {
   return units;
 }
 
-/** Takes all of these items, or none. */
-function take(left: Map<string, number>, items: readonly ItemQuantity[]): boolean {
-  if (!items.every(({ itemId, quantity }) => (left.get(itemId) ?? 0) >= quantity)) return false;
+const fits = (left: ReadonlyMap<string, number>, items: readonly ItemQuantity[]): boolean =>
+  items.every(({ itemId, quantity }) => (left.get(itemId) ?? 0) >= quantity);
+
+function take(left: Map<string, number>, items: readonly ItemQuantity[]): void {
   for (const { itemId, quantity } of items) {
     const rest = left.get(itemId)! - quantity;
     if (rest > 0) left.set(itemId, rest);
     else left.delete(itemId);
   }
-  return true;
 }
 
 function reservationOf({ sale, nowMs }: PurchaseWork, { accountId, ipHash, items }: Wish, number: number): Reservation {

@@ -1,6 +1,7 @@
 import {
   accept,
   refuse,
+  refuseUnpaid,
   type Answer,
   type Ask,
   type ItemQuantity,
@@ -10,8 +11,8 @@ import {
 import { Answers, Consume, Database, isoTime, type DeliveryOf, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
-import { OrderStore } from '../order/order.store.js';
 import { AccountUsageStore, type Limits } from '../steps/account-usage.store.js';
+import { UnpaidStore } from '../unpaid/unpaid.store.js';
 import { WishStore, type StoredWish } from './wish.store.js';
 
 type NewWish = Omit<Ask<'make-wish'>, 'saleId'>;
@@ -24,7 +25,7 @@ export class WishController {
     private readonly sales: SaleStore,
     private readonly wishes: WishStore,
     private readonly usage: AccountUsageStore,
-    private readonly orders: OrderStore,
+    private readonly unpaid: UnpaidStore,
   ) {}
 
   /** Refuses a wish that would break a limit, because it would never get units. */
@@ -45,11 +46,8 @@ export class WishController {
   async get({ saleId, accountId }: Ask<'get-wish'>): Promise<Answer<'get-wish'>> {
     const wish = await this.wishes.find(this.database, saleId, accountId);
     if (!wish) return refuse('NOT_FOUND', 'You have no wish in this sale.');
-    const order = wish.rid === null ? null : await this.orders.find(wish.rid);
-    return accept({
-      wish: await this.view(this.database, saleId, wish),
-      order: order && { number: order.number, reservedAtMs: order.reservedAt.getTime() },
-    });
+    const order = wish.rid === null ? null : await this.wishes.orderOf(this.database, saleId, wish.rid);
+    return accept({ wish: await this.view(this.database, saleId, wish), order });
   }
 
   @Answers('remove-wish')
@@ -79,6 +77,8 @@ export class WishController {
       used(accountId, itemId) + quantity > (limits.perItem(itemId) ?? Infinity);
     const over = items.find(isOver);
     if (over) return limitReached(limits.perItem(over.itemId)!, 'item');
+    if (sale.unpaidMax !== null && (await this.unpaid.hasTooMany(tx, sale, accountId)))
+      return refuseUnpaid(sale.unpaidMax);
     if (sale.perIp === null) return null;
     const ofAddress = (await this.wishes.unitsByAddress(tx, sale.saleId, [wish])).get(ipHash) ?? 0;
     return ofAddress + total > sale.perIp ? limitReached(sale.perIp, 'ip') : null;

@@ -54,6 +54,20 @@ export class WishStore {
     return wish ?? null;
   }
 
+  /** What a receipt says about the order that a wish got. Null if the order was purged. */
+  async orderOf(
+    from: Transaction | Database,
+    saleId: string,
+    rid: string,
+  ): Promise<{ number: number; reservedAtMs: number } | null> {
+    const [order] = await from.query<{ number: number; reservedAt: Date }>({
+      name: 'wish-order',
+      text: 'SELECT number::float8 AS number, reserved_at AS "reservedAt" FROM orders WHERE sale_id = $1 AND rid = $2',
+      values: [saleId, rid],
+    });
+    return order ? { number: order.number, reservedAtMs: order.reservedAt.getTime() } : null;
+  }
+
   /** The place of a waiting wish, from 1, or null if it is higher than {@link placeMax}. */
   async placeOf(from: Transaction | Database, saleId: string, { number }: Wish): Promise<number | null> {
     const [row] = await from.query<{ place: number }>({

@@ -6,6 +6,7 @@ import { moneyWaitsSql } from '../../purchase/order/lines.sql.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { isBurnedSql } from '../../purchase/order/order.transitions.js';
+import { ordersOfPersonSql } from '../../purchase/order/orders-of-person.sql.js';
 import { isLetterOfPerson, personalColumns } from './personal-columns.js';
 
 export interface PersonOrder {
@@ -106,20 +107,7 @@ async function linePlacesOf(from: Transaction | Database, accountIds: readonly s
   };
 }
 
-/**
- * An index of all spellings would slow down every purchase. So this statement walks the index of accounts: it extends the beginnings of a
- * mail address letter by letter, in both cases, and drops those with which no account begins.
- */
-const ordersSql = `
-  WITH RECURSIVE spelling (beginning) AS (
-    SELECT CASE WHEN :isMail THEN '' ELSE :person END COLLATE "C"
-    UNION
-    SELECT longer FROM spelling, substr(:person COLLATE "C", length(beginning) + 1, 1) AS letter,
-      unnest(ARRAY[beginning || letter, beginning || upper(letter)]) AS longer
-    WHERE starts_with((SELECT min(account_id) FROM orders WHERE account_id >= longer), longer))
-  SELECT o.* FROM spelling, LATERAL (
-    SELECT sale_id AS "saleId", lane, rid, account_id AS "accountId" FROM orders WHERE account_id = beginning OFFSET 0) AS o
-  WHERE length(beginning) = length(:person) ORDER BY 1, 2, 3`;
+const ordersSql = `${ordersOfPersonSql('sale_id AS "saleId", lane, rid, account_id AS "accountId"')} ORDER BY 1, 2, 3`;
 
 const isOfBuyer = 'o.sale_id = ANY (:saleIds) AND o.rid = ANY (:rids)';
 const paymentsSql = `SELECT payment_id AS id FROM payment o WHERE ${isOfBuyer}`;

@@ -65,6 +65,7 @@ const purchases: Declaration = {
     // With the other causes, the id is that of a refund, an order or a parcel.
     rules: [{ rows: `${ofOrders} AND t.cause = 'receipt'`, set: { cause_id: 'NULL' } }],
   },
+  forgiven_order: { plain: 'sale_id rid' },
   old_move: { plain: 'sale_id rid' },
   line_place: {
     plain: 'sale_id',

@@ -75,6 +75,7 @@ const afterOrders: readonly string[] = [
     'code_claim',
     'code_pool',
     'account_usage',
+    'forgiven_order',
     'move',
     'old_move',
     'wish',

@@ -3,6 +3,7 @@ import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { noSuchOrder } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
+import { UnpaidStore } from '../../purchase/unpaid/unpaid.store.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { noSuchSale, SaleStore } from '../../stock/sale/sale.store.js';
 import { StoryStore } from './story.store.js';
@@ -18,6 +19,7 @@ export class StoryController {
     private readonly orders: OrderStore,
     private readonly lists: OrderListStore,
     private readonly stories: StoryStore,
+    private readonly unpaid: UnpaidStore,
   ) {}
 
   @Answers('tell-order')
@@ -37,9 +39,11 @@ export class StoryController {
     const page = await this.lists.ofAccount(accountId, saleId, { limit: ordersMax, cursor: null });
     const orders = page === 'invalid-cursor' ? [] : page.orders;
     const events = await this.stories.ofOrders(orders);
-    if (saleId === null) return accept({ accountId, events });
+    const counts = await this.unpaid.inRunningSales(accountId);
+    const person = { accountId, ...(counts.length > 0 && { unpaidReservations: counts }) };
+    if (saleId === null) return accept({ ...person, events });
     const line = await this.stories.inLine(saleId, accountId);
     const none = orders.length === 0 ? await this.stories.withoutOrder(saleId) : [];
-    return accept({ accountId, events: [...line, ...events, ...none] });
+    return accept({ ...person, events: [...line, ...events, ...none] });
   }
 }

@@ -31,6 +31,8 @@ export interface SaleCopy {
   currency: string;
   perAccount: number | null;
   perIp: number | null;
+  /** How many reservations of one person may be open or abandoned. Null: any number. */
+  unpaidMax: number | null;
   lanes: number;
   /** Until when the units are kept for buyers who pay when they collect them. Null: buyers pay online. */
   collectByMs: number | null;
@@ -46,7 +48,7 @@ export interface SaleCopy {
 }
 
 export const saleColumns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
-  payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", lanes, collect_by_ms::float8 AS "collectByMs", returns, armed, stock_freed AS "stockFreed", versions,
+  payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, collect_by_ms::float8 AS "collectByMs", returns, armed, stock_freed AS "stockFreed", versions,
   (extract(epoch FROM clock_ms()) * 1000)::float8 AS "readAtMs"`;
 
 /** Thrown if this service does not have the sale yet. The sale follows within moments, so the caller tries again. */
@@ -90,8 +92,8 @@ export class SaleStore {
     if (await this.isPurged(tx, sale.saleId)) return false;
     const inserted = await tx.query(
       `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency,
-         per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms, needs_all_codes, one_session_per_buyer, shop_name)
-       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
+         unpaid_max, per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms, needs_all_codes, one_session_per_buyer, shop_name)
+       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
       [
         sale.saleId,
         sale.version,
@@ -103,6 +105,7 @@ export class SaleStore {
         sale.paymentWindowMs,
         sale.latePayment ?? termDefaults.latePayment,
         sale.currency,
+        sale.limits.unpaidReservations ?? null,
         sale.limits.perAccount,
         sale.limits.perIp,
         sale.ridSecret,
@@ -205,15 +208,17 @@ export class SaleStore {
     lanes?: readonly { saleId: string; lane: number }[],
   ): Promise<(LaneLoad & { loadedEpoch: number })[]> {
     const filter = lanes ? 'AND (l.sale_id, l.lane) IN (SELECT * FROM unnest($1::text[], $2::int[]))' : '';
-    return from.query(
+    const rows = await from.query<Omit<LaneLoad, 'unpaidMax'> & { loadedEpoch: number; unpaidMax: number | null }>(
       `SELECT l.sale_id AS "saleId", l.lane, s.lanes, l.epoch, l.loaded_epoch AS "loadedEpoch", s.version,
          CASE WHEN s.state IN ('PAUSED', 'ENDED', 'WITHDRAWN') THEN s.state ELSE 'ARMED' END AS state,
          s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs", s.per_account AS "perAccount", s.per_ip AS "perIp",
+         s.unpaid_max AS "unpaidMax",
          (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', li.allotment - li.written_off, 'allotmentVersion', li.allotment_version, 'perAccount', i.per_account) ORDER BY i.item_no)
             FROM lane_item li JOIN sale_item i USING (sale_id, item_id) WHERE li.sale_id = l.sale_id AND li.lane = l.lane) AS items
        FROM lane l JOIN sale s USING (sale_id) WHERE s.archived_at IS NULL ${filter} ORDER BY l.sale_id, l.lane`,
       lanes ? [lanes.map((lane) => lane.saleId), lanes.map((lane) => lane.lane)] : [],
     );
+    return rows.map(({ unpaidMax, ...load }) => (unpaidMax === null ? load : { ...load, unpaidMax }));
   }
 
   /**

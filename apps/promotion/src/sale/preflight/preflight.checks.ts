@@ -185,8 +185,8 @@ const vouchersOf = (sale: Sale): SaleItem[] => sale.items.filter((item) => item.
 function limitFault(sale: Sale, stock: Stock | null): string | null {
   const copy = stock?.copy;
   if (!copy) return null;
-  const { perAccount = null, perIp = null } = sale.limits;
-  if (copy.perAccount !== perAccount || copy.perIp !== perIp)
+  const { perAccount = null, perIp = null, unpaidReservations = null } = sale.limits;
+  if (copy.perAccount !== perAccount || copy.perIp !== perIp || (copy.unpaidMax ?? null) !== unpaidReservations)
     return 'The limits of the sale are not those that would be enforced.';
   const enforced = new Map(copy.items.map((item) => [item.itemId, item.perAccount]));
   return named(

@@ -1,0 +1,44 @@
+import { accept, refuse, saleStateAt, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
+import { Answers, Database } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { AdminActs } from '../../common/admin-acts.js';
+import { noSuchSale, SaleStore } from '../../stock/sale/sale.store.js';
+import { OrderAnnouncer } from '../order/order.announcer.js';
+import { UnpaidStore, type UnpaidView } from './unpaid.store.js';
+
+/** Buyers see how near they are to a sale's limit of unpaid reservations, and staff reset their count. */
+@Controller()
+export class UnpaidController {
+  constructor(
+    private readonly database: Database,
+    private readonly sales: SaleStore,
+    private readonly unpaid: UnpaidStore,
+    private readonly announcer: OrderAnnouncer,
+    private readonly acts: AdminActs,
+  ) {}
+
+  @Answers('count-unpaid')
+  async count({ saleId, accountId }: Ask<'count-unpaid'>): Promise<Answer<'count-unpaid'>> {
+    return answerOf(await this.unpaid.inSale(this.database, saleId, accountId));
+  }
+
+  /** A sale that is not over is neither purged, nor are its buyers erased. So this needs no lock. */
+  @Answers('forgive-unpaid')
+  async forgive({ actor, saleId, accountId, reason }: Ask<'forgive-unpaid'>): Promise<Answer<'forgive-unpaid'>> {
+    const sale = await this.sales.find(saleId, actor);
+    if (!sale) return noSuchSale();
+    const state = saleStateAt(sale, sale.readAtMs);
+    if (state === 'ENDED' || state === 'WITHDRAWN') return refuse('INVALID_TRANSITION', 'The sale is over.', { state });
+    return this.database.transaction(async (tx) => {
+      const forgiven = await this.unpaid.forgive(tx, saleId, accountId);
+      await this.announcer.sync(tx, forgiven);
+      // The subject is the order, so that an erasure of the buyer finds the reason.
+      for (const { rid } of forgiven)
+        await this.acts.note(tx, { accountId: actor.accountId, action: 'forgive-unpaid', subject: rid, reason });
+      return answerOf(await this.unpaid.inSale(tx, saleId, accountId));
+    });
+  }
+}
+
+const answerOf = (view: UnpaidView | null): Outcome<UnpaidView> =>
+  view ? accept(view) : refuse('NOT_FOUND', 'This sale is not armed, or has no limit of unpaid reservations.');

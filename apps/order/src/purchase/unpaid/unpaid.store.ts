@@ -1,0 +1,71 @@
+import type { View } from '@floodgate/contracts';
+import { bindPerson, Database, texts, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import type { SaleCopy } from '../../stock/sale/sale.store.js';
+import { isAbandoned, isCountedSql } from '../order/abandoned.js';
+import { orderColumns, type OrderRow } from '../order/order.row.js';
+import { isSettled } from '../order/order.transitions.js';
+import { ordersOfPersonSql } from '../order/orders-of-person.sql.js';
+
+export type UnpaidView = View.Schema<'UnpaidReservations'>;
+
+const unpaidSql = `${ordersOfPersonSql(orderColumns)} AND o.paid_at IS NULL AND ${isCountedSql}`;
+const limitedSales = 'SELECT sale_id AS "saleId", title, unpaid_max AS limit FROM sale WHERE unpaid_max IS NOT NULL';
+type LimitedSale = Pick<UnpaidView, 'saleId' | 'title' | 'limit'>;
+
+/**
+ * Counts a person's unpaid reservations from the orders: those that are open, and those that the person has abandoned. Redis has the same
+ * count, and refuses buyers by it. Postgres never refuses a reservation for it, because that buyer has got a 202.
+ */
+@Injectable()
+export class UnpaidStore {
+  constructor(private readonly database: Database) {}
+
+  /** Null if the sale has no limit. */
+  async inSale(from: Transaction | Database, saleId: string, accountId: string): Promise<UnpaidView | null> {
+    const [sale] = await from.query<LimitedSale>(`${limitedSales} AND sale_id = $1`, [saleId]);
+    return sale ? viewOf(sale, await this.ordersOf(from, accountId, saleId)) : null;
+  }
+
+  /** The sales that are not over, and in which something counts. */
+  async inRunningSales(accountId: string): Promise<UnpaidView[]> {
+    const orders = await this.ordersOf(this.database, accountId);
+    if (orders.length === 0) return [];
+    const sales = await this.database.query<LimitedSale>(
+      `${limitedSales} AND sale_id = ANY($1) AND state NOT IN ('ENDED', 'WITHDRAWN')
+         AND closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000 ORDER BY closes_at_ms, sale_id`,
+      [texts(orders.map(({ saleId }) => saleId))],
+    );
+    return sales.map((sale) => viewOf(sale, orders));
+  }
+
+  /** Whether the person can get no further order. Costs no statement in a sale without the limit. */
+  async hasTooMany(tx: Transaction, { saleId, unpaidMax }: SaleCopy, accountId: string): Promise<boolean> {
+    return unpaidMax !== null && (await this.ordersOf(tx, accountId, saleId)).length >= unpaidMax;
+  }
+
+  /** Takes the person's abandoned orders out of the count. Returns those that no other transaction has forgiven. */
+  async forgive(tx: Transaction, saleId: string, accountId: string): Promise<OrderRow[]> {
+    const abandoned = (await this.ordersOf(tx, accountId, saleId)).filter(isAbandoned);
+    const added = await tx.query<{ rid: string }>(
+      'INSERT INTO forgiven_order (sale_id, rid) SELECT $1, unnest($2::text[]) ON CONFLICT DO NOTHING RETURNING rid',
+      [saleId, texts(abandoned.map(({ rid }) => rid).sort())],
+    );
+    return abandoned.filter((order) => added.some(({ rid }) => rid === order.rid));
+  }
+
+  /** The orders that count, of one sale or of all. */
+  private async ordersOf(from: Transaction | Database, accountId: string, saleId?: string): Promise<OrderRow[]> {
+    const statement =
+      saleId === undefined
+        ? bindPerson(unpaidSql, { accountId })
+        : bindPerson(`${unpaidSql} AND o.sale_id = :saleId`, { accountId, saleId });
+    return (await from.query<OrderRow>(...statement)).filter((order) => !isSettled(order.state) || isAbandoned(order));
+  }
+}
+
+function viewOf(sale: LimitedSale, orders: readonly OrderRow[]): UnpaidView {
+  const counted = orders.filter(({ saleId }) => saleId === sale.saleId);
+  const abandoned = counted.filter(isAbandoned).length;
+  return { ...sale, open: counted.length - abandoned, abandoned, left: Math.max(0, sale.limit - counted.length) };
+}

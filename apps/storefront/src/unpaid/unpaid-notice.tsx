@@ -1,0 +1,53 @@
+import { getUnpaidReservations, type Client, type SaleView, type UnpaidReservations } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { useUnpaidTexts } from './unpaid-texts.js';
+
+interface Props {
+  client: Client;
+  saleId: string;
+  limit: number;
+  view: SaleView;
+}
+
+type Counts = Pick<UnpaidReservations, 'open' | 'abandoned' | 'left'>;
+
+/** Warns before the last reservation that the buyer can leave unpaid, and says why there are no more. */
+export function UnpaidNotice(props: Props): JSX.Element | null {
+  const t = useUnpaidTexts();
+  const counts = useCounts(props);
+  if (!counts || counts.left > 1 || props.view.phase === 'ended') return null;
+  const { open, abandoned, left } = counts;
+  const withOpen = left === 1 ? t.oneMore : t.payFirst;
+  const withoutOpen = left === 1 ? t.lastOne : t.barred(abandoned);
+  return (
+    <p class="notice unpaid" role="status">
+      {open > 0 ? withOpen : withoutOpen}
+    </p>
+  );
+}
+
+/** Only the platform knows which reservations count. It is asked only if the buyer may be near the limit, so most buyers cost no request. */
+function useCounts({ client, saleId, limit, view }: Props): Counts | null {
+  const [counts, setCounts] = useState<Counts | null>(null);
+  const unpaid = view.reservations.filter(({ state }) => state === 'ORDERED' || state === 'RELEASED');
+  const isRefused = view.refusal?.code === 'LIMIT_REACHED' && view.refusal.unpaidReservations === true;
+  const isNear = isRefused || unpaid.length >= Math.max(1, limit - 1);
+  useEffect(() => {
+    if (!isNear) return undefined;
+    let isCurrent = true;
+    const load = async (): Promise<void> => {
+      const answer = await getUnpaidReservations(client, saleId);
+      if (isCurrent) setCounts(answer.ok ? answer.value : null);
+    };
+    // The buyer may come back from asking the shop for a reset.
+    const onReturn = (): void => void (document.hidden || load());
+    void load();
+    document.addEventListener('visibilitychange', onReturn);
+    return () => {
+      isCurrent = false;
+      document.removeEventListener('visibilitychange', onReturn);
+    };
+  }, [isNear, isRefused, unpaid.map(({ id, state }) => id + state).join()]);
+  return isNear ? counts : { open: 0, abandoned: 0, left: limit - unpaid.length };
+}

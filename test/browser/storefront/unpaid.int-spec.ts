@@ -1,0 +1,48 @@
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { gatewayUrl, layoutFaults, looks, SceneTabs } from '../scene-tabs.js';
+import { fake, shopUrl, tokenOf } from './fake.js';
+import { reservation, scene, type Scene } from './scenes.js';
+
+/** A buyer whose reservations have expired, in a sale that allows three. */
+function afterLapses(abandoned: number): Scene {
+  const made = scene();
+  made.sale.limits = { unpaidReservations: 3 };
+  made.reservations = Array.from({ length: abandoned }, (_, at) =>
+    reservation('RELEASED', { id: `S1.Kq7w2${at}`, reason: 'payment-timeout' }),
+  );
+  made.unpaid = { saleId: 'S1', title: made.sale.title, limit: 3, open: 0, abandoned, left: 3 - abandoned };
+  return made;
+}
+
+describe('a sale that limits unpaid reservations', () => {
+  let tabs: SceneTabs;
+  beforeAll(async () => {
+    tabs = await SceneTabs.start();
+  });
+  afterAll(() => tabs?.close());
+
+  it('warns before the last one, and again while it is open', async () => {
+    const made = afterLapses(2);
+    const page = await tabs.open(fake(made), '/#/sale/S1', looks[0]);
+    await page.getByText('You have one reservation left.').waitFor();
+    expect(await layoutFaults(page, 'unpaid-last-one')).toEqual([]);
+    Object.assign(made.unpaid!, { open: 1, left: 0 });
+    await page.getByRole('button', { name: 'Buy Stoneware mug' }).click();
+    await page.getByText('Pay for what you have reserved.').waitFor();
+  });
+
+  it('explains the refusal, also in the page of a shop', async () => {
+    const made = afterLapses(3);
+    made.reserve = () => ({ code: 'LIMIT_REACHED', limit: 3, scope: 'sale', unpaidReservations: true });
+    const shopPage = `<!doctype html><html lang="en"><title>Shop</title><meta name="viewport" content="width=device-width">
+      <script type="module" src="${gatewayUrl}/floodgate-sale.js"></script>
+      <main><h1>Shop</h1><floodgate-sale sale="S1" token-url="/token"></floodgate-sale></main>`;
+    const page = await tabs.open(fake(made, shopPage), '/#/sale/S1', looks[0]);
+    await page.route('**/token', (route) => route.fulfill({ json: { token: tokenOf('Ann') } }));
+    await page.goto(shopUrl);
+    await page.getByText('because 3 of your reservations were not paid').waitFor();
+    await page.getByRole('button', { name: 'Buy Stoneware mug' }).click();
+    await page.getByText("this sale's limit of unpaid reservations (3)").waitFor();
+    expect(await layoutFaults(page, 'unpaid-refused')).toEqual([]);
+  });
+});
