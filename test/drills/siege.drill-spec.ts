@@ -36,6 +36,7 @@ function smallSiege(rules: Partial<SiegeRules>, opensInSeconds: number): Paramet
         p99TimesMax: 1e9,
         accounts: 5,
         hoarders: 4,
+        hoarding: undefined,
         ...rules,
       },
     },

@@ -103,7 +103,8 @@ const platformTime = async (stage: Stage): Promise<number> =>
 
 function saleInput(stage: Stage, scenario: Offer, opensAtMs: number): InputOf<'createSale'>['body'] {
   const { sale } = scenario;
-  const limits = { perAccount: sale.perAccount, perIp: sale.perIp, attemptsPerMinute: sale.attemptsPerMinute };
+  const { perAccount, perIp, attemptsPerMinute, unpaidReservations = null } = sale;
+  const limits = { perAccount, perIp, attemptsPerMinute, unpaidReservations };
   return {
     title: scenario.title,
     merchantId: accounts.merchant,

@@ -1,6 +1,8 @@
 import { networkOf, Botnet } from './bots/botnet.js';
 import { holdSale } from './hold-sale.js';
-import { makePlan, type Plan } from './plan/plan.js';
+import { hoardingLine } from './hoarding/hoarding-report.js';
+import { playHoarding } from './hoarding/play-hoarding.js';
+import { makePlan, withNewAccounts, type Plan } from './plan/plan.js';
 import type { Report } from './report/report.js';
 import type { Scenario, SiegeRules } from './plan/scenario-file.js';
 import { joinSales, type Held } from './report/siege-report.js';
@@ -10,7 +12,7 @@ import type { PlayOptions } from './play-options.js';
 /** The buyers' addresses, from a range that is reserved for benchmarks (RFC 2544). */
 const buyerNetwork = '198.18';
 
-/** Plays the same sale several times, in turn without and with bots, each time with new accounts. */
+/** Plays the same sale several times, in turn without and with bots, each time with new accounts. A sale with hoarders may come first. */
 export async function playSiege(
   { scenario, csv }: { scenario: Scenario; csv: string },
   rules: SiegeRules,
@@ -18,6 +20,9 @@ export async function playSiege(
 ): Promise<{ report: Report; stages: Stage[] }> {
   const held: (Held & { stage: Stage })[] = [];
   const startedAtMs = Date.now();
+  if (rules.hoarding) options.note('a small sale with hoarders who never pay');
+  const hoarded = rules.hoarding && (await playHoarding({ scenario, csv }, rules.hoarding, options));
+  if (hoarded) options.note(hoardingLine(hoarded.hoarding));
   for (let nth = 1; nth <= 2 * rules.rounds && !options.signal.aborted; nth++) {
     const isBesieged = nth % 2 === 0;
     options.note(`sale ${nth} of ${2 * rules.rounds}: ${isBesieged ? 'besieged' : 'quiet'}`);
@@ -26,7 +31,8 @@ export async function playSiege(
       await holdOne({ scenario, csv }, rules, options, { nth, expected: isBesieged ? held.at(-1) : undefined }),
     );
   }
-  return { report: joinSales(options.name, held, rules, startedAtMs), stages: held.map((one) => one.stage) };
+  const stages = [...(hoarded ? [hoarded] : []), ...held].map((one) => one.stage);
+  return { report: joinSales(options.name, { held, hoarded }, rules, startedAtMs), stages };
 }
 
 async function holdOne(
@@ -61,22 +67,6 @@ async function holdOne(
     ...measured,
     ofNetwork: unitsOfSharedNetwork(stage),
     perIp: scenario.sale.perIp,
-  };
-}
-
-/** The same plan with new accounts, because an account's rate limits and blocks outlive a sale. */
-function withNewAccounts(plan: Plan, crowd: string): Plan {
-  const presses = plan.presses.map((press) => ({
-    ...press,
-    buyer: `${crowd}-${press.buyer}`,
-    key: `${crowd}-${press.key}`,
-  }));
-  const planned = (key: string): string => (key.startsWith(crowd) ? key.slice(crowd.length + 1) : key);
-  return {
-    ...plan,
-    presses,
-    buyers: plan.buyers.map((buyer) => `${crowd}-${buyer}`),
-    fateOf: (key) => plan.fateOf(planned(key)),
   };
 }
 

@@ -20,6 +20,8 @@ export interface Exchange {
   /** For SOLD_OUT: the item and its remaining units. */
   itemId?: string;
   remaining?: number;
+  /** For LIMIT_REACHED: the account has too many unpaid reservations. */
+  unpaid?: boolean;
   /** For RATE_LIMITED in a waiting line: the account's number, which is not called yet, and the last number that is called. */
   early?: { number: number; counter: number };
 }

@@ -72,6 +72,7 @@ export function toExchange(answer: Answer): Exchange {
   if (answer.replayed) exchange.replayed = true;
   if (exchange.word === 'SOLD_OUT' && typeof body.itemId === 'string') exchange.itemId = body.itemId;
   if (exchange.word === 'SOLD_OUT' && typeof body.remaining === 'number') exchange.remaining = body.remaining;
+  if (body.unpaidReservations === true) exchange.unpaid = true;
   if (exchange.word === 'RATE_LIMITED' && typeof body.number === 'number')
     exchange.early = { number: body.number, counter: Number(body.counter) };
   return exchange;

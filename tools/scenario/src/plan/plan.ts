@@ -52,6 +52,22 @@ export function planOf(items: OfferedItem[], fateOf: Plan['fateOf'] = noFate): P
   return { seed: 0, items, presses: [], buyers: [], fateOf };
 }
 
+/** The same plan with new accounts, because an account's rate limits and blocks outlive a sale. */
+export function withNewAccounts(plan: Plan, crowd: string): Plan {
+  const presses = plan.presses.map((press) => ({
+    ...press,
+    buyer: `${crowd}-${press.buyer}`,
+    key: `${crowd}-${press.key}`,
+  }));
+  const planned = (key: string): string => (key.startsWith(crowd) ? key.slice(crowd.length + 1) : key);
+  return {
+    ...plan,
+    presses,
+    buyers: plan.buyers.map((buyer) => `${crowd}-${buyer}`),
+    fateOf: (key) => plan.fateOf(planned(key)),
+  };
+}
+
 function noFate(): never {
   throw new Error('no buyer pays in this scenario');
 }

@@ -115,8 +115,22 @@ const siege = z.strictObject({
   accounts: z.int().min(1),
   /** Accounts that solve a puzzle and send as many attempts as they can. Half of them share one /64. */
   hoarders: z.int().min(2),
+  /**
+   * One more, small sale comes first. These `hoarders` take its units at the opening, never pay, and reserve again. Its `buyers` come within
+   * `seconds`, which must be well more than the hoarders' rounds take.
+   */
+  hoarding: z
+    .strictObject({
+      hoarders: z.int().min(1),
+      units: z.int().min(1),
+      paymentWindowSeconds: z.int().min(3),
+      buyers: z.int().min(1),
+      seconds: positive,
+    })
+    .optional(),
 });
 export type SiegeRules = z.infer<typeof siege>;
+export type HoardingRules = NonNullable<SiegeRules['hoarding']>;
 
 export const scenarioSchema = z.strictObject({
   title: z.string().min(1),
@@ -133,6 +147,7 @@ export const scenarioSchema = z.strictObject({
     perAccount: z.int().min(1).nullable(),
     perIp: z.int().min(1).nullable().default(null),
     attemptsPerMinute: z.int().min(1).nullable().default(null),
+    unpaidReservations: z.int().min(1).optional(),
     challenge: z.enum(['none', 'proof-of-work']).default('none'),
     /** With `retry`, a buyer whose payment was declined can try again until the time to pay is over. */
     afterDecline: z.enum(['release', 'retry']).default('retry'),

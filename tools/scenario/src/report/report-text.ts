@@ -1,3 +1,4 @@
+import { hoardingLine } from '../hoarding/hoarding-report.js';
 import { bySize, number } from './counts.js';
 import { lineRows } from './line-report.js';
 import type { Report, SiegeReport } from './report.js';
@@ -55,6 +56,7 @@ export function reportLines(report: Report): string[] {
   ];
   if (details.line) rows.push(...lineRows(details.line));
   if (details.siege) rows.push(...siegeRows(details.siege));
+  if (details.siege?.hoarding) rows.push(['hoarding', hoardingLine(details.siege.hoarding)]);
   return [
     '',
     ...rows.map(([name, value]) => `  ${name.padEnd(9)} ${value}`),

@@ -72,6 +72,26 @@ export interface SiegeReport {
   timesTraffic: { wanted: number; least: number };
   /** Answers to the bots, by kind of bot and answer. */
   answers: Partial<Record<BotKind, Record<string, number>>>;
+  /** Only if the scenario has a sale with hoarders who never pay. */
+  hoarding?: HoardingReport;
+}
+
+export interface HoardingReport {
+  sale: string;
+  /** Whether the records of this sale agree. */
+  verdict: Report['verdict'];
+  /** The sale's limit of unpaid reservations. */
+  limit: number | null;
+  units: number;
+  hoarders: number;
+  /** The hoarders that were refused for their unpaid reservations. */
+  stopped: number;
+  /** The reservations of all hoarders, and the most of one. */
+  reservations: number;
+  roundsMax: number;
+  /** Units. */
+  heldAtEnd: number;
+  soldToBuyers: number;
 }
 
 export function makeReport(

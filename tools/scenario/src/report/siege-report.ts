@@ -1,5 +1,6 @@
 import type { BotKind } from '../bots/bot-requests.js';
 import type { BotCounts } from '../bots/bot-sender.js';
+import { judgeHoarding, type Hoarded } from '../hoarding/hoarding-report.js';
 import { faultKinds } from '../verdict/evidence.js';
 import { add } from './counts.js';
 import type { Report, SiegeReport } from './report.js';
@@ -18,33 +19,23 @@ export interface Held {
   perIp: number | null;
 }
 
-/** Combines the reports of all sales: sums, the worst verdict, and the results of the bots. */
-export function joinSales(name: string, held: readonly Held[], rules: SiegeRules, startedAtMs: number): Report {
+/** Combines the reports of all sales: sums, the worst verdict, and the results of the bots. The sale with hoarders is in no sum. */
+export function joinSales(
+  name: string,
+  { held, hoarded }: { held: readonly Held[]; hoarded: Hoarded | undefined },
+  rules: SiegeRules,
+  startedAtMs: number,
+): Report {
   const [first] = held;
   if (!first) throw new Error('stopped');
   const reports = held.map((one) => one.report);
-  const siege = siegeOf(held, rules);
-  const broken = held.flatMap(gainsOfBots).concat(slowdown(siege));
-  const doubts = [
-    ...weaknesses(siege),
-    ...(held.length < 2 * rules.rounds ? ['unknown: not every sale was held'] : []),
-  ];
-  const worst =
-    broken.length > 0 || reports.some((one) => one.verdict === 'broken')
-      ? 'broken'
-      : doubts.length > 0 || reports.some((one) => one.verdict === 'unknown')
-        ? 'unknown'
-        : 'clean';
-  const findings = [
-    ...broken,
-    ...doubts,
-    ...reports.flatMap((one) => one.details.findings.map((finding) => `sale ${one.sale}: ${finding}`)),
-  ].slice(0, 200);
+  const siege = { ...siegeOf(held, rules), ...(hoarded && { hoarding: hoarded.hoarding }) };
+  const { verdict, findings } = verdictOf(held, hoarded, siege, rules);
   const payments = reports.map((one) => one.details.payments);
   const sum = (of: (report: Report) => number): number => reports.reduce((all, one) => all + of(one), 0);
   return {
     ...first.report,
-    verdict: worst,
+    verdict,
     scenario: name,
     sale: reports.map((one) => one.sale).join(' '),
     attempts: sum((one) => one.attempts),
@@ -72,6 +63,32 @@ export function joinSales(name: string, held: readonly Held[], rules: SiegeRules
       siege,
       findings,
     },
+  };
+}
+
+/** The worst verdict of all sales and of what bots and hoarders have achieved, with its reasons. */
+function verdictOf(
+  held: readonly Held[],
+  hoarded: Hoarded | undefined,
+  siege: SiegeReport,
+  rules: SiegeRules,
+): { verdict: Report['verdict']; findings: string[] } {
+  const ofHoarders = hoarded ? judgeHoarding(hoarded.hoarding) : { broken: [], doubts: [] };
+  const broken = [...held.flatMap(gainsOfBots), ...slowdown(siege), ...ofHoarders.broken];
+  const doubts = [
+    ...weaknesses(siege),
+    ...ofHoarders.doubts,
+    ...(held.length < 2 * rules.rounds ? ['unknown: not every sale was held'] : []),
+  ];
+  const sales = [
+    ...held.map(({ report }) => ({ ...report, findings: report.details.findings })),
+    ...(hoarded ? [{ ...hoarded.hoarding, findings: hoarded.findings }] : []),
+  ];
+  const has = (verdict: Report['verdict']): boolean => sales.some((one) => one.verdict === verdict);
+  const ofSales = sales.flatMap(({ sale, findings }) => findings.map((finding) => `sale ${sale}: ${finding}`));
+  return {
+    verdict: broken.length > 0 || has('broken') ? 'broken' : doubts.length > 0 || has('unknown') ? 'unknown' : 'clean',
+    findings: [...broken, ...doubts, ...ofSales].slice(0, 200),
   };
 }
 
