@@ -21,7 +21,12 @@ const common = {
   testEnvironmentOptions: { customExportConditions: ['@floodgate/source', 'node', 'node-addons'] },
   extensionsToTreatAsEsm: ['.ts'],
   transform: { '^.+\\.ts$': ['@swc/jest', swc] },
-  moduleNameMapper: { ...(await bundledPackages(import.meta.dirname)), '^(\\.{1,2}/.*)\\.js$': '$1' },
+  moduleNameMapper: {
+    ...(await bundledPackages(import.meta.dirname)),
+    // Jest compiles no components. The tables of texts need only this file of the package.
+    '^@floodgate/pages$': '<rootDir>/libs/pages/src/texts/texts-of.ts',
+    '^(\\.{1,2}/.*)\\.js$': '$1',
+  },
   modulePathIgnorePatterns: ['<rootDir>/dist/', '<rootDir>/.floodgate/', '<rootDir>/.nx/'],
 };
 /** For projects with many small test files: all files of a worker share the loaded packages. */

@@ -1,5 +1,6 @@
 import { defineConfig, mergeConfig } from 'vite';
 import { pagesConfig } from '../../libs/pages/vite.pages.mjs';
+import { languages } from './vite.languages.mjs';
 import { regions } from './vite.regions.mjs';
 
 /** Vite's code for loading a script later also loads its styles. Ours have none, and each page would load this code first. */
@@ -12,7 +13,7 @@ const plainImports = {
 
 export default defineConfig(({ mode }) =>
   mergeConfig(pagesConfig('storefront', mode), {
-    plugins: [regions, plainImports],
+    plugins: [languages, regions, plainImports],
     build: {
       rolldownOptions: {
         input: { index: 'index.html', 'floodgate-sale': 'src/floodgate-sale.ts' },
@@ -28,7 +29,7 @@ export default defineConfig(({ mode }) =>
             groups: [
               {
                 name: 'sale-element',
-                test: /preact|libs.client.src(?!.entry.puzzle|.session.blocked|.order.(describe|order-texts|reservation-texts)|.texts.state-texts|.recipient)|libs.pages.src(?!.login.openid)|storefront.src.(sale(?!.(choice-bar|codes|order-details|code-form|wish-card|product.zoom))|texts|login|look.(?!calendar)|pages.(route|sale-link|use-clocked))/,
+                test: /preact|libs.client.src(?!.entry.puzzle|.session.blocked|.order.(describe|order-texts|reservation-texts)|.texts.(state-texts|english|chinese|built-in)|.languages.(?!list)|.recipient)|libs.pages.src(?!.login.openid)|storefront.src.(sale(?!.(choice-bar|line-card|chime|codes|order-details|code-form|wish-card|product.zoom))|texts(?!.(english|chinese))|login|look.(?!calendar|page.css|sale.(waiting-line|choice))|pages.(route|sale-link|use-clocked))/,
               },
             ],
           },

@@ -28,7 +28,7 @@ const layers: Record<string, string[][]> = {
     ['codes', 'fence'],
     ['challenge', 'stock'],
   ],
-  storefront: [['pages'], ['pay', 'sale'], ['look', 'pickup', 'recipient', 'unpaid'], ['login', 'texts']],
+  storefront: [['pages'], ['pay', 'sale'], ['look', 'pickup', 'recipient', 'unpaid'], ['login'], ['texts']],
 };
 
 const order = 'apps/order/src/';

@@ -15,7 +15,8 @@ export const looks = [
   { locale: 'zh-CN', colorScheme: 'light', viewport: phone },
   { locale: 'en-GB', colorScheme: 'dark', viewport: desktop },
 ] as const;
-export type Look = (typeof looks)[number];
+export const german = { locale: 'de-DE', colorScheme: 'light', viewport: phone } as const;
+export type Look = (typeof looks)[number] | typeof german;
 
 /** A gateway that exists only in the test, and what it has left in the browser's storage. */
 export interface FakeGateway {

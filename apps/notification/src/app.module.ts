@@ -24,6 +24,7 @@ import { BuyerContact1768000000000 } from './migrations/1768000000000-buyer-cont
 import { Letter1769000000000 } from './migrations/1769000000000-letter.migration.js';
 import { MovedSale1769000045000 } from './migrations/1769000045000-moved-sale.migration.js';
 import { Pickup1770000047000 } from './migrations/1770000047000-pickup.migration.js';
+import { Translation1775000066700 } from './migrations/1775000066700-translation.migration.js';
 import { MovedSaleJob } from './moved/moved-sale.job.js';
 import { MovedSaleStore } from './moved/moved-sale.store.js';
 import { ForgetSaleConsumer } from './sale/forget-sale.consumer.js';
@@ -62,6 +63,7 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
     Letter1769000000000,
     MovedSale1769000045000,
     Pickup1770000047000,
+    Translation1775000066700,
   ],
   applicationName: 'notification',
 };

@@ -8,7 +8,7 @@ import {
   serverUrl,
   withOtherFaults,
 } from '@floodgate/platform';
-import { messageLanguages } from '@floodgate/contracts';
+import { buyerLanguages } from '@floodgate/client';
 import { z } from 'zod';
 import type { MailOptions, Sender } from './channels/mailer.js';
 import { isTimeZone } from './tell-buyer/letter.js';
@@ -85,7 +85,7 @@ export const configSchema = z
       )
       .optional(),
     /** The language of messages to buyers who have chosen none. */
-    BUYER_LANGUAGE: z.enum(messageLanguages).default('en'),
+    BUYER_LANGUAGE: z.enum(buyerLanguages()).default('en'),
     /** The IANA time zone of messages to buyers who have chosen none, such as `Europe/Berlin`. */
     BUYER_TIME_ZONE: z.string().refine(isTimeZone, 'must be an IANA time zone, such as Europe/Berlin').default('UTC'),
     /**

@@ -1,10 +1,12 @@
 import { finishReturnedLogin } from '@floodgate/pages';
 import { render } from 'preact';
 import { loginStoreOf } from './login/logins.js';
+import pageCss from './look/page.css?inline';
 import { styles } from './look/styles.js';
 import { Footer } from './pages/shop-frame.js';
 import { Storefront } from './pages/storefront.js';
 import { defineSaleElement } from './sale/sale-element.js';
+import { startLanguage } from './texts/page-language.js';
 
 /** Reads a setting from index.html. The shop writes it there before it serves the files. */
 const setting = (name: string): string =>
@@ -12,7 +14,10 @@ const setting = (name: string): string =>
 
 const gateway = setting('gateway');
 const logins = loginStoreOf(gateway);
-document.adoptedStyleSheets = [styles];
+const pageStyles = new CSSStyleSheet();
+pageStyles.replaceSync(pageCss);
+document.adoptedStyleSheets = [pageStyles, styles];
+await startLanguage();
 const payment = new URLSearchParams(location.search).get('pay');
 if (payment) (await import('./pay/pay.page.js')).showPaymentPage(logins.client, payment, Footer);
 else {

@@ -23,8 +23,20 @@ export { nextUnitsAt, type SalePhase, type SaleView } from './session/sale-view.
 export type { TabChannel, Tabs } from './browser/tabs.js';
 export { currencyDecimals, formatCount, formatDuration, formatMoney, formatTime } from './texts/format.js';
 export { browserLanguage, type Language } from './texts/language.js';
-export { saleText, stateText } from './texts/state-texts.js';
-export { placeText, refusalText } from './texts/texts.js';
+export { placeText, refusalText, saleText } from './texts/built-in.js';
+export {
+  buyerLanguage,
+  buyerLanguages,
+  languageName,
+  loadLanguage,
+  type BuyerLanguage,
+} from './texts/buyer-language.js';
+export { chinese as chineseTexts } from './texts/chinese.js';
+export { english as englishTexts } from './texts/english.js';
+export { stateText } from './texts/state-texts.js';
+export { addTexts } from './texts/texts.js';
+export type { CheckedSection, SameKeys } from './texts/translation-check.js';
+export { splitTextTable, textTable, type TextsIn } from './texts/translation.js';
 export type * from './types.js';
 export { getUnpaidReservations } from './reserve/unpaid.js';
 export { getWish, makeWish, removeWish } from './wishes.js';

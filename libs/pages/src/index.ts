@@ -5,6 +5,6 @@ export type { LoginOffer } from './login/login.js';
 export { finishReturnedLogin } from './login/returned-login.js';
 export { useStoredState } from './look/stored-state.js';
 export { useLater } from './look/use-later.js';
-export { useLanguageChoice } from './texts/language-choice.js';
-export { LanguageContext, textsOf } from './texts/texts-of.js';
+export { languageKey, useLanguageChoice } from './texts/language-choice.js';
+export { buyerTextsOf, LanguageContext, textsOf } from './texts/texts-of.js';
 export { homePath, homeUrl } from './home.js';

@@ -3,7 +3,7 @@ import { LanguageContext } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useContext } from 'preact/hooks';
 
-export const useLanguage = (): Language => useContext(LanguageContext);
+export const useLanguage = (): Language => (useContext(LanguageContext) === 'zh-CN' ? 'zh-CN' : 'en');
 
 export function Amount({ value }: { value: Money }): JSX.Element {
   return <span class="amount">{formatMoney(value, useLanguage())}</span>;

@@ -1,4 +1,5 @@
 import { Controller } from '@nestjs/common';
+import { browserLanguage, buyerLanguages } from '@floodgate/client';
 import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Settings } from '../settings.js';
@@ -16,11 +17,16 @@ export class ContactController {
   @Answers('get-message-settings')
   async get({ accountId }: Ask<'get-message-settings'>): Promise<Answer<'get-message-settings'>> {
     const chosen = await this.contacts.settingsOf([accountId]);
-    return accept(chosen.get(accountId) ?? this.settings.reader);
+    const { language: tag, timeZone } = chosen.get(accountId) ?? this.settings.reader;
+    const language = browserLanguage([tag]);
+    return accept({ language, ...(language === tag ? {} : { translation: tag }), timeZone });
   }
 
   @Answers('set-message-settings')
   async set({ accountId, ...settings }: Ask<'set-message-settings'>): Promise<Answer<'set-message-settings'>> {
+    const { translation = 'en' } = settings;
+    if (!buyerLanguages().some((known) => known === translation))
+      return refuse('INVALID_REQUEST', `translation must be one of ${buyerLanguages().join(', ')}.`);
     if (settings.timeZone !== undefined && !isTimeZone(settings.timeZone))
       return refuse('INVALID_REQUEST', 'timeZone must be an IANA time zone, such as Europe/Berlin.');
     await this.contacts.choose(accountId, settings);

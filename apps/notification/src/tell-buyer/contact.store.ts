@@ -13,7 +13,8 @@ export interface Contact extends MessageSettingsView {
   accountId: string;
 }
 
-const contactSql = `SELECT account_id AS "accountId", coalesce(language, $1) AS language, coalesce(time_zone, $2) AS "timeZone" FROM buyer_contact`;
+/** `language` is English or Chinese, which each release can write. `translation` names a language that replaces English. */
+const contactSql = `SELECT account_id AS "accountId", coalesce(CASE language WHEN 'en' THEN translation END, language, $1) AS language, coalesce(time_zone, $2) AS "timeZone" FROM buyer_contact`;
 
 /** Stores the language and the time zone that each buyer has chosen for messages, and the buyers' mail addresses. */
 @Injectable()
@@ -45,11 +46,12 @@ export class ContactStore {
   }
 
   /** Without `timeZone`, the stored one stays. */
-  async choose(accountId: string, { language, timeZone }: ChosenSettings): Promise<void> {
+  async choose(accountId: string, { language, translation, timeZone }: ChosenSettings): Promise<void> {
     await this.database.query(
-      `INSERT INTO buyer_contact (account_id, language, time_zone) VALUES ($1, $2, $3)
-       ON CONFLICT (account_id) DO UPDATE SET language = excluded.language, time_zone = coalesce(excluded.time_zone, buyer_contact.time_zone)`,
-      [accountId, language, timeZone ?? null],
+      `INSERT INTO buyer_contact (account_id, language, time_zone, translation) VALUES ($1, $2, $3, $4)
+       ON CONFLICT (account_id) DO UPDATE SET language = excluded.language, translation = excluded.translation,
+         time_zone = coalesce(excluded.time_zone, buyer_contact.time_zone)`,
+      [accountId, language, timeZone ?? null, translation ?? null],
     );
   }
 

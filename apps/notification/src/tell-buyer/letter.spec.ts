@@ -1,12 +1,6 @@
-import { orderNumber } from '@floodgate/client';
-import {
-  endCauses,
-  messageLanguages,
-  releaseReasons,
-  type MessageLanguage,
-  type OrderNotice,
-} from '@floodgate/contracts';
-import { describe, expect, it } from '@jest/globals';
+import { buyerLanguages, loadLanguage, orderNumber } from '@floodgate/client';
+import { endCauses, releaseReasons, type MessageLanguage, type OrderNotice } from '@floodgate/contracts';
+import { beforeAll, describe, expect, it } from '@jest/globals';
 import type { LetterKind, OrderNews } from './letter-texts.js';
 import { isTimeZone, letterOf, letterTexts } from './letter.js';
 import { html, plainText } from './letter.layout.js';
@@ -30,7 +24,7 @@ const sale = (title = 'Autumn', item = 'Teapot') => ({
   goods: [{ itemId: 'S1-1', title: item, quota: 9 }],
 });
 const page = 'https://shop.example/#/orders?of={saleId}&id={orderId}';
-const kinds = Object.keys(letterTexts.en.letters) as LetterKind[];
+const kinds = Object.keys(letterTexts('en').letters) as LetterKind[];
 
 interface Case {
   changes?: Partial<OrderNews>;
@@ -43,7 +37,17 @@ const letter = (kind: LetterKind, { changes = {}, language = 'en', timeZone = 'U
   letterOf(kind, { ...order, ...changes }, of ?? sale(), { language, timeZone }, link);
 const text = (kind: LetterKind, about: Case = {}): string => plainText(letter(kind, about));
 
+const builtInLanguages = ['en', 'zh-CN'];
+
+beforeAll(() => Promise.all(buyerLanguages().map(loadLanguage)));
+
 describe('a message to a buyer', () => {
+  it('has German words, times and amounts', () => {
+    const german = text('created', { language: 'de', timeZone: 'Europe/Berlin', changes: { amount: 123_456 } });
+    expect(german).toMatch(/^Für Sie reserviert\. Bitte bezahlen Sie rechtzeitig\n/);
+    expect(german).toContain('Bitte bezahlen Sie 1.234,56\u00A0£ bis Freitag, 27. November um 11:32 MEZ.');
+  });
+
   it('reads like this', () => {
     expect(text('created', { timeZone: 'Europe/Berlin' })).toBe(`Reserved for you. Please pay in time
 
@@ -59,7 +63,7 @@ Amount: £12.34
 Order: ${orderNumber('S1.abc')}`);
   });
 
-  it.each(messageLanguages.flatMap((language) => kinds.map((kind) => [language, kind] as const)))(
+  it.each(buyerLanguages().flatMap((language) => kinds.map((kind) => [language, kind] as const)))(
     'names goods, sale, order and page: %s, %s',
     (language, kind) => {
       const parts = [text(kind, { language }), html(letter(kind, { language }), language)];
@@ -99,7 +103,7 @@ Order: ${orderNumber('S1.abc')}`);
   });
 
   it('asks for no money if there is nothing to pay', () => {
-    for (const language of messageLanguages) {
+    for (const language of builtInLanguages) {
       const free = text('paid', { language, changes: { amount: 0 } });
       expect(free).toMatch(/nothing to pay|无需付款/);
       expect(free).not.toMatch(/0[.]00/);
@@ -107,7 +111,7 @@ Order: ${orderNumber('S1.abc')}`);
     }
   });
 
-  it.each(messageLanguages)(
+  it.each(builtInLanguages)(
     'gives a different reason for each end of an order, and says when money was sent back: %s',
     (language) => {
       const reasons = releaseReasons.map((reason) => text('closed', { language, changes: { reason } }));
@@ -129,7 +133,7 @@ Order: ${orderNumber('S1.abc')}`);
     },
   );
 
-  it.each(messageLanguages)(
+  it.each(builtInLanguages)(
     'names the part of the money that was sent back, and the sum of all parts: %s',
     (language) => {
       const part = { id: 'pay-1~1', amount: 200 };
@@ -140,7 +144,7 @@ Order: ${orderNumber('S1.abc')}`);
     },
   );
 
-  it.each(messageLanguages)('says where a parcel goes, as its recipient has written it: %s', (language) => {
+  it.each(builtInLanguages)('says where a parcel goes, as its recipient has written it: %s', (language) => {
     const to = `=HYPERLINK("http://x"), =O'Neil, <img src=x onerror=y>, ${'收'.repeat(200)}, 01067 Dresden`;
     const parcel = { carrier: 'DHL', trackingNumber: '00340434161094000001', to };
     for (const fact of [to, 'DHL', '00340434161094000001'])

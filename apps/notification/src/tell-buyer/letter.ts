@@ -1,9 +1,9 @@
-import { describeOrder, orderNumber } from '@floodgate/client';
+import { buyerLanguage, describeOrder, orderNumber, textTable } from '@floodgate/client';
 import { currencyDecimals, type MessageLanguage, type MessageSettingsView } from '@floodgate/contracts';
 import type { SaleFacts } from '../sale/sale.store.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
-import type { LetterKind, LetterTexts, OrderNews, SaleNews } from './letter-texts.js';
+import type { LetterKind, OrderNews, SaleNews } from './letter-texts.js';
 import { factsOf } from './order-facts.js';
 import QuickLRU from 'quick-lru';
 
@@ -21,7 +21,7 @@ export interface Letter {
   shown?: { label: string; orderId: string };
 }
 
-export const letterTexts: Readonly<Record<MessageLanguage, LetterTexts>> = { en: english, 'zh-CN': chinese };
+export const letterTexts = textTable('mails', { en: english, 'zh-CN': chinese });
 
 /** Who reads a message, and where. */
 type Reader = MessageSettingsView;
@@ -44,7 +44,7 @@ export function letterOf(
   reader: Reader,
   link: string | null,
 ): Letter {
-  const texts = letterTexts[reader.language];
+  const texts = letterTexts(reader.language);
   const { heading, sentences, isToCollect } = wordsOf(kind, order, sale, reader);
   const amount = moneyFor(order.amount, order.currency, reader.language);
   const number = orderNumber(order.rid);
@@ -81,14 +81,14 @@ function wordsOf(
   reader: Reader,
 ): Pick<Letter, 'heading' | 'sentences'> & { isToCollect: boolean } {
   const money = (minorUnits: number): string => moneyFor(minorUnits, order.currency, reader.language);
-  const { status, title, details } = describeOrder(factsOf(kind, order, sale), reader.language, {
+  const { status, title, details } = describeOrder(factsOf(kind, order, sale), buyerLanguage([reader.language]), {
     time: (time) => timeFor(Date.parse(time), reader),
     money: ({ amount }) => money(amount),
   });
   const taken = order.taken ?? order.amount;
   const returned = order.part?.amount ?? taken - (order.returnedBefore ?? 0);
   const returnedInAll = order.returned ?? taken;
-  const { heading = title.replace(/[.。]$/, ''), sentences } = letterTexts[reader.language].letters[kind]({
+  const { heading = title.replace(/[.。]$/, ''), sentences } = letterTexts(reader.language).letters[kind]({
     order,
     amount: money(order.amount),
     returned: money(returned),
@@ -108,13 +108,13 @@ function wordsOf(
 
 export function saleLetterOf({ kind, title, opensAtMs, toldOpensAtMs }: SaleNews, reader: Reader): Letter {
   const times = { opensAt: timeFor(opensAtMs, reader), told: timeFor(toldOpensAtMs, reader) };
-  const { heading, sentences } = letterTexts[reader.language].saleLetters[kind](times);
+  const { heading, sentences } = letterTexts(reader.language).saleLetters[kind](times);
   return {
     subject: `${heading}: ${oneLine(title)}`,
     heading,
     sentences,
     goods: [],
-    details: [[letterTexts[reader.language].names.sale, oneLine(title)]],
+    details: [[letterTexts(reader.language).names.sale, oneLine(title)]],
     button: null,
   };
 }

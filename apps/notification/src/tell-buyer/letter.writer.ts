@@ -1,4 +1,5 @@
-import { Injectable } from '@nestjs/common';
+import { buyerLanguages, loadLanguage } from '@floodgate/client';
+import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import type { News } from './buyer-message.store.js';
@@ -16,12 +17,17 @@ export interface OrderChange {
 
 /** Writes the messages about changed orders, each in the buyer's language and time zone. */
 @Injectable()
-export class LetterWriter {
+export class LetterWriter implements OnModuleInit {
   constructor(
     private readonly sales: SaleStore,
     private readonly contacts: ContactStore,
     private readonly settings: Settings,
   ) {}
+
+  /** Loads all languages, for all mails of this service. */
+  async onModuleInit(): Promise<void> {
+    await Promise.all(buyerLanguages().map(loadLanguage));
+  }
 
   /** @param isPersonal false: every message is in the platform's default language and time zone */
   async write(changes: readonly OrderChange[], { isPersonal }: { isPersonal: boolean }): Promise<News[]> {

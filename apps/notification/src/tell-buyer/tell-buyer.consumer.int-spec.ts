@@ -205,6 +205,22 @@ describe('a buyer', () => {
     expect(channel.delivered.find(({ rid }) => rid === order.rid)).toMatchObject({ accountId, language: 'zh-CN' });
   });
 
+  it('chooses a language that has a file, as a translation of English', async () => {
+    const order = newOrder();
+    const { accountId } = order;
+    const choose = (translation?: string) =>
+      service.client.ask('set-message-settings', { accountId, language: 'en', translation });
+    expect(await choose('de')).toMatchObject({ value: { language: 'en', translation: 'de' } });
+    expect(await choose('tlh')).toMatchObject({
+      code: 'INVALID_REQUEST',
+      detail: expect.stringContaining('zh-CN, de'),
+    });
+    await publish('order.created', order);
+    await eventually(() => expect(toldTo(order.rid)).toHaveLength(1));
+    expect(toldTo(order.rid)[0]).toMatch(/^Für Sie reserviert/);
+    expect(await choose()).toEqual({ ok: true, value: { language: 'en', timeZone: 'UTC' } });
+  });
+
   it('gets mail at the address in the newest token; the address is deleted 90 days after it was last received', async () => {
     const order = newOrder();
     const { accountId } = order;

@@ -1,5 +1,6 @@
-import { browserLanguage, createClient, type Client } from '@floodgate/client';
+import { createClient, type Client } from '@floodgate/client';
 import { LoginStore } from '@floodgate/pages';
+import { tellLanguage } from './mail-language.js';
 
 /** Knows whether a buyer is logged in, and has the client that sends this buyer's requests. */
 export type Logins = LoginStore | ShopLogin;
@@ -89,15 +90,8 @@ export function loginStoreOf(url: string): LoginStore {
     stores.get(url) ??
     new LoginStore(url, '', (client) => {
       sessionStorage.setItem(ownLoginKey, store.current?.name ?? '');
-      tellLanguage(client);
+      void tellLanguage(client);
     });
   stores.set(url, store);
   return store;
-}
-
-/** Mails to this buyer are written in the language of the page, with the times of this device. If this fails, they have the shop's. */
-function tellLanguage(client: Client): void {
-  const language = browserLanguage([document.documentElement.lang, ...navigator.languages]);
-  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
-  void client.request('/v1/me/messages', { method: 'PUT', body: { language, timeZone } });
 }

@@ -8,13 +8,14 @@ import {
   type OrderRecipient,
   type PaymentProgress,
 } from '@floodgate/client';
-import { textsOf, useLater } from '@floodgate/pages';
+import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { whileVisible } from '../look/while-visible.js';
 import { OrderState } from '../sale/order-state.js';
 import { lacksRecipient, lookAtOrdersMs } from '../sale/use-order-facts.js';
 import { useWords } from '../texts/words.js';
+import { useCardTexts } from './order-card-texts.js';
 import type { SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
 
@@ -79,11 +80,6 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
     </li>
   );
 }
-
-const useCardTexts = textsOf({
-  en: { total: 'Total', refunded: (count: number) => `${count} refunded` },
-  'zh-CN': { total: '合计', refunded: (count) => `已退款 ${count} 件` },
-});
 
 function Items({ order }: { order: Order }): JSX.Element {
   const { language } = useWords();

@@ -1,8 +1,9 @@
-import type { Schemas } from '@floodgate/client';
+import { buyerLanguages, languageName, type Schemas } from '@floodgate/client';
 import { homeUrl } from '@floodgate/pages';
-import type { ComponentChildren, JSX } from 'preact';
+import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Picture } from '../look/picture.js';
+import { chooseLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
 import { linkTo } from './route.js';
 
@@ -37,9 +38,9 @@ export function Brand({ shop, base, isHere }: { shop: Shop | undefined; base: st
   );
 }
 
-/** The links that a shop must show, and more. */
-export function Footer({ shop, children }: { shop: Shop | undefined; children: ComponentChildren }): JSX.Element {
-  const { t } = useWords();
+/** The links that a shop must show, and the choice of the language. */
+export function Footer({ shop }: { shop: Shop | undefined }): JSX.Element {
+  const { t, language } = useWords();
   const links = [
     [t.imprint, shop?.imprintUrl],
     [t.returns, shop?.returnsUrl],
@@ -56,7 +57,19 @@ export function Footer({ shop, children }: { shop: Shop | undefined; children: C
             </a>
           ),
       )}
-      {children}
+      <select aria-label={t.language} value={language} onChange={({ currentTarget }) => void choose(currentTarget)}>
+        {buyerLanguages().map((one) => (
+          <option key={one} value={one} lang={one}>
+            {languageName(one)}
+          </option>
+        ))}
+      </select>
     </footer>
   );
+}
+
+/** If the language cannot be loaded, the list goes back to the one that is shown. */
+async function choose(select: HTMLSelectElement): Promise<void> {
+  await chooseLanguage(select.value);
+  select.value = document.documentElement.lang;
 }

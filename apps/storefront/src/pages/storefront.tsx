@@ -1,10 +1,12 @@
-import type { Language } from '@floodgate/client';
-import { LanguageContext, useLanguageChoice, useLater, type LoginStore } from '@floodgate/pages';
+import { LanguageContext, useLater, type LoginStore } from '@floodgate/pages';
 import { h, type JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { useMailLanguage } from '../login/mail-language.js';
 import { showColours } from '../look/shop-colours.js';
+import { useAccount } from '../sale/sale-login.js';
 import type { SaleSteps } from '../sale/sale-steps.js';
-import { tables, useWords } from '../texts/words.js';
+import { usePageLanguage } from '../texts/page-language.js';
+import { useWords } from '../texts/words.js';
 import { linkTo, useRoute } from './route.js';
 import { SaleListPage } from './sale-list.page.js';
 import type { ShownActivity } from './sessions.js';
@@ -16,23 +18,23 @@ interface StorefrontProps {
   merchantId: string | undefined;
 }
 
+const noChange = (): void => {};
+
 /** The header, and the page that the address names. */
 export function Storefront({ logins, merchantId }: StorefrontProps): JSX.Element {
-  const [language, choose] = useLanguageChoice();
   return (
-    <LanguageContext.Provider value={language}>
-      <Page logins={logins} merchantId={merchantId} onLanguage={choose} />
+    <LanguageContext.Provider value={usePageLanguage()}>
+      <Page logins={logins} merchantId={merchantId} />
     </LanguageContext.Provider>
   );
 }
 
-type PageProps = StorefrontProps & { onLanguage: (language: Language) => void };
-
-function Page({ logins, merchantId, onLanguage }: PageProps): JSX.Element {
+function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const { t, language } = useWords();
   const route = useRoute();
-  const [login, setLogin] = useState(logins.current);
-  useEffect(() => logins.subscribe(() => setLogin(logins.current)), [logins]);
+  const account = useAccount(logins, noChange, null);
+  useMailLanguage(logins.client, account);
+  const login = logins.current;
   const main = useRef<HTMLElement>(null);
   const place = JSON.stringify(route);
   const firstPlace = useRef(place);
@@ -57,7 +59,6 @@ function Page({ logins, merchantId, onLanguage }: PageProps): JSX.Element {
     document.title = [detail.title, detail.shop?.name].filter(Boolean).join(' · ');
     setShop(detail.shop);
   };
-  const other = language === 'en' ? 'zh-CN' : 'en';
   return (
     <>
       <button class="skip" onClick={() => main.current?.focus()}>
@@ -90,11 +91,7 @@ function Page({ logins, merchantId, onLanguage }: PageProps): JSX.Element {
           <orders.OrdersPage logins={logins} isLoggedIn={login !== null} merchantId={merchantId} onShop={setShop} />
         )}
       </main>
-      <Footer shop={shop}>
-        <button class="link" lang={other} onClick={() => onLanguage(other)}>
-          {tables[other].name}
-        </button>
-      </Footer>
+      <Footer shop={shop} />
     </>
   );
 }

@@ -1,4 +1,4 @@
-import type { Language, OrderStatus } from '@floodgate/client';
+import { textTable, type OrderStatus } from '@floodgate/client';
 
 interface PayTexts {
   title: string;
@@ -25,7 +25,7 @@ interface PayTexts {
 }
 
 /** The words of the payment page. They are not in the table of the pages, because those load without this page. */
-export const payTexts: Record<Language, PayTexts> = {
+export const payTexts = textTable<'pay', PayTexts>('pay', {
   en: {
     title: 'Pay your order',
     yourOrder: 'Your order',
@@ -88,4 +88,4 @@ export const payTexts: Record<Language, PayTexts> = {
       'sandbox-2': ['第二个测试支付', '不会扣款'],
     },
   },
-};
+});

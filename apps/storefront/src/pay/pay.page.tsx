@@ -8,12 +8,13 @@ import {
   type OrderFacts,
   type Schemas,
 } from '@floodgate/client';
-import { LanguageContext, useLanguageChoice } from '@floodgate/pages';
-import { render, type ComponentChildren, type ComponentType, type JSX } from 'preact';
+import { LanguageContext } from '@floodgate/pages';
+import { render, type ComponentType, type JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useCountdown } from '../look/countdown.js';
 import { showColours } from '../look/shop-colours.js';
 import { QrCode } from '../pickup/qr-code.js';
+import { usePageLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
 import { Mark } from './marks.js';
 import { payTexts } from './pay-texts.js';
@@ -21,10 +22,10 @@ import type { Page } from './payment-follower.js';
 import { usePayment, type Payment } from './use-payment.js';
 import css from './pay.css?inline';
 
-type Texts = (typeof payTexts)['en'];
+type Texts = ReturnType<typeof payTexts>;
 type Shop = Schemas['Shop'];
 /** The footer of all pages, with the shop's legal links. */
-type FooterOfPages = ComponentType<{ shop: Shop | undefined; children: ComponentChildren }>;
+type FooterOfPages = ComponentType<{ shop: Shop | undefined }>;
 
 /** The page on which buyers choose between the payment providers, and scan the QR code of WeChat Pay. */
 export function showPaymentPage(client: Client, paymentId: string, Footer: FooterOfPages): void {
@@ -52,13 +53,13 @@ interface Props {
 }
 
 function PayPage({ client, first, code, Footer }: Props): JSX.Element {
-  const [language] = useLanguageChoice();
+  const language = usePageLanguage();
   const payment = usePayment(client, first, code);
   const shop = useShop(client, payment.page?.saleId);
   return (
     <LanguageContext.Provider value={language}>
       <Main client={client} payment={payment} shopName={shop?.name ?? payment.page?.shop} />
-      <Footer shop={shop}>{null}</Footer>
+      <Footer shop={shop} />
     </LanguageContext.Provider>
   );
 }
@@ -93,7 +94,7 @@ function Main({
   shopName: Page['shop'];
 }): JSX.Element {
   const { language, t: words } = useWords();
-  const t = payTexts[language];
+  const t = payTexts(language);
   const { page, refusal, hint, home } = payment;
   const description = page && describeOrder(factsOf(page), language);
   const isToPay = page?.state === 'open' && description?.status === 'to-pay';

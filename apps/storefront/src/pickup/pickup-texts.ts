@@ -1,7 +1,7 @@
-import { textsOf } from '@floodgate/pages';
+import { buyerTextsOf } from '@floodgate/pages';
 
 /** The texts of what buyers show at a counter. They are beside it, because the first view of the page does not need them. */
-export const usePickupTexts = textsOf({
+export const usePickupTexts = buyerTextsOf('pickup', {
   en: {
     show: 'Show this when you collect your order:',
     code: 'QR code of your order',

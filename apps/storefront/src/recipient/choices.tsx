@@ -32,10 +32,10 @@ export function Countries({ ofShop }: { ofShop: readonly string[] }): JSX.Elemen
   }, [language, ofShop.join()]);
 }
 
-/** English readers get the names in Latin letters. */
+/** All but Chinese readers get the names in Latin letters. */
 export function Regions({ regions }: { regions: readonly Region[] }): JSX.Element {
   const { language } = useWords();
-  if (language !== 'en') return <>{options(regions)}</>;
+  if (language === 'zh-CN') return <>{options(regions)}</>;
   const named = regions.map(({ code, name, latin }) => ({ code, name: latin ?? name }));
   return <>{options(named.sort((one, other) => one.name.localeCompare(other.name, language)))}</>;
 }

@@ -22,7 +22,7 @@ export function rowsOf(asked: Schemas['RecipientKind'], { country, mail, phone }
   if (asked !== 'address')
     return [name, { field: 'mail', isOptional: Boolean(phone) }, { field: 'phone', isOptional: Boolean(mail) }];
   const format = addressFormatOf(country);
-  const layout = (language === 'en' && format.latinLayout) || format.layout;
+  const layout = (language !== 'zh-CN' && format.latinLayout) || format.layout;
   const parts = (layout.match(/(?<=%)[ACSZ]/g) ?? [])
     // The API needs a city in every country.
     .map((letter) => ({ field: fieldsByLetter[letter]!, isOptional: !`${format.required}AC`.includes(letter) }))

@@ -1,7 +1,7 @@
-import { textsOf } from '@floodgate/pages';
+import { buyerTextsOf } from '@floodgate/pages';
 
 /** The words of the form. They are not in the table of the pages, because most pages load without the form. */
-export const useRecipientTexts = textsOf({
+export const useRecipientTexts = buyerTextsOf('recipient', {
   en: {
     where: 'Where should it go?',
     who: 'Who is it for?',

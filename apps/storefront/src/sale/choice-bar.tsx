@@ -1,8 +1,12 @@
 import { formatMoney, refusalText, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
+import css from '../look/sale/choice.css?inline';
+import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
 import { unitsOf } from './choice.js';
 import { selection, type Purchase } from './use-purchase.js';
+
+addStyles(css);
 
 interface Props {
   sale: Sale;

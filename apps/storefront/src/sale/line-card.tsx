@@ -2,8 +2,13 @@ import { formatCount, placeText, type Place, type Sale, type SaleSession, type S
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Picture } from '../look/picture.js';
+import css from '../look/sale/waiting-line.css?inline';
+import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
-import { chime, isSoundOn, switchSound, useTabTitle } from './call-buyer.js';
+import { useTabTitle } from './call-buyer.js';
+import { chime, isSoundOn, switchSound } from './chime.js';
+
+addStyles(css);
 
 interface Props {
   place: Place;
@@ -29,7 +34,7 @@ export function LineCard(props: Props): JSX.Element {
     <div key={state} class={`line card ${state}`} role={state === 'called' || state === 'over' ? 'alert' : undefined}>
       {isAhead && (
         <p class="place">
-          <small>{t.yourPlace}</small> <b>{formatCount(number)}</b>
+          <small>{t.yourPlace}</small> <b>{formatCount(number, language)}</b>
         </p>
       )}
       {isWaiting && (

@@ -1,9 +1,10 @@
-import { browserLanguage } from '@floodgate/client';
+import { buyerLanguage, type BuyerLanguage } from '@floodgate/client';
 import { LanguageContext } from '@floodgate/pages';
 import { render } from 'preact';
 import { loginStoreOf, ShopLogin, tokensFrom, type Logins, type TokenSource } from '../login/logins.js';
 import { showColours } from '../look/shop-colours.js';
 import { styles } from '../look/styles.js';
+import { loadTexts } from '../texts/load-texts.js';
 import { SalePanel } from './sale-panel.js';
 import type { SaleSteps } from './sale-steps.js';
 
@@ -16,6 +17,8 @@ class FloodgateSale extends HTMLElement {
   static gateway = '';
   private source: TokenSource | null = null;
   private logins: Logins | null = null;
+  /** The texts that were asked for last. Earlier ones may arrive after them. */
+  private loading: Promise<BuyerLanguage> | null = null;
 
   /** Returns the buyer's token, or null without a login. */
   set token(source: TokenSource) {
@@ -39,10 +42,15 @@ class FloodgateSale extends HTMLElement {
   }
 
   private draw(): void {
+    const wanted = buyerLanguage([this.closest<HTMLElement>('[lang]')?.lang ?? '', ...navigator.languages]);
+    const loading = (this.loading = loadTexts(wanted));
+    void loading.then((language) => loading === this.loading && this.drawIn(language));
+  }
+
+  private drawIn(language: BuyerLanguage): void {
     const saleId = this.getAttribute('sale');
     if (!this.isConnected || !this.shadowRoot || !saleId) return;
     this.logins ??= this.chooseLogin();
-    const language = browserLanguage([this.closest<HTMLElement>('[lang]')?.lang ?? '', ...navigator.languages]);
     render(
       <LanguageContext.Provider value={language}>
         <div lang={language}>

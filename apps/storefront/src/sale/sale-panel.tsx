@@ -2,11 +2,11 @@ import { openSale, refusalText, type Place, type Refusal, type SaleSession, type
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Logins } from '../login/logins.js';
+import { ShopLogin, type Logins } from '../login/logins.js';
+import { useMailLanguage } from '../login/mail-language.js';
 import { ProductList } from './product/product-list.js';
 import { useWords } from '../texts/words.js';
 import { Dock } from './dock.js';
-import { LineCard } from './line-card.js';
 import { OutdatedNotice } from './outdated-notice.js';
 import { ReservationCard } from './reservation-card.js';
 import { ReservationList } from './reservation-list.js';
@@ -31,6 +31,7 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   const view = useView(session);
   // A login loads the reservations of its account.
   const account = useAccount(logins, session.refresh, view.sale);
+  useMailLanguage(client, account, logins instanceof ShopLogin);
   const { isLoggedIn } = logins;
   const purchase = usePurchase(session, view, { saleId, logins, account, tell, isPaidInShop });
   const onServed = (reservationId: string): void => {
@@ -40,6 +41,7 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   };
   const wishing = useWish(client, view.sale, { isLoggedIn, onServed });
   const wish = useLater(!!wishing?.waiting, () => import('./wish-card.js'));
+  const card = useLater(view.place !== null, () => import('./line-card.js'));
   const acceptsCodes = view.sale?.acceptsCodes === true;
   const mayUseCode = view.needsCode || (acceptsCodes && view.phase !== 'ended' && view.reservations.length === 0);
   const code = useLater(mayUseCode, () => import('./code-form.js'));
@@ -72,7 +74,9 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
           isBrief={place !== null || reservations.some(({ state }) => state !== 'RELEASED')}
         />
         {unpaid && limit && account && <unpaid.UnpaidNotice key={account} {...{ client, saleId, limit, view }} />}
-        {place && <LineCard place={place} sale={sale} view={withChoice} session={line} pictureBase={client.url} />}
+        {place && card && (
+          <card.LineCard {...{ place, sale }} view={withChoice} session={line} pictureBase={client.url} />
+        )}
         {wish && wishing?.waiting && <wish.WishCard wish={wishing.waiting} sale={sale} onRemove={wishing.remove} />}
         {account === null && <SaleLogin {...{ logins, phase, acceptsCodes, purchase }} />}
         {code && mayUseCode && account && (

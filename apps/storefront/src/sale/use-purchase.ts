@@ -1,6 +1,7 @@
-import type { Refusal, ReservationItem, SaleSession, SaleView } from '@floodgate/client';
+import { buyerLanguage, type Refusal, type ReservationItem, type SaleSession, type SaleView } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { useWords } from '../texts/words.js';
 import { isOwnLogin, ShopLogin, type Logins } from '../login/logins.js';
 import { openForms } from '../recipient/before-paying.js';
 import { laterIn, noChoice, textOf, withinLimit, type Later } from './choice.js';
@@ -120,25 +121,26 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
       setEarly(null);
     },
     again: () => void (press?.items && buy(press.of, press.items)),
-    act: actsOf(session, view, options, setPress),
+    act: useActs(session, view, options, setPress),
     forgetLogin: () => setEarly(null),
   };
 }
 
 /** Pays for a reservation, or cancels it. */
-function actsOf(
+function useActs(
   session: SaleSession,
   view: SaleView,
   { tell, isPaidInShop }: Options,
   setPress: (press: Press) => void,
 ): Purchase['act'] {
+  const { language } = useWords();
   const act = async (reservationId: string, action: ReservationAction): Promise<void> => {
     const reservation = view.reservations.find(({ id }) => id === reservationId);
     if (action === 'pay' && isPaidInShop) return reservation && tell('ordered', reservation);
     setPress({ of: reservationId, action });
     if (action === 'cancel') return void (await session.cancel(reservationId));
     const payment = await session.pay(reservationId, { returnUrl: location.href });
-    if (payment.ok) location.assign(payment.value.redirectUrl);
+    if (payment.ok) location.assign(inLanguage(payment.value.redirectUrl, language));
   };
   return (reservationId, action) => {
     const go = (): void => void act(reservationId, action);
@@ -198,3 +200,7 @@ function useReserving(session: SaleSession, view: SaleView, kept: KeptChoice, op
 
 /** Whether the buyer has chosen something else before the number was called. */
 const wasReplaced = (refusal: Refusal): boolean => refusal.code === 'RATE_LIMITED' && refusal.counter !== undefined;
+
+/** The storefront's payment page cannot know the language of an element in a shop's page. A provider's address stays as it is. */
+const inLanguage = (url: string, language: string): string =>
+  /\/\?pay=[\w.~-]+$/.test(url) && language !== buyerLanguage() ? `${url}&lang=${language}` : url;

@@ -1,17 +1,21 @@
 import { formatCount, type Sale, type Wish } from '@floodgate/client';
 import type { JSX } from 'preact';
+import css from '../look/sale/waiting-line.css?inline';
+import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
+
+addStyles(css);
 
 /** The buyer's place on the list for units that come back, and what happens next. */
 export function WishCard({ wish, sale, onRemove }: { wish: Wish; sale: Sale; onRemove: () => void }): JSX.Element {
-  const { t, duration } = useWords();
+  const { t, language, duration } = useWords();
   const titles = new Map(sale.items.map(({ id, title }) => [id, title]));
   const items = wish.items.map(({ itemId }) => titles.get(itemId) ?? itemId).join(', ');
   return (
     <div class="line card wish" role="status">
       {wish.place !== null && (
         <p class="place">
-          <small>{t.placeOnList}</small> <b>{formatCount(wish.place)}</b>
+          <small>{t.placeOnList}</small> <b>{formatCount(wish.place, language)}</b>
         </p>
       )}
       <p class="line-text">{t.wished(items, duration(sale.paymentWindowSeconds))}</p>

@@ -1,8 +1,10 @@
 import { formatCount } from '@floodgate/client';
 import type { TextTable } from './english.js';
 
+export { chineseTexts } from '@floodgate/client';
+
 export const chinese: TextTable = {
-  name: '简体中文',
+  language: '语言',
   sales: '抢购活动',
   myOrders: '我的订单',
   skip: '跳到正文',

@@ -1,5 +1,7 @@
 import { formatCount } from '@floodgate/client';
 
+export { englishTexts } from '@floodgate/client';
+
 const many =
   (word: string) =>
   (count: number): string =>
@@ -8,8 +10,7 @@ const units = many('unit');
 
 /** The words of the pages. Those for refusals and states of orders come with the client. */
 export const english = {
-  /** The language's name in the language itself, for the button that changes the language. */
-  name: 'English',
+  language: 'Language',
   sales: 'Sales',
   myOrders: 'My orders',
   skip: 'Skip to the content',

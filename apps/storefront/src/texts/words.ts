@@ -1,13 +1,14 @@
-import { formatTime, type Language } from '@floodgate/client';
+import { formatTime, splitTextTable, type BuyerLanguage, type Language } from '@floodgate/client';
 import { LanguageContext } from '@floodgate/pages';
 import { useContext } from 'preact/hooks';
-import { chinese } from './chinese.js';
-import { english, type TextTable } from './english.js';
+import type { TextTable } from './english.js';
 
-export const tables: Record<Language, TextTable> = { en: english, 'zh-CN': chinese };
+/** `loadTexts` fills this, before anything is shown. */
+export const tables: Partial<Record<Language, TextTable>> = {};
+export const pageTexts = splitTextTable('storefront', tables);
 
 export interface Words {
-  language: Language;
+  language: BuyerLanguage;
   t: TextTable;
   /** A time as people write it. */
   time: (iso: string) => string;
@@ -19,9 +20,9 @@ export function useWords(): Words {
   const language = useContext(LanguageContext);
   return {
     language,
-    t: tables[language],
+    t: pageTexts(language),
     time: (iso) => formatTime(iso, language),
-    duration: (seconds) => durationText(seconds, tables[language]),
+    duration: (seconds) => durationText(seconds, pageTexts(language)),
   };
 }
 

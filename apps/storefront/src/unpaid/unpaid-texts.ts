@@ -1,7 +1,7 @@
-import { textsOf } from '@floodgate/pages';
+import { buyerTextsOf } from '@floodgate/pages';
 
 /** The warnings of a sale that limits unpaid reservations. */
-export const useUnpaidTexts = textsOf({
+export const useUnpaidTexts = buyerTextsOf('unpaid', {
   en: {
     lastOne:
       'You have one reservation left. If you cancel it or do not pay in time, you cannot reserve again in this sale.',

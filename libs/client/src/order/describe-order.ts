@@ -1,5 +1,5 @@
 import { formatMoney, formatTime } from '../texts/format.js';
-import type { Language } from '../texts/language.js';
+import type { BuyerLanguage } from '../texts/buyer-language.js';
 import type { Money } from '../types.js';
 import type { OrderFacts, OrderStatus } from './order-status.js';
 import { orderTexts } from './order-texts.js';
@@ -15,8 +15,8 @@ export interface OrderDescription extends OrderTitle {
 
 /** How times and amounts are written. */
 export interface Formats {
-  time: (time: string, language: Language) => string;
-  money: (amount: Money, language: Language) => string;
+  time: (time: string, language: BuyerLanguage) => string;
+  money: (amount: Money, language: BuyerLanguage) => string;
 }
 
 /**
@@ -25,10 +25,10 @@ export interface Formats {
  */
 export function describeOrder(
   facts: OrderFacts,
-  language: Language,
+  language: BuyerLanguage,
   formats: Formats = { time: formatTime, money: formatMoney },
 ): OrderDescription {
-  const t = orderTexts[language];
+  const t = orderTexts(language);
   const { status, title } = orderTitle(facts, language);
   const isKept = facts.saleWithdrawn && keptAfterWithdrawal.includes(status);
   const details = [...detailsOf(status, facts, language, formats), isKept && t.kept];
@@ -46,11 +46,11 @@ const keptAfterWithdrawal: OrderStatus[] = ['codes-ready', 'shipped', 'delivered
 function detailsOf(
   status: OrderStatus,
   { state, reason, cause = '', amount, payBy, handedOverAt, lines = [], parcels = [], notes = [] }: OrderFacts,
-  language: Language,
+  language: BuyerLanguage,
   { time, money }: Formats,
 ): (string | false | null | undefined)[] {
-  const t = orderTexts[language];
-  const { hints, reasons, payThere } = reservationTexts[language];
+  const t = orderTexts(language);
+  const { hints, reasons, payThere } = reservationTexts(language);
   switch (status) {
     case 'ended':
     case 'refunded':

@@ -1,4 +1,4 @@
-import type { Language } from '../texts/language.js';
+import { textTable } from '../texts/translation.js';
 import type { Schemas } from '../types.js';
 import type { OrderStatus } from './order-status.js';
 
@@ -73,4 +73,4 @@ const chinese: OrderTexts = {
   kept: '商家在交付之后取消了本场活动。此订单仍归您所有，不会自动退款。如果您购买的是无法如期举行的演出或活动，请联系商家退款。',
 };
 
-export const orderTexts: Record<Language, OrderTexts> = { en: english, 'zh-CN': chinese };
+export const orderTexts = textTable('order', { en: english, 'zh-CN': chinese });

@@ -1,4 +1,5 @@
-import type { Language } from '../texts/language.js';
+import type { BuyerLanguage } from '../texts/buyer-language.js';
+import { textTable } from '../texts/translation.js';
 import {
   orderStatus,
   type DetailedStatus,
@@ -13,42 +14,47 @@ export interface OrderTitle {
 }
 
 /** The first part of `describeOrder`. A page that must be small can load the other texts later. */
-export function orderTitle(facts: OrderFacts, language: Language): OrderTitle {
+export function orderTitle(facts: OrderFacts, language: BuyerLanguage): OrderTitle {
   const status = orderStatus(facts);
-  const t = { ...reservationTitles[language], ...otherTitles[language] };
+  const t = { ...reservationTitles(language), ...otherTitles(language) };
   if (status === 'paid' && facts.amount?.amount === 0) return { status, title: t.free };
   const lacksContact = status === 'address-missing' && facts.lacksRecipient === 'contact';
   return { status, title: t[lacksContact ? 'contact-missing' : status] };
 }
 
-export const reservationTitles: Record<Language, Record<ReservationStatus, string>> = {
-  en: {
-    reserving: 'Reserved for you. Your order is being created.',
-    'to-pay': 'Reserved for you. Please pay in time.',
-    declined: 'The payment was declined.',
-    confirming: 'Your payment is being confirmed.',
-    'to-collect': 'Ready to collect.',
-    paid: 'Paid. It is yours.',
-    'partly-refunded': 'You get a part of your money back.',
-    fulfilled: 'Paid and delivered.',
-    refunded: 'You get your money back.',
-    ended: 'This order has ended.',
+export const reservationTitles = textTable<'reservationTitles', Record<ReservationStatus, string>>(
+  'reservationTitles',
+  {
+    en: {
+      reserving: 'Reserved for you. Your order is being created.',
+      'to-pay': 'Reserved for you. Please pay in time.',
+      declined: 'The payment was declined.',
+      confirming: 'Your payment is being confirmed.',
+      'to-collect': 'Ready to collect.',
+      paid: 'Paid. It is yours.',
+      'partly-refunded': 'You get a part of your money back.',
+      fulfilled: 'Paid and delivered.',
+      refunded: 'You get your money back.',
+      ended: 'This order has ended.',
+    },
+    'zh-CN': {
+      reserving: '已抢到，正在生成订单。',
+      'to-pay': '已抢到，请按时付款。',
+      declined: '付款被拒绝。',
+      confirming: '正在确认您的付款。',
+      'to-collect': '您的订单待取货。',
+      paid: '付款成功，商品归您了。',
+      'partly-refunded': '您的订单已部分退款。',
+      fulfilled: '付款成功，商品已交付。',
+      refunded: '您的付款将原路退回。',
+      ended: '订单已关闭。',
+    },
   },
-  'zh-CN': {
-    reserving: '已抢到，正在生成订单。',
-    'to-pay': '已抢到，请按时付款。',
-    declined: '付款被拒绝。',
-    confirming: '正在确认您的付款。',
-    'to-collect': '您的订单待取货。',
-    paid: '付款成功，商品归您了。',
-    'partly-refunded': '您的订单已部分退款。',
-    fulfilled: '付款成功，商品已交付。',
-    refunded: '您的付款将原路退回。',
-    ended: '订单已关闭。',
-  },
-};
+);
 
-const otherTitles: Record<Language, Record<DetailedStatus | 'free' | 'contact-missing', string>> = {
+type OtherTitles = Record<DetailedStatus | 'free' | 'contact-missing', string>;
+
+export const otherTitles = textTable<'orderTitles', OtherTitles>('orderTitles', {
   en: {
     closing: 'Checking your order.',
     'address-missing': 'We still need your address.',
@@ -71,4 +77,4 @@ const otherTitles: Record<Language, Record<DetailedStatus | 'free' | 'contact-mi
     free: '商品归您了。',
     'contact-missing': '请填写联系方式。',
   },
-};
+});

@@ -1,13 +1,14 @@
 import { formatMoney, regionOf } from '../texts/format.js';
-import type { Language } from '../texts/language.js';
+import type { BuyerLanguage } from '../texts/buyer-language.js';
+import { textTable } from '../texts/translation.js';
 import type { OrderRefund, ReleaseReason } from '../types.js';
 import type { OrderStatus } from './order-status.js';
 
 /** A text for the buyer: the amount that goes back, when it was refunded, and when it arrives. */
-export function refundText({ amount, madeAt, arrivesBy }: OrderRefund, language: Language): string {
+export function refundText({ amount, madeAt, arrivesBy }: OrderRefund, language: BuyerLanguage): string {
   const date = (time: string | null): string | null =>
     time && new Date(time).toLocaleDateString(regionOf(language), { dateStyle: 'long' });
-  return reservationTexts[language].refund(formatMoney(amount, language), date(madeAt), date(arrivesBy));
+  return reservationTexts(language).refund(formatMoney(amount, language), date(madeAt), date(arrivesBy));
 }
 
 /** The texts below the title of a reservation. If a reason has no text, the code does not compile. */
@@ -19,7 +20,7 @@ interface ReservationTexts {
   refund: (amount: string, madeAt: string | null, arrivesBy: string | null) => string;
 }
 
-export const reservationTexts: Record<Language, ReservationTexts> = {
+export const reservationTexts = textTable<'reservation', ReservationTexts>('reservation', {
   en: {
     hints: {
       declined: 'Your reservation is still there: try again, or pay in another way.',
@@ -57,4 +58,4 @@ export const reservationTexts: Record<Language, ReservationTexts> = {
     refund: (amount, madeAt, arrivesBy) =>
       madeAt === null ? `${amount} 正在退款中。` : `${amount} 已于${madeAt}退款，最晚${arrivesBy}到账。`,
   },
-};
+});

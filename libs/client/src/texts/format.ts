@@ -1,5 +1,4 @@
 import type { Money } from '../types.js';
-import type { Language } from './language.js';
 
 /**
  * The currencies of ISO 4217 that do not have two decimals. `Intl` has other numbers of decimals, because it follows the habits of shops.
@@ -14,16 +13,16 @@ const decimals: readonly [string, number][] = [
 export const currencyDecimals = (currency: string): number =>
   decimals.find(([codes]) => codes.includes(currency))?.[1] ?? 2;
 
-/** Currency symbols, as `Intl` writes them. `Intl.NumberFormat` is not used: its first use takes a phone a tenth of a second. */
-const symbols: Record<Language, Record<string, string>> = {
+/** English and Chinese are written as `Intl` does, but without it: its first use takes a phone a tenth of a second. */
+const symbols: Partial<Record<string, Record<string, string>>> = {
   en: { CNY: 'CN¥', EUR: '€', GBP: '£', JPY: '¥', USD: '$' },
   'zh-CN': { CNY: '¥', EUR: '€', GBP: '£', JPY: 'JP¥', USD: 'US$' },
 };
 
 /** `{ amount: 1999, currency: 'EUR' }` as `€19.99`. */
-export function formatMoney({ amount, currency }: Money, language: Language): string {
+export function formatMoney({ amount, currency }: Money, language: string): string {
   const digits = currencyDecimals(currency);
-  const symbol = symbols[language][currency];
+  const symbol = symbols[language]?.[currency];
   if (symbol && amount >= 0) {
     const [whole = '', part] = (amount / 10 ** digits).toFixed(digits).split('.');
     return `${symbol}${formatCount(Number(whole))}${part ? `.${part}` : ''}`;
@@ -36,31 +35,33 @@ export function formatMoney({ amount, currency }: Money, language: Language): st
   }).format(amount / 10 ** digits);
 }
 
-/** `12345` as `12,345`, in both languages. */
-export const formatCount = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',');
+/** `12345` as `12,345`, or as `12.345` in German. */
+export const formatCount = (count: number, language = 'en'): string =>
+  symbols[language] ? String(count).replace(/\B(?=(\d{3})+$)/g, ',') : count.toLocaleString(language);
 
-const dayText: Record<Language, (days: number) => string> = {
-  en: (days) => `${days} ${days === 1 ? 'day' : 'days'} `,
-  'zh-CN': (days) => `${days} 天 `,
-};
+/** Other languages abbreviate the word, because its form can depend on the sentence. */
+function dayText(days: number, language: string): string {
+  if (language === 'en') return `${days} ${days === 1 ? 'day' : 'days'}`;
+  return language === 'zh-CN' ? `${days} 天` : days.toLocaleString(language, { style: 'unit', unit: 'day' });
+}
 
 /** For countdowns: `4:05`, `1:04:05` or `2 days 1:04:05`. Seconds are rounded up, so 0:00 means that the time is over. */
-export function formatDuration(ms: number, language: Language): string {
+export function formatDuration(ms: number, language: string): string {
   const seconds = Math.max(0, Math.ceil(ms / 1_000));
   const days = Math.floor(seconds / 86_400);
   const hours = Math.floor(seconds / 3_600) % 24;
   const two = (value: number): string => String(value % 60).padStart(2, '0');
   const minutes = Math.floor(seconds / 60) % 60;
   const clock = days || hours ? `${hours}:${two(minutes)}` : String(minutes);
-  return `${days ? dayText[language](days) : ''}${clock}:${two(seconds)}`;
+  return `${days ? `${dayText(days, language)} ` : ''}${clock}:${two(seconds)}`;
 }
 
 /** The buyer's region, if its language is that of the page: people with `en-GB` expect 23 December, others December 23. */
-export const regionOf = (language: Language): string =>
+export const regionOf = (language: string): string =>
   globalThis.navigator?.languages?.find((one) => one.startsWith(language)) ?? language;
 
 /** Hours and minutes in the buyer's time zone; with the day if it is not today. */
-export function formatTime(time: string, language: Language): string {
+export function formatTime(time: string, language: string): string {
   const date = new Date(time);
   if (date.toDateString() === new Date().toDateString())
     return [date.getHours(), date.getMinutes()].map((part) => String(part).padStart(2, '0')).join(':');

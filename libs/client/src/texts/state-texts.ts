@@ -4,28 +4,28 @@ import { refundText, reservationTexts } from '../order/reservation-texts.js';
 import { nextUnitsAt, type SaleView } from '../session/sale-view.js';
 import type { MyReservation, Reservation } from '../types.js';
 import { formatTime } from './format.js';
-import type { Language } from './language.js';
+import type { BuyerLanguage } from './buyer-language.js';
 import { joined, placeText, refusalText, texts } from './texts.js';
 
 /**
  * The text that a buyer needs most now: why the last action failed or the sale does not load, otherwise the state of the newest reservation, of the place in the
  * waiting line, or of the sale.
  */
-export function saleText(view: SaleView, language: Language): string {
+export function saleText(view: SaleView, language: BuyerLanguage): string {
   const { refusal, reservations, toPay, repeated, place, phase, sale, outdated } = view;
   if (refusal) return refusalText(refusal, language);
   if (!sale && outdated) return refusalText(outdated, language);
-  if (repeated) return texts[language].repeated;
+  if (repeated) return texts(language).repeated;
   // What the buyer still has to pay is more urgent than what has ended since.
   const shown = toPay ?? reservations[0];
   if (shown) return stateText(shown, language);
   // A called buyer cannot buy while the sale is paused.
   const isPaused = phase === 'paused' && place?.state === 'called';
   if (place && phase === 'upcoming')
-    return joined(language, texts[language].phases.upcoming, placeText(place, language));
+    return joined(language, texts(language).phases.upcoming, placeText(place, language));
   if (place && phase !== 'ended' && !isPaused) return placeText(place, language);
   const more = phase === 'sold-out' && sale ? nextUnitsAt(sale) : null;
-  return more ? texts[language].moreAt(formatTime(more, language)) : texts[language].phases[phase];
+  return more ? texts(language).moreAt(formatTime(more, language)) : texts(language).phases[phase];
 }
 
 /**
@@ -34,12 +34,12 @@ export function saleText(view: SaleView, language: Language): string {
  */
 export function stateText(
   reservation: Pick<Reservation, 'state' | 'reason' | 'refund'> & Partial<MyReservation>,
-  language: Language,
+  language: BuyerLanguage,
 ): string {
   const { reason, refund } = reservation;
   const status = reservationStatus(reservation);
-  const { hints, reasons, payThere } = reservationTexts[language];
-  const title = reservationTitles[language][status];
+  const { hints, reasons, payThere } = reservationTexts(language);
+  const title = reservationTitles(language)[status];
   const money = refund && refundText(refund, language);
   // The reason or the refund says all that the title says.
   if (status === 'ended' || status === 'refunded') return money ?? (reason ? reasons[reason] : title);

@@ -17,6 +17,11 @@ export interface TextTable {
   odds: Record<Odds, string>;
 }
 
+/** The file of a language may leave out any text. */
+export type TranslatedTextTable = {
+  [Key in keyof TextTable]?: Key extends 'moreAt' ? TextTable[Key] : Partial<TextTable[Key]>;
+};
+
 /** A waiting time as people say it: in tens of seconds, then in minutes. */
 export function roughly(ms: number, seconds: (count: number) => string, minutes: (count: number) => string): string {
   return ms < 90_000 ? seconds(Math.max(1, Math.ceil(ms / 10_000)) * 10) : minutes(Math.round(ms / 60_000));

@@ -3,10 +3,10 @@ import { currencyDecimals as contractDecimals, problems } from '@floodgate/contr
 import { createClient } from '../client.js';
 import type { Refusal } from '../http/refusal.js';
 import { openSale } from '../session/sale-session.js';
+import { refusalText, saleText } from './built-in.js';
 import { currencyDecimals, formatDuration, formatMoney } from './format.js';
 import { browserLanguage, type Language } from './language.js';
-import { saleText, stateText } from './state-texts.js';
-import { refusalText } from './texts.js';
+import { stateText } from './state-texts.js';
 
 const languages: Language[] = ['en', 'zh-CN'];
 const refusal = (code: string, members: object = {}): Refusal =>

@@ -1,28 +1,33 @@
 import type { Refusal } from '../http/refusal.js';
 import type { Place } from '../line/place.js';
-import { english } from './english.js';
-import { chinese } from './chinese.js';
+import type { BuyerLanguage } from './buyer-language.js';
 import type { Language } from './language.js';
+import type { TextTable } from './text-table.js';
+import { splitTextTable } from './translation.js';
 
-export const texts = { en: english, 'zh-CN': chinese };
+const tables: Partial<Record<Language, TextTable>> = {};
+export const texts = splitTextTable('client', tables);
+
+/** For `@floodgate/client/lean`: adds `englishTexts` or `chineseTexts`. All languages but Chinese need the English ones. */
+export const addTexts = (added: typeof tables): void => void Object.assign(tables, added);
 
 /**
  * A text about the buyer's place in the waiting line and the units left. It includes the waiting time and the odds as soon as they are
  * known.
  */
-export function placeText(place: Place, language: Language): string {
-  const { places, odds } = texts[language];
+export function placeText(place: Place, language: BuyerLanguage): string {
+  const { places, odds } = texts(language);
   const text = places[place.state](place);
   return place.odds ? joined(language, text, odds[place.odds]) : text;
 }
 
 /** Chinese has no spaces between sentences. */
-export const joined = (language: Language, ...sentences: string[]): string =>
-  sentences.join(language === 'en' ? ' ' : '');
+export const joined = (language: BuyerLanguage, ...sentences: string[]): string =>
+  sentences.join(language === 'zh-CN' ? '' : ' ');
 
 /** A text for the buyer: why an action failed, and what to do. */
-export function refusalText(refusal: Refusal, language: Language): string {
+export function refusalText(refusal: Refusal, language: BuyerLanguage): string {
   // A newer gateway may have codes that this package does not know.
-  const write = texts[language].refusals[refusal.code] ?? texts[language].refusals.INTERNAL;
+  const write = texts(language).refusals[refusal.code] ?? texts(language).refusals.INTERNAL;
   return typeof write === 'string' ? write : (write as (refusal: Refusal) => string)(refusal);
 }

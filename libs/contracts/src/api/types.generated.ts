@@ -397,6 +397,8 @@ export interface Schemas {
     MessageSettings: {
         /** @enum {string} */
         language: "en" | "zh-CN";
+        /** @description A further language, such as `de`. It replaces `en`, and has no effect with `zh-CN`. One without texts is refused. A request without it removes the one that is set. */
+        translation?: string;
         /** @description An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set. */
         timeZone?: string;
     };
@@ -2216,6 +2218,8 @@ export interface Schemas {
          * @enum {string}
          */
         language?: "en" | "zh-CN";
+        /** @description The language that replaces `en` in them, such as `de`. */
+        translation?: string;
         /** @description The buyer's, such as `Europe/Berlin`. */
         timeZone?: string;
     };

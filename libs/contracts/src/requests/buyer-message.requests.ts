@@ -3,12 +3,19 @@ import { accountSchema } from '../account.js';
 import { accountId, listOf } from './fields.js';
 import { toNotification } from './row.js';
 
-/** The languages of the messages to buyers. */
-export const messageLanguages = ['en', 'zh-CN'] as const;
-export type MessageLanguage = (typeof messageLanguages)[number];
+/** A language tag, such as `de` or `zh-CN`. The notification service knows which ones have texts. */
+export const messageLanguage = z.string().min(1).max(35);
+export type MessageLanguage = string;
 export interface MessageSettingsView {
   language: MessageLanguage;
   /** An IANA time zone, such as `Europe/Berlin`. */
+  timeZone: string;
+}
+
+/** The API's `language` has only two values, on which released programs rely. So any other language is a `translation` of English. */
+export interface MessageChoiceView {
+  language: 'en' | 'zh-CN';
+  translation?: MessageLanguage;
   timeZone: string;
 }
 
@@ -17,12 +24,13 @@ export const addressesMax = 500;
 
 /** How buyers get the messages about their orders. */
 export const buyerMessageRequests = {
-  'get-message-settings': toNotification({ accountId }).outcome<MessageSettingsView>(),
+  'get-message-settings': toNotification({ accountId }).outcome<MessageChoiceView>(),
   'set-message-settings': toNotification({
     accountId,
-    language: z.enum(messageLanguages),
+    language: z.enum(['en', 'zh-CN']),
+    translation: messageLanguage.optional(),
     timeZone: z.string().max(64).optional(),
-  }).outcome<MessageSettingsView>(),
+  }).outcome<MessageChoiceView>(),
   /** The mail addresses in the tokens of buyers who have an order. */
   'note-addresses': toNotification({
     addresses: listOf(z.object({ accountId: accountSchema, mail: z.email().max(254) }), addressesMax),

@@ -1,6 +1,6 @@
-import { textsOf } from '../texts/texts-of.js';
+import { buyerTextsOf } from '../texts/texts-of.js';
 
-export const useLoginTexts = textsOf({
+export const useLoginTexts = buyerTextsOf('login', {
   en: {
     logIn: 'Log in',
     notNow: 'Not now',

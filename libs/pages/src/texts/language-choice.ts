@@ -1,9 +1,9 @@
 import { browserLanguage, type Language } from '@floodgate/client';
 import { useEffect, useState } from 'preact/hooks';
 
-const languageKey = 'floodgate language';
+export const languageKey = 'floodgate language';
 
-/** The language of the page: what was chosen here before, otherwise the browser's. @returns the language, and how to choose another */
+/** The language of the console: what was chosen here before, otherwise the browser's. @returns the language, and how to choose another */
 export function useLanguageChoice(): [Language, (language: Language) => void] {
   const [language, setLanguage] = useState<Language>(() =>
     browserLanguage([localStorage.getItem(languageKey) ?? '', ...navigator.languages]),

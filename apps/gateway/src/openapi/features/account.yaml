@@ -69,6 +69,11 @@ components:
       required: [language]
       properties:
         language: { type: string, enum: [en, zh-CN] }
+        translation:
+          type: string
+          minLength: 1
+          maxLength: 35
+          description: 'A further language, such as `de`. It replaces `en`, and has no effect with `zh-CN`. One without texts is refused. A request without it removes the one that is set.'
         timeZone:
           type: string
           maxLength: 64

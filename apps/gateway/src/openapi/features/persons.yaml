@@ -121,6 +121,7 @@ components:
           description: The sales with a limit of unpaid reservations that are not over, and in which the person has any. Absent if there are none.
           items: { $ref: 'unpaid-reservations.yaml#/components/schemas/UnpaidReservations' }
         language: { type: string, enum: [en, zh-CN], description: In which the buyer reads messages. }
+        translation: { type: string, description: 'The language that replaces `en` in them, such as `de`.' }
         timeZone: { type: string, description: "The buyer's, such as `Europe/Berlin`." }
     Person:
       type: object

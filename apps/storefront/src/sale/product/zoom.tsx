@@ -2,15 +2,11 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useWords } from '../../texts/words.js';
 import { Pictures, type PicturesProps } from './pictures.js';
+import { useZoomTexts } from './zoom-texts.js';
 import css from './zoom.css?inline';
 
 const styles = new CSSStyleSheet();
 styles.replaceSync(css);
-
-const texts = {
-  en: { close: 'Close', previous: 'Previous picture', next: 'Next picture' },
-  'zh-CN': { close: '关闭', previous: '上一张', next: '下一张' },
-};
 
 interface Props extends Omit<PicturesProps, 'isFirst'> {
   /** The index of the picture that is shown first. */
@@ -20,8 +16,8 @@ interface Props extends Omit<PicturesProps, 'isFirst'> {
 
 /** The pictures as large as the screen. Two fingers enlarge them further, as any page. */
 export function Zoom({ first, onClose, ...pictures }: Props): JSX.Element {
-  const { t, language } = useWords();
-  const { close, previous, next } = texts[language];
+  const { t } = useWords();
+  const { close, previous, next } = useZoomTexts();
   const dialog = useRef<HTMLDialogElement>(null);
   const move = (steps: number): void => {
     const row = dialog.current?.firstElementChild;

@@ -1,0 +1,40 @@
+import { buyerLanguage, type BuyerLanguage } from '@floodgate/client';
+import { languageKey } from '@floodgate/pages';
+import { useState } from 'preact/hooks';
+import { loadTexts } from './load-texts.js';
+
+let shown: BuyerLanguage = 'en';
+let onShown: ((language: BuyerLanguage) => void) | undefined;
+
+/** Loads the language that `?lang=` names, or that was chosen here before, or the browser's. vite.languages.mjs preloads the same. */
+export function startLanguage(): Promise<void> {
+  const url = new URL(location.href);
+  const asked = url.searchParams.get('lang');
+  if (!asked) return show();
+  // The choice is stored instead: in the address, it would undo a later one at each reload.
+  url.searchParams.delete('lang');
+  history.replaceState(null, '', url);
+  return chooseLanguage(buyerLanguage([asked, wanted()]));
+}
+
+export function chooseLanguage(language: string): Promise<void> {
+  localStorage.setItem(languageKey, language);
+  return show();
+}
+
+/** The language of the page, for its root component. */
+export function usePageLanguage(): BuyerLanguage {
+  [, onShown] = useState(shown);
+  return shown;
+}
+
+const wanted = (): BuyerLanguage => buyerLanguage([localStorage.getItem(languageKey) ?? '', ...navigator.languages]);
+
+async function show(): Promise<void> {
+  const language = wanted();
+  const loaded = await loadTexts(language);
+  // The buyer has chosen another language meanwhile.
+  if (language !== wanted()) return show();
+  document.documentElement.lang = shown = loaded;
+  onShown?.(loaded);
+}

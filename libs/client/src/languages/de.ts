@@ -1,0 +1,562 @@
+/**
+ * German, for buyers' pages and mails. Each export translates the table with that section name, and a missing text is English. Pages do not
+ * load the sections of mails.
+ */
+import { formatCount, formatTime } from '../texts/format.js';
+import { roughly, secondsOf, type TranslatedTextTable } from '../texts/text-table.js';
+
+const number = (count: number): string => formatCount(count, 'de');
+const plurals = new Intl.PluralRules('de');
+const plural = (count: number, one: string, other: string): string => (plurals.select(count) === 'one' ? one : other);
+const counted =
+  (one: string, other: string) =>
+  (count: number): string =>
+    `${number(count)} ${plural(count, one, other)}`;
+const [minutes, seconds] = [counted('Minute', 'Minuten'), counted('Sekunde', 'Sekunden')];
+const notPaid = (count: number): string => `${number(count)} Stück ${plural(count, 'ist', 'sind')} noch nicht bezahlt`;
+const peopleAhead = (count: number): string =>
+  count === 0 ? 'Vor Ihnen wartet niemand' : `Vor Ihnen ${plural(count, 'wartet', 'warten')} ${people(count)}`;
+const people = counted('Person', 'Personen');
+const available = (count: number): string => `Noch ${number(count)} Stück verfügbar.`;
+const moreAt = (time: string): string => `Im Moment ist alles vergeben. Nachschub gibt es ab ${time} Uhr.`;
+const reload = 'Diese Seite ist nicht mehr aktuell. Bitte laden Sie sie neu.';
+const repeated = 'Das ist bereits für Sie reserviert. Für mehr wählen Sie eine andere Menge, oder bezahlen Sie zuerst.';
+
+export const client = {
+  refusals: {
+    INVALID_REQUEST: 'Die Anfrage ist ungültig. Bitte laden Sie die Seite neu und versuchen Sie es noch einmal.',
+    UNAUTHENTICATED: 'Bitte melden Sie sich an.',
+    BAD_SIGNATURE: 'Die Signatur ist ungültig.',
+    FORBIDDEN: 'Ihr Konto ist dazu nicht berechtigt.',
+    ENTRY_TOKEN_INVALID: 'Ihr Zugang zur Aktion ist abgelaufen. Bitte versuchen Sie es noch einmal.',
+    CHALLENGE_FAILED: 'Ihr Browser hat die Sicherheitsprüfung nicht bestanden. Bitte versuchen Sie es noch einmal.',
+    BUYER_BLOCKED: 'Mit Ihrem Konto können Sie derzeit nicht bestellen. Bitte wenden Sie sich an den Shop.',
+    NOT_ELIGIBLE: 'Diese Aktion ist nur für eingeladene Kunden. Mit einem Einladungscode können Sie teilnehmen.',
+    NOT_FOUND: 'Dieser Eintrag existiert nicht oder gehört zu einem anderen Konto.',
+    SALE_NOT_FOUND: 'Diese Aktion gibt es nicht.',
+    ITEM_NOT_FOUND: 'Dieser Artikel gehört nicht zur Aktion.',
+    METHOD_NOT_ALLOWED: reload,
+    SOLD_OUT: ({ remaining, mayReturn, nextUnitsAt }) => {
+      const left = remaining > 0 && `Nur noch ${number(remaining)} Stück verfügbar.`;
+      if (!nextUnitsAt)
+        return `${left || 'Ausverkauft.'}${mayReturn ? ' Was andere nicht rechtzeitig bezahlen, wird wieder frei.' : ''}`;
+      const time = formatTime(nextUnitsAt, 'de');
+      return left ? `${left} Nachschub gibt es ab ${time} Uhr.` : moreAt(time);
+    },
+    NOT_SOLD_OUT: 'Der Artikel ist wieder verfügbar: Sie können ihn jetzt kaufen.',
+    NO_WISHES: 'In dieser Aktion gibt es keine Warteliste. Was wieder frei wird, erscheint auf dieser Seite.',
+    LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations }) =>
+      unpaidReservations
+        ? `Sie haben die Höchstzahl unbezahlter Reservierungen in dieser Aktion erreicht (${limit}). Bitte bezahlen Sie eine offene Reservierung, oder wenden Sie sich an den Shop.`
+        : otherSession
+          ? 'Sie haben bereits zu einem anderen Termin gekauft. Pro Person ist nur ein Termin möglich.'
+          : {
+              item: `Von diesem Artikel gibt es höchstens ${limit} Stück pro Person.`,
+              sale: `In dieser Aktion gibt es höchstens ${limit} Stück pro Person.`,
+              ip: `Pro Internetanschluss gibt es höchstens ${limit} Stück.`,
+            }[scope],
+    SALE_PAUSED: 'Die Aktion ist unterbrochen und geht in Kürze weiter.',
+    SALE_ENDED: 'Die Aktion ist beendet. Was Sie reserviert haben, können Sie noch bezahlen.',
+    INSUFFICIENT_STOCK: 'Der Bestand reicht nicht aus.',
+    INVALID_TRANSITION: 'Das ist nicht mehr möglich.',
+    PAYLOAD_TOO_LARGE: 'Die Anfrage ist zu groß.',
+    UNSUPPORTED_MEDIA_TYPE: reload,
+    IDEMPOTENCY_KEY_REUSED:
+      'Sie haben hier bereits etwas anderes bestellt. Bitte prüfen Sie Ihre Bestellungen und versuchen Sie es dann erneut.',
+    SALE_NOT_OPEN: 'Die Aktion hat noch nicht begonnen.',
+    RATE_LIMITED: (refusal) => `Zu viele Versuche. Bitte warten Sie ${seconds(secondsOf(refusal))}.`,
+    INTERNAL: 'Bei uns ist ein Fehler aufgetreten. Bitte versuchen Sie es noch einmal.',
+    OVERLOADED: 'Der Andrang ist gerade sehr groß. Bitte versuchen Sie es noch einmal.',
+    UNAVAILABLE: 'Die Aktion ist gerade nicht erreichbar. Bitte versuchen Sie es noch einmal.',
+    OUTCOME_UNKNOWN:
+      'Wir wissen noch nicht, ob es geklappt hat. Bitte versuchen Sie es noch einmal: Sie kaufen nichts doppelt.',
+    NO_ANSWER: ({ blockedOrigin }) =>
+      blockedOrigin
+        ? 'Die Aktion kann auf dieser Seite nicht angezeigt werden. Bitte wenden Sie sich an den Shop.'
+        : 'Keine Verbindung. Bitte prüfen Sie Ihr Netz und versuchen Sie es noch einmal: Sie kaufen nichts doppelt.',
+    UNEXPECTED_ANSWER:
+      'Die Aktion ist gerade nicht erreichbar. Bitte versuchen Sie es noch einmal: Sie kaufen nichts doppelt.',
+  },
+  phases: {
+    loading: 'Die Aktion wird geladen.',
+    upcoming: 'Die Aktion hat noch nicht begonnen.',
+    open: 'Die Aktion läuft.',
+    'sold-out': 'Ausverkauft. Was andere nicht rechtzeitig bezahlen, wird wieder frei.',
+    paused: 'Die Aktion ist unterbrochen und geht in Kürze weiter.',
+    ended: 'Die Aktion ist beendet.',
+  },
+  moreAt,
+  repeated,
+  places: {
+    joining: ({ ahead, unitsLeft }) =>
+      `Gerade stellen sich sehr viele an. Lassen Sie diese Seite geöffnet, um Ihren Platz zu erhalten. ${peopleAhead(ahead)}. ${available(unitsLeft)}`,
+    draw: ({ joined }) =>
+      `Sie nehmen an der Verlosung der Plätze in der Warteschlange teil${joined > 1 ? `, mit bisher ${people(joined)}` : ''}. Wann Sie dazugekommen sind, spielt keine Rolle.`,
+    drawn: ({ ahead, unitsLeft }) =>
+      `Sie haben einen Platz in der Warteschlange. ${peopleAhead(ahead)}. ${available(unitsLeft)} Ihr Platz bleibt erhalten, wenn Sie die Seite schließen.`,
+    waiting: ({ ahead, unitsLeft, waitMs }) =>
+      `${peopleAhead(ahead)}. ${available(unitsLeft)}${waitMs === null ? '' : ` In etwa ${roughly(waitMs, seconds, minutes)} sind Sie an der Reihe.`}`,
+    paused: ({ ahead }) => `Die Warteschlange steht kurz still. ${peopleAhead(ahead)}. Ihr Platz bleibt erhalten.`,
+    called: () => 'Sie sind an der Reihe und können jetzt kaufen.',
+    late: () => 'Ihr Aufruf ist abgelaufen. Mit einem Klick auf „Kaufen“ stellen Sie sich wieder hinten an.',
+    'sold-out': ({ ahead, unitsUnpaid, nextUnitsAt }) =>
+      nextUnitsAt
+        ? `${moreAt(formatTime(nextUnitsAt, 'de'))} Dann geht es automatisch weiter. ${peopleAhead(ahead)}.`
+        : `Alles ist vergeben, aber ${notPaid(unitsUnpaid)}. Wird etwas frei, rufen wir die Wartenden der Reihe nach auf. ${peopleAhead(ahead)}.`,
+    over: () => 'Alles ist verkauft, und es wird nichts mehr frei. Sie brauchen nicht länger zu warten.',
+  },
+  odds: {
+    likely: 'Ihre Chancen stehen gut.',
+    possible: 'Es kann für Sie noch reichen.',
+    unlikely: 'Ihre Chancen sind gering.',
+  },
+} satisfies TranslatedTextTable;
+
+export const reservationTitles = {
+  reserving: 'Für Sie reserviert. Ihre Bestellung wird angelegt.',
+  'to-pay': 'Für Sie reserviert. Bitte bezahlen Sie rechtzeitig.',
+  declined: 'Die Zahlung wurde abgelehnt.',
+  confirming: 'Ihre Zahlung wird bestätigt.',
+  'to-collect': 'Zur Abholung bereit.',
+  paid: 'Bezahlt. Vielen Dank für Ihren Einkauf.',
+  'partly-refunded': 'Sie erhalten einen Teil des Betrags zurück.',
+  fulfilled: 'Bezahlt und geliefert.',
+  refunded: 'Sie erhalten Ihr Geld zurück.',
+  ended: 'Diese Bestellung wurde beendet.',
+};
+
+export const orderTitles = {
+  closing: 'Ihre Bestellung wird geprüft.',
+  'address-missing': 'Uns fehlt noch Ihre Lieferadresse.',
+  'codes-ready': 'Ihre Codes sind da.',
+  packed: 'Ihre Bestellung ist verpackt.',
+  shipped: 'Ihre Bestellung ist unterwegs.',
+  delivered: 'Ihre Bestellung wurde zugestellt.',
+  collected: 'Sie haben Ihre Bestellung abgeholt.',
+  free: 'Ihre Bestellung ist bestätigt.',
+  'contact-missing': 'Uns fehlen noch Ihre Kontaktdaten.',
+};
+
+export const reservation = {
+  hints: {
+    declined: 'Ihre Reservierung bleibt bestehen. Versuchen Sie es erneut, oder wählen Sie eine andere Zahlungsart.',
+    confirming: 'Sie brauchen nichts weiter zu tun.',
+  },
+  reasons: {
+    'payment-timeout': 'Die Zahlungsfrist ist abgelaufen. Ihre Reservierung ist deshalb verfallen.',
+    'payment-declined': 'Die Zahlung wurde abgelehnt. Ihre Reservierung ist deshalb verfallen.',
+    'cancelled-by-buyer': 'Diese Bestellung wurde storniert.',
+    'out-of-inventory':
+      'Der Artikel ist leider doch nicht lieferbar. Falls Sie schon bezahlt haben, erhalten Sie Ihr Geld zurück.',
+    'order-rejected': 'Die Bestellung konnte nicht angenommen werden. Ihnen entstehen keine Kosten.',
+    'sale-withdrawn':
+      'Der Shop hat diese Aktion abgesagt. Falls Sie schon bezahlt haben, erhalten Sie Ihr Geld zurück.',
+  },
+  payThere: (amount: string | null) => `Sie bezahlen ${amount ? `${amount} ` : ''}bei der Abholung.`,
+  refund: (amount: string, madeAt: string | null, arrivesBy: string | null) =>
+    madeAt === null
+      ? `Sie erhalten ${amount} zurück. Die Erstattung ist veranlasst.`
+      : `${amount} am ${madeAt} erstattet. Die Gutschrift erfolgt bis zum ${arrivesBy}.`,
+};
+
+export const order = {
+  hints: {
+    closing: 'Eine neue Zahlung ist nicht mehr möglich. Falls Sie gerade bezahlt haben, sehen Sie das gleich hier.',
+    'address-missing': 'Es ist nichts mehr zu bezahlen.',
+  },
+  causes: {
+    'cancelled-by-staff': 'Der Shop hat diese Bestellung storniert.',
+    'cancelled-by-partner': 'Der Verkäufer hat diese Bestellung storniert.',
+    'not-collected': 'Diese Bestellung wurde nicht rechtzeitig abgeholt.',
+    'units-missing': 'Bei der Abholung fehlten einige Artikel. Die übrigen finden Sie in einer neuen Bestellung.',
+    'codes-missing': 'Für diese Bestellung war kein Gutscheincode mehr verfügbar.',
+    'refunded-by-staff': 'Der Shop hat diese Bestellung erstattet.',
+    'refunded-by-shop': 'Der Shop hat diese Bestellung erstattet.',
+    'refunded-by-partner': 'Der Verkäufer hat diese Bestellung erstattet.',
+    'refunded-at-provider': 'Der Shop oder Ihre Bank hat die Zahlung zurückgebucht.',
+    refunded: 'Diese Bestellung wurde erstattet.',
+  },
+  collectBy: (time: string) => `Bitte holen Sie Ihre Bestellung bis ${time} ab.`,
+  place: (note: string) => `Abholung: ${note}`,
+  collectedAt: (time: string) => `Abgeholt: ${time}`,
+  tracking: (code: string, step: string | null) => `Sendungsnummer: ${code}${step ? ` (${step})` : ''}`,
+  parcels: { packed: 'verpackt', shipped: 'unterwegs', delivered: 'zugestellt' },
+  preparing: 'Der Shop bereitet Ihre Bestellung vor.',
+  codesFollow: 'Ihre Codes sind gleich da.',
+  kept: 'Der Shop hat diese Aktion nach der Lieferung abgesagt. Sie behalten Ihre Bestellung; sie wird nicht automatisch erstattet. Gilt sie für eine Veranstaltung, die ausfällt, wenden Sie sich für die Erstattung bitte an den Shop.',
+};
+
+export const storefront = {
+  language: 'Sprache',
+  sales: 'Aktionen',
+  myOrders: 'Bestellungen',
+  skip: 'Zum Inhalt springen',
+  loading: 'Wird geladen …',
+  more: 'Mehr anzeigen',
+  retry: 'Erneut versuchen',
+  outdated: 'Möglicherweise nicht aktuell:',
+
+  imprint: 'Impressum',
+  returns: 'Widerruf und Rückgabe',
+  privacy: 'Datenschutz',
+
+  offline: 'Sie sind offline. Sobald die Verbindung wieder steht, geht es automatisch weiter.',
+
+  noSales: 'Zurzeit keine Aktion',
+  noSalesHint: 'Die nächste erscheint hier automatisch.',
+  ended: 'Kürzlich beendet',
+  free: 'Kostenlos',
+  fromPrice: (price: string) => `ab ${price}`,
+  phases: {
+    upcoming: 'Demnächst',
+    open: 'Läuft jetzt',
+    'sold-out': 'Ausverkauft',
+    paused: 'Unterbrochen',
+    ended: 'Beendet',
+  },
+  opensIn: 'Beginnt in',
+  endsIn: 'Endet in',
+  opensAt: (time: string) => `Beginn: ${time} Uhr`,
+  endedAt: (time: string) => `Ende: ${time} Uhr`,
+  days: 'Tage',
+  hours: 'Std.',
+  minutes: 'Min.',
+  seconds: 'Sek.',
+  units: { hours: counted('Stunde', 'Stunden'), minutes, seconds },
+
+  remind: 'Im Kalender speichern',
+  upcomingHint:
+    'Wählen Sie jetzt aus, und wir reservieren für Sie, sobald Sie an der Reihe sind. Lassen Sie diese Seite geöffnet.',
+  pausedHint: 'Die Aktion ist unterbrochen und geht in Kürze weiter. Sie brauchen die Seite nicht neu zu laden.',
+  endedHint: 'Diese Aktion ist beendet. Vielen Dank für Ihren Besuch.',
+  endedToPay: 'Diese Aktion ist beendet. Ihre Reservierung bleibt bestehen: Sie können sie noch bezahlen.',
+  withdrawn:
+    'Der Shop hat diese Aktion abgesagt. Bezahlte Bestellungen, die noch nicht geliefert sind, werden erstattet. Was Sie schon erhalten haben, behalten Sie ohne Erstattung.',
+  allTaken: 'Im Moment ist alles vergeben.',
+  mayReturn: (count: number) =>
+    `${notPaid(count)}. Was nicht rechtzeitig bezahlt wird, ist hier wieder erhältlich, solange der Vorrat reicht.`,
+  nothingReturns: 'Alles ist bezahlt. Diesmal wird nichts mehr frei.',
+  moreAt: (time: string) => `Wieder ab ${time} Uhr`,
+  moreHint: (time: string) => `Nachschub gibt es ab ${time} Uhr. Dann geht es hier automatisch weiter.`,
+  mayGoToList: (count: number) => `${notPaid(count)}. Was nicht rechtzeitig bezahlt wird, geht an die Warteliste.`,
+  oneSession: 'Sie können zu einem der Termine kaufen',
+  perAccount: (limit: number) => `Höchstens ${limit} pro Person`,
+  payWithin: (duration: string) => `Zahlungsfrist: ${duration}`,
+
+  find: 'Artikel suchen',
+  found: (items: number) => `${number(items)} Artikel`,
+  left: (count: number) => `Noch ${number(count)}`,
+  fewLeft: (count: number) => `Nur noch ${count}`,
+  soldOut: 'Ausverkauft',
+  details: 'Details',
+  pictures: (item: string) => `Bilder von ${item}`,
+  picture: (index: number) => `Bild ${index}`,
+  enlarge: 'Bild vergrößern',
+  unavailable: 'Nicht erhältlich',
+  discount: (percent: number) => `−${percent}\u00A0%`,
+  pieces: (count: number) => `${count} Stk.`,
+  select: 'Auswählen',
+  unpaid: (count: number) => `${number(count)} evtl. wieder frei`,
+  insteadOf: (price: string) => `statt ${price}`,
+  quantity: (item: string) => `Menge für ${item}`,
+  buy: 'Kaufen',
+  buyItem: (item: string) => `${item} kaufen`,
+  buying: 'Wird reserviert …',
+  notYet: 'Demnächst',
+  limitReached: 'Limit erreicht',
+  atLimit: (limit: number) => `Sie haben bereits ${limit} Stück. Mehr gibt es pro Person nicht.`,
+
+  repeated,
+  code: 'Haben Sie einen Einladungscode?',
+  enterCode: 'Einlösen',
+  codeWrong: 'Dieser Code ist ungültig. Bitte prüfen Sie die Schreibweise, oder fragen Sie den Shop.',
+  codeAccepted: 'Ihr Einladungscode wurde angenommen.',
+
+  choose: (item: string) => `${item} auswählen`,
+  chosen: (count: number) => `${count} Artikel ausgewählt`,
+  reserveAll: 'Alle reservieren',
+  clear: 'Leeren',
+  reserveOne: 'Reservieren',
+  reserveLater: { opening: 'Zum Start reservieren', turn: 'Beim Aufruf reservieren' },
+  willReserve: 'Wir reservieren für Sie, sobald Sie an der Reihe sind. Lassen Sie diese Seite geöffnet.',
+  reserveIfBack: 'Wir können nur reservieren, wenn bis zu Ihrem Aufruf wieder etwas frei wird.',
+  goneOf: (item: string) => `${item} ist ausverkauft.`,
+  fewOf: (item: string, count: number) => `${item}: nur noch ${count} Stück.`,
+  take: (count: number) => `Auf ${count} ändern`,
+  chooseAnother: 'Neu wählen',
+  remove: 'Entfernen',
+
+  wish: 'Auf die Warteliste',
+  wishing: 'Einen Moment …',
+  onList: 'Sie stehen auf der Warteliste',
+  placeOnList: 'Ihr Platz auf der Warteliste',
+  wished: (items: string, payWithin: string) =>
+    `Wird ${items} wieder frei, reservieren wir ein Stück für Sie und benachrichtigen Sie. Zum Bezahlen haben Sie dann ${payWithin} Zeit.`,
+  farBehind: 'Vor Ihnen warten sehr viele Personen.',
+  unwish: 'Warteliste verlassen',
+
+  yourPlace: 'Ihr Platz',
+  joinedElsewhere: 'Haben Sie schon einen Platz auf einem anderen Gerät?',
+  recallPlace: 'Hier anzeigen',
+  chooseNow: 'Wählen Sie jetzt einen Artikel. Wir reservieren ihn, sobald Sie an der Reihe sind.',
+  wanted: (items: string) =>
+    `Sobald Sie an der Reihe sind, reservieren wir für Sie: ${items}. Lassen Sie diese Seite geöffnet.`,
+  stopWanting: 'Auswahl ändern',
+  sound: 'Ton abspielen, wenn ich an der Reihe bin',
+  tabAhead: (count: number) => `${number(count)} vor Ihnen`,
+  tabCalled: '● Sie sind an der Reihe',
+
+  yours: 'Ihre Reservierungen',
+  earlier: (count: number) => `Frühere Reservierungen (${count})`,
+  payIn: 'Zeit zum Bezahlen',
+  payBy: (time: string) => `Bezahlen bis ${time} Uhr`,
+  // German law allows no other words on this button (§ 312j BGB).
+  pay: () => 'Zahlungspflichtig bestellen',
+  paying: 'Zahlung wird geöffnet …',
+  checkout: 'Zur Kasse',
+  cancel: 'Stornieren',
+  cancelling: 'Wird storniert …',
+  cancelSure: 'Ja, stornieren',
+  cancelHint: 'Die Artikel werden dann für andere frei.',
+  keep: 'Behalten',
+  ahead: (count: number) => `Noch ${number(count)} vor Ihnen. Ihre Artikel sind bereits reserviert.`,
+  toSale: 'Zur Aktion',
+
+  noOrders: 'Noch keine Bestellungen',
+  noOrdersHint: 'Was Sie in einer Aktion kaufen, erscheint hier.',
+  order: (orderNumber: string) => `Bestellung ${orderNumber}`,
+
+  logOut: 'Abmelden',
+  logInToBuy: 'Melden Sie sich an, um zu kaufen.',
+  logIn: 'Anmelden',
+  logInForTurn: 'Melden Sie sich an, und wir reservieren für Sie, sobald Sie an der Reihe sind.',
+  logInForCode: 'Diese Aktion ist nur mit Einladung. Melden Sie sich an, um zu kaufen oder Ihren Code einzugeben.',
+  logInAtShop: 'Bitte melden Sie sich im Shop an, und kehren Sie dann zu dieser Seite zurück.',
+  logInEarly: 'Melden Sie sich vor dem Start an, damit Sie keine Zeit verlieren.',
+  logInToSee: 'Melden Sie sich an, um Ihre Bestellungen zu sehen.',
+  logInToReserve: 'Melden Sie sich an, und wir reservieren sofort für Sie.',
+  logInToPay: 'Haben Sie hier etwas reserviert? Melden Sie sich an, um es zu sehen.',
+};
+
+export const zoom = { close: 'Schließen', previous: 'Vorheriges Bild', next: 'Nächstes Bild' };
+
+export const unpaid = {
+  lastOne:
+    'Sie können noch einmal reservieren. Wenn Sie dann stornieren oder nicht rechtzeitig bezahlen, können Sie in dieser Aktion nicht mehr reservieren.',
+  oneMore: 'Sie können noch einmal reservieren, bevor Sie eine Reservierung bezahlen müssen.',
+  payFirst: 'Bitte bezahlen Sie Ihre Reservierung. Bis dahin können Sie in dieser Aktion nicht erneut reservieren.',
+  barred: (count: number) =>
+    `Sie können in dieser Aktion nicht mehr reservieren, weil ${count === 1 ? 'Ihre Reservierung nicht bezahlt wurde' : `${count} Ihrer Reservierungen nicht bezahlt wurden`}. Falls etwas schiefgegangen ist, wenden Sie sich bitte an den Shop.`,
+};
+
+export const login = {
+  logIn: 'Anmelden',
+  notNow: 'Nicht jetzt',
+  yourName: 'Ihr Name',
+  nameHint: 'Buchstaben, Ziffern, Punkt, Bindestrich und Unterstrich. Kein Passwort: Dies ist eine Demo.',
+  nameFault: 'Erlaubt sind 1 bis 64 Buchstaben (ohne Umlaute), Ziffern, Punkte, Bindestriche oder Unterstriche.',
+  loginFailed: 'Die Anmeldung hat nicht geklappt. Bitte versuchen Sie es noch einmal.',
+  retry: 'Erneut versuchen',
+  noLogin: 'Bitte melden Sie sich im Shop an, und öffnen Sie diese Seite dann erneut.',
+};
+
+export const orderCard = { total: 'Gesamt', refunded: (count: number) => `${count} erstattet` };
+
+export const recipient = {
+  where: 'Wohin dürfen wir liefern?',
+  who: 'Für wen ist die Bestellung?',
+  addressFirst: 'Bitte geben Sie vor dem Bezahlen Ihre Lieferadresse an.',
+  contactFirst: 'Bitte geben Sie vor dem Bezahlen Ihre Kontaktdaten an.',
+  payFirst: 'Jetzt bezahlen, später angeben',
+  paidHint: 'Der Shop braucht diese Angaben für die Lieferung.',
+  goesTo: 'Lieferung an',
+  change: 'Ändern',
+  save: 'Speichern',
+  saving: 'Wird gespeichert …',
+  saved: 'Gespeichert',
+  remember: 'Auf diesem Gerät für weitere Bestellungen merken',
+  optional: 'optional',
+  choose: 'Bitte wählen …',
+  otherCountries: 'Weitere Länder und Regionen',
+  missing: 'Bitte füllen Sie dieses Feld aus.',
+  invalid: {
+    mail: 'Bitte geben Sie eine gültige E-Mail-Adresse ein, z. B. anna@example.com.',
+    phone: 'Bitte geben Sie eine gültige Telefonnummer ein.',
+  },
+  postalCodeLike: (example?: string) =>
+    `Bitte geben Sie eine gültige Postleitzahl ein${example ? `, z. B. ${example}` : ''}.`,
+  wrong: 'Bitte prüfen Sie diese Angabe. Ein Feld darf höchstens 200 Zeichen haben.',
+  later: 'Das Speichern ist gerade nicht möglich. Sie können jetzt bezahlen und die Angaben später hier nachtragen.',
+  labels: {
+    name: 'Vor- und Nachname',
+    mail: 'E-Mail-Adresse',
+    phone: 'Telefonnummer',
+    lines: 'Straße und Hausnummer',
+    city: 'Ort',
+    region: 'Region',
+    postalCode: 'Postleitzahl',
+    country: 'Land oder Region',
+    linesWithDistrict: 'Straße, Hausnummer und Bezirk',
+    zip: 'Postleitzahl (ZIP)',
+    eircode: 'Eircode',
+    pin: 'Postleitzahl (PIN)',
+    area: 'Gebiet',
+    county: 'County',
+    department: 'Departement',
+    district: 'Bezirk',
+    do_si: 'Provinz oder Stadt',
+    emirate: 'Emirat',
+    island: 'Insel',
+    oblast: 'Oblast',
+    parish: 'Gemeinde',
+    prefecture: 'Präfektur',
+    province: 'Provinz',
+    state: 'Bundesstaat',
+    post_town: 'Ort',
+    suburb: 'Stadtteil',
+  },
+};
+
+export const pickup = {
+  show: 'Bitte zeigen Sie dies bei der Abholung vor:',
+  code: 'QR-Code Ihrer Bestellung',
+  codes: 'Ihre Codes',
+  showCodes: 'Codes anzeigen',
+  voucher: (code: string) => `QR-Code für ${code}`,
+  copy: 'Kopieren',
+  copied: 'Kopiert',
+  copyByHand: 'Der Code ist markiert. Sie können ihn jetzt kopieren.',
+};
+
+export const pay = {
+  title: 'Bestellung bezahlen',
+  yourOrder: 'Ihre Bestellung',
+  choose: 'Wie möchten Sie bezahlen?',
+  other: 'Weitere Zahlungsarten',
+  left: (time: string) => `Noch ${time} zum Bezahlen`,
+  opening: 'Einen Moment …',
+  scan: 'Mit WeChat scannen',
+  scanHint:
+    'Öffnen Sie WeChat auf Ihrem Handy, wählen Sie „Scannen“ und bestätigen Sie die Zahlung. Diese Seite aktualisiert sich automatisch.',
+  next: {
+    paid: 'Wir leiten Sie zurück zum Shop.',
+    ended: 'Falls Sie bezahlt haben, sehen Sie in Ihren Bestellungen, wie es weitergeht.',
+  },
+  over: {
+    payable: [
+      'Diese Zahlung wurde nicht ausgeführt',
+      'Ihre Bestellung ist weiterhin reserviert. Gehen Sie zurück, um erneut zu bezahlen.',
+    ],
+    unknown: [
+      'Diese Zahlung ist nicht mehr möglich',
+      'In Ihrer Bestellung sehen Sie, ob sie bezahlt ist und ob Sie noch bezahlen können.',
+    ],
+  } as const,
+  missing: 'Diese Zahlung gibt es nicht.',
+  refused: 'Diese Zahlungsart ist gerade nicht verfügbar. Bitte wählen Sie eine andere, oder fragen Sie den Shop.',
+  back: 'Zurück zum Shop',
+  orders: 'Meine Bestellungen',
+  unfinished: 'Die Zahlung wurde nicht abgeschlossen. Sie können es erneut versuchen.',
+  outside:
+    'Alipay lässt sich in WeChat nicht öffnen. Tippen Sie oben rechts auf ···, und öffnen Sie die Seite im Browser.',
+  names: {
+    alipay: ['Alipay', 'Guthaben, Karte oder Huabei'],
+    'wechat-pay': ['WeChat Pay', 'Guthaben oder Bankkarte'],
+    stripe: ['Kreditkarte', 'Visa, Mastercard'],
+    sandbox: ['Testzahlung', 'Es wird nichts abgebucht'],
+    'sandbox-2': ['Zweite Testzahlung', 'Es wird nichts abgebucht'],
+  } as const,
+};
+
+const nothingToPay = 'Es ist nichts zu bezahlen.';
+const untilItArrives = 'Je nach Bank kann es bis zu 10 Werktage dauern, bis der Betrag Ihrem Konto gutgeschrieben ist.';
+interface Charge {
+  amount: string;
+  isFree: boolean;
+}
+interface Refund {
+  returned: string;
+  returnedInAll: string | null;
+  at: string;
+}
+
+export const mails = {
+  letters: {
+    created: ({ amount, payBy, isFree, isPickup }: Charge & { payBy: string | null; isPickup: boolean }) => ({
+      sentences:
+        isFree || payBy === null
+          ? [nothingToPay]
+          : isPickup
+            ? []
+            : [`Bitte bezahlen Sie ${amount} bis ${payBy}. So lange bleibt Ihre Bestellung reserviert.`],
+    }),
+    paid: ({ amount, isFree }: Charge) => ({
+      sentences: [isFree ? nothingToPay : `Wir haben Ihre Zahlung über ${amount} erhalten.`],
+    }),
+    fulfilled: ({ order: { handedOver }, amount, isFree }: Charge & { order: { handedOver?: unknown } }) => ({
+      sentences: [
+        handedOver
+          ? `Vielen Dank für Ihren Besuch.${isFree ? '' : ` Sie haben ${amount} bezahlt.`}`
+          : 'Die Codes sehen nur Sie, auf der Seite Ihrer Bestellung. So bleiben sie sicher, auch wenn andere diese E-Mail lesen.',
+      ],
+    }),
+    kept: () => ({
+      heading: 'Der Shop hat diese Aktion abgesagt',
+      sentences: [
+        'Ihre Bestellung wurde bereits vorher übergeben. Sie behalten, was Sie erhalten haben; Ihre Zahlung wird nicht automatisch erstattet.',
+        'Gilt die Bestellung für eine Veranstaltung, die ausfällt, wenden Sie sich für die Erstattung bitte an den Shop.',
+      ],
+    }),
+    'address-missing': () => ({
+      sentences: ['Vielen Dank für Ihre Bestellung. Bitte geben Sie auf der Bestellseite Ihre Lieferadresse an.'],
+    }),
+    shipped: () => ({ sentences: ['Der Shop hat Ihr Paket an den Versanddienstleister übergeben.'] }),
+    delivered: () => ({
+      sentences: ['Ihr Paket wurde zugestellt. Falls Sie es nicht erhalten haben, wenden Sie sich bitte an den Shop.'],
+    }),
+    replaced: ({ replacedBy }: { replacedBy: string | null }) => ({
+      heading: 'Ihre Zahlung kam doch noch rechtzeitig',
+      sentences: [
+        'Ihre Zahlung ist nach Ablauf der Frist eingegangen, aber die Artikel waren noch verfügbar.',
+        `Wir haben dafür eine neue Bestellung angelegt${replacedBy === null ? '.' : `: ${replacedBy}`}`,
+      ],
+    }),
+    returned: ({ returned }: Refund) => ({
+      heading: 'Sie erhalten Ihre Zahlung zurück',
+      sentences: [
+        `Ihre Zahlung über ${returned} ist zu spät oder doppelt eingegangen. Wir erstatten sie Ihnen deshalb. ${untilItArrives}`,
+      ],
+    }),
+    'part-refunded': (refund: Refund & { order: { part?: { items?: unknown } } }) => ({
+      sentences: [
+        `Wir haben Ihnen am ${refund.at} einen Betrag von ${refund.returned} erstattet. ${refund.order.part?.items ? 'Er gilt für einen Teil Ihrer Artikel; die übrigen behalten Sie.' : 'Ihre Bestellung bleibt unverändert.'} ${untilItArrives}`,
+        ...(refund.returnedInAll === null ? [] : [`Insgesamt haben Sie damit ${refund.returnedInAll} zurückerhalten.`]),
+      ],
+    }),
+    closed: ({ isRefunded, returned, returnedInAll, at }: Refund & { isRefunded: boolean }) => ({
+      sentences: isRefunded
+        ? [
+            `Wir haben Ihnen am ${at} einen Betrag von ${returned} erstattet. ${untilItArrives}`,
+            ...(returnedInAll === null
+              ? []
+              : [`Mit den früheren Erstattungen haben Sie die gesamten ${returnedInAll} zurückerhalten.`]),
+          ]
+        : [],
+    }),
+  },
+  saleLetters: {
+    moved: ({ opensAt, told }: { opensAt: string; told: string }) => ({
+      heading: 'Die Aktion beginnt zu einer anderen Zeit',
+      sentences: [`Sie beginnt am ${opensAt} statt am ${told}.`, 'Ihr Platz in der Warteschlange bleibt erhalten.'],
+    }),
+    'called-off': ({ told }: { told: string }) => ({
+      heading: 'Der Shop hat diese Aktion abgesagt',
+      sentences: [`Die Aktion am ${told} findet nicht statt. Sie brauchen nichts weiter zu tun.`],
+    }),
+  },
+  goods: (quantity: number, title: string) => `${quantity} × ${title}`,
+  names: { sale: 'Aktion', amount: 'Betrag', order: 'Bestellnummer', to: 'Lieferung an' },
+  buttons: { pay: 'Jetzt bezahlen', address: 'Adresse angeben', codes: 'Codes anzeigen', order: 'Bestellung ansehen' },
+  noLink: 'Sie finden Ihre Bestellung im Shop unter „Bestellungen“.',
+  show: 'Bitte zeigen Sie dies bei der Abholung vor:',
+};

@@ -1,0 +1,36 @@
+import type { languageFiles } from '../languages/list.js';
+
+/** The same keys as the English table, with texts of any content. */
+export type SameKeys<Texts> = Texts extends (...values: infer Values) => infer Result
+  ? (...values: Values) => Result extends string ? string : Result
+  : Texts extends string
+    ? string
+    : { readonly [Key in keyof Texts]: SameKeys<Texts[Key]> };
+
+/** What is translated as a whole. Everything else is a group of texts. */
+type Text = string | readonly unknown[] | ((...values: never[]) => unknown);
+
+/** The paths, such as `pay.title`, at which a translation has an unknown key or a text of another type than the English one. */
+export type Faults<Given, Texts, Path extends string> = Given extends Text
+  ? Given extends SameKeys<Texts>
+    ? never
+    : Path
+  : [Texts] extends [Text]
+    ? Path
+    : {
+        [Key in keyof Given & string]-?: Key extends keyof Texts
+          ? Faults<NonNullable<Given[Key]>, NonNullable<Texts[Key]>, `${Path}.${Key}`>
+          : `${Path}.${Key}`;
+      }[keyof Given & string];
+
+type Files = typeof languageFiles;
+
+type FaultsOfFiles<Section extends string, Texts> = {
+  [Tag in keyof Files]: Awaited<ReturnType<Files[Tag]['load']>> extends Record<Section, infer Given>
+    ? Faults<Given, Texts, `${Tag}: ${Section}`>
+    : never;
+}[keyof Files];
+
+/** The name of a section, if it is right in all files. Otherwise the compiler's message names the wrong keys. */
+export type CheckedSection<Section extends string, Texts> = Section &
+  NoInfer<[FaultsOfFiles<Section, Texts>] extends [never] ? unknown : { wrong: FaultsOfFiles<Section, Texts> }>;

@@ -1,0 +1,94 @@
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Page } from 'playwright-core';
+import { eventually } from '../../support/eventually.js';
+import { gatewayUrl, german, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
+import { fake, shopUrl } from './fake.js';
+import { scene, withRecipient, type Scene } from './scenes.js';
+
+const textFiles = /\/assets\/(english|chinese|de)-/;
+const shopPage = `<!doctype html><html lang="en"><title>Shop</title>
+<script type="module" src="${gatewayUrl}/floodgate-sale.js"></script>
+<floodgate-sale sale="S1" lang="de"></floodgate-sale>`;
+
+describe("the languages of buyers' pages", () => {
+  let tabs: SceneTabs;
+  beforeAll(async () => {
+    tabs = await SceneTabs.start();
+  });
+  afterAll(() => tabs?.close());
+
+  /** Opens a sale, and notes the files of texts that it loads and the languages that it chooses for mails. */
+  async function open(look: Look, { query = '', made = scene(), broken = /^$/ }: Options = {}) {
+    const { stored, answer } = fake(made, shopPage);
+    const [loaded, told]: [string[], string[]] = [[], []];
+    const noting: typeof answer = (route) => {
+      const request = route.request();
+      loaded.push(...(textFiles.exec(request.url())?.slice(1) ?? []));
+      if (request.url().endsWith('/v1/me/messages')) {
+        const { language, translation = language } = request.postDataJSON();
+        told.push(translation);
+      }
+      return broken.test(request.url()) ? route.abort() : answer(route);
+    };
+    return { page: await tabs.open({ stored, answer: noting }, `/${query}#/sale/S1`, look), loaded, told };
+  }
+  const shows = (page: Page, name: string): Promise<void> =>
+    eventually(async () => expect(await page.getByRole('button', { name }).count()).toBe(1));
+
+  it('follow the browser, and a visitor loads only the texts that the page has preloaded', async () => {
+    for (const [look, button, files] of [
+      [looks[0], 'Buy Stoneware mug', ['english']],
+      [looks[2], '立即抢购 Stoneware mug', ['chinese']],
+      [german, 'Stoneware mug, forest kaufen', ['de', 'english']],
+    ] as const) {
+      const { page, loaded, told } = await open(look);
+      await shows(page, button);
+      const links = await page.locator('link[rel=modulepreload]').evaluateAll((all) => all.map((one) => one.outerHTML));
+      const preloaded = new Set(links.flatMap((link) => textFiles.exec(link)?.[1] ?? []));
+      expect([loaded.sort(), [...preloaded].sort()]).toEqual([files, files]);
+      await eventually(() => expect(told).toEqual(look === german ? ['de'] : []));
+    }
+  });
+
+  it('follow ?lang= and then the switch, also after a reload, and so do mails', async () => {
+    const { page, told } = await open(looks[0], { query: '?lang=de' });
+    await shows(page, 'Stoneware mug, forest kaufen');
+    const select = page.getByLabel('Sprache');
+    expect(await select.locator('option').allTextContents()).toEqual(expect.arrayContaining(['简体中文', 'Deutsch']));
+    await select.selectOption('English');
+    await shows(page, 'Buy Stoneware mug');
+    await eventually(() => expect(told).toEqual(['de', 'en']));
+    await page.reload();
+    await shows(page, 'Buy Stoneware mug');
+  });
+
+  it("follow the element's attribute in a shop's page", async () => {
+    const { page } = await open(looks[0]);
+    await page.goto(shopUrl);
+    await shows(page, 'Stoneware mug, forest kaufen');
+  });
+
+  it.each([
+    ['de', german],
+    ['chinese', looks[2]],
+  ] as const)('are English if the file %s cannot be loaded', async (file, look) => {
+    const { page } = await open(look, { broken: new RegExp(`/assets/${file}-`) });
+    await shows(page, 'Buy Stoneware mug');
+    expect(await page.locator('html').getAttribute('lang')).toBe('en');
+  });
+
+  it('have German prices and countries, and fit a phone', async () => {
+    const { page } = await open(german, { made: withRecipient('ORDERED') });
+    await page.getByLabel('Land oder Region').selectOption('Österreich');
+    await shows(page, 'Zahlungspflichtig bestellen');
+    expect(await page.locator('.reservation').textContent()).toContain('19,99\u00A0£');
+    expect(await layoutFaults(page, 'german')).toEqual([]);
+  });
+});
+
+interface Options {
+  query?: string;
+  made?: Scene;
+  /** The addresses that cannot be loaded. */
+  broken?: RegExp;
+}
