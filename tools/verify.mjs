@@ -7,8 +7,8 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 // The second format adds orders that cost nothing, and orders of which only some units were written off. The third one adds items whose
-// price has changed.
-const formats = ['floodgate-certificate/1', 'floodgate-certificate/2', 'floodgate-certificate/3'];
+// price has changed, the fourth one a shipping fee.
+const formats = [1, 2, 3, 4].map((number) => `floodgate-certificate/${number}`);
 const fileNames = ['ledger.ndjson', 'orders.ndjson', 'payments.ndjson'];
 const findingsMax = 100;
 const soldStates = ['PAID', 'FULFILLED', 'REFUNDING'];
@@ -285,6 +285,7 @@ function checkMoves({ id, items }, moves, operation, report) {
  */
 function checkMoney(certificate, orders, { payments, moves }, report) {
   const prices = new Map(certificate.items.map(({ itemId, price }) => [itemId, price]));
+  const goods = new Set(certificate.items.filter(({ kind }) => kind === 'goods').map(({ itemId }) => itemId));
   for (const order of orders.values()) {
     const { id, state, items, amount, currency, paidAt } = order;
     const standing = (payments.get(id) ?? []).filter((payment) => payment.isOrders);
@@ -295,16 +296,17 @@ function checkMoney(certificate, orders, { payments, moves }, report) {
     if (standing.length !== (amount === 0 ? 0 : 1)) report(`order ${id} was paid and has ${standing.length} payments`);
     const priceOf = ({ itemId }) => changedPrice(certificate, order, itemId) ?? prices.get(itemId) ?? NaN;
     const due = items.reduce((sum, item) => sum + item.quantity * priceOf(item), 0);
-    if (amount !== due || currency !== certificate.policy.currency)
-      report(`order ${id} is of ${amount} ${currency}, its units cost ${due} ${certificate.policy.currency}`);
+    const fee = items.some(({ itemId }) => goods.has(itemId)) ? shippingFee(certificate.policy.shipping, due) : 0;
+    checkAmount(order, { due, fee, currency: certificate.policy.currency }, standing, report);
     const byItem = (moves.get(id) ?? []).filter(({ cause }) => cause === 'refund');
     const worth = byItem.reduce((sum, move) => sum + move.quantity * priceOf(move), 0);
     // An order goes on without money if only its free units are left.
-    const mayBeRefunded = state === 'REFUNDING' || byItem.length > 0;
+    const mayBeRefunded = state === 'REFUNDING' || byItem.length > 0 || standing.some((one) => one.shippingRefunded);
     const allowed = state === 'CLOSED' ? ['REFUNDED'] : mayBeRefunded ? ['CAPTURED', 'REFUNDED'] : ['CAPTURED'];
     for (const payment of standing) {
       // A shop's discount is spread over all units.
-      const owed = shareOf(worth, Math.min(amount, byItem[0]?.taken ?? amount), amount);
+      const owed =
+        shareOf(worth, Math.min(amount, byItem[0]?.taken ?? amount), amount) + (payment.shippingRefunded ?? 0);
       if (payment.state === 'CAPTURED' && !payment.underWay && (payment.refunded ?? 0) < owed)
         report(`order ${id} has given up units for ${owed}, and only ${payment.refunded ?? 0} went back`);
       if (!paysExactly(payment, amount) || payment.currency !== currency)
@@ -317,11 +319,12 @@ function checkMoney(certificate, orders, { payments, moves }, report) {
   }
   for (const [orderId, all] of payments) {
     if (!orders.has(orderId)) report(`payment ${all[0].id} is for ${orderId}, which is no order`);
-    for (const { id, state, isOrders, underWay, amount, refunded } of all) {
+    for (const { id, state, isOrders, underWay, amount, refunded, shippingRefunded } of all) {
       if (state === 'CAPTURED' && !isOrders && !underWay)
         report(`payment ${id} was captured, no order stands for it, and it is not given back`);
       // A part of the money may have gone back. With the last part, the payment is refunded and its order ends.
-      const isAllByItem = refunded === amount && moves.get(orderId)?.some(({ cause }) => cause === 'refund');
+      const isAllByItem =
+        refunded === amount && (shippingRefunded || moves.get(orderId)?.some(({ cause }) => cause === 'refund'));
       if (
         refunded !== undefined &&
         !(state === 'CAPTURED' && refunded > 0 && (refunded < amount || underWay || isAllByItem))
@@ -329,6 +332,21 @@ function checkMoney(certificate, orders, { payments, moves }, report) {
         report(`payment ${id} of ${amount} is ${state}, and ${refunded} of it went back`);
     }
   }
+}
+
+/** The fee of an order with goods, whose units cost `due`. */
+const shippingFee = (shipping, due) => (!shipping || due >= (shipping.freeFrom ?? Infinity) ? 0 : shipping.fee);
+
+/** Checks that an order costs its units and the sale's fee, and that its payments have not returned more than this fee for shipping. */
+function checkAmount({ id, amount, currency, shipping = 0 }, { due, fee, currency: ofSale }, payments, report) {
+  if (shipping !== fee) report(`order ${id} has a shipping fee of ${shipping}, by the sale's terms it is ${fee}`);
+  if (amount !== due + fee || currency !== ofSale)
+    report(
+      `order ${id} is of ${amount} ${currency}, its units ${fee > 0 ? 'and shipping ' : ''}cost ${due + fee} ${ofSale}`,
+    );
+  for (const { shippingRefunded = 0 } of payments)
+    if (!(shippingRefunded >= 0 && shippingRefunded <= fee))
+      report(`order ${id} has a shipping fee of ${fee}, and ${shippingRefunded} of it went back`);
 }
 
 const shareOf = (worth, taken, price) =>

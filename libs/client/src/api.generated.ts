@@ -69,6 +69,7 @@ export interface components {
             challenge: components["schemas"]["ChallengeKind"];
             returns?: components["schemas"]["Returns"];
             recipient?: components["schemas"]["RecipientKind"];
+            shipping?: components["schemas"]["Shipping"];
             /** @description True if a presale code lets buyers in. Otherwise absent. */
             acceptsCodes?: boolean;
             payment?: components["schemas"]["SalePayment"];
@@ -99,6 +100,7 @@ export interface components {
             revision?: string;
             returns?: components["schemas"]["Returns"];
             recipient?: components["schemas"]["RecipientKind"];
+            shipping?: components["schemas"]["Shipping"];
             /** @description True if a presale code lets buyers in. Otherwise absent. */
             acceptsCodes?: boolean;
             payment?: components["schemas"]["SalePayment"];
@@ -346,6 +348,8 @@ export interface components {
             reason: components["schemas"]["ReleaseReason"] | null;
             orderId: components["schemas"]["Id"] | null;
             amount: components["schemas"]["Money"] | null;
+            /** @description The shipping fee, which `amount` includes. Absent as in the order. */
+            shipping?: components["schemas"]["Money"];
             payBy: components["schemas"]["Timestamp"] | null;
             number: number;
             /** @description Estimated number of reservations that become orders before this one. 0 once it is an order, null if unknown. */
@@ -454,6 +458,8 @@ export interface components {
             reservationId: components["schemas"]["Id"];
             saleId: components["schemas"]["Id"];
             items: components["schemas"]["OrderItem"][];
+            /** @description The shipping fee, which `amount` includes. 0: free shipping. Absent: the order has no goods, or its sale has no `shipping`. */
+            shipping?: components["schemas"]["Money"];
             amount: components["schemas"]["Money"];
             state: components["schemas"]["ReservationState"];
             reason: components["schemas"]["ReleaseReason"] | null;
@@ -670,6 +676,8 @@ export interface components {
                 title: string;
                 quantity: number;
             }[];
+            /** @description The shipping fee, which `amount` includes. */
+            shipping?: components["schemas"]["Money"];
             returnUrl: string | null;
             way: components["schemas"]["PaymentWay"] | null;
         };
@@ -801,6 +809,7 @@ export interface components {
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
             recipient?: components["schemas"]["RecipientKind"];
+            shipping?: components["schemas"]["ShippingInput"] | null;
             payment?: components["schemas"]["SalePayment"];
             /** @description Only with `at-pickup`: until when the units are kept for their buyers, at most 90 days after `closesAt`. Units that are not collected return to this sale if it is open, otherwise to the next session or another sale. */
             collectBy?: components["schemas"]["TimestampInput"];
@@ -846,6 +855,7 @@ export interface components {
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
             recipient?: components["schemas"]["RecipientKind"];
+            shipping?: components["schemas"]["ShippingInput"] | null;
             payment?: components["schemas"]["SalePayment"];
             /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
             collectBy?: components["schemas"]["TimestampInput"];
@@ -945,6 +955,7 @@ export interface components {
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
             recipient?: components["schemas"]["RecipientKind"];
+            shipping?: components["schemas"]["Shipping"] | null;
             payment?: components["schemas"]["SalePayment"];
             /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
             collectBy?: components["schemas"]["Timestamp"];
@@ -1034,6 +1045,7 @@ export interface components {
             afterDecline?: components["schemas"]["AfterDecline"];
             returns?: components["schemas"]["Returns"];
             recipient?: components["schemas"]["RecipientKind"];
+            shipping?: components["schemas"]["Shipping"] | null;
             payment?: components["schemas"]["SalePayment"];
             /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
             collectBy?: components["schemas"]["Timestamp"];
@@ -1057,6 +1069,32 @@ export interface components {
         SalePage: {
             items: components["schemas"]["SaleSummary"][];
             nextCursor: components["schemas"]["NextCursor"];
+        };
+        /**
+         * @description The percentage of tax that the price includes, with at most three decimals.
+         * @example 19
+         * @example 7.7
+         */
+        TaxRate: number;
+        /** @description The fee and the countries of delivery. Not with `payment: at-pickup`. After the approval a change needs consent, and it is refused once the sale is being armed. */
+        ShippingInput: {
+            /** @description Charged once for each order with goods, also if the goods cost nothing. It can be 0. */
+            fee: components["schemas"]["MoneyInput"];
+            /** @description Orders whose items cost at least this much ship for free. Vouchers count, too. */
+            freeFrom?: components["schemas"]["MoneyInput"] | null;
+            /** @description Codes of ISO 3166-1. Addresses in other countries are refused. Null or absent: all countries. */
+            countries?: string[] | null;
+            taxRate?: components["schemas"]["TaxRate"];
+        };
+        /** @description What a sale charges for the delivery of an order, and where it delivers. */
+        Shipping: {
+            /** @description Charged once for each order with goods. */
+            fee: components["schemas"]["Money"];
+            /** @description Orders whose items cost at least this much ship for free. */
+            freeFrom: components["schemas"]["Money"] | null;
+            /** @description Codes of ISO 3166-1. Null: all countries. */
+            countries: string[] | null;
+            taxRate?: components["schemas"]["TaxRate"];
         };
         /** @description Buyers of one session of the activity cannot buy in another. Absent: false. */
         OneSessionPerBuyer: boolean;
@@ -1570,11 +1608,13 @@ export interface components {
             id: string;
             paymentId: string;
             amount: components["schemas"]["Money"];
-            /** @description The units for which it is returned. Null if it is the whole payment, or an amount that staff have named. */
+            /** @description The units for which it is returned. Null if it is the whole payment, an amount that staff have named, or only the shipping fee. */
             items: {
                 itemId: components["schemas"]["Id"];
                 quantity: number;
             }[] | null;
+            /** @description The part of `amount` that returns the shipping fee. Absent in a refund of all that is left, which includes it. */
+            shipping?: components["schemas"]["Money"];
             reason: string;
             createdAt: components["schemas"]["Timestamp"];
             /** @description Null until the provider has sent the money. */
@@ -1610,7 +1650,7 @@ export interface components {
             replaced: number;
             codes: string[];
         };
-        /** @description A reason, and one of `units`, `amount` and `items`. */
+        /** @description A reason, and one of `units`, `amount` and `items`. `shipping` stands alone or beside `items`. */
         OrderRefundRequest: {
             /** @description For the audit log. */
             reason: string;
@@ -1623,6 +1663,8 @@ export interface components {
             amount?: components["schemas"]["MoneyInput"];
             /** @description Returns what these units of the order cost. */
             items?: components["schemas"]["ReservationItemInput"][];
+            /** @description True: returns the shipping fee, which is possible once. A refund of the whole order always includes it. */
+            shipping?: boolean;
         };
         RefundedOrder: {
             orderId: components["schemas"]["Id"];
@@ -1803,6 +1845,8 @@ export interface components {
             };
             soldOutAt?: components["schemas"]["Timestamp"] | null;
             amount?: components["schemas"]["Money"];
+            /** @description The shipping fees of paid orders, before refunds. They are a part of `amount`. */
+            shipping?: components["schemas"]["Money"];
             /** @description Partial refunds of paid orders. They are a part of `amount`. */
             refunded?: components["schemas"]["Money"];
             /** @description The sums of `money` of all orders that were ever paid. They equal the sums of these columns in the file of orders. */

@@ -22,6 +22,7 @@ export * from './recipient.js';
 export * from './rehearsal.js';
 export * from './requests.js';
 export * from './sale-state.js';
+export * from './shipping.js';
 export * from './shop.js';
 export * from './sku.js';
 export * from './sold-order.js';

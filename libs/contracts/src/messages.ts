@@ -148,6 +148,8 @@ const orderNoticeSchema = z.object({
   state: z.enum(reservationStates),
   reason: z.enum(releaseReasons).nullable(),
   amount: z.int().min(0),
+  /** The part of `amount` that is the shipping fee. Absent: the order has no goods, or its sale has no terms of shipping. */
+  shipping: z.int().min(0).optional(),
   currency: z.string().length(3),
   payByMs: timeMs.nullable(),
   updatedAtMs: timeMs,
@@ -332,14 +334,19 @@ export const messages = {
   'refund.wanted': orderNotices,
   /**
    * order: a part of the money of a paid order was returned; the order does not change. `returned`: all parts so far, in minor units.
-   * `items`: the units for which this part was returned, if staff named them.
+   * `items`: the units for which this part was returned, if staff named them. `shipping`: what it returns of the shipping fee.
    */
   'order.part-refunded': z.object({
     saleId: idSchema,
     orders: z
       .array(
         orderNoticeSchema.extend({
-          part: z.object({ id: idSchema, amount: z.int().min(1), items: items.nullable() }),
+          part: z.object({
+            id: idSchema,
+            amount: z.int().min(1),
+            items: items.nullable(),
+            shipping: z.int().min(0).optional(),
+          }),
           returned: z.int().min(1),
           returnedAtMs: timeMs,
         }),

@@ -9,6 +9,8 @@ export interface PaymentOrder {
   paymentId: string;
   orderId: string;
   amount: Money;
+  /** The part of `amount` that is the shipping fee, in minor units. Absent: none. */
+  shipping?: number;
   returnUrl: string | null;
   expiresAtMs: number;
   /**

@@ -50,7 +50,7 @@ describe('the payment page', () => {
     page.evaluate(() => (globalThis as any).document.dispatchEvent(new Event('visibilitychange')));
 
   it.each<[string, Answer, Look, string]>([
-    ['choice', {}, looks[0], 'How would you like to pay?'],
+    ['choice', { shipping: { amount: 800, currency: 'CNY' } }, looks[0], 'How would you like to pay?'],
     ['code', withCode, looks[1], '微信扫码支付'],
     ['closing', { state: 'over', order: 'closing' }, looks[2], '正在确认订单状态'],
     ['declined', { state: 'over' }, looks[3], 'Your order is still reserved.'],

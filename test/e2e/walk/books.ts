@@ -66,6 +66,9 @@ export interface Order {
   readonly buyer: string;
   readonly session: Session;
   readonly items: readonly Item[];
+  /** The shipping fee by the sale's terms, and whether staff have refunded it. */
+  readonly fee: number;
+  isFeeRefunded: boolean;
   /** `released`: it has ended without a payment. A `paid` order stays so after a refund. */
   state: 'unpaid' | 'released' | 'paid';
   readonly payments: Payment[];
@@ -108,7 +111,8 @@ export interface Books {
 }
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
-export const priceOf = ({ items }: Order): number => sum(items.map(({ price, quantity }) => price * quantity));
+export const priceOf = ({ items, fee }: Pick<Order, 'items' | 'fee'>): number =>
+  sum(items.map(({ price, quantity }) => price * quantity)) + fee;
 export const isVoucher = ({ product }: Item): boolean => product.kind === 'voucher';
 export const isOver = ({ isClosed, isWithdrawn }: Session): boolean => isClosed || isWithdrawn;
 export const withoutPin = (code: string): string => code.split(' ')[0]!;

@@ -118,19 +118,24 @@ export async function compareLists(scene: Scene): Promise<void> {
 /** The report counts an order with its price, also if the shop gave a coupon. */
 export async function compareReport(scene: Scene): Promise<void> {
   for (const session of scene.books.sessions) {
-    const { funnel, amount, refunded, money } = await scene.caller.read(scene.cast.merchant, 'getSaleReport', {
-      at: [session.id],
-    });
+    const { funnel, amount, refunded, money, shipping } = await scene.caller.read(
+      scene.cast.merchant,
+      'getSaleReport',
+      {
+        at: [session.id],
+      },
+    );
     const standing = paidOrders(scene, session).filter(isStanding);
     const booked = {
       paid: standing.length,
       amount: sum(standing.map(priceOf)),
       refunded: sum(standing.map(refundedOf)),
+      shipping: sum(standing.map(({ fee }) => fee)),
     };
     same(
       'the report has the right sums',
       session.name,
-      { paid: funnel.paid, amount: amount.amount, refunded: refunded.amount },
+      { paid: funnel.paid, amount: amount.amount, refunded: refunded.amount, shipping: shipping?.amount ?? 0 },
       booked,
     );
     same('the report has the right sums', session.name, amountsIn(money), moneyOf(paidOrders(scene, session)));
@@ -166,11 +171,12 @@ export async function compareFile(scene: Scene): Promise<void> {
   for (const order of paidOrders(scene)) {
     const own = rows.filter((row) => row['order']!.replace(/^'/, '') === order.id);
     const total = (column: string): number => Math.round(sum(own.map((row) => Number(row[column]))) * 100);
-    const shown = { rows: own.length, amount: total('amount'), refunded: total('refunded') };
+    const shown = { rows: own.length, amount: total('amount'), refunded: total('refunded'), fee: total('shipping') };
     same('the file has the right amounts', order.name, shown, {
       rows: order.items.length,
       amount: priceOf(order),
       refunded: refundedOf(order),
+      fee: order.fee,
     });
     const money = { taken: total('taken'), returned: total('returned'), waiting: total('waiting') };
     same('the file has the right amounts', order.name, money, moneyOf([order]));

@@ -1,10 +1,18 @@
 import { isOver, isVoucher, priceOf, sum, takesOwnMoney } from './books.js';
 import type { Books, Item, Order, Payment, Product } from './books.js';
+import { shippingTerms, type Features } from './features.js';
 
 // The rules of docs/build/payments.md, written a second time. This file imports nothing of the platform, so a wrong rule there is not wrong here.
 
 /** The least and the most. They differ where the books cannot know which of two events the platform has handled first. */
 export type Range = readonly [min: number, max: number];
+
+/** The shipping fee of an order with these items. */
+export function feeOf({ shipping }: Features, items: readonly Item[]): number {
+  const terms = shippingTerms[shipping];
+  if (terms === null || items.every(isVoucher)) return 0;
+  return terms.freeFrom !== null && priceOf({ items, fee: 0 }) >= terms.freeFrom ? 0 : terms.fee;
+}
 
 /** The payment that pays for the order. If the shop and a provider have both taken money, the shop's answer has told which. */
 export function payerOf({ state, payments }: Order): Payment | undefined {
@@ -38,10 +46,13 @@ export const toShip = (order: Order, item: Item): number => (order.session.isWit
 export const usable = (order: Order, item: Item): number =>
   isVoucher(item) && isStanding(order) ? Math.max(0, item.quantity - item.refunded - redeemedOf(item)) : 0;
 
-/** The money that the merchant keeps. A withdrawal returns the price of the goods that have not left. */
+/** The money that the merchant keeps. A withdrawal returns the price of the goods that have not left, and the fee if none have. */
 export function keptOf(order: Order): number {
   if (!isStanding(order)) return 0;
-  const withdrawn = order.session.isWithdrawn ? sum(order.items.map((item) => inHouse(order, item) * item.price)) : 0;
+  const fee = order.isFeeRefunded || haveGoodsLeft(order) ? 0 : order.fee;
+  const withdrawn = order.session.isWithdrawn
+    ? sum(order.items.map((item) => inHouse(order, item) * item.price)) + fee
+    : 0;
   const share = withdrawn === 0 ? 0 : (withdrawn * paidFor(order)) / priceOf(order);
   return Math.max(0, paidFor(order) - order.refundedByStaff - order.refundedAtProvider - share);
 }

@@ -25,6 +25,7 @@ const choices = {
   pins: [false, true],
   waves: [false, false, true],
   partner: [false, true, true],
+  shipping: ['none', 'a fee', 'a fee below a threshold'],
   /** Where buyers pay. `in turn`: each order has the next provider. */
   provider: ['in turn', 'in turn', ...realProviders],
   unpaidReservations: [null, 1, 2],
@@ -41,6 +42,13 @@ export const catalogue = {
   'free ticket': { kind: 'voucher', price: 0 },
   'free sticker': { kind: 'goods', price: 0 },
 } as const satisfies Record<ProductName, { kind: 'goods' | 'voucher'; price: number }>;
+
+/** A lamp with a ticket ships for free, until the prices are lowered. The fee has a tenth, for coupons. */
+export const shippingTerms = {
+  none: null,
+  'a fee': { fee: 350, freeFrom: null },
+  'a fee below a threshold': { fee: 350, freeFrom: 1_600 },
+} as const satisfies Record<Features['shipping'], { fee: number; freeFrom: number | null } | null>;
 
 export const plainFeatures = Object.fromEntries(
   Object.entries(choices).map(([name, values]) => [name, values[0]]),
@@ -60,8 +68,7 @@ export function describeFeatures({ products, units, ...others }: Features): stri
 
 function allowed(features: Features): Features {
   const hasVouchers = features.products.some((name) => catalogue[name].kind === 'voucher');
-  // A sale that is paid at pickup has only goods.
-  return features.payment === 'at-pickup' && hasVouchers
-    ? { ...features, products: ['lamp', 'free sticker'] }
-    : features;
+  if (features.payment !== 'at-pickup') return features;
+  // A sale that is paid at pickup has only goods, and ships nothing.
+  return { ...features, shipping: 'none', products: hasVouchers ? ['lamp', 'free sticker'] : features.products };
 }

@@ -3,7 +3,7 @@ import { providerNames, type ProviderName } from '../../support/payments/dashboa
 import { addPayment, isVoucher, priceOf, withoutPin } from './books.js';
 import type { Item, Order, Product, Session } from './books.js';
 import type { Actor, Answer, Caller } from './caller.js';
-import { hasEnded } from './fate.js';
+import { feeOf, hasEnded } from './fate.js';
 import { hasTaken, openPage, press, type Button } from './pages.js';
 import { awaited, demand } from './waiting.js';
 import type { World } from './world.js';
@@ -56,10 +56,17 @@ export async function receiveOrder(scene: Scene, id: string, buyer: string): Pro
   const order: Order = {
     ...{ name: `order ${books.orders.length + 1}`, id, buyer, items, state: 'unpaid', payments: [] },
     session: books.sessions.find((session) => session.id === told.saleId)!,
+    ...{ fee: feeOf(scene.features, items), isFeeRefunded: false },
     ...{ refundedByStaff: 0, refundedAtProvider: 0, goesOnWithoutMoney: false, end: null },
     ...{ parcel: 'none', wasShipped: false, isHandedOver: false, recipient: null, reference: null },
   };
   books.orders.push(order);
+  const charged = `${order.name} costs ${told.amount.amount} with a fee of ${told.shipping?.amount}, by the books ${priceOf(order)} with ${order.fee}`;
+  demand(
+    told.amount.amount === priceOf(order) && (told.shipping?.amount ?? 0) === order.fee,
+    'an order costs its items and one fee',
+    charged,
+  );
   if (told.state !== 'ORDERED' && !buyer.startsWith('partner:')) await learnOutcome(scene, order);
   return order;
 }

@@ -86,5 +86,20 @@ export const scripts: readonly Script[] = [
       ['a hoarder reserves and cancels in % up to the limit, and the support resets the count', /reset gets order 3$/],
     ],
   },
+  {
+    name: 'shipping fees',
+    features: { products: ['lamp', 'ticket'], units: 5, shipping: 'a fee' },
+    acts: [
+      buy('1 lamp', 1),
+      ['the buyer wants % in a country that is not served', /does not ship to Switzerland/],
+      ['the merchant tries to raise the shipping fee of %', /refused with 409/],
+      ['staff refund the shipping fee of %', /^the fee, 350 go back$/],
+      ['staff refund the shipping fee of %', /refunded already/],
+      buy('1 lamp, 1 ticket'),
+      buy('1 lamp, 1 ticket'),
+      ['the merchant ships %', /^shipped$/],
+      ['an operator withdraws %', /^done$/],
+    ],
+  },
   ...realProviders.map(moneyAt),
 ];

@@ -3,7 +3,7 @@ import { Dashboards } from '../../support/payments/dashboards.js';
 import type { StripeAccount } from '../../support/payments/stripe-account.js';
 import type { Books, Product, Session } from './books.js';
 import { Caller, type Actor, type Stage } from './caller.js';
-import { catalogue, type Features } from './features.js';
+import { catalogue, shippingTerms, type Features } from './features.js';
 import type { Reached } from './situations.js';
 import { awaited } from './waiting.js';
 
@@ -100,10 +100,16 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
     ...{ skuId: books.products[at]!.skuId, title, kind: catalogue[title].kind, price: yuan(catalogue[title].price) },
     ...(waveUnits > 0 ? { waves } : { quota: units }),
   }));
+  const terms = shippingTerms[features.shipping];
+  const shipping = terms && {
+    fee: yuan(terms.fee),
+    freeFrom: terms.freeFrom && yuan(terms.freeFrom),
+    countries: ['DE', 'AT'],
+  };
   const body = {
     ...{ title: 'Walk', merchantId: name, mode: 'race', limits: { unpaidReservations }, challenge: 'none', items },
     ...{ opensAt: timeOf(opensAtMs), closesAt: timeOf(opensAtMs + hourMs), paymentWindowSeconds: 1_800 },
-    ...{ payment, returns, latePayment, afterDecline, recipient },
+    ...{ payment, returns, latePayment, afterDecline, recipient, shipping },
     ...(payment === 'at-pickup' && { collectBy: timeOf(opensAtMs + 2 * hourMs) }),
     ...(codes === 'all' && { codes }),
   };

@@ -56,6 +56,7 @@ export const orderCommands: readonly Command[] = [
         ['state', order.reason === null ? order.state : `${order.state} (${order.reason})`],
         ...(order.cause && order.cause !== order.reason ? [['cause', order.cause] as const] : []),
         ['amount', moneyText(order.amount)],
+        ...(order.shipping ? [['of it for shipping', moneyText(order.shipping)] as const] : []),
         ...order.items.map(({ itemId, quantity, title }) => ['item', `${quantity} x ${title} (${itemId})`] as const),
         ...(order.lines ?? []).filter(({ out, dropped }) => out + dropped > 0).map(linePair),
         ['ordered', order.createdAt],
@@ -86,6 +87,7 @@ export const orderCommands: readonly Command[] = [
       { flags: '--missing', about: 'the units do not exist any more: do not sell them again' },
       { flags: '--amount <money>', about: 'return only this amount, such as 12.50; the buyer keeps the order' },
       { flags: '--items <items>', about: 'return only what these units cost: ITEM=UNITS,…' },
+      { flags: '--shipping', about: 'return only the shipping fee, or with --items the fee too. Possible once' },
     ],
     confirm: ([id]) => `Refund the order ${id}?`,
     async run({ gateway, args: [id], options }) {
@@ -131,17 +133,19 @@ const linePair = ({ itemId, kind, out, dropped, owed }: OrderLineView) =>
 const refundPair = ({ isPart, amount, madeAt }: OrderRefundView) =>
   [isPart ? 'partial refund' : 'refund', `${moneyText(amount)}, ${madeAt ?? 'not made yet'}`] as const;
 
-/** What to refund: the whole order, an amount in its currency, or some of its units. */
-type Wish = { units: 'sell' | 'missing' } | { amount: Money } | { items: ItemQuantity[] };
+/** What to refund: the whole order, an amount in its currency, or some of its units and its shipping fee. */
+type Wish = { units: 'sell' | 'missing' } | { amount: Money } | { items?: ItemQuantity[]; shipping?: true };
 
 async function wishOf(
   gateway: Call['gateway'],
   id: string,
-  { missing, amount, items }: { missing?: true; amount?: string; items?: string },
+  { missing, amount, items, shipping }: { missing?: true; amount?: string; items?: string; shipping?: true },
 ): Promise<Wish> {
   if ([missing, amount, items].filter((one) => one !== undefined).length > 1)
     throw usageFailure('--missing, --amount and --items exclude each other');
-  if (items !== undefined) return { items: items.split(',').map(itemIn) };
+  if (shipping && (missing ?? amount) !== undefined) throw usageFailure('--shipping stands alone, or beside --items');
+  if (items !== undefined) return { items: items.split(',').map(itemIn), ...(shipping && { shipping }) };
+  if (shipping) return { shipping };
   if (amount === undefined) return { units: missing ? 'missing' : 'sell' };
   const { currency } = (await gateway.call('getStaffOrder', { path: { id } })).amount;
   const minor = minorUnits(amount, currency);

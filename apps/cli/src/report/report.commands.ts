@@ -48,6 +48,7 @@ const figureLines = ({ sale, report, audit, answers }: ReportParts): string[] =>
     ['title', sale.title],
     ['state', sale.state],
     ['taken', moneyText(report.amount)],
+    ...(report.shipping ? [['of it for shipping', moneyText(report.shipping)] as const] : []),
     ...(report.refunded?.amount ? [['refunded in parts', moneyText(report.refunded)] as const] : []),
     ['sold out', report.soldOutAt],
     ...Object.entries(answers?.refused ?? {}).map(([code, count]) => [`refused ${code}`, count] as const),

@@ -175,6 +175,7 @@ const saleLines = (sale: SaleView): string[] =>
     ['opens', sale.opensAt],
     ['closes', sale.closesAt],
     ['seconds to pay', sale.paymentWindowSeconds],
+    ...(sale.shipping ? [['shipping', shippingText(sale.shipping)] as const] : []),
     ['per account', sale.limits.perAccount],
     ['per address', sale.limits.perIp],
     ['unpaid reservations', sale.limits.unpaidReservations],
@@ -187,3 +188,6 @@ const saleLines = (sale: SaleView): string[] =>
     ['version', sale.version],
     ...(sale.purgedAt ? [['records deleted', sale.purgedAt] as const] : []),
   ]);
+
+const shippingText = ({ fee, freeFrom, countries }: NonNullable<SaleView['shipping']>): string =>
+  `${moneyText(fee)}${freeFrom ? `, free from ${moneyText(freeFrom)}` : ''}, to ${countries?.join(' ') ?? 'all countries'}`;

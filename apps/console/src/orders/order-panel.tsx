@@ -160,6 +160,7 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
               </td>
             </tr>
           ))}
+          <ShippingRow order={order} />
         </tbody>
         <tfoot>
           <tr>
@@ -187,6 +188,22 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
       <h2>{t.happened}</h2>
       <Story order={order} />
     </>
+  );
+}
+
+function ShippingRow({ order: { shipping, refunds } }: { order: Order }): JSX.Element | null {
+  const t = useOrdersTexts();
+  if (!shipping) return null;
+  return (
+    <tr>
+      <td />
+      <td>
+        {t.shipping} {refunds.some((refund) => refund.shipping) && <b class="units">{t.standings.refunded}</b>}
+      </td>
+      <td class="number">
+        <Amount value={shipping} />
+      </td>
+    </tr>
   );
 }
 

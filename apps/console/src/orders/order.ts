@@ -63,6 +63,10 @@ export const notRefunded = (order: Order): Item[] =>
     .map((item) => ({ ...item, quantity: item.ordered - (item.refunded ?? 0) }))
     .filter(({ quantity }) => quantity > 0);
 
+/** The shipping fee, if it was charged and not refunded yet. */
+export const refundableFee = ({ shipping, refunds }: Order): Order['shipping'] =>
+  shipping?.amount && !refunds.some((refund) => refund.shipping) ? shipping : undefined;
+
 /** The items as lists and messages name them: without dropped units, unless the order has no others. */
 export function remaining(order: Order): Pick<Order, 'items'> {
   const items = itemsOf(order)

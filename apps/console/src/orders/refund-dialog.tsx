@@ -7,11 +7,11 @@ import { Input } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { say } from '../parts/notice.js';
 import { useLanguage } from '../parts/values.js';
-import { itemsOf, minorUnits, notRefunded, type Order } from './order.js';
+import { itemsOf, minorUnits, notRefunded, refundableFee, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 
-type Share = 'all' | 'amount' | 'items';
-type Body = Pick<Schemas['OrderRefundRequest'], 'units' | 'amount' | 'items'>;
+type Share = 'all' | 'amount' | 'items' | 'shipping';
+type Body = Pick<Schemas['OrderRefundRequest'], 'units' | 'amount' | 'items' | 'shipping'>;
 
 /** Two questions: how much money goes back, and what happens to the units. */
 export function RefundDialog({ order, onClose }: { order: Order; onClose: () => void }): JSX.Element {
@@ -21,8 +21,9 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
   const [share, setShare] = useState<Share>('all');
   const [problem, setProblem] = useState<string | null>(null);
   const { left } = order.money;
-  const refundable = notRefunded(order);
-  const hasSeveral = refundable.reduce((sum, { quantity }) => sum + quantity, 0) > 1;
+  const fee = refundableFee(order);
+  // With a fee, the price of the only unit is less than everything.
+  const hasParts = notRefunded(order).reduce((sum, { quantity }) => sum + quantity, fee ? 1 : 0) > 1;
   const refund = async (form: Entered): Promise<void> => {
     const body = bodyOf(share, form, order, left);
     if (!body) return setProblem(share === 'items' ? t.noUnits : t.noAmount(formatMoney(left, language)));
@@ -56,31 +57,47 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
               autocomplete="off"
             />
           )}
-          {hasSeveral && choice('items', t.someUnits)}
-          {share === 'items' &&
-            refundable.map(({ itemId, title, quantity }) => (
-              <Input
-                key={itemId}
-                label={title}
-                hint={t.atMost(quantity)}
-                type="number"
-                name={`units ${itemId}`}
-                min={0}
-                max={quantity}
-                defaultValue="0"
-              />
-            ))}
-          {share === 'items' && problem && (
-            <p class="fault" role="alert">
-              {problem}
-            </p>
-          )}
+          {hasParts && choice('items', t.someUnits)}
+          {share === 'items' && <SomeUnits order={order} problem={problem} />}
+          {fee && choice('shipping', t.onlyFee(formatMoney(fee, language)))}
         </fieldset>
         {share === 'all' ? <UnitsQuestion order={order} /> : <p>{share === 'items' ? t.unitsHint : t.partHint}</p>}
         <Input label={t.reason} hint={t.reasonHint} name="reason" required maxLength={500} />
         <Submit action={t.refund} isDangerous other={[t.close, onClose]} {...{ isBusy, fault }} />
       </Form>
     </Dialog>
+  );
+}
+
+function SomeUnits({ order, problem }: { order: Order; problem: string | null }): JSX.Element {
+  const t = useOrdersTexts();
+  const language = useLanguage();
+  const fee = refundableFee(order);
+  return (
+    <>
+      {notRefunded(order).map(({ itemId, title, quantity }) => (
+        <Input
+          key={itemId}
+          label={title}
+          hint={t.atMost(quantity)}
+          type="number"
+          name={`units ${itemId}`}
+          min={0}
+          max={quantity}
+          defaultValue="0"
+        />
+      ))}
+      {fee && (
+        <label class="order-option">
+          <input type="checkbox" name="shipping" /> {t.withFee(formatMoney(fee, language))}
+        </label>
+      )}
+      {problem && (
+        <p class="fault" role="alert">
+          {problem}
+        </p>
+      )}
+    </>
   );
 }
 
@@ -118,6 +135,7 @@ function UnitsQuestion({ order }: { order: Order }): JSX.Element {
 /** What the form asks for; null if a part of it is missing. */
 function bodyOf(share: Share, { text }: Entered, order: Order, left: Money): Body | null {
   if (share === 'all') return { units: text('units') === 'sell' ? 'sell' : 'missing' };
+  if (share === 'shipping') return { shipping: true };
   if (share === 'amount') {
     const amount = minorUnits(text('amount'), left.currency);
     return amount && amount <= left.amount ? { amount: { amount, currency: left.currency } } : null;
@@ -125,5 +143,5 @@ function bodyOf(share: Share, { text }: Entered, order: Order, left: Money): Bod
   const items = order.items
     .map(({ itemId }) => ({ itemId, quantity: Number(text(`units ${itemId}`)) }))
     .filter(({ quantity }) => quantity > 0);
-  return items.length > 0 ? { items } : null;
+  return items.length > 0 ? { items, ...(text('shipping') ? { shipping: true } : {}) } : null;
 }

@@ -63,10 +63,11 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
 function Terms({ sale }: { sale: Sale }): JSX.Element {
   const t = useSalesTexts();
   const { facts } = useTermTexts();
+  const language = useLanguage();
   const rows: FactRow[] = [
     [t.opens, <Time key="opens" iso={sale.opensAt} />],
     [t.closes, <Time key="closes" iso={sale.closesAt} />],
-    ...Object.values(formFields).flatMap(({ fact }) => (fact ? [fact(sale, facts)] : [])),
+    ...Object.values(formFields).flatMap(({ fact }) => (fact ? [fact(sale, facts, language)] : [])),
   ];
   return <Facts rows={rows} />;
 }

@@ -8,6 +8,7 @@ export const noticeOf = (order: OrderDocumentView): OrderNotice => ({
   state: order.state,
   reason: order.reason,
   amount: order.amount.amount,
+  ...(order.shipping && { shipping: order.shipping.amount }),
   currency: order.amount.currency,
   payByMs: null,
   updatedAtMs: Date.parse(order.updatedAt),

@@ -67,6 +67,7 @@ const columns: Readonly<Record<string, (row: Row) => Cell>> = {
   'short number': ({ order }) => orderNumber(order.id),
   // In one line, because programs read the file line by line.
   'full address': ({ order: { recipient } }) => (recipient?.lines ? addressLines(recipient).join(', ') : null),
+  shipping: ({ order, isFirst }) => (isFirst && order.shipping ? money(order.shipping) : null),
 };
 const valuesOf = Object.values(columns);
 

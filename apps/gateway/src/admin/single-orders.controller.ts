@@ -14,8 +14,14 @@ export class SingleOrdersController {
 
   @Operation('refundOrder')
   async refundOrder({ actor, path, headers, body }: Call<'refundOrder'>): Promise<Answer> {
-    const { units, amount, items } = body;
-    if ([units, amount, items].filter((one) => one !== undefined).length !== 1)
+    const { units, amount, items, shipping } = body;
+    if (shipping && (units ?? amount))
+      return refuseField(
+        '/shipping',
+        'stands alone or beside items',
+        'Refund the shipping fee alone, or with items. A refund of the whole order includes it.',
+      );
+    if ([units, amount, items ?? shipping].filter(Boolean).length !== 1)
       return refuseField('', 'needs one of units, amount and items', 'Say what to refund: units, amount or items.');
     const ask = { actor, rid: path.id, key: headers['idempotency-key'] ?? '', dayMax: this.dayMax, ...body };
     const answer = await this.services.ask('refund-order', ask);

@@ -21,7 +21,7 @@ const put = (rid: string, body: object, account = 'ann', role = 'buyer') =>
 
 beforeAll(async () => {
   gateway = await startGateway(client);
-  const seen = { state } as ReservationView;
+  const seen = { state, items: [{ itemId: 'ordered', quantity: 1 }] } as ReservationView;
   client
     .on('get-reservation', ({ accountId }) =>
       accountId === 'ann' ? { ok: true, value: { ...seen, state } } : notFound,
@@ -29,7 +29,7 @@ beforeAll(async () => {
     .on('find-reservation', () => ({ found: null, sure: true }))
     .on('list-sale-orders', ({ actor }) =>
       actor.accountId === 'shop'
-        ? { ok: true, value: { items: [{ state } as OrderView], nextCursor: null } }
+        ? { ok: true, value: { items: [{ state, items: [{ itemId: 'ordered' }] } as OrderView], nextCursor: null } }
         : notFound,
     )
     .on('set-recipient', () => ({ ok: true, value: null }));
@@ -93,6 +93,35 @@ describe('the recipient of an order', () => {
     const recipient = { ...address, country };
     expect((await put(orderIn('address'), { ...address, country: sent })).json).toMatchObject({ recipient });
     expect(client.bodies('set-recipient')).toMatchObject([{ recipient }]);
+  });
+
+  it('is refused in a country that the sale does not serve, unless the order has only vouchers', async () => {
+    const shipping = { fee: { amount: 0, currency: 'GBP' }, freeFrom: null, countries: ['GB', 'IE'] };
+    const orderOf = (kind: 'goods' | 'voucher'): string => {
+      const item = aSale().items[0]!;
+      const items = [
+        { ...item, itemId: 'other', kind: 'goods' as const },
+        { ...item, itemId: 'ordered', kind },
+      ];
+      gateway.catalogue.approved(aSale({ saleId: kind, shipping, items }));
+      return `${kind}.${'r'.repeat(22)}`;
+    };
+    const [goods, voucher] = [orderOf('goods'), orderOf('voucher')];
+    for (const who of [
+      ['ann', 'buyer'],
+      ['shop', 'merchant'],
+    ])
+      expect((await put(goods, address, ...who)).json.errors).toEqual([
+        { path: '/country', message: 'this sale does not ship to Germany, only to GB, IE' },
+      ]);
+    expect((await put(goods, { ...address, country: undefined })).json.errors).toMatchObject([{ path: '/country' }]);
+    expect(client.count('set-recipient')).toBe(0);
+    for (const [rid, body] of [
+      [goods, { ...address, country: 'UK' }],
+      [goods, { name: 'Ann' }],
+      [voucher, address],
+    ] as const)
+      expect((await put(rid, body)).json.orderId).toBe(rid);
   });
 
   it('says that the records of a purged sale were deleted', async () => {

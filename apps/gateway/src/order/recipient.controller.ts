@@ -1,9 +1,11 @@
 import { Controller } from '@nestjs/common';
 import {
   accept,
+  countryName,
   hasRight,
   refuse,
   saleOfReservation,
+  servedCountries,
   withCorrectedCountry,
   type Actor,
   type Outcome,
@@ -18,6 +20,19 @@ import type { Fault } from '../http/fault.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 import { ReservationReader } from '../status/reservation-reader.js';
+
+interface FoundOrder {
+  state: ReservationState;
+  items: readonly { itemId: string }[];
+}
+
+/** What decides whether an order can get a recipient. `countries`: those to which it can go; null: all. */
+interface RecipientRules {
+  state: ReservationState;
+  asked: RecipientKind;
+  countries: readonly string[] | null;
+  isReplaceable: boolean;
+}
 
 /** Who gets an order, and where. The buyer or the shop's server says it, before or after the payment. */
 @Controller()
@@ -43,28 +58,34 @@ export class RecipientController {
   async setRecipient({ path, body, actor }: Call<'setRecipient'>): Promise<Answer<RecipientView>> {
     const order = await this.find(path.id, actor);
     if (!order.ok) return order;
-    const { state, asked, isReplaceable } = order.value;
+    const { state, asked, countries, isReplaceable } = order.value;
     if (state === 'RELEASED')
       return refuse('INVALID_TRANSITION', 'This order is released, so it has no recipient.', { state });
     const recipient = withCorrectedCountry(body);
-    const errors = missingFields(recipient, asked);
+    const missing = missingFields(recipient, asked);
+    const errors = missing.length > 0 ? missing : unservedCountry(recipient, countries);
     if (errors.length > 0) return refuse('INVALID_REQUEST', `${errors[0]!.path}: ${errors[0]!.message}.`, { errors });
     const stored = await this.services.ask('set-recipient', { rid: path.id, recipient, isReplaceable });
     return stored.ok ? accept({ orderId: path.id, asked, mayChange: true, recipient }) : stored;
   }
 
   /** The order, if it is the caller's own, or one of the caller's sales. */
-  private async find(
-    rid: string,
-    actor: Actor,
-  ): Promise<Outcome<{ state: ReservationState; asked: RecipientKind; isReplaceable: boolean }>> {
+  private async find(rid: string, actor: Actor): Promise<Outcome<RecipientRules>> {
     const saleId = saleOfReservation(rid);
     if (saleId === null) return notFound();
-    const state = await this.stateOf(rid, saleId, actor);
-    if (typeof state !== 'string') return state.code === 'NOT_FOUND' ? this.missing(saleId, state) : state;
+    const order = await this.read(rid, saleId, actor);
+    if (isRefusal(order)) return order.code === 'NOT_FOUND' ? this.missing(saleId, order) : order;
     const sale = await this.catalogue.find(saleId);
     if (isRefusal(sale)) return sale;
-    return accept({ state, asked: sale.recipient ?? 'none', isReplaceable: sale.latePayment === 'reacquire' });
+    const ordered = sale.shipping
+      ? sale.items.filter((item) => order.items.some(({ itemId }) => itemId === item.itemId))
+      : [];
+    return accept({
+      state: order.state,
+      asked: sale.recipient ?? 'none',
+      countries: servedCountries(sale.shipping, ordered),
+      isReplaceable: sale.latePayment === 'reacquire',
+    });
   }
 
   /** Says so if the order is missing because the records of its sale were deleted. */
@@ -74,16 +95,16 @@ export class RecipientController {
     return isPurged ? refuse('NOT_FOUND', 'The records of this sale were deleted.') : refusal;
   }
 
-  private async stateOf(rid: string, saleId: string, actor: Actor): Promise<ReservationState | Refusal> {
+  private async read(rid: string, saleId: string, actor: Actor): Promise<FoundOrder | Refusal> {
     const isMerchant = hasRight(actor, 'sell');
     if (hasRight(actor, 'buy')) {
       const own = await this.reader.read(rid, actor.accountId);
-      if (own.ok) return own.value.state;
+      if (own.ok) return own.value;
       if (own.code !== 'NOT_FOUND' || !isMerchant) return own;
     }
     const found = await this.services.ask('list-sale-orders', { actor, saleId, id: rid, limit: 1, cursor: null });
     if (isRefusal(found)) return found.code === 'NOT_FOUND' ? notFound() : found;
-    return found.value.items[0]?.state ?? notFound();
+    return found.value.items[0] ?? notFound();
   }
 }
 
@@ -95,6 +116,15 @@ function missingFields({ mail, phone, lines, city, country }: Recipient, asked: 
   return Object.entries({ lines, city, country })
     .filter(([, value]) => value === undefined)
     .map(([field]) => ({ path: `/${field}`, message: 'is missing: this sale needs an address' }));
+}
+
+function unservedCountry({ country, lines }: Recipient, served: readonly string[] | null): Fault[] {
+  if (served === null || (country ? served.includes(country) : !lines)) return [];
+  const only = `only to ${served.join(', ')}`;
+  const message = country
+    ? `this sale does not ship to ${countryName(country, 'en')}, ${only}`
+    : `is missing: this sale ships ${only}`;
+  return [{ path: '/country', message }];
 }
 
 const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');

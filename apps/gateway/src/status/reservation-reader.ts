@@ -4,6 +4,8 @@ import {
   readsMax,
   refuse,
   saleOfReservation,
+  shippingFee,
+  subtotalOf,
   type Answer,
   type Ask,
   type Outcome,
@@ -95,7 +97,7 @@ export class ReservationReader {
       terminal: false,
       reason: null,
       orderId: null,
-      amount: isRefusal(document) ? null : amountOf(document, held),
+      ...(isRefusal(document) ? { amount: null } : priceOf(document, held)),
       payBy: null,
       number: held.number,
       ahead: this.progress.ahead(saleId, held.number),
@@ -108,12 +110,15 @@ export class ReservationReader {
 }
 
 /** Uses the sale's price, never the client's. */
-function amountOf(document: SaleDocument, { items }: Reservation): { amount: number; currency: string } {
-  const prices = new Map(document.items.map(({ itemId, price }) => [itemId, price]));
-  return {
-    amount: items.reduce((sum, { itemId, quantity }) => sum + (prices.get(itemId) ?? 0) * quantity, 0),
-    currency: document.currency,
-  };
+function priceOf(document: SaleDocument, { items }: Reservation): Pick<ReservationView, 'amount' | 'shipping'> {
+  const { currency } = document;
+  const lines = items.flatMap(({ itemId, quantity }) => {
+    const item = document.items.find((one) => one.itemId === itemId);
+    return item ? { kind: item.kind, price: item.price, quantity } : [];
+  });
+  const fee = shippingFee(document.shipping, lines);
+  const amount = { amount: subtotalOf(lines) + (fee ?? 0), currency };
+  return fee === null ? { amount } : { amount, shipping: { amount: fee, currency } };
 }
 
 const notFound = () => refuse('NOT_FOUND', 'There is no such reservation.');

@@ -62,6 +62,17 @@ describe('a reservation', () => {
     expect(client.count('find-reservation')).toBe(0);
   });
 
+  it('has the shipping fee already while it is queued', async () => {
+    const fee = { amount: 390, currency: 'GBP' };
+    gateway.catalogue.approved({
+      ...sale,
+      version: sale.version + 1,
+      shipping: { fee, freeFrom: null, countries: null },
+    });
+    client.on('get-reservation', () => notFound).on('find-reservation', () => ({ found: held, sure: true }));
+    expect((await get()).json).toMatchObject({ state: 'QUEUED', amount: { amount: 790 }, shipping: fee });
+  });
+
   it("is queued while it is only in Redis, with the sale's price", async () => {
     client.on('get-reservation', () => notFound).on('find-reservation', () => ({ found: held, sure: true }));
     const got = await get();
@@ -75,7 +86,7 @@ describe('a reservation', () => {
       orderId: null,
       updatedAt: '2026-01-01T00:00:00.000Z',
     });
-    const { amount: _, ...notice } = { ...ordered, number: 4 };
+    const { amount: _, shipping: _fee, ...notice } = { ...ordered, number: 4 };
     gateway.app.get(OrderNotices, { strict: false }).receive({
       saleId: sale.saleId,
       orders: [{ ...notice, rid, accountId: 'a', amount: 1, currency: 'GBP', payByMs: null, updatedAtMs: 0 }],

@@ -1,6 +1,13 @@
 import type { LetterTexts } from './letter-texts.js';
 
 const untilItArrives = '视银行而定，最长 10 个工作日到账。';
+const parts = {
+  amount: '您的订单保持不变。',
+  items: '这是部分商品的退款，其余商品不受影响。',
+  allItems: '这是商品的退款，不含运费。',
+  shipping: '这是运费的退款，您的订单保持不变。',
+  itemsAndShipping: '这是部分商品和运费的退款。',
+};
 
 export const chinese: LetterTexts = {
   letters: {
@@ -41,9 +48,9 @@ export const chinese: LetterTexts = {
       heading: '您的付款将退还',
       sentences: [`您的付款 ${returned} 超过时限或重复支付，正在退还给您。${untilItArrives}`],
     }),
-    'part-refunded': ({ order: { part }, returned, returnedInAll, at }) => ({
+    'part-refunded': ({ partFor, returned, returnedInAll, at }) => ({
       sentences: [
-        `我们已于 ${at} 退还 ${returned}，${part?.items ? '这是部分商品的退款，其余商品不受影响。' : '您的订单保持不变。'}${untilItArrives}`,
+        `我们已于 ${at} 退还 ${returned}，${parts[partFor]}${untilItArrives}`,
         ...(returnedInAll === null ? [] : [`至此共退还 ${returnedInAll}。`]),
       ],
     }),
@@ -67,7 +74,8 @@ export const chinese: LetterTexts = {
     }),
   },
   goods: (quantity, title) => `${quantity} × ${title}`,
-  names: { sale: '活动', amount: '金额', order: '订单', to: '收件人' },
+  names: { sale: '活动', shipping: '运费', amount: '金额', order: '订单', to: '收件人' },
+  freeShipping: '包邮',
   buttons: { pay: '去付款', address: '填写收货地址', codes: '查看兑换码', order: '查看订单' },
   noLink: '您可以在商店的订单列表中找到该订单。',
   show: '取货时请出示：',

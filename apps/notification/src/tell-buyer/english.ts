@@ -1,6 +1,13 @@
 import type { LetterTexts } from './letter-texts.js';
 
 const untilItArrives = 'Depending on your bank, it takes up to 10 working days until you see it on your account.';
+const parts = {
+  amount: 'Your order stays as it is.',
+  items: 'It is for some of your items; the others stay yours.',
+  allItems: 'It is for your items, without the shipping fee.',
+  shipping: 'It is for the shipping fee. Your order stays as it is.',
+  itemsAndShipping: 'It is for some of your items and the shipping fee.',
+};
 
 export const english: LetterTexts = {
   letters: {
@@ -49,9 +56,9 @@ export const english: LetterTexts = {
       heading: 'You get your payment back',
       sentences: [`Your payment of ${returned} came too late or twice, so we are sending it back. ${untilItArrives}`],
     }),
-    'part-refunded': ({ order: { part }, returned, returnedInAll, at }) => ({
+    'part-refunded': ({ partFor, returned, returnedInAll, at }) => ({
       sentences: [
-        `We sent ${returned} back on ${at}. ${part?.items ? 'It is for some of your items; the others stay yours.' : 'Your order stays as it is.'} ${untilItArrives}`,
+        `We sent ${returned} back on ${at}. ${parts[partFor]} ${untilItArrives}`,
         ...(returnedInAll === null ? [] : [`With this, you have got ${returnedInAll} back.`]),
       ],
     }),
@@ -77,10 +84,12 @@ export const english: LetterTexts = {
   goods: (quantity, title) => `${quantity} × ${title}`,
   names: {
     sale: 'Sale',
+    shipping: 'Shipping',
     amount: 'Amount',
     order: 'Order',
     to: 'To',
   },
+  freeShipping: 'Free',
   buttons: { pay: 'Pay now', address: 'Enter my address', codes: 'Show my codes', order: 'See my order' },
   noLink: 'You find your order in the shop, under your orders.',
   show: 'Show this when you collect your order:',

@@ -21,7 +21,7 @@ export type LetterKind = (typeof kinds)[keyof typeof kinds];
 export type OrderNews = OrderNotice & {
   replacedBy?: string;
   /** A part of the money that was returned, and all parts so far. */
-  part?: { id: string; amount: number; items?: readonly unknown[] | null };
+  part?: { id: string; amount: number; items?: readonly unknown[] | null; shipping?: number | undefined };
   returned?: number;
   returnedAtMs?: number;
   parcel?: { carrier: string | null; trackingNumber: string | null; to: string | null };
@@ -39,13 +39,15 @@ export interface SaleNews {
 }
 
 /** What the sentences say, already written in the buyer's language and time zone. */
-interface Wording {
+export interface Wording {
   order: OrderNews;
   amount: string;
   /** The money that has just been returned. */
   returned: string;
   /** All money that was returned, if there were several refunds. */
   returnedInAll: string | null;
+  /** What a partial refund is for. `allItems`: only the shipping fee is not refunded. */
+  partFor: 'amount' | 'items' | 'allItems' | 'shipping' | 'itemsAndShipping';
   isFree: boolean;
   /** The order has ended, and its money goes back. */
   isRefunded: boolean;
@@ -67,7 +69,9 @@ export interface LetterTexts {
     Record<SaleNews['kind'], (times: { opensAt: string; told: string }) => { heading: string; sentences: string[] }>
   >;
   readonly goods: (quantity: number, title: string) => string;
-  readonly names: Readonly<Record<'sale' | 'amount' | 'order' | 'to', string>>;
+  readonly names: Readonly<Record<'sale' | 'shipping' | 'amount' | 'order' | 'to', string>>;
+  /** In the place of a shipping fee of 0. */
+  readonly freeShipping: string;
   readonly buttons: Readonly<Record<'pay' | 'address' | 'codes' | 'order', string>>;
   /** Where the buyer finds the order, if the platform has no link to it. */
   readonly noLink: string;

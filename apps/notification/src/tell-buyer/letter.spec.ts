@@ -40,6 +40,23 @@ const text = (kind: LetterKind, about: Case = {}): string => plainText(letter(ki
 const builtInLanguages = ['en', 'zh-CN'];
 
 beforeAll(() => Promise.all(buyerLanguages().map(loadLanguage)));
+describe('a message about an order with shipping', () => {
+  it('has the fee above the amount', () => {
+    expect(text('paid', { changes: { shipping: 390 } })).toContain('Shipping: £3.90\nAmount: £12.34');
+    expect(text('paid', { changes: { shipping: 0 } })).toContain('Shipping: Free\n');
+  });
+
+  const line = { itemId: 'S1-1', kind: 'goods', ordered: 3, out: 3, dropped: 0, owed: 0 } as const;
+  it.each([
+    [{ shipping: 390 }, 0, 'for the shipping fee'],
+    [{ shipping: 390, items: order.items }, 1, 'items and the shipping fee'],
+    [{ items: order.items }, 1, 'the others stay yours'],
+    [{ items: order.items }, 3, 'without the shipping fee'],
+  ])('says what the refund %j is for', (named, refunded, words) => {
+    const changes = { shipping: 390, part: { id: 'r', amount: 500, ...named }, lines: [{ ...line, refunded }] };
+    expect(text('part-refunded', { changes })).toContain(words);
+  });
+});
 
 describe('a message to a buyer', () => {
   it('has German words, times and amounts', () => {

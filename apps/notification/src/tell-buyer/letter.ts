@@ -3,7 +3,7 @@ import { currencyDecimals, type MessageLanguage, type MessageSettingsView } from
 import type { SaleFacts } from '../sale/sale.store.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
-import type { LetterKind, OrderNews, SaleNews } from './letter-texts.js';
+import type { LetterKind, OrderNews, SaleNews, Wording } from './letter-texts.js';
 import { factsOf } from './order-facts.js';
 import QuickLRU from 'quick-lru';
 
@@ -63,6 +63,7 @@ export function letterOf(
     goods,
     details: [
       ...(sale ? [[texts.names.sale, oneLine(sale.title)] as [string, string]] : []),
+      ...shippingDetail(order, reader),
       ...(order.amount === 0 ? [] : [[texts.names.amount, amount] as [string, string]]),
       ...(order.parcel?.to ? [[texts.names.to, oneLine(order.parcel.to)] as [string, string]] : []),
       [texts.names.order, order.reference ? `${oneLine(order.reference)} (${number})` : number],
@@ -71,6 +72,18 @@ export function letterOf(
       page === null ? null : { label: texts.buttons[kind === 'address-missing' ? 'address' : button], link: page },
     ...(isToCollect ? { shown: { label: texts.show, orderId: order.rid } } : {}),
   };
+}
+
+function shippingDetail({ shipping, currency }: OrderNews, { language }: Reader): Letter['details'] {
+  if (shipping === undefined) return [];
+  const { names, freeShipping } = letterTexts(language);
+  return [[names.shipping, shipping === 0 ? freeShipping : moneyFor(shipping, currency, language)]];
+}
+
+function partFor({ part, shipping, lines }: OrderNews): Wording['partFor'] {
+  if (part?.shipping) return part.items ? 'itemsAndShipping' : 'shipping';
+  if (!part?.items) return 'amount';
+  return shipping && lines?.every(({ ordered, refunded }) => refunded === ordered) ? 'allItems' : 'items';
 }
 
 /** The order's state in the words of the pages, and what only this letter says. */
@@ -93,6 +106,7 @@ function wordsOf(
     amount: money(order.amount),
     returned: money(returned),
     returnedInAll: returnedInAll > returned ? money(returnedInAll) : null,
+    partFor: partFor(order),
     isFree: order.amount === 0,
     isRefunded: status === 'refunded',
     replacedBy: order.replacedBy === undefined ? null : orderNumber(order.replacedBy),

@@ -29,6 +29,7 @@ import { LightenLedgerSeals1766000012001 } from './lighten-ledger-seals.migratio
 import { AddSaleArchive1768000023031 } from './add-sale-archive.migration.js';
 import { AddSaleExports1765000009002 } from './add-sale-exports.migration.js';
 import { AddSaleVersions1769000045011 } from './add-sale-versions.migration.js';
+import { AddShipping1775000066201 } from './add-shipping.migration.js';
 import { AddStockChanges1765000003001 } from './add-stock-changes.migration.js';
 import { AddSupportDay1769000046002 } from './add-support-day.migration.js';
 import { AddStripeTurns1767000020005 } from './add-stripe-turns.migration.js';
@@ -122,5 +123,6 @@ export const migrations = [
   AddPartnerSettlement1772000060301,
   AddPaymentDescriptions1772000060401,
   CreateProviderCheckTable1772000060402,
+  AddShipping1775000066201,
   AddUnpaidLimit1775000066601,
 ];

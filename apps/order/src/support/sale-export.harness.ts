@@ -71,12 +71,12 @@ export class SaleExportHarness {
   }
 
   /**
-   * A changed copy of the genuine export. Updates everything that a forger could update: the size and hash of each file
+   * A changed copy of the genuine export, or of the one in `from`. Updates everything that a forger could update: the size and hash of each file
    * (unless `mended` is false) and, with `chained`, the whole chain. The rest must be found from the records themselves.
    */
-  forged(change: (made: Export) => void, { chained = false, mended = true } = {}): string {
+  forged(change: (made: Export) => void, { chained = false, mended = true, from = this.genuine } = {}): string {
     const dir = path.join(this.root, `forged-${++this.forgeries}`);
-    cpSync(this.genuine, dir, { recursive: true });
+    cpSync(from, dir, { recursive: true });
     const made: Export = {
       ledger: linesOf(dir, 'ledger.ndjson'),
       orders: linesOf(dir, 'orders.ndjson'),

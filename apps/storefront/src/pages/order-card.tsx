@@ -14,6 +14,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { whileVisible } from '../look/while-visible.js';
 import { OrderState } from '../sale/order-state.js';
 import { lacksRecipient, lookAtOrdersMs } from '../sale/use-order-facts.js';
+import { useShipping } from '../shipping/use-shipping.js';
 import { useWords } from '../texts/words.js';
 import { useCardTexts } from './order-card-texts.js';
 import type { SaleDescription } from './order-sales.js';
@@ -66,7 +67,8 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
         <recipient.RecipientCard
           orderId={id}
           asked={asked}
-          countries={sale?.shop?.countries}
+          sale={sale}
+          items={order.items}
           isPaid
           client={client}
           onStored={setStored}
@@ -84,6 +86,7 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
 function Items({ order }: { order: Order }): JSX.Element {
   const { language } = useWords();
   const t = useCardTexts();
+  const shipping = useShipping(order.shipping);
   const refundedOf = (id: string): number => order.lines?.find(({ itemId }) => itemId === id)?.refunded ?? 0;
   return (
     <ul class="lines">
@@ -95,6 +98,11 @@ function Items({ order }: { order: Order }): JSX.Element {
           <span>{formatMoney({ ...price, amount: price.amount * quantity }, language)}</span>
         </li>
       ))}
+      {shipping && order.shipping && (
+        <li>
+          <shipping.ShippingLine fee={order.shipping} />
+        </li>
+      )}
     </ul>
   );
 }

@@ -15,6 +15,7 @@ import { useCountdown } from '../look/countdown.js';
 import { showColours } from '../look/shop-colours.js';
 import { QrCode } from '../pickup/qr-code.js';
 import { usePageLanguage } from '../texts/page-language.js';
+import { ShippingLine } from '../shipping/shipping.js';
 import { useWords } from '../texts/words.js';
 import { Mark } from './marks.js';
 import { payTexts } from './pay-texts.js';
@@ -120,7 +121,7 @@ function Main({
           {isToPay && leftMs !== null && <span role="timer">{t.left(formatDuration(leftMs, language))}</span>}
         </p>
       )}
-      {page?.goods && <Goods goods={page.goods} />}
+      {page?.goods && <Goods goods={page.goods} fee={page.shipping} />}
       {isToPay && page.way?.kind === 'code' && <Code text={page.way.text ?? ''} t={t} />}
       {isToPay && <Ways page={page} payment={payment} t={t} />}
       {page && description && !isToPay && <Result page={page} description={description} t={t} />}
@@ -149,7 +150,7 @@ const Code = ({ text, t }: { text: string; t: Texts }): JSX.Element => (
   </section>
 );
 
-const Goods = ({ goods }: Required<Pick<Page, 'goods'>>): JSX.Element => (
+const Goods = ({ goods, fee }: Required<Pick<Page, 'goods'>> & { fee: Page['shipping'] }): JSX.Element => (
   <ul class="goods">
     {goods.map(({ title, quantity }, at) => (
       <li key={at}>
@@ -157,6 +158,11 @@ const Goods = ({ goods }: Required<Pick<Page, 'goods'>>): JSX.Element => (
         <span>× {quantity}</span>
       </li>
     ))}
+    {fee && (
+      <li>
+        <ShippingLine fee={fee} />
+      </li>
+    )}
   </ul>
 );
 

@@ -13,15 +13,24 @@ const ownCountries = (): string[] =>
 export const firstCountry = (ofShop: readonly string[]): string | undefined =>
   ownCountries().find((code) => ofShop.includes(code)) ?? ofShop[0];
 
-/** The shop's countries, or else the browser's. Then all others, in the alphabetical order of the page's language. */
-export function Countries({ ofShop }: { ofShop: readonly string[] }): JSX.Element {
+/**
+ * The shop's countries, or else the browser's. Then all others, in the alphabetical order of the page's language. If a sale serves only
+ * some countries, the list has only these.
+ */
+export function Countries({
+  ofShop,
+  served,
+}: {
+  ofShop: readonly string[];
+  served: readonly string[] | null;
+}): JSX.Element {
   const { language } = useWords();
   const t = useRecipientTexts();
   return useMemo(() => {
     const { compare } = new Intl.Collator(language);
     const named = (code: string) => ({ code, name: countryName(code, language) });
-    const first = [...new Set(ofShop.length > 0 ? ofShop : ownCountries())];
-    const others = countryCodes.filter((code) => !first.includes(code)).map(named);
+    const first = served ? [] : [...new Set(ofShop.length > 0 ? ofShop : ownCountries())];
+    const others = (served ?? countryCodes).filter((code) => !first.includes(code)).map(named);
     const all = options(others.sort((one, other) => compare(one.name, other.name)));
     return (
       <>
@@ -29,7 +38,7 @@ export function Countries({ ofShop }: { ofShop: readonly string[] }): JSX.Elemen
         {first.length > 0 ? <optgroup label={t.otherCountries}>{all}</optgroup> : all}
       </>
     );
-  }, [language, ofShop.join()]);
+  }, [language, ofShop.join(), served?.join()]);
 }
 
 /** All but Chinese readers get the names in Latin letters. */

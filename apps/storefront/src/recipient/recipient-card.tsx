@@ -1,5 +1,6 @@
 import { getRecipient, type Client, type OrderRecipient, type Recipient, type Schemas } from '@floodgate/client';
 import { addressLines } from '@floodgate/contracts/address';
+import { servedCountries } from '@floodgate/contracts/shipping';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
@@ -12,8 +13,9 @@ import type { Occasion } from './use-recipient.js';
 interface Props {
   orderId: string;
   asked: Schemas['RecipientKind'];
-  /** The countries of the shop. */
-  countries?: readonly string[];
+  /** Undefined while it is not known. */
+  sale: Pick<Schemas['SaleDescription'], 'shop' | 'shipping' | 'items'> | undefined;
+  items: readonly { itemId: string }[];
   isPaid: boolean;
   client: Client;
   /** Called with what the platform has stored, after each load and each change. */
@@ -21,8 +23,11 @@ interface Props {
 }
 
 /** Asks who gets an order, and where. Then shows it, until the buyer wants to change it. */
-export function RecipientCard({ orderId, asked, countries = [], isPaid, client, onStored }: Props): JSX.Element | null {
+export function RecipientCard({ orderId, asked, sale, items, isPaid, client, onStored }: Props): JSX.Element | null {
   const t = useRecipientTexts();
+  const countries = sale?.shop?.countries ?? [];
+  const ordered = sale?.items.filter(({ id }) => items.some(({ itemId }) => itemId === id));
+  const served = servedCountries(sale?.shipping, ordered ?? []);
   const root = useRef<HTMLElement>(null);
   useRecipientStyles(root);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
@@ -51,7 +56,7 @@ export function RecipientCard({ orderId, asked, countries = [], isPaid, client, 
     <section ref={root} class="recipient" tabIndex={-1} aria-label={asked === 'address' ? t.where : t.who}>
       {last && !isGiven && (
         <RecipientForm
-          {...{ orderId, asked, countries, isPaid, client }}
+          {...{ orderId, asked, countries, served, isPaid, client }}
           given={stored?.recipient ?? null}
           remembered={last.recipient}
           onSaved={onSaved}

@@ -1,6 +1,7 @@
 import { addressFormatOf } from '@floodgate/contracts/address';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useShipping } from '../shipping/use-shipping.js';
 import { openForms } from './before-paying.js';
 import { Countries, Regions } from './choices.js';
 import { FieldRow } from './field-row.js';
@@ -13,7 +14,8 @@ const savingMsMax = 2_000;
 
 /** The form is sent by its button, by a press on "Pay", and when the buyer leaves it with all that is needed. */
 export function RecipientForm(props: RecipientOptions & { isPaid: boolean }): JSX.Element {
-  const { orderId, asked, isPaid, given } = props;
+  const { orderId, asked, isPaid, given, served } = props;
+  const shipping = useShipping(served ?? undefined);
   const t = useRecipientTexts();
   const form = useRef<HTMLFormElement>(null);
   const focus = (field: Field | undefined): void =>
@@ -45,6 +47,7 @@ export function RecipientForm(props: RecipientOptions & { isPaid: boolean }): JS
     >
       <h4>{asked === 'address' ? t.where : t.who}</h4>
       {isPaid && <small>{t.paidHint}</small>}
+      {shipping && served && asked === 'address' && <shipping.ServedCountries countries={served} />}
       {payAnyway && !isPaid && state !== 'saved' && (
         <div class="before-paying">
           <p role="alert">{asked === 'address' ? t.addressFirst : t.contactFirst}</p>
@@ -71,14 +74,14 @@ export function RecipientForm(props: RecipientOptions & { isPaid: boolean }): JS
 }
 
 function Fields(props: RecipientOptions & { recipient: ReturnType<typeof useRecipient> }): JSX.Element {
-  const { orderId, asked, countries } = props;
+  const { orderId, asked, countries, served } = props;
   const { typed, rows, regions, faults, change } = props.recipient;
   const listed = regions ?? [];
   const region = regionIn(listed, typed.region)?.code ?? typed.region ?? '';
   // A shop's server may have stored a region that the list lacks.
   const all = region && !regionIn(listed, region) ? [...listed, { code: region, name: region }] : listed;
   const choices: Partial<Record<Field, JSX.Element>> = {
-    country: <Countries ofShop={countries} />,
+    country: <Countries ofShop={countries} served={served} />,
     region: regions?.length === 0 ? undefined : <Regions regions={all} />,
   };
   return (

@@ -16,6 +16,8 @@ export interface RecipientOptions {
   asked: Schemas['RecipientKind'];
   /** The countries of the shop. */
   countries: readonly string[];
+  /** The countries to which the order can go. Null: all. */
+  served: readonly string[] | null;
   client: Client;
   /** What the buyer wants to change. */
   given: Recipient | null;
@@ -26,9 +28,9 @@ export interface RecipientOptions {
 
 /** What the buyer has typed, and how it is stored. @param focus moves the focus to the first faulty field */
 export function useRecipient(options: RecipientOptions, focus: (field: Field | undefined) => void) {
-  const { orderId, asked, countries, client, given, remembered, onSaved } = options;
+  const { orderId, asked, client, given, remembered, onSaved } = options;
   const [draft, setDraft] = useStoredState<Typed | null>(`floodgate recipient ${orderId}`, null);
-  const typed = withCountry(draft ?? typedOf(given ?? remembered ?? {}), countries);
+  const typed = withCountry(draft ?? typedOf(given ?? remembered ?? {}), options);
   const rows = rowsOf(asked, typed, useWords().language);
   const regions = useRegions(asked === 'address' ? typed.country : undefined);
   const newest = useRef(draft);
@@ -80,8 +82,10 @@ export function useRecipient(options: RecipientOptions, focus: (field: Field | u
   return { typed, rows, regions, faults, state, isKept, setKept, isChanged: draft !== null, change, save };
 }
 
-/** If an earlier address has a code that is no country, the buyer chooses again. */
-function withCountry(typed: Typed, ofShop: readonly string[]): Typed {
-  const country = typed.country ?? firstCountry(ofShop) ?? '';
-  return { ...typed, country: isCountry(country) ? correctedCountry(country) : '' };
+/** If an earlier address has a code that is no country, or a country that is not served, the buyer chooses again. */
+function withCountry(typed: Typed, { countries, served }: RecipientOptions): Typed {
+  const isServed = (code: string): boolean => isCountry(code) && (served?.includes(code) ?? true);
+  const likely = served?.length === 1 ? served : countries.filter(isServed);
+  const country = correctedCountry(typed.country ?? firstCountry(likely) ?? '');
+  return { ...typed, country: isServed(country) ? country : '' };
 }

@@ -1,7 +1,9 @@
 import { formatMoney, refusalText, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
+import { shippingFee, subtotalOf } from '@floodgate/contracts/shipping';
 import type { JSX } from 'preact';
 import css from '../look/sale/choice.css?inline';
 import { addStyles } from '../look/styles.js';
+import { useShipping } from '../shipping/use-shipping.js';
 import { useWords } from '../texts/words.js';
 import { unitsOf } from './choice.js';
 import { selection, type Purchase } from './use-purchase.js';
@@ -21,7 +23,10 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
   const lines = chosen.flatMap(({ itemId, quantity }) =>
     sale.items.filter(({ id }) => id === itemId).map((item) => ({ item, quantity })),
   );
-  const amount = lines.reduce((sum, { item, quantity }) => sum + item.price.amount * quantity, 0);
+  const priced = lines.map(({ item, quantity }) => ({ kind: item.kind, price: item.price.amount, quantity }));
+  const fee = shippingFee(sale.shipping, priced);
+  const shipping = useShipping(sale.shipping);
+  const amount = subtotalOf(priced) + (fee ?? 0);
   const currency = sale.items[0]?.price.currency ?? '';
   const short = later === 'opening' ? [] : lines.filter(({ item, quantity }) => item.remaining < quantity);
   const refusal = purchase.refusalOf(selection);
@@ -37,6 +42,7 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
         <span role="status">
           <b>{formatMoney({ amount, currency }, language)}</b>
           <small dir="auto">{only ?? t.chosen(unitsOf(chosen))}</small>
+          {shipping && fee !== null && <shipping.IncludedFee fee={{ amount: fee, currency }} />}
         </span>
         <button class={isWaiting ? '' : 'link'} onClick={purchase.clear}>
           {isWaiting ? t.cancel : t.clear}

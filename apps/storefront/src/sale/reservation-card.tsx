@@ -15,6 +15,7 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useCountdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
+import { useShipping } from '../shipping/use-shipping.js';
 import { useWords } from '../texts/words.js';
 import { OrderState } from './order-state.js';
 import { lacksRecipient, useOrderFacts } from './use-order-facts.js';
@@ -63,7 +64,8 @@ export function ReservationCard(props: Props): JSX.Element {
         <recipient.RecipientCard
           orderId={reservation.id}
           asked={asked}
-          countries={sale.shop?.countries}
+          sale={sale}
+          items={reservation.items}
           isPaid={state === 'PAID' || state === 'FULFILLED'}
           client={client}
           onStored={setStored}
@@ -98,6 +100,7 @@ export function ReservationCard(props: Props): JSX.Element {
 }
 
 function Held({ reservation, sale, client }: Props): JSX.Element {
+  const shipping = useShipping(reservation.shipping);
   return (
     <ul class="held">
       {reservation.items.map(({ itemId, quantity }) => {
@@ -111,6 +114,11 @@ function Held({ reservation, sale, client }: Props): JSX.Element {
           </li>
         );
       })}
+      {shipping && reservation.shipping && (
+        <li class="fee">
+          <shipping.ShippingLine fee={reservation.shipping} />
+        </li>
+      )}
     </ul>
   );
 }

@@ -2,6 +2,7 @@ import { nextUnitsAt, type Sale, type ServerClock, type SaleView } from '@floodg
 import type { JSX } from 'preact';
 import { Countdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
+import { useShipping } from '../shipping/use-shipping.js';
 import { isOneProduct, nameOf } from './product/products.js';
 import { useWords } from '../texts/words.js';
 
@@ -20,6 +21,7 @@ interface Props {
 export function SaleStatus({ sale, view, clock, pictureBase, hasPlace, isBrief }: Props): JSX.Element {
   const { t, time, duration } = useWords();
   const { phase } = view;
+  const shipping = useShipping(sale.shipping);
   if (phase === 'loading') return <></>;
   const { perAccount } = sale.limits;
   const more = phase === 'sold-out' ? nextUnitsAt(sale) : null;
@@ -66,6 +68,7 @@ export function SaleStatus({ sale, view, clock, pictureBase, hasPlace, isBrief }
           )}
         </p>
       </div>
+      {shipping && phase !== 'ended' && <shipping.ShippingTerms sale={sale} />}
       {!(hasPlace && phase !== 'ended') && <Hint sale={sale} view={view} />}
     </header>
   );

@@ -468,6 +468,24 @@ export const pay = {
   } as const,
 };
 
+export const shipping = {
+  shipping: 'Versand',
+  free: 'Kostenlos',
+  freeShipping: 'Kostenloser Versand',
+  fee: (amount: string) => `Versand: ${amount} pro Bestellung`,
+  freeFrom: (amount: string) => `Versandkostenfrei ab ${amount}`,
+  only: (countries: string) => `Liefergebiet: ${countries}`,
+  many: (count: number) => `Lieferung in ${count} Länder`,
+  included: (amount: string) => `inkl. ${amount} Versand`,
+};
+
+const parts = {
+  amount: 'Ihre Bestellung bleibt unverändert.',
+  items: 'Er gilt für einen Teil Ihrer Artikel; die übrigen behalten Sie.',
+  allItems: 'Er gilt für Ihre Artikel, ohne die Versandkosten.',
+  shipping: 'Er gilt für die Versandkosten. Ihre Bestellung bleibt unverändert.',
+  itemsAndShipping: 'Er gilt für einen Teil Ihrer Artikel und die Versandkosten.',
+};
 const nothingToPay = 'Es ist nichts zu bezahlen.';
 const untilItArrives = 'Je nach Bank kann es bis zu 10 Werktage dauern, bis der Betrag Ihrem Konto gutgeschrieben ist.';
 interface Charge {
@@ -527,9 +545,9 @@ export const mails = {
         `Ihre Zahlung über ${returned} ist zu spät oder doppelt eingegangen. Wir erstatten sie Ihnen deshalb. ${untilItArrives}`,
       ],
     }),
-    'part-refunded': (refund: Refund & { order: { part?: { items?: unknown } } }) => ({
+    'part-refunded': (refund: Refund & { partFor: keyof typeof parts }) => ({
       sentences: [
-        `Wir haben Ihnen am ${refund.at} einen Betrag von ${refund.returned} erstattet. ${refund.order.part?.items ? 'Er gilt für einen Teil Ihrer Artikel; die übrigen behalten Sie.' : 'Ihre Bestellung bleibt unverändert.'} ${untilItArrives}`,
+        `Wir haben Ihnen am ${refund.at} einen Betrag von ${refund.returned} erstattet. ${parts[refund.partFor]} ${untilItArrives}`,
         ...(refund.returnedInAll === null ? [] : [`Insgesamt haben Sie damit ${refund.returnedInAll} zurückerhalten.`]),
       ],
     }),
@@ -555,7 +573,8 @@ export const mails = {
     }),
   },
   goods: (quantity: number, title: string) => `${quantity} × ${title}`,
-  names: { sale: 'Aktion', amount: 'Betrag', order: 'Bestellnummer', to: 'Lieferung an' },
+  names: { sale: 'Aktion', shipping: 'Versand', amount: 'Betrag', order: 'Bestellnummer', to: 'Lieferung an' },
+  freeShipping: 'Kostenlos',
   buttons: { pay: 'Jetzt bezahlen', address: 'Adresse angeben', codes: 'Codes anzeigen', order: 'Bestellung ansehen' },
   noLink: 'Sie finden Ihre Bestellung im Shop unter „Bestellungen“.',
   show: 'Bitte zeigen Sie dies bei der Abholung vor:',

@@ -66,6 +66,7 @@ export interface Schemas {
         challenge: Schemas["ChallengeKind"];
         returns?: Schemas["Returns"];
         recipient?: Schemas["RecipientKind"];
+        shipping?: Schemas["Shipping"];
         /** @description True if a presale code lets buyers in. Otherwise absent. */
         acceptsCodes?: boolean;
         payment?: Schemas["SalePayment"];
@@ -96,6 +97,7 @@ export interface Schemas {
         revision?: string;
         returns?: Schemas["Returns"];
         recipient?: Schemas["RecipientKind"];
+        shipping?: Schemas["Shipping"];
         /** @description True if a presale code lets buyers in. Otherwise absent. */
         acceptsCodes?: boolean;
         payment?: Schemas["SalePayment"];
@@ -343,6 +345,8 @@ export interface Schemas {
         reason: Schemas["ReleaseReason"] | null;
         orderId: Schemas["Id"] | null;
         amount: Schemas["Money"] | null;
+        /** @description The shipping fee, which `amount` includes. Absent as in the order. */
+        shipping?: Schemas["Money"];
         payBy: Schemas["Timestamp"] | null;
         number: number;
         /** @description Estimated number of reservations that become orders before this one. 0 once it is an order, null if unknown. */
@@ -451,6 +455,8 @@ export interface Schemas {
         reservationId: Schemas["Id"];
         saleId: Schemas["Id"];
         items: Schemas["OrderItem"][];
+        /** @description The shipping fee, which `amount` includes. 0: free shipping. Absent: the order has no goods, or its sale has no `shipping`. */
+        shipping?: Schemas["Money"];
         amount: Schemas["Money"];
         state: Schemas["ReservationState"];
         reason: Schemas["ReleaseReason"] | null;
@@ -667,6 +673,8 @@ export interface Schemas {
             title: string;
             quantity: number;
         }[];
+        /** @description The shipping fee, which `amount` includes. */
+        shipping?: Schemas["Money"];
         returnUrl: string | null;
         way: Schemas["PaymentWay"] | null;
     };
@@ -798,6 +806,7 @@ export interface Schemas {
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
         recipient?: Schemas["RecipientKind"];
+        shipping?: Schemas["ShippingInput"] | null;
         payment?: Schemas["SalePayment"];
         /** @description Only with `at-pickup`: until when the units are kept for their buyers, at most 90 days after `closesAt`. Units that are not collected return to this sale if it is open, otherwise to the next session or another sale. */
         collectBy?: Schemas["TimestampInput"];
@@ -843,6 +852,7 @@ export interface Schemas {
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
         recipient?: Schemas["RecipientKind"];
+        shipping?: Schemas["ShippingInput"] | null;
         payment?: Schemas["SalePayment"];
         /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
         collectBy?: Schemas["TimestampInput"];
@@ -942,6 +952,7 @@ export interface Schemas {
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
         recipient?: Schemas["RecipientKind"];
+        shipping?: Schemas["Shipping"] | null;
         payment?: Schemas["SalePayment"];
         /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
         collectBy?: Schemas["Timestamp"];
@@ -1031,6 +1042,7 @@ export interface Schemas {
         afterDecline?: Schemas["AfterDecline"];
         returns?: Schemas["Returns"];
         recipient?: Schemas["RecipientKind"];
+        shipping?: Schemas["Shipping"] | null;
         payment?: Schemas["SalePayment"];
         /** @description Only with `at-pickup`: until when the units are kept for their buyers. */
         collectBy?: Schemas["Timestamp"];
@@ -1054,6 +1066,32 @@ export interface Schemas {
     SalePage: {
         items: Schemas["SaleSummary"][];
         nextCursor: Schemas["NextCursor"];
+    };
+    /**
+     * @description The percentage of tax that the price includes, with at most three decimals.
+     * @example 19
+     * @example 7.7
+     */
+    TaxRate: number;
+    /** @description The fee and the countries of delivery. Not with `payment: at-pickup`. After the approval a change needs consent, and it is refused once the sale is being armed. */
+    ShippingInput: {
+        /** @description Charged once for each order with goods, also if the goods cost nothing. It can be 0. */
+        fee: Schemas["MoneyInput"];
+        /** @description Orders whose items cost at least this much ship for free. Vouchers count, too. */
+        freeFrom?: Schemas["MoneyInput"] | null;
+        /** @description Codes of ISO 3166-1. Addresses in other countries are refused. Null or absent: all countries. */
+        countries?: string[] | null;
+        taxRate?: Schemas["TaxRate"];
+    };
+    /** @description What a sale charges for the delivery of an order, and where it delivers. */
+    Shipping: {
+        /** @description Charged once for each order with goods. */
+        fee: Schemas["Money"];
+        /** @description Orders whose items cost at least this much ship for free. */
+        freeFrom: Schemas["Money"] | null;
+        /** @description Codes of ISO 3166-1. Null: all countries. */
+        countries: string[] | null;
+        taxRate?: Schemas["TaxRate"];
     };
     /** @description Buyers of one session of the activity cannot buy in another. Absent: false. */
     OneSessionPerBuyer: boolean;
@@ -1567,11 +1605,13 @@ export interface Schemas {
         id: string;
         paymentId: string;
         amount: Schemas["Money"];
-        /** @description The units for which it is returned. Null if it is the whole payment, or an amount that staff have named. */
+        /** @description The units for which it is returned. Null if it is the whole payment, an amount that staff have named, or only the shipping fee. */
         items: {
             itemId: Schemas["Id"];
             quantity: number;
         }[] | null;
+        /** @description The part of `amount` that returns the shipping fee. Absent in a refund of all that is left, which includes it. */
+        shipping?: Schemas["Money"];
         reason: string;
         createdAt: Schemas["Timestamp"];
         /** @description Null until the provider has sent the money. */
@@ -1607,7 +1647,7 @@ export interface Schemas {
         replaced: number;
         codes: string[];
     };
-    /** @description A reason, and one of `units`, `amount` and `items`. */
+    /** @description A reason, and one of `units`, `amount` and `items`. `shipping` stands alone or beside `items`. */
     OrderRefundRequest: {
         /** @description For the audit log. */
         reason: string;
@@ -1620,6 +1660,8 @@ export interface Schemas {
         amount?: Schemas["MoneyInput"];
         /** @description Returns what these units of the order cost. */
         items?: Schemas["ReservationItemInput"][];
+        /** @description True: returns the shipping fee, which is possible once. A refund of the whole order always includes it. */
+        shipping?: boolean;
     };
     RefundedOrder: {
         orderId: Schemas["Id"];
@@ -1800,6 +1842,8 @@ export interface Schemas {
         };
         soldOutAt?: Schemas["Timestamp"] | null;
         amount?: Schemas["Money"];
+        /** @description The shipping fees of paid orders, before refunds. They are a part of `amount`. */
+        shipping?: Schemas["Money"];
         /** @description Partial refunds of paid orders. They are a part of `amount`. */
         refunded?: Schemas["Money"];
         /** @description The sums of `money` of all orders that were ever paid. They equal the sums of these columns in the file of orders. */

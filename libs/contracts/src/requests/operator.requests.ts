@@ -131,6 +131,7 @@ export const operatorRequests = {
     units: z.enum(['sell', 'missing']).optional(),
     amount: z.object({ amount: z.int().min(1), currency: z.string() }).optional(),
     items: listOf(itemQuantitySchema, 20).optional(),
+    shipping: z.boolean().optional(),
     dayMax,
   }).outcome<{ replayed: boolean; refund: View.RefundedOrderView }>(),
   /** What happened to an order, in words. */

@@ -44,6 +44,8 @@ export const saleTerms = {
   challenge: saleTerm(kind.oneOf(['none', 'proof-of-work']), consented, rehearsedAs('none'), 'list'),
   /** Until when the units are kept for buyers who pay when they collect them. Null: buyers pay online. */
   collectByMs: saleTerm(kind.optionalTime, beforeArming, { ...rehearsedAs(null), copy: 'moves' }, 'list'),
+  /** The fee of an order with goods, and the countries of delivery. Null: no fee, and all countries. */
+  shipping: saleTerm(kind.shipping, beforeArming, kept, 'page'),
   /** What happens to money that comes after its order has ended. */
   latePayment: saleTerm(
     kind.choice(['refund', 'reacquire'], 'refund'),

@@ -1,7 +1,9 @@
 import { z } from 'zod';
 import { accountSchema } from '../account.js';
+import { correctedCountry, countryFault, isCountry } from '../address/countries.js';
 import { currencyDecimals } from '../money.js';
 import { isShownPicture } from '../pictures.js';
+import type { Shipping } from '../shipping.js';
 import { waveFields, type Wave } from '../waves.js';
 import type { Opening } from './term.js';
 
@@ -97,6 +99,37 @@ type Money = z.infer<typeof money>;
 /** In minor units, such as cents. Messages name the currency once for the sale. */
 export const price = { ...plain(money, z.int().min(0)), send: ({ amount }: Money) => amount };
 export const optionalPrice = { ...orNull(money, z.int().min(0)), send: (value: Money | null) => value?.amount ?? null };
+
+/** A percentage. Three decimals are enough for rates such as 8.875. */
+export const taxRateSchema = z
+  .number()
+  .min(0)
+  .max(100)
+  .refine((rate) => Number(rate.toFixed(3)) === rate, 'must have at most three decimals');
+
+const givenShipping = z.strictObject({
+  fee: money,
+  freeFrom: money
+    .refine(({ amount }) => amount > 0, 'must be more than 0: for free shipping, set the fee to 0')
+    .nullish(),
+  countries: z.array(z.string().refine(isCountry, countryFault)).min(1).max(300).nullish(),
+  taxRate: taxRateSchema.optional(),
+});
+const sentMoney = z.object({ amount: z.int().min(0), currency: z.string() });
+const sentShipping = z.object({
+  fee: sentMoney,
+  freeFrom: sentMoney.nullable(),
+  countries: z.array(z.string()).nullable(),
+  taxRate: z.number().optional(),
+});
+export const shipping = {
+  ...readAs(givenShipping.nullish(), sentShipping.optional(), (given): Shipping | null => {
+    if (!given) return null;
+    const countries = given.countries ? [...new Set(given.countries.map(correctedCountry))] : null;
+    return { ...given, freeFrom: given.freeFrom ?? null, countries };
+  }),
+  send: (stored: Shipping | null) => stored ?? undefined,
+};
 
 /** Null means no limit. */
 export const limit = orNull(z.int().min(1).max(1e9), z.int().min(1));

@@ -149,16 +149,10 @@ export class CheckoutSessions {
       payment_intent_data: { metadata: { ...ids }, ...ofIntent },
       success_url: url,
       cancel_url: url,
-      line_items: [
-        {
-          quantity: 1,
-          price_data: {
-            currency: price.currency,
-            unit_amount: price.amount,
-            product_data: { name },
-          },
-        },
-      ],
+      line_items: (linesWithShipping(payment, name) ?? [{ ...price, name }]).map((line) => ({
+        quantity: 1,
+        price_data: { currency: line.currency, unit_amount: line.amount, product_data: { name: line.name } },
+      })),
     };
   }
 
@@ -179,4 +173,16 @@ export class CheckoutSessions {
     }
     return null;
   }
+}
+
+/** The items and the shipping fee as two lines. Null: there is no fee, or Stripe cannot state both parts exactly. */
+function linesWithShipping({ amount: { amount, currency }, shipping }: PaymentOrder, name: string) {
+  if (!shipping) return null;
+  const [items, fee] = [toStripe({ amount: amount - shipping, currency }), toStripe({ amount: shipping, currency })];
+  return items && fee
+    ? [
+        { ...items, name },
+        { ...fee, name: 'Shipping' },
+      ]
+    : null;
 }

@@ -211,13 +211,17 @@ export class FakeStripe extends StripeHttp {
 
   private create(params: Params): Reply {
     const price = params['line_items']?.['0']?.price_data;
-    const amount = Number(price?.unit_amount);
+    const lines = Object.values<Params>(params['line_items'] ?? {}).map(({ quantity, price_data: data }) => ({
+      name: data?.product_data?.name,
+      amount: Number(quantity) * Number(data?.unit_amount),
+    }));
+    const amount = lines.reduce((sum, line) => sum + line.amount, 0);
     const { description = null, statement_descriptor_suffix: suffix = null } = params['payment_intent_data'] ?? {};
     if (
       params['mode'] !== 'payment' ||
       !/^[a-z]{3}$/.test(String(price?.currency)) ||
       !Number.isInteger(amount) ||
-      !price.product_data?.name ||
+      lines.some((line) => !line.name || line.amount < 0) ||
       (suffix !== null && !isSuffix(suffix)) ||
       'payment_method_types' in params || // not any more since the API version 2026-09-30
       !/^https?:/.test(String(params['success_url']))
@@ -239,6 +243,7 @@ export class FakeStripe extends StripeHttp {
       success_url: params['success_url'],
       url: `https://checkout.stripe.example/c/pay/${id}`,
       intent_metadata: params['payment_intent_data']?.metadata ?? {},
+      lines,
       shown: { page: price.product_data.name, receipt: description, statement: suffix },
     });
     return { status: 200, body: session };

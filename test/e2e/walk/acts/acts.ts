@@ -7,6 +7,7 @@ import { moneyActs } from './money.acts.js';
 import { partnerActs } from './partner.acts.js';
 import { refusalActs } from './refusal.acts.js';
 import { saleActs } from './sale.acts.js';
+import { shippingActs } from './shipping.acts.js';
 
 export const acts: readonly Act[] = [
   ...buyerActs,
@@ -17,6 +18,7 @@ export const acts: readonly Act[] = [
   ...partnerActs,
   ...saleActs,
   ...hoarderActs,
+  ...shippingActs,
 ];
 
 /** The operations that change something, and are no act, by the reason. */

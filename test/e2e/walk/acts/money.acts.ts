@@ -59,7 +59,7 @@ export const moneyActs = [
     does: 'staff refund one unit of %',
     weight: 4,
     sends: ['refundOrder'],
-    on: paidWithMoney,
+    on: (world) => paidWithMoney(world).filter(({ items }) => items.some(({ price }) => price > 0)),
     play(scene, order, die) {
       const { itemId } = pick(
         order.items.filter(({ price }) => price > 0),
@@ -150,13 +150,18 @@ export async function refund(
 ): Promise<string> {
   const answer = await caller.send(cast.merchant, 'refundOrder', { at: [order.id], body: { reason: 'Walk', ...what } });
   const item = order.items.find(({ itemId }) => itemId === what['items']?.[0].itemId);
-  const asked = item?.product.name ?? what['amount']?.amount ?? `units: ${what['units']}`;
+  const named = [item?.product.name, what['shipping'] && 'the fee'].filter(Boolean).join(' and ');
+  const asked = named || (what['amount']?.amount ?? `units: ${what['units']}`);
   if (!answer.isAccepted) return `${asked}, ${outcomeOf(answer)}`;
   const { amount, left, units } = answer.body;
   if (left.amount === 0 && !units) order.goesOnWithoutMoney = true;
   order.refundedByStaff += amount.amount;
   if (amount.amount > 0) reached.push(['staff refund', payerOf(order)?.takenBy ?? '']);
   if (item) item.refunded++;
+  if (what['shipping']) {
+    demand(!order.isFeeRefunded, 'a shipping fee is refunded once', order.name);
+    order.isFeeRefunded = true;
+  }
   // If the walk has not asked to write units off, the platform must find out by itself which have left.
   if (units) order.end = what['units'] === 'missing' ? 'missing' : (order.end ?? 'sell');
   const taken = payerOf(order)?.taken ?? 0;

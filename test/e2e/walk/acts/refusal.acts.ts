@@ -130,8 +130,10 @@ async function acceptRefunds({ dashboards }: Scene, payment: Payment): Promise<v
 }
 
 async function askForRefund(scene: Scene, order: Order, die: number): Promise<{ words: string; isAsked: boolean }> {
-  const { itemId } = order.items.find(({ price }) => price > 0)!;
-  const wishes = [{ amount: yuan(100) }, { units: 'sell' }, { items: [{ itemId, quantity: 1 }] }];
+  const itemId = order.items.find(({ price }) => price > 0)?.itemId;
+  // If all items are free, the buyer has paid for shipping.
+  const part = itemId ? { items: [{ itemId, quantity: 1 }] } : { shipping: true };
+  const wishes = [{ amount: yuan(100) }, { units: 'sell' }, part];
   const before = order.refundedByStaff;
   const words = await refund(scene, order, pick(wishes, die));
   return { words, isAsked: order.refundedByStaff > before };

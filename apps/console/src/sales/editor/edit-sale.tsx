@@ -37,7 +37,9 @@ export function EditSalePage({ id, ...props }: PageProps & { id: string }): JSX.
   const { value, fault, reload, isLoading } = useAnswer('getAdminSale', { path: { id } });
   const [edit, setEdit] = useStoredState<SaleEdit | null>(`console edit sale ${props.me.accountId} ${id}`, null);
   if (!edit && (!value || isLoading)) return <Fault fault={fault} onRetry={reload} />;
-  return <Editor {...props} edit={edit ?? unchanged(value!)} isTouched={edit !== null} onChange={setEdit} />;
+  // A form that an earlier release has kept lacks the newer fields.
+  const kept = edit && { ...edit, form: { ...formOf(edit.opened), ...edit.form } };
+  return <Editor {...props} edit={kept ?? unchanged(value!)} isTouched={edit !== null} onChange={setEdit} />;
 }
 
 interface EditorProps extends PageProps {

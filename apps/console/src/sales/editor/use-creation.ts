@@ -6,7 +6,7 @@ import { say } from '../../parts/notice.js';
 import { blocks } from '../../spreadsheet/check.js';
 import { itemsFrom, type Assortment, type AssortmentChange } from './assortment.js';
 import { useEditorTexts } from './editor.texts.js';
-import { fieldsOf, formFaults, type FormFaults } from '../terms/sale-form.js';
+import { fieldsOf, formFaults, inCurrency, type FormFaults } from '../terms/sale-form.js';
 import type { FormValues } from '../terms/terms.js';
 import { refusedCells, useChecked, type CheckedRows } from './use-checked.js';
 import { useNewest } from './use-newest.js';
@@ -27,7 +27,7 @@ export function useNewSale(key: string, nothing: NewSale) {
   const update = useNewest(sale, setSale);
   const change = (next: AssortmentChange): void =>
     update((newest) => ({ ...newest, assortment: typeof next === 'function' ? next(newest.assortment) : next }));
-  return [sale, setSale, change] as const;
+  return [{ ...sale, form: inCurrency(sale.form, sale.assortment.rules.currency) }, setSale, change] as const;
 }
 
 export interface Creation extends Pick<Action, 'isBusy' | 'fault'> {

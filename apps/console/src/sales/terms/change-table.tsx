@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import { List } from '../../parts/list.js';
 import { timeText, useLanguage } from '../../parts/values.js';
 import { useSalesTexts } from '../sales.texts.js';
+import { shippingText } from './shipping-field.js';
 import { shownAs } from './terms.js';
 import { useTermTexts, wordFor, type TermTexts } from './terms.texts.js';
 
@@ -14,6 +15,7 @@ function valueText(field: string, value: unknown, words: TermTexts, language: La
   const kind = shownAs[field];
   if (kind === 'time') return timeText(value as string, language);
   if (kind === 'money') return formatMoney(value as Money, language);
+  if (kind === 'shipping') return shippingText(value as Schemas['Shipping'], language);
   if (kind === 'audience') {
     const { accounts } = value as { accounts: number | string[] };
     return words.accounts(Array.isArray(accounts) ? accounts.length : accounts);

@@ -1,4 +1,4 @@
-import type { Schemas } from '@floodgate/client';
+import type { Language, Schemas } from '@floodgate/client';
 import { isoOf, localTime } from '../../parts/local-time.js';
 import type { TermTexts } from './terms.texts.js';
 
@@ -12,7 +12,7 @@ export type FormFault = 'missing' | 'past' | 'before-opening' | 'no-number' | 'o
 /** Everything that the console knows about one field of a sale, besides its texts. `Value` is what people type or choose. */
 export interface FormField<Value> {
   /** Counts that follow each other stand side by side, and so do the two times of the period. */
-  input: 'line' | 'lines' | 'count' | 'period' | 'choice' | 'switch';
+  input: 'line' | 'lines' | 'count' | 'period' | 'choice' | 'switch' | 'shipping';
   attributes?: { maxLength?: number; class?: string; spellcheck?: boolean };
   /** Most merchants never change it, so it is behind "More settings". */
   isRare?: boolean;
@@ -25,7 +25,7 @@ export interface FormField<Value> {
   send: (value: Value, before: Partial<Terms>) => Partial<Terms>;
   fault?: (value: Value) => FormFault | null;
   /** Its row on the page of a sale, which approvers read. */
-  fact?: (sale: Sale, texts: TermTexts['facts']) => [name: string, value: string | number];
+  fact?: (sale: Sale, texts: TermTexts['facts'], language: Language) => [name: string, value: string | number];
 }
 
 /** Gives the functions of a field the type of its empty value. */

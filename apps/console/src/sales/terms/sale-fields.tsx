@@ -4,6 +4,7 @@ import { localTime } from '../../parts/local-time.js';
 import { useLanguage } from '../../parts/values.js';
 import { useFaultTexts } from '../editor/fault.texts.js';
 import { fieldNames, type FormFaults } from './sale-form.js';
+import { ShippingFields } from './shipping-fields.js';
 import { formFields, type FieldName, type FormValues } from './terms.js';
 import { useTermTexts, type FieldTexts } from './terms.texts.js';
 
@@ -81,7 +82,9 @@ function SaleField({ name, values, faults, onChange }: Props & { name: FieldName
   const words = useFaultTexts();
   const { input, attributes } = formFields[name];
   const value = values[name];
-  const set = (next: string | boolean): void => onChange({ ...values, [name]: next });
+  const set = (next: FormValues[FieldName]): void => onChange({ ...values, [name]: next });
+  if (typeof value === 'object')
+    return <ShippingFields {...{ label, value }} wasTried={name in faults} onChange={set} />;
   if (typeof value === 'boolean')
     return (
       <label class="check">

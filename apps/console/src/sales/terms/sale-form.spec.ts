@@ -31,6 +31,7 @@ describe('the form of a sale', () => {
       { perAccount: 'no-number', paymentMinutes: 'missing' },
     ],
     [{ unpaidReservations: '101' }, { unpaidReservations: 'over-hundred' }],
+    [{ shipping: { ...emptyForm.shipping, isOn: true, fee: '4.90', currency: 'JPY' } }, { shipping: 'no-number' }],
     [{ pictures: 'a.jpg' }, { pictures: 'no-address' }],
   ])('with %j has the faults %j', (change: Partial<FormValues>, faults) => {
     expect(formFaults({ ...form, ...change }, nowMs)).toEqual(faults);
@@ -46,6 +47,8 @@ const changes: Partial<FormValues>[] = [
   {},
   { description: 'Warm', pictures: '/1.jpg\n/2.jpg', paymentMinutes: '3', recipient: 'contact' },
   { perAccount: '1', perIp: '2', attemptsPerMinute: '3', totalAttemptsPerMinute: '4', unpaidReservations: '' },
+  { shipping: { isOn: true, fee: '4.90', freeFrom: '50.00', taxRate: '7.7', countries: ['CH'], currency: 'CHF' } },
+  { shipping: { isOn: true, fee: '500', freeFrom: '', taxRate: '', countries: [], currency: 'JPY' } },
   ...switches.map((name) => ({ [name]: !emptyForm[name] })),
 ];
 

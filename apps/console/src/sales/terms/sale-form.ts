@@ -15,6 +15,12 @@ const sentBy = <Name extends FieldName>(name: Name, value: FormValues[Name], bef
 
 export const emptyForm = formWith((name) => formFields[name].empty);
 
+/** The form with the currency of its products. A form that an earlier release has kept gets the fields that it lacks. */
+export function inCurrency(kept: Partial<FormValues>, currency: string | null): FormValues {
+  const form = { ...emptyForm, ...kept };
+  return { ...form, shipping: { ...form.shipping, currency: currency ?? '' } };
+}
+
 /** The form of an existing sale. */
 export const formOf = (sale: Sale): FormValues => formWith((name) => formFields[name].read(sale));
 

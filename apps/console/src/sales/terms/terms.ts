@@ -1,5 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import { field, limit, periodEnd, required, toggle, wholeNumber, type FormField } from './form-field.js';
+import { shippingField } from './shipping-field.js';
 
 const linesOf = (text: string): string[] => text.split(/\s+/).filter(Boolean);
 const isPicture = (url: string): boolean => /^(?:https:\/\/\S+|\/\S*)$/i.test(url);
@@ -49,6 +50,7 @@ const rows = {
     send: (recipient) => ({ recipient }),
     fact: ({ recipient = 'none' }, t) => [t.recipient, t.recipients[recipient]],
   }),
+  shipping: shippingField,
   description: field<string>({
     input: 'lines',
     attributes: { maxLength: 5_000 },
@@ -82,8 +84,11 @@ export const formFields: { [Name in FieldName]: FormField<FormValues[Name]> } = 
 const typedFields = Object.entries(rows).filter(([, { input }]) => input === 'line' || input === 'lines');
 
 /** How the table of changes shows the values of sales and items. Values of other fields are choices, or lists of them. */
-export const shownAs: Readonly<Record<string, 'text' | 'time' | 'money' | 'audience' | 'waves' | 'options'>> = {
+export const shownAs: Readonly<
+  Record<string, 'text' | 'time' | 'money' | 'audience' | 'waves' | 'options' | 'shipping'>
+> = {
   ...Object.fromEntries(typedFields.map(([name]) => [name, 'text'])),
   ...{ deliveryNote: 'text', imageUrl: 'text', opensAt: 'time', closesAt: 'time', collectBy: 'time' },
   ...{ price: 'money', listPrice: 'money', audience: 'audience', waves: 'waves', product: 'text', options: 'options' },
+  shipping: 'shipping',
 };

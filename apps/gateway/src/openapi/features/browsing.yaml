@@ -261,6 +261,7 @@ components:
         challenge: { $ref: 'sales.yaml#/components/schemas/ChallengeKind' }
         returns: { $ref: 'sales.yaml#/components/schemas/Returns' }
         recipient: { $ref: 'sales.yaml#/components/schemas/RecipientKind' }
+        shipping: { $ref: 'shipping.yaml#/components/schemas/Shipping' }
         acceptsCodes: { type: boolean, description: 'True if a presale code lets buyers in. Otherwise absent.' }
         payment: { $ref: 'sales.yaml#/components/schemas/SalePayment' }
         collectBy:
@@ -292,6 +293,7 @@ components:
         revision: { type: string, description: 'Changes with the description. The stock has the newest one.' }
         returns: { $ref: 'sales.yaml#/components/schemas/Returns' }
         recipient: { $ref: 'sales.yaml#/components/schemas/RecipientKind' }
+        shipping: { $ref: 'shipping.yaml#/components/schemas/Shipping' }
         acceptsCodes: { type: boolean, description: 'True if a presale code lets buyers in. Otherwise absent.' }
         payment: { $ref: 'sales.yaml#/components/schemas/SalePayment' }
         collectBy:

@@ -76,7 +76,7 @@ paths:
           is what the buyer ordered, and `units refunded` what was refunded. `cause` says why an order has ended.
           `short number` is the order number that the buyer sees.
           `full address` is the address in one line, as its country writes it.
-        - For the accountant: `account`, `provider`, `payment` and `payment reference` name the buyer and the payment. The sums of
+        - For the accountant: `shipping` is the fee that `amount` includes. `account`, `provider`, `payment` and `payment reference` name the buyer and the payment. The sums of
           `taken`, `returned` and `waiting` equal `money` of the sale's report. So do `amount` and `refunded`, over the orders that
           are `PAID` or `FULFILLED`. `refunds` and `refunded at (UTC)` list each refund, separated by semicolons. `other payments`
           went back whole, and count in no sum.

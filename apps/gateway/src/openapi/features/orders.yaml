@@ -34,7 +34,7 @@ paths:
       description: |-
         For the buyer, or for the merchant of the sale: others get 404. Possible from the reservation on, before or after the
         payment, until the order is packed or released: then 409 with the `state`. Texts stay as they are sent. Payments do not wait
-        for the recipient.
+        for the recipient. An order with goods is refused a `country` that the sale's `shipping.countries` lacks, so show these before the payment.
       x-roles: [buyer, merchant]
       x-rights: [ship]
       parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
@@ -206,6 +206,9 @@ components:
         reservationId: { $ref: 'common.yaml#/components/schemas/Id', description: Equals `id`. }
         saleId: { $ref: 'common.yaml#/components/schemas/Id' }
         items: { type: array, items: { $ref: '#/components/schemas/OrderItem' } }
+        shipping:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: 'The shipping fee, which `amount` includes. 0: free shipping. Absent: the order has no goods, or its sale has no `shipping`.'
         amount: { $ref: 'common.yaml#/components/schemas/Money' }
         state: { $ref: 'common.yaml#/components/schemas/ReservationState' }
         reason: { oneOf: [{ $ref: 'common.yaml#/components/schemas/ReleaseReason' }, { type: 'null' }] }

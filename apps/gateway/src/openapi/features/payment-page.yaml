@@ -79,6 +79,9 @@ components:
             type: object
             required: [title, quantity]
             properties: { title: { type: string }, quantity: { type: integer } }
+        shipping:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: The shipping fee, which `amount` includes.
         returnUrl: { type: [string, 'null'] }
         way: { oneOf: [{ $ref: '#/components/schemas/PaymentWay' }, { type: 'null' }] }
     PaymentWay:

@@ -312,6 +312,9 @@ components:
         funnel: { type: object, additionalProperties: { type: integer } }
         soldOutAt: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }
         amount: { $ref: 'common.yaml#/components/schemas/Money' }
+        shipping:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: The shipping fees of paid orders, before refunds. They are a part of `amount`.
         refunded:
           $ref: 'common.yaml#/components/schemas/Money'
           description: Partial refunds of paid orders. They are a part of `amount`.

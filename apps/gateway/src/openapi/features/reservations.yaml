@@ -323,6 +323,9 @@ components:
         reason: { oneOf: [{ $ref: 'common.yaml#/components/schemas/ReleaseReason' }, { type: 'null' }] }
         orderId: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Id' }, { type: 'null' }] }
         amount: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }] }
+        shipping:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: 'The shipping fee, which `amount` includes. Absent as in the order.'
         payBy: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }
         number: { type: integer }
         ahead:

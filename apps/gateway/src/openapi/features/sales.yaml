@@ -274,6 +274,7 @@ components:
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }
         recipient: { $ref: '#/components/schemas/RecipientKind' }
+        shipping: { oneOf: [{ $ref: 'shipping.yaml#/components/schemas/ShippingInput' }, { type: 'null' }] }
         payment: { $ref: '#/components/schemas/SalePayment' }
         collectBy:
           $ref: 'common.yaml#/components/schemas/TimestampInput'
@@ -326,6 +327,7 @@ components:
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }
         recipient: { $ref: '#/components/schemas/RecipientKind' }
+        shipping: { oneOf: [{ $ref: 'shipping.yaml#/components/schemas/ShippingInput' }, { type: 'null' }] }
         payment: { $ref: '#/components/schemas/SalePayment' }
         collectBy:
           $ref: 'common.yaml#/components/schemas/TimestampInput'
@@ -477,6 +479,7 @@ components:
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }
         recipient: { $ref: '#/components/schemas/RecipientKind' }
+        shipping: { oneOf: [{ $ref: 'shipping.yaml#/components/schemas/Shipping' }, { type: 'null' }] }
         payment: { $ref: '#/components/schemas/SalePayment' }
         collectBy:
           $ref: 'common.yaml#/components/schemas/Timestamp'
@@ -595,6 +598,7 @@ components:
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
         returns: { $ref: '#/components/schemas/Returns' }
         recipient: { $ref: '#/components/schemas/RecipientKind' }
+        shipping: { oneOf: [{ $ref: 'shipping.yaml#/components/schemas/Shipping' }, { type: 'null' }] }
         payment: { $ref: '#/components/schemas/SalePayment' }
         collectBy:
           $ref: 'common.yaml#/components/schemas/Timestamp'

@@ -253,7 +253,10 @@ components:
             type: object
             required: [itemId, quantity]
             properties: { itemId: { $ref: 'common.yaml#/components/schemas/Id' }, quantity: { type: integer } }
-          description: The units for which it is returned. Null if it is the whole payment, or an amount that staff have named.
+          description: The units for which it is returned. Null if it is the whole payment, an amount that staff have named, or only the shipping fee.
+        shipping:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: The part of `amount` that returns the shipping fee. Absent in a refund of all that is left, which includes it.
         reason: { type: string }
         createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         madeAt:
@@ -313,7 +316,7 @@ components:
         codes: { type: array, items: { type: string } }
     OrderRefundRequest:
       type: object
-      description: A reason, and one of `units`, `amount` and `items`.
+      description: A reason, and one of `units`, `amount` and `items`. `shipping` stands alone or beside `items`.
       required: [reason]
       properties:
         reason: { type: string, minLength: 1, maxLength: 500, description: For the audit log. }
@@ -328,6 +331,9 @@ components:
           maxItems: 20
           items: { $ref: 'reservations.yaml#/components/schemas/ReservationItemInput' }
           description: Returns what these units of the order cost.
+        shipping:
+          type: boolean
+          description: 'True: returns the shipping fee, which is possible once. A refund of the whole order always includes it.'
       additionalProperties: false
     RefundedOrder:
       type: object

@@ -24,6 +24,8 @@ export interface ReturnedPart extends RefundKey {
   rid: string;
   amount: number;
   items: ItemQuantity[] | null;
+  /** The part of `amount` that returns the shipping fee. */
+  shipping: number | null;
 }
 
 /** A refund in our records. */
@@ -83,7 +85,7 @@ export class NoteRefunds {
       name: 'refund-made',
       text: `UPDATE refund r SET state = 'DONE', updated_at = clock_timestamp() FROM unnest($1::text[], $2::timestamptz[]) AS n (payment_id, at)
         WHERE r.payment_id = n.payment_id AND ${stateIs('r.state', 'WAITING')} AND (r.failed_at IS NULL OR r.failed_at < n.at)
-        RETURNING r.payment_id AS "paymentId", r.number, r.sale_id AS "saleId", r.rid, r.amount::float8 AS amount, r.items, r.is_part AS "isPart"`,
+        RETURNING r.payment_id AS "paymentId", r.number, r.sale_id AS "saleId", r.rid, r.amount::float8 AS amount, r.items, r.shipping::float8 AS shipping, r.is_part AS "isPart"`,
       values,
     });
     await tx.query({
@@ -131,7 +133,7 @@ export class NoteRefunds {
     // The total of an old notice still contains a refund that has failed since.
     if (confirmed === null && refunds.some(({ failedLater }) => failedLater)) return [];
     const { done, unasked } = readTotal(refunds, amount, confirmed);
-    const columns = `payment_id AS "paymentId", number, rid, amount::float8 AS amount, items`;
+    const columns = `payment_id AS "paymentId", number, rid, amount::float8 AS amount, items, shipping::float8 AS shipping`;
     const made = await tx.query<ReturnedPart>(
       `UPDATE refund SET state = 'DONE', updated_at = clock_timestamp() WHERE payment_id = $1 AND number = ANY($2::int[]) RETURNING ${columns}`,
       [paymentId, numbers(done)],

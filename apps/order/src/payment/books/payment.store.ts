@@ -14,6 +14,8 @@ export interface PaymentRow {
   rid: string;
   provider: string;
   amount: number;
+  /** The part of `amount` that is the shipping fee. It never changes, also if the money pays another order later. */
+  shipping: number | null;
   currency: string;
   state: PaymentState;
   redirectUrl: string | null;
@@ -64,7 +66,7 @@ export interface PaymentStanding {
 }
 
 export const paymentColumns = `p.payment_id AS "paymentId", p.sale_id AS "saleId", p.rid, p.provider, p.amount::float8 AS amount, p.currency, p.state,
-  p.redirect_url AS "redirectUrl", p.return_url AS "returnUrl", p.expires_at AS "expiresAt", p.pays, p.opened_for AS "openedFor", p.start_key AS "startKey", p.description`;
+  p.redirect_url AS "redirectUrl", p.return_url AS "returnUrl", p.expires_at AS "expiresAt", p.pays, p.opened_for AS "openedFor", p.start_key AS "startKey", p.description, p.shipping::float8 AS shipping`;
 export const isLive = ({ state }: PaymentRow): boolean =>
   (livePaymentStates as readonly PaymentState[]).includes(state);
 
@@ -78,6 +80,7 @@ export const paymentOrderOf = (row: PaymentRow): PaymentOrder => ({
   returnUrl: row.returnUrl,
   expiresAtMs: row.expiresAt.getTime(),
   ...(row.description ? { description: row.description } : {}),
+  ...(row.shipping ? { shipping: row.shipping } : {}),
 });
 
 /**
@@ -132,16 +135,17 @@ export class PaymentStore {
     if (rows.length === 0) return [];
     const written = await tx.query<Pick<PaymentRow, 'paymentId' | 'description'>>({
       name: 'payment-insert',
-      text: `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key, description)
+      text: `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key, shipping, description)
         SELECT n.*, ${descriptionSql}
         FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::bigint[], $6::text[], $7::text[], $8::timestamptz[],
-            $9::text[], $10::text[], $11::text[])
-          AS n (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key)
+            $9::text[], $10::text[], $11::text[], $12::bigint[])
+          AS n (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key, shipping)
         WHERE clock_timestamp() < n.expires_at RETURNING payment_id AS "paymentId", description`,
       values: [
         ...columnsOf(rows, 'paymentId', 'saleId', 'rid', 'provider', 'amount', 'currency', 'returnUrl'),
         texts(rows.map((row) => row.expiresAt.toISOString())),
         ...columnsOf(rows, 'state', 'redirectUrl', 'startKey'),
+        texts(rows.map(({ shipping }) => (shipping === null ? null : String(shipping)))),
       ],
     });
     const byId = new Map(rows.map((row) => [row.paymentId, row]));

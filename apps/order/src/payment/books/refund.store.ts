@@ -27,6 +27,8 @@ export interface RefundRow extends RefundKey {
 export interface RefundedPart {
   amount: number;
   items: readonly ItemQuantity[] | null;
+  /** The part of `amount` that returns the shipping fee. */
+  shipping?: number | undefined;
 }
 
 const refundColumns = 'payment_id AS "paymentId", number, rid, amount::float8 AS amount, currency, state';
@@ -81,13 +83,13 @@ export class RefundStore {
     return new Set(rows.map((row) => row.paymentId));
   }
 
-  /** The units of an order for which money was refunded. */
-  async itemsOf(tx: Transaction, { saleId, rid }: OrderRef): Promise<ItemQuantity[]> {
-    const rows = await tx.query<{ items: ItemQuantity[] }>(
-      'SELECT r.items FROM payment p JOIN refund r USING (payment_id) WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays AND r.items IS NOT NULL',
+  /** The units of an order for which money was refunded, and whether its shipping fee was. */
+  async namedIn(tx: Transaction, { saleId, rid }: OrderRef): Promise<{ items: ItemQuantity[]; hasShipping: boolean }> {
+    const rows = await tx.query<{ items: ItemQuantity[] | null; hasShipping: boolean }>(
+      `SELECT r.items, r.shipping IS NOT NULL AS "hasShipping" FROM payment p JOIN refund r USING (payment_id) WHERE p.sale_id = $1 AND p.rid = $2 AND p.pays`,
       [saleId, rid],
     );
-    return rows.flatMap(({ items }) => items);
+    return { items: rows.flatMap(({ items }) => items ?? []), hasShipping: rows.some((row) => row.hasShipping) };
   }
 
   /**
@@ -97,14 +99,14 @@ export class RefundStore {
   async requestPart(
     tx: Transaction,
     paymentId: string,
-    { amount, items, isLast }: RefundedPart & { isLast: boolean },
+    { amount, items, shipping, isLast }: RefundedPart & { isLast: boolean },
     reason: string,
   ): Promise<RefundKey> {
     const [key] = await tx.query<RefundKey>(
-      `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state, is_part, items)
-       SELECT p.payment_id, m.next, p.sale_id, p.rid, $2, p.currency, $3, 'WAITING', $4, $5 FROM payment p JOIN ${moneySql} WHERE p.payment_id = $1
+      `INSERT INTO refund (payment_id, number, sale_id, rid, amount, currency, reason, state, is_part, items, shipping)
+       SELECT p.payment_id, m.next, p.sale_id, p.rid, $2, p.currency, $3, 'WAITING', $4, $5, $6 FROM payment p JOIN ${moneySql} WHERE p.payment_id = $1
        RETURNING payment_id AS "paymentId", number`,
-      [paymentId, amount, reason, !isLast, items && JSON.stringify(items)],
+      [paymentId, amount, reason, !isLast, items && JSON.stringify(items), shipping ?? null],
     );
     return key!;
   }

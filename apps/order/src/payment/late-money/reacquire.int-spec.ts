@@ -4,7 +4,9 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { LatePaymentHarness, reserveAnswers, reserveAttempts, reserved } from '../../support/late-payment.harness.js';
 import { currency, price, type OrderHarness } from '../../support/order.harness.js';
+import { paymentNotice } from '../../support/payment-notice.js';
 import { ReacquisitionStore } from '../books/reacquisition.store.js';
+import { NoticeHandler } from '../race/notice.handler.js';
 import { LateMoney } from './late-money.js';
 import { ReacquireJob } from './reacquire.job.js';
 import { ReserveClient } from './reserve.client.js';
@@ -83,6 +85,25 @@ describe('late money (captured after its order was closed) in a sale that reserv
     const money = { taken: { amount: price }, returned: { amount: 100 }, refunded: { amount: 0 } };
     expect(orders).toMatchObject([{ state: 'PAID', amount: { amount: price - 100 }, money }]);
     await eventually(async () => expect(await harness.audit(saleId)).toMatchObject({ verdict: 'clean' }));
+  });
+
+  it('pays a new order with its shipping fee, and goes back if a lower price has lost the free shipping', async () => {
+    const gbp = (amount: number) => ({ amount, currency });
+    const shipping = { fee: gbp(390), freeFrom: null, countries: null };
+    const [same, dearer] = await Promise.all([
+      harness.late({ shipping }),
+      harness.late({ shipping: { ...shipping, freeFrom: gbp(price) } }),
+    ]);
+    await at.database.query('UPDATE sale_item SET price = price - 1 WHERE sale_id = $1', [dearer.sale.saleId]);
+    for (const { old, paymentId } of [same, dearer]) {
+      const notice = paymentNotice(old, paymentId, 'captured', { amount: gbp((await at.row(old)).amount) });
+      await at.service.get(NoticeHandler).handle('sandbox', notice);
+    }
+    await eventually(() => harness.expectReacquired(same));
+    expect(await harness.orderView(same.renewed)).toMatchObject({ amount: gbp(price + 390), shipping: gbp(390) });
+    await eventually(() =>
+      harness.expectRefunded(dearer, 'the money is less than the new order costs, or not there any more'),
+    );
   });
 
   it.each(['sold-out', 'ended'] as const)(

@@ -120,6 +120,7 @@ export class PaymentPage {
       providers: takersOf(this.providers.all, amount),
       shop: payment.shop,
       goods: payment.goods,
+      ...(payment.shipping === null ? {} : { shipping: { ...amount, amount: payment.shipping } }),
       amount,
       expiresAt: isoTime(payment.expiresAt.getTime()),
       state,

@@ -59,6 +59,18 @@ describe('a checkout session', () => {
     expect(stripe.sessionOf(payment.paymentId)['shown']).toEqual({ page, receipt: page, statement });
   });
 
+  it.each([
+    [{ amount: 2_390, currency: 'EUR' }, 390, ['Lamp 2000', 'Shipping 390']],
+    [{ amount: 390, currency: 'EUR' }, 390, ['Lamp 0', 'Shipping 390']],
+    // Stripe takes dinars only in steps of ten.
+    [{ amount: 2_000, currency: 'KWD' }, 395, ['Lamp 2000']],
+  ])('shows the shipping fee in %j as a line of its own, if Stripe can state it', async (amount, shipping, lines) => {
+    const payment = paymentOrder({ description: 'Lamp', amount, shipping });
+    await harness.provider.open(payment);
+    const shown: { name: string; amount: number }[] = stripe.sessionOf(payment.paymentId)['lines'];
+    expect(shown.map((line) => `${line.name} ${line.amount}`)).toEqual(lines);
+  });
+
   it('names the order if it has no description, and is found by a retry that has one', async () => {
     const payment = paymentOrder();
     stripe.trouble = 'lose';

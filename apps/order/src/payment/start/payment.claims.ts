@@ -187,6 +187,7 @@ function newPayment({ ask, provider }: PaymentStart, order: OrderRow): NewPaymen
     rid: order.rid,
     provider: ask.provider,
     amount: order.amount,
+    shipping: order.shipping,
     currency: order.currency,
     state: redirectUrl === null ? 'STARTING' : 'OPEN',
     redirectUrl,

@@ -37,9 +37,9 @@ const owesSql = `(${isLiveSql} AND ${hasLineSql('l.owed > 0')})`;
 
 /**
  * Whether all money of the payment `p` goes back in parts, because staff have refunded by item everything that cost
- * something. The order then goes on with its other units, also when the payment is REFUNDED.
+ * something, and the shipping fee. The order then goes on with its other units, also when the payment is REFUNDED.
  */
-export const isRefundedByItemSql = `(EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.is_part AND r.items IS NOT NULL)
+export const isRefundedByItemSql = `(EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.is_part AND (r.items IS NOT NULL OR r.shipping IS NOT NULL))
   AND EXISTS (SELECT FROM (SELECT) AS one JOIN ${moneySql} WHERE m.parts >= m.taken))`;
 
 /** Whether a payment, a refund or a late payment of the order is under way. */

@@ -158,13 +158,13 @@ export class OrderAnnouncer {
   async partRefunded(
     tx: Transaction,
     order: OrderRow,
-    parts: readonly (RefundKey & { amount: number; items: ItemQuantity[] | null })[],
+    parts: readonly (RefundKey & { amount: number; items: ItemQuantity[] | null; shipping: number | null })[],
     returned: number,
   ): Promise<void> {
     const noticeOf = await withLines(tx, [order]);
-    const orders = parts.map(({ amount, items, ...key }) => ({
+    const orders = parts.map(({ amount, items, shipping, ...key }) => ({
       ...noticeOf(order),
-      part: { id: refundIdOf(key), amount, items },
+      part: { id: refundIdOf(key), amount, items, ...(shipping === null ? {} : { shipping }) },
       returned,
       returnedAtMs: Date.now(),
     }));
@@ -259,6 +259,7 @@ function notice(order: OrderRow, money?: Pick<PaymentMoney, 'taken' | 'parts'>):
     state: publicState(order.state, order.payBy),
     reason: order.state === 'CLOSED' ? order.reason : null,
     amount: order.amount,
+    ...(order.shipping === null ? {} : { shipping: order.shipping }),
     currency: order.currency,
     payByMs: order.payBy?.getTime() ?? null,
     updatedAtMs: order.updatedAt.getTime(),

@@ -21,6 +21,8 @@ export interface OrderRow {
   cause: EndCause | null;
   version: number;
   amount: number;
+  /** The part of `amount` that is the shipping fee. Null: the order has no goods, or its sale has no terms of shipping. */
+  shipping: number | null;
   currency: string;
   /** Null for an order that never waited for payment. */
   payBy: Date | null;
@@ -40,7 +42,7 @@ export interface OrderRow {
 
 /** The columns of {@link OrderRow}, for statements that read or return whole rows. `orders` needs the alias o. */
 export const orderColumns = `o.sale_id AS "saleId", o.rid, o.lane, o.account_id AS "accountId", o.ip_hash AS "ipHash", o.number::float8 AS number,
-  o.items, o.state, o.reason, o.cause, o.version, o.amount::float8 AS amount, o.currency, o.pay_by AS "payBy", o.reserved_at AS "reservedAt",
+  o.items, o.state, o.reason, o.cause, o.version, o.amount::float8 AS amount, o.shipping::float8 AS shipping, o.currency, o.pay_by AS "payBy", o.reserved_at AS "reservedAt",
   o.created_at AS "createdAt", o.updated_at AS "updatedAt", o.paid_at AS "paidAt", o.closing_since AS "closingSince", o.missing, o.reference`;
 
 /** Also the answer for an order of another account or merchant. */

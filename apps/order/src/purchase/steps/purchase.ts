@@ -1,4 +1,12 @@
-import type { Allotment, EndCause, ItemQuantity, ReleaseReason, Reservation } from '@floodgate/contracts';
+import {
+  shippingFee,
+  subtotalOf,
+  type Allotment,
+  type EndCause,
+  type ItemQuantity,
+  type ReleaseReason,
+  type Reservation,
+} from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import type { LaneStock } from '../../stock/ledger/lane-stock.js';
 import { priceFor } from '../../stock/sale/sale-versions.js';
@@ -46,8 +54,11 @@ export function newPurchase(
 ): Purchase {
   const now = new Date(nowMs);
   const times = { reservedAtMs: reservation.reservedAtMs, createdAtMs: nowMs };
-  const priceOf = (itemId: string): number =>
-    priceFor(sale.versions, itemId, times) ?? stock.find(lane, itemId)?.price ?? 0;
+  const lines = reservation.items.map(({ itemId, quantity }) => {
+    const { kind, price } = stock.find(lane, itemId) ?? unknownItem;
+    return { kind, price: priceFor(sale.versions, itemId, times) ?? price, quantity };
+  });
+  const shipping = shippingFee(sale.shipping, lines);
   const order: OrderRow = {
     saleId: sale.saleId,
     rid: reservation.rid,
@@ -60,7 +71,8 @@ export function newPurchase(
     reason: null,
     cause: null,
     version: 1,
-    amount: reservation.items.reduce((sum, { itemId, quantity }) => sum + quantity * priceOf(itemId), 0),
+    amount: subtotalOf(lines) + (shipping ?? 0),
+    shipping,
     currency: sale.currency,
     payBy: state === 'PENDING' ? payByOf(sale, nowMs) : null,
     reservedAt: new Date(reservation.reservedAtMs),
@@ -73,6 +85,8 @@ export function newPurchase(
   };
   return { order, hasRow: false, holdsStock: 'no' };
 }
+
+const unknownItem = { kind: 'unknown', price: 0 };
 
 /** Buyers who pay at pickup have until the sale's date. Those who come later have as long as others have to pay. */
 export const payByOf = ({ collectByMs, paymentWindowMs }: SaleCopy, nowMs: number): Date =>

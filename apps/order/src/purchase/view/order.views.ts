@@ -67,6 +67,7 @@ export function reservationView(order: OrderRow, vouchers: ReadonlySet<string>):
     reason: order.state === 'CLOSED' ? order.reason : null,
     orderId: queued ? null : order.rid,
     amount: queued ? null : amountOf(order),
+    ...(queued ? {} : shippingOf(order)),
     payBy: timeOrNull(order.payBy),
     number: order.number,
     ahead: queued ? null : 0,
@@ -93,6 +94,7 @@ export function orderView(
       const amount = priceFor(versions, itemId, timesOf(order)) ?? price;
       return { itemId, skuId, title, quantity, price: { amount, currency: order.currency } };
     }),
+    ...shippingOf(order),
     amount: amountOf(order),
     state: publicState(order.state, order.payBy),
     reason: order.state === 'CLOSED' ? order.reason : null,
@@ -127,4 +129,6 @@ export function withCodes(order: OrderView, issued: readonly IssuedCode[]): Orde
 }
 
 const amountOf = (order: OrderRow): Money => ({ amount: order.amount, currency: order.currency });
+const shippingOf = ({ shipping: amount, currency }: OrderRow): { shipping?: Money } =>
+  amount === null ? {} : { shipping: { amount, currency } };
 const timeOrNull = (time: Date | null): string | null => (time ? isoTime(time.getTime()) : null);

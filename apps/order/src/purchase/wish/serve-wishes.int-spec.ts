@@ -67,6 +67,15 @@ describe('wishes for units that come back', () => {
     expect(await lastSync(sale)).toEqual(synced);
   });
 
+  it('become orders with the shipping fee', async () => {
+    const shipping = { fee: { amount: 390, currency: 'GBP' }, freeFrom: null, countries: null };
+    const { sale, orders } = await soldOut(1, { shipping });
+    await wish(sale, 'ann');
+    await at.close(sale, [orders[0]!.rid]);
+    const [served] = await ordersOf(sale, 'ann');
+    expect(await at.orders.find(served!.rid)).toMatchObject({ amount: 640, shipping: 390 });
+  });
+
   it('get the units that came back during a pause when the sale continues', async () => {
     const { sale, orders } = await soldOut(1);
     await wish(sale, 'ann');

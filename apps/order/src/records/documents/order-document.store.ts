@@ -31,7 +31,8 @@ type PaymentRow = MoneyRow &
     reference: string | null;
     paid: Money | null;
   };
-type RefundRow = MoneyRow & Pick<OrderRefundDocumentView, 'paymentId' | 'items' | 'reason'> & { madeAt: Date | null };
+type RefundRow = MoneyRow &
+  Pick<OrderRefundDocumentView, 'paymentId' | 'items' | 'reason'> & { madeAt: Date | null; shipping: number | null };
 
 /** Reads the sales, payments and refunds of a batch of orders. */
 @Injectable()
@@ -70,17 +71,18 @@ export class OrderDocumentStore {
   async refunds(orders: readonly OrderRow[]): Promise<Map<string, OrderRefundDocumentView[]>> {
     const rows = await this.database.query<RefundRow>({
       name: 'document-refunds',
-      text: `SELECT p.rid, ${refundIdSql} AS id, p.payment_id AS "paymentId", r.items, r.amount::float8 AS amount, r.currency, r.reason, r.created_at AS "createdAt",
+      text: `SELECT p.rid, ${refundIdSql} AS id, p.payment_id AS "paymentId", r.items, r.shipping::float8 AS shipping, r.amount::float8 AS amount, r.currency, r.reason, r.created_at AS "createdAt",
           CASE WHEN r.state = 'DONE' THEN r.updated_at END AS "madeAt"
         FROM ${paymentsOfOrders} JOIN LATERAL (SELECT * FROM refund WHERE payment_id = p.payment_id OFFSET 0) AS r ON true
         ORDER BY r.created_at, r.number`,
       values: keysOf(orders),
     });
-    return byOrder(rows, ({ id, paymentId, items, reason, createdAt, madeAt, ...row }) => ({
+    return byOrder(rows, ({ id, paymentId, items, shipping, reason, createdAt, madeAt, ...row }) => ({
       id,
       paymentId,
       amount: amountOf(row),
       items,
+      ...(shipping === null ? {} : { shipping: amountOf({ ...row, amount: shipping }) }),
       reason,
       createdAt: isoTime(createdAt.getTime()),
       madeAt: madeAt && isoTime(madeAt.getTime()),

@@ -9,6 +9,7 @@ import { passesSql } from '../../stock/stock-change/passes.sql.js';
 export interface ItemUnits {
   itemId: string;
   skuId: string;
+  kind: string;
   price: number;
   quota: number;
   perAccount: number | null;
@@ -30,14 +31,15 @@ const sources = {
     FROM ledger_seal s JOIN ledger e USING (sale_id, seq) WHERE s.sale_id = $1 ORDER BY s.number`,
   orders: `SELECT rid AS id, lane, account_id AS "accountId", items, state, reason, amount::float8 AS amount, currency, number::float8 AS number, version,
       reserved_at AS "reservedAt", created_at AS "createdAt", paid_at AS "paidAt", missing, CASE WHEN NOT w.got_kept_units THEN w.made_at END AS "wishedAt",
-      CASE WHEN w.got_kept_units THEN w.made_at END AS "waitedSince"
+      CASE WHEN w.got_kept_units THEN w.made_at END AS "waitedSince", shipping::float8 AS shipping
     FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, got_kept_units FROM wish WHERE sale_id = $1 AND rid IS NOT NULL) AS w ON w.wished = o.rid
     WHERE sale_id = $1 ORDER BY rid`,
   payments: `SELECT p.payment_id AS id, p.rid AS "orderId", p.provider, p.amount::float8 AS amount, p.currency, p.state, p.pays AS "isOrders",
       EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.state = 'WAITING')
         OR EXISTS (SELECT FROM reacquisition q WHERE q.payment_id = p.payment_id AND q.state = 'WAITING') AS "underWay",
       CASE WHEN p.state = 'CAPTURED' AND m.returned > 0 THEN m.returned END AS "refunded",
-      CASE WHEN p.opened_for IS NOT NULL AND m.taken < p.amount THEN m.taken END AS "taken"
+      CASE WHEN p.opened_for IS NOT NULL AND m.taken < p.amount THEN m.taken END AS "taken",
+      (SELECT sum(r.shipping)::float8 FROM refund r WHERE r.payment_id = p.payment_id) AS "shippingRefunded"
     FROM payment p JOIN ${moneySql} WHERE p.sale_id = $1 ORDER BY p.payment_id`,
   line: `SELECT pseudonym AS account, in_draw AS "inDraw", number FROM line_place WHERE sale_id = $1 ORDER BY pseudonym`,
   // Without the id of the cause, because a receipt's number is a shop's own text.
@@ -80,7 +82,7 @@ export class ExportStore {
 
   async items(tx: Transaction, saleId: string): Promise<ItemUnits[]> {
     return tx.query<ItemUnits>(
-      `SELECT i.item_id AS "itemId", i.sku_id AS "skuId", i.price::float8 AS price, i.quota, i.per_account AS "perAccount",
+      `SELECT i.item_id AS "itemId", i.sku_id AS "skuId", i.kind, i.price::float8 AS price, i.quota, i.per_account AS "perAccount",
          sum(l.allotment - l.held - l.sold - l.burned)::float8 AS free, sum(l.held)::float8 AS held, sum(l.sold)::float8 AS sold, sum(l.burned)::float8 AS burned
        FROM sale_item i JOIN lane_item l USING (sale_id, item_id) WHERE i.sale_id = $1 GROUP BY i.sale_id, i.item_id ORDER BY i.item_no`,
       [saleId],

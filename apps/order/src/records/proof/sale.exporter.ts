@@ -12,12 +12,14 @@ import { sealedAtOnceMax, SealStore, type ChainHead, type SealedEntry } from './
 
 /**
  * The format of the certificate and the files. A verifier must refuse formats that it does not know. The later ones are used
- * only where they are needed, so that an old copy of the verifier accepts all other sales. The third one has several prices of an item.
+ * only where they are needed, so that an old copy of the verifier accepts all other sales. The third one has several prices of an item,
+ * the fourth one a shipping fee.
  */
 const formats = {
   first: 'floodgate-certificate/1',
   second: 'floodgate-certificate/2',
   third: 'floodgate-certificate/3',
+  fourth: 'floodgate-certificate/4',
 } as const;
 const files = {
   ledger: 'ledger.ndjson',
@@ -131,7 +133,7 @@ export class SaleExporter {
     const [items, head] = [await this.store.items(tx, saleId), latest.at(-1) ?? (await this.seals.head(tx, saleId))];
     const isRepriced = policy.versions?.some(({ prices }) => Object.keys(prices).length > 0) ?? false;
     const isSecond = !isRepriced && (await this.store.needsSecondFormat(tx, saleId));
-    const format = formats[isRepriced ? 'third' : isSecond ? 'second' : 'first'];
+    const format = formats[feeOf(policy) ? 'fourth' : isRepriced ? 'third' : isSecond ? 'second' : 'first'];
     const line = toKey && { line: { ...toKey, seed: drawSeed(policy.ridSecret) } };
     return { format, ...certificate(policy, items, head, digests), ...line };
   }
@@ -189,17 +191,23 @@ function numbered({ account, inDraw, number }: ExportRow, draw: (Draw & { key: s
  * the sale's secret connects to the account.
  */
 function shown(
-  { accountId, missing, wishedAt, waitedSince, refunded, taken, ...row }: ExportRow,
+  { accountId, missing, wishedAt, waitedSince, refunded, taken, shipping, shippingRefunded, ...row }: ExportRow,
   { ridSecret }: SalePolicy,
 ): Record<string, unknown> {
   // Exports of earlier releases do not have these members, and a purge compares exports byte by byte.
   if (accountId === undefined)
-    return { ...row, ...(refunded ? { refunded } : {}), ...(typeof taken === 'number' ? { taken } : {}) };
+    return {
+      ...row,
+      ...(refunded ? { refunded } : {}),
+      ...(typeof taken === 'number' ? { taken } : {}),
+      ...(shippingRefunded ? { shippingRefunded } : {}),
+    };
   return {
     ...row,
     ...(missing ? { missing } : {}),
     ...(wishedAt ? { wishedAt } : {}),
     ...(waitedSince ? { waitedSince } : {}),
+    ...(shipping ? { shipping } : {}),
     account: pseudonymOf(ridSecret, accountId),
   };
 }
@@ -211,6 +219,7 @@ function certificate(
   digests: Record<string, FileDigest>,
 ): Certificate {
   const { saleId, state, latePayment, currency, perAccount, perIp, lanes } = policy;
+  const shipping = feeOf(policy);
   return {
     saleId,
     exportedAt: isoTime(policy.readAtMs),
@@ -224,13 +233,19 @@ function certificate(
       currency,
       limits: { perAccount, perIp },
       lanes,
+      ...(shipping && { shipping }),
     },
     ...(policy.versions ? { terms: policy.versions.map(shownVersion) } : {}),
-    items,
+    // Only the fee depends on the kind of an item.
+    items: shipping ? items : items.map(({ kind: _kind, ...item }) => item),
     chain: { genesis: genesisHash(saleId), entries: head.number, head: head.hash },
     files: digests,
   };
 }
+
+/** The terms of the sale's shipping fee, in minor units. Null: it charges none. */
+const feeOf = ({ shipping }: SalePolicy) =>
+  shipping?.fee.amount ? { fee: shipping.fee.amount, freeFrom: shipping.freeFrom?.amount ?? null } : null;
 
 /** Times and prices of one version of the sale. An order has seen the last version that was known before the order was made. */
 const shownVersion = ({ version, knownMs, opensAtMs, closesAtMs, prices }: SaleVersion) => ({

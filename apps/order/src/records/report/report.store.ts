@@ -6,7 +6,7 @@ import { moneySql, payingPaymentSql, refundedSql } from '../../purchase/money/pa
 /** The report covers this many seconds. After them, a flash sale has only payments that time out. */
 const secondsMax = 600;
 
-type SaleMoney = Record<'taken' | 'returned' | 'waiting' | 'refunded', number>;
+type SaleMoney = Record<'taken' | 'returned' | 'waiting' | 'refunded', number> & { shipping: number | null };
 
 /** The course of a sale, from its orders and ledger. */
 @Injectable()
@@ -29,6 +29,7 @@ export class ReportStore {
       funnel: { ...funnel, ...reasons },
       soldOutAt: lastOf(items),
       amount: { amount, currency },
+      ...(money.shipping === null ? {} : { shipping: { amount: money.shipping, currency } }),
       refunded: { amount: money.refunded, currency },
       money: {
         taken: { amount: money.taken, currency },
@@ -52,11 +53,12 @@ export class ReportStore {
     return rows[0]!;
   }
 
-  /** The money of all orders that were ever paid. `refunded`: the partial refunds of those that are still paid. */
+  /** The money of all orders that were ever paid. `refunded`: the partial refunds of those that are still paid, and `shipping` their fees. */
   private async money(saleId: string): Promise<SaleMoney> {
     const rows = await this.database.query<SaleMoney>(
       `SELECT coalesce(sum(m.taken), 0)::bigint AS taken, coalesce(sum(m.returned), 0)::bigint AS returned, coalesce(sum(m.waiting), 0)::bigint AS waiting,
-         coalesce(sum(${refundedSql}) FILTER (WHERE o.state IN ('PAID', 'FULFILLED')), 0)::bigint AS refunded
+         coalesce(sum(${refundedSql}) FILTER (WHERE o.state IN ('PAID', 'FULFILLED')), 0)::bigint AS refunded,
+         (sum(o.shipping) FILTER (WHERE o.state IN ('PAID', 'FULFILLED')))::bigint AS shipping
        FROM orders o JOIN ${payingPaymentSql} JOIN ${moneySql} WHERE o.sale_id = $1 AND o.paid_at IS NOT NULL`,
       [saleId],
     );

@@ -2,11 +2,12 @@ import type { Transaction } from '@floodgate/platform';
 import { effectOf, type Counter, type LedgerEntry } from './entries.js';
 import { lockLane } from './lane-lock.js';
 
-/** An item of a lane: its counters, SKU and price. `price` in minor units. */
+/** An item of a lane: its counters, SKU, kind and price. `price` in minor units. */
 export interface LaneItem extends Record<Counter, number> {
   lane: number;
   itemId: string;
   skuId: string;
+  kind: 'goods' | 'voucher';
   price: number;
   perAccount: number | null;
   /** Sales have set aside more units of the SKU than there are. */
@@ -90,7 +91,7 @@ export async function lockStock(
       FROM unnest($2::int[], $3::text[]) AS wanted (lane, item_id)
       CROSS JOIN LATERAL (SELECT lane, item_id AS "itemId", allotment, held, sold, burned
         FROM lane_item WHERE sale_id = $1 AND lane = wanted.lane AND item_id = wanted.item_id FOR UPDATE) AS s
-      CROSS JOIN LATERAL (SELECT sku_id AS "skuId", price::float8 AS price, per_account AS "perAccount", scarce
+      CROSS JOIN LATERAL (SELECT sku_id AS "skuId", kind, price::float8 AS price, per_account AS "perAccount", scarce
         FROM sale_item WHERE sale_id = $1 AND item_id = wanted.item_id OFFSET 0) AS i`,
     values: [saleId, pairs.map((pair) => pair.lane), pairs.map((pair) => pair.itemId)],
   });

@@ -9,6 +9,7 @@ import {
   type MessageBody,
   type Refusal,
   type SaleDocument,
+  type Shipping,
   type StoredSaleState,
 } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
@@ -38,6 +39,7 @@ export interface SaleCopy {
   collectByMs: number | null;
   /** Who gets units that come back: the buyers on the page, or those who wished for them. */
   returns: NonNullable<SaleDocument['returns']>;
+  shipping: Shipping | null;
   armed: boolean;
   /** The sale is over, and its unsold units are free for other sales. */
   stockFreed: boolean;
@@ -48,7 +50,7 @@ export interface SaleCopy {
 }
 
 export const saleColumns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
-  payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, collect_by_ms::float8 AS "collectByMs", returns, armed, stock_freed AS "stockFreed", versions,
+  payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, collect_by_ms::float8 AS "collectByMs", returns, shipping, armed, stock_freed AS "stockFreed", versions,
   (extract(epoch FROM clock_ms()) * 1000)::float8 AS "readAtMs"`;
 
 /** Thrown if this service does not have the sale yet. The sale follows within moments, so the caller tries again. */
@@ -92,8 +94,8 @@ export class SaleStore {
     if (await this.isPurged(tx, sale.saleId)) return false;
     const inserted = await tx.query(
       `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency,
-         unpaid_max, per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms, needs_all_codes, one_session_per_buyer, shop_name)
-       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
+         unpaid_max, per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms, needs_all_codes, one_session_per_buyer, shop_name, shipping)
+       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
       [
         sale.saleId,
         sale.version,
@@ -117,6 +119,7 @@ export class SaleStore {
         sale.needsAllCodes ?? false,
         sale.activity?.oneSessionPerBuyer ?? false,
         sale.shop?.name ?? null,
+        sale.shipping ? JSON.stringify(sale.shipping) : null,
       ],
     );
     if (inserted.length === 0) return false;

@@ -45,6 +45,7 @@ const patches = {
   opensAtMs: { opensAt: iso(opensAtMs + minuteMs) },
   limits: { limits: { perAccount: 9 } },
   collectByMs: { payment: 'at-pickup', collectBy: iso(closesAtMs + minuteMs) },
+  shipping: { shipping: { fee: price } },
   codes: { codes: 'all' },
   'items.product': ofItem(variant),
   'items.options': ofItem(variant),

@@ -36,6 +36,7 @@ export function saleFaults(
   return [
     ...faults,
     ...pickupFaults(sale),
+    ...shippingFaults(sale),
     ...itemFaults(sale.items ?? []),
     ...variantFaults(sale.items ?? [], stored?.items),
     ...waveFaults(sale, stored?.items),
@@ -62,6 +63,15 @@ function pickupFaults({ payment, collectBy, opensAt, closesAt, items = [] }: Par
   if (closesAt && atMs > Date.parse(closesAt) + collectLaterMaxMs)
     faults.push({ path: '/collectBy', message: 'must be at most 90 days after closesAt' });
   return faults;
+}
+
+function shippingFaults({ shipping, payment, items }: Partial<SaleInput>): Fault[] {
+  if (!shipping) return [];
+  if (payment === 'at-pickup') return [{ path: '/shipping', message: 'must be null: buyers collect their goods' }];
+  const currency = items?.[0]?.price.currency ?? shipping.fee.currency;
+  return (['fee', 'freeFrom'] as const)
+    .filter((name) => shipping[name] && shipping[name].currency !== currency)
+    .map((name) => ({ path: `/shipping/${name}/currency`, message: `a sale has one currency: ${currency}` }));
 }
 
 function itemFaults(items: SaleInput['items']): Fault[] {

@@ -1,4 +1,4 @@
-import { moneyText, type ProviderAmounts } from '@floodgate/contracts';
+import { moneyText, shippingFee, type ProviderAmounts } from '@floodgate/contracts';
 import type { Sale, SaleItem } from '../sale.js';
 import { named } from './item-names.js';
 
@@ -8,9 +8,20 @@ import { named } from './item-names.js';
  */
 type Amounts = readonly ProviderAmounts[] | null;
 
-/** Whether the provider accepts the item's price. A free item needs no payment. */
-const takes = ({ min, max, step }: ProviderAmounts, { price: { amount } }: SaleItem): boolean =>
-  amount === 0 || (amount >= min && amount <= max && amount % step === 0);
+/** What an order of one unit costs, in minor units. */
+const costOf = ({ shipping }: Sale, { kind, price: { amount } }: SaleItem): number =>
+  amount + (shippingFee(shipping, [{ kind, price: amount, quantity: 1 }]) ?? 0);
+
+/** Whether the provider accepts an order of the item. One that costs nothing needs no payment. */
+function takes({ min, max, step }: ProviderAmounts, sale: Sale, item: SaleItem): boolean {
+  const cost = costOf(sale, item);
+  return cost === 0 || (cost >= min && cost <= max && cost % step === 0 && item.price.amount % step === 0);
+}
+
+function costText(sale: Sale, item: SaleItem): string {
+  const amount = costOf(sale, item);
+  return `${moneyText({ ...item.price, amount })}${amount === item.price.amount ? '' : ' with shipping'}`;
+}
 
 /** If buyers pay when they collect the goods, the shop takes the money itself. */
 export const isPaidOnline = ({ collectByMs }: Sale): boolean => collectByMs === null;
@@ -21,18 +32,18 @@ export const unpayable = (sale: Sale, amounts: Amounts): string | null =>
     ? null
     : named(
         sale,
-        sale.items.filter((item) => item.price.amount > 0 && !amounts.some((range) => takes(range, item))),
+        sale.items.filter((item) => costOf(sale, item) > 0 && !amounts.some((range) => takes(range, sale, item))),
         `at a price that no payment provider takes${rangesOf(amounts, sale)}`,
-        ({ price }) => moneyText(price),
+        (item) => costText(sale, item),
       );
 
 /** Returns a sentence that names the items whose price only some providers accept, or null if there are none. */
 export const partlyPayable = (sale: Sale, amounts: Amounts): string | null =>
   (isPaidOnline(sale) ? (amounts ?? []) : [])
     .flatMap((range) => {
-      const refused = sale.items.filter((item) => !takes(range, item));
+      const refused = sale.items.filter((item) => !takes(range, sale, item));
       const fault = `at a price that ${range.provider} does not take${rangesOf([range], sale)}`;
-      return named(sale, refused, fault, ({ price }) => moneyText(price)) ?? [];
+      return named(sale, refused, fault, (item) => costText(sale, item)) ?? [];
     })
     .join(' ') || null;
 

@@ -15,7 +15,7 @@ import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { DropUnits } from '../../../purchase/ending/drop-units.js';
 import { moneyOfOrders, type OrderMoney } from '../../../purchase/money/order-money.js';
-import { moneyLeft, paidFor } from '../../../purchase/money/payment-money.js';
+import { moneyLeft } from '../../../purchase/money/payment-money.js';
 import { addMoves, readLinesOf } from '../../../purchase/order/lines.store.js';
 import { publicState } from '../../../purchase/order/order.transitions.js';
 import type { FoundOrder } from '../../../purchase/staff/staff-orders.js';
@@ -23,8 +23,9 @@ import { OrderListStore } from '../../../purchase/view/order-list.store.js';
 import { orderView } from '../../../purchase/view/order.views.js';
 import { RefundStore, type RefundedPart } from '../../books/refund.store.js';
 import { PaymentProviders } from '../../provider/payment-providers.js';
+import { itemsShare, shippingShare, unitsOf, type RefundBasis } from './refund-shares.js';
 
-type Wish = Pick<Ask<'refund-order'>, 'units' | 'amount' | 'items' | 'reason'>;
+type Wish = Pick<Ask<'refund-order'>, 'units' | 'amount' | 'items' | 'shipping' | 'reason'>;
 /** What a refund has started. `after`: what it changes, for the audit log. */
 export interface StartedRefund {
   refund: View.RefundedOrderView;
@@ -43,14 +44,14 @@ export class StartRefund {
 
   /**
    * Returns a part of the money, or all that is left. The order ends when no money is left, unless the refund
-   * names items and the order has others. Call it under the lane's lock.
+   * names items or the shipping fee, and the order has other items. Call it under the lane's lock.
    * Refusals: INVALID_REQUEST, and INVALID_TRANSITION with `state`, or with `rest` if less money is left.
    */
   async start(tx: Transaction, { order, sale }: FoundOrder, wish: Wish): Promise<StartedRefund | Refusal> {
     const { saleId, rid, currency, state } = order;
     if (state !== 'PAID' && state !== 'FULFILLED') return notPaid(order);
     const { lines } = await readLinesOf(tx, order);
-    const hasLeft = lines.some(({ kind, out }) => kind === 'goods' && out > 0);
+    const hasLeft = hasGoodsOut(lines);
     if (wish.units === 'sell' && hasLeft)
       return refuse(
         'INVALID_TRANSITION',
@@ -71,13 +72,14 @@ export class StartRefund {
     if (part) {
       const refusal = this.faultOf(state, refund.amount, rest, payment);
       if (refusal) return refusal;
-      const isLast = amount === rest && !(part.items && leavesUnits(lines, part.items));
+      const isLast = amount === rest && (wish.amount !== undefined || !leavesUnits(lines, part.items ?? []));
       const key = await this.refunds.requestPart(tx, payment!.paymentId, { ...part, isLast }, wish.reason);
       // The vouchers of the last refund come back with their codes when the order ends.
       const isVoucher = ({ itemId }: ItemQuantity) => lines.some((l) => l.itemId === itemId && l.kind === 'voucher');
       const dropped = (part.items ?? []).filter((item) => !isLast || !isVoucher(item));
       await this.units.drop(tx, order, dropped, { cause: 'refund', causeId: refundIdOf(key) });
-      if (!isLast) return { refund, after: { state, amount: moneyText(refund.amount), items: part.items } };
+      const after = { state, amount: moneyText(refund.amount), items: part.items, shipping: wish.shipping };
+      if (!isLast) return { refund, after };
     }
     if (wish.units === 'missing') {
       const items = lines.flatMap(({ itemId, ordered, dropped }) =>
@@ -90,59 +92,49 @@ export class StartRefund {
     return { refund: { ...refund, units }, after: { state: 'REFUNDING', units } };
   }
 
-  /** Refunds the goods that a locked order of a withdrawn sale still owes. Its buyer keeps the rest. */
+  /**
+   * Refunds the goods that a locked order of a withdrawn sale still owes, and the shipping fee if no goods have left. Its buyer keeps
+   * the rest.
+   */
   async ofOwedGoods(tx: Transaction, order: FoundOrder['order']): Promise<void> {
-    const items = owedGoods((await readLinesOf(tx, order)).lines);
-    if (items.length === 0) return;
+    const { lines } = await readLinesOf(tx, order);
+    const items = owedGoods(lines);
+    const isFeeUnused = Boolean(order.shipping) && !hasGoodsOut(lines);
+    if (items.length === 0 && !isFeeUnused) return;
     const payment = (await moneyOfOrders(tx, [order])).get(order.rid);
-    const part = await this.partOf(tx, order, { items, reason: 'sale-withdrawn' }, payment);
+    const basis = await this.basisOf(tx, order, payment);
+    const part = sharesOf(basis, items, isFeeUnused && !basis.earlier.hasShipping);
     if ('ok' in part) throw new Error(part.detail);
     const rest = payment ? moneyLeft(payment) : 0;
     if (!payment || part.amount === 0 || rest === 0) return this.units.drop(tx, order, items, { cause: 'withdrawal' });
     // Parts must stay below the price, so the part that reaches it returns all that is left.
     const amount = payment.parts + part.amount >= payment.amount ? rest : Math.min(part.amount, rest);
+    const shipping = part.shipping && Math.min(part.shipping, amount);
     const key = await this.refunds.requestPart(
       tx,
       payment.paymentId,
-      { amount, items, isLast: false },
+      { ...part, amount, shipping, isLast: false },
       'sale-withdrawn',
     );
     await this.units.drop(tx, order, items, { cause: 'refund', causeId: refundIdOf(key) });
   }
 
-  /** The amount that staff want to return. For items, what the buyer has paid for them. */
+  /** The amount that staff want to return. For items and shipping, what the buyer has paid for them. */
   private async partOf(
     tx: Transaction,
     order: FoundOrder['order'],
-    { amount, items }: Wish,
+    { amount, items = [], shipping = false }: Wish,
     payment: OrderMoney | undefined,
   ): Promise<RefundedPart | Refusal> {
-    if (amount)
-      return amount.currency === order.currency
-        ? { amount: amount.amount, items: null }
-        : refuseField('/amount/currency', `must be ${order.currency}`, `This order was paid in ${order.currency}.`);
-    const ordered = orderView(order, await this.lists.itemFacts([order], tx)).items;
-    const earlier = await this.refunds.itemsOf(tx, order);
-    let sum = 0;
-    for (const [index, { itemId, quantity }] of items!.entries()) {
-      const item = ordered.find((one) => one.itemId === itemId);
-      const at = `/items/${index}/itemId`;
-      if (!item) return refuseField(at, 'is not in this order', `The order has no item ${itemId}.`);
-      if (items!.findIndex((one) => one.itemId === itemId) < index)
-        return refuseField(at, 'is listed twice', `The item ${itemId} is listed twice.`);
-      const left = item.quantity - unitsOf(earlier, itemId);
-      if (quantity > left) {
-        const detail = `The order has ${left} of ${itemId} that ${left === 1 ? 'is' : 'are'} not refunded.`;
-        const state = publicState(order.state, order.payBy);
-        return refuse('INVALID_TRANSITION', detail, { state, itemId, remaining: left });
-      }
-      sum += quantity * item.price.amount;
-    }
-    if (!payment) return { amount: sum, items: items! };
-    // The last units get the cents that rounding has left.
-    const before = ordered.reduce((all, { itemId, price }) => all + unitsOf(earlier, itemId) * price.amount, 0);
-    const share = paidFor(before + sum, order.amount, payment) - paidFor(before, order.amount, payment);
-    return { amount: share, items: items! };
+    if (!amount) return sharesOf(await this.basisOf(tx, order, payment), items, shipping);
+    return amount.currency === order.currency
+      ? { amount: amount.amount, items: null }
+      : refuseField('/amount/currency', `must be ${order.currency}`, `This order was paid in ${order.currency}.`);
+  }
+
+  private async basisOf(tx: Transaction, row: FoundOrder['order'], payment?: OrderMoney): Promise<RefundBasis> {
+    const order = orderView(row, await this.lists.itemFacts([row], tx));
+    return { order, payment, earlier: await this.refunds.namedIn(tx, row) };
   }
 
   private faultOf(
@@ -172,8 +164,18 @@ export class StartRefund {
   }
 }
 
-const unitsOf = (items: readonly ItemQuantity[], itemId: string): number =>
-  items.reduce((sum, item) => sum + (item.itemId === itemId ? item.quantity : 0), 0);
+/** What the buyer has paid for these units, and for shipping if `withFee`. */
+function sharesOf(basis: RefundBasis, items: readonly ItemQuantity[], withFee: boolean): RefundedPart | Refusal {
+  const forItems = itemsShare(basis, items);
+  if (typeof forItems !== 'number') return forItems;
+  const part = { amount: forItems, items: items.length > 0 ? items : null };
+  if (!withFee) return part;
+  const shipping = shippingShare(basis);
+  return typeof shipping === 'number' ? { ...part, amount: forItems + shipping, shipping } : shipping;
+}
+
+const hasGoodsOut = (lines: readonly OrderLineView[]): boolean =>
+  lines.some(({ kind, out }) => kind === 'goods' && out > 0);
 
 /** Whether the buyer has or gets other units than these. */
 const leavesUnits = (lines: readonly OrderLineView[], items: readonly ItemQuantity[]): boolean =>

@@ -1,6 +1,7 @@
 import type { View } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { moneySql } from '../../../purchase/money/payment-money.js';
 import { liveSql } from '../../../purchase/money/payment-states.js';
 import { isRefundedByItemSql, linesSql } from '../../../purchase/order/lines.sql.js';
 import { orderColumns, type OrderRow } from '../../../purchase/order/order.row.js';
@@ -31,8 +32,12 @@ const keptSql = `LEFT JOIN LATERAL (
       WHERE p.sale_id = o.sale_id AND p.rid = o.rid AND p.pays AND p.state = 'REFUNDED' AND NOT ${isRefundedByItemSql}) AS keeps,
     bool_or(l.kind = 'goods' AND l.owed > 0) AS owes, bool_or(l.kind = 'goods' AND l.out > 0) AS shipped
   FROM ${linesSql} AS l WHERE o.state IN ('PAID', 'FULFILLED')) AS k ON true`;
+/** Whether the buyer has paid for a delivery that will not happen, and has not got the fee back. */
+const owesFeeSql = `CASE WHEN o.shipping > 0 AND NOT k.shipped THEN EXISTS (SELECT FROM payment p JOIN ${moneySql}
+  WHERE p.sale_id = o.sale_id AND p.rid = o.rid AND p.pays AND m.returned + m.waiting < m.taken
+    AND NOT EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.shipping IS NOT NULL)) ELSE false END`;
 /** Whether the order stays as it is. */
-const isKeptSql = 'coalesce(k.keeps AND NOT k.owes, false)';
+const isKeptSql = `coalesce(k.keeps AND NOT k.owes AND NOT ${owesFeeSql}, false)`;
 
 /** Orders and progress of withdrawn sales. */
 @Injectable()

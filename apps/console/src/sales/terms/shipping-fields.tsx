@@ -1,0 +1,104 @@
+import { countryCodes, countryName } from '@floodgate/contracts/address';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { Input } from '../../parts/field.js';
+import { useLanguage } from '../../parts/values.js';
+import { wrongParts, type TypedShipping } from './shipping-field.js';
+import { shippingTexts } from './shipping.texts.js';
+
+interface Props {
+  label: string;
+  value: TypedShipping;
+  /** Whether somebody wanted to save, so that faults are shown. */
+  wasTried: boolean;
+  onChange: (value: TypedShipping) => void;
+}
+
+/** The fee of a sale, and the countries to which it ships. */
+export function ShippingFields({ label, value, wasTried, onChange }: Props): JSX.Element {
+  const t = shippingTexts[useLanguage()];
+  const wrong = wrongParts(value);
+  const unit = value.currency && ` (${value.currency})`;
+  const part = (name: keyof typeof wrong) =>
+    ({
+      name: `shipping ${name}`,
+      value: value[name],
+      inputMode: 'decimal',
+      autocomplete: 'off',
+      fault: wasTried && wrong[name] ? t.wrong[name] : null,
+      onText: (text: string) => onChange({ ...value, [name]: text }),
+    }) as const;
+  return (
+    <div class="shipping-fields">
+      <label class="check">
+        <input type="checkbox" checked={value.isOn} onChange={() => onChange({ ...value, isOn: !value.isOn })} />
+        {label}
+      </label>
+      {value.isOn && (
+        <>
+          <div class="beside">
+            <Input {...part('fee')} label={t.fee + unit} hint={t.feeHint} />
+            <Input {...part('freeFrom')} label={t.freeFrom + unit} placeholder={t.never} />
+            <Input {...part('taxRate')} label={t.taxRate} placeholder={t.noRate} />
+          </div>
+          <Countries chosen={value.countries} onChoose={(countries) => onChange({ ...value, countries })} />
+        </>
+      )}
+    </div>
+  );
+}
+
+const europeanUnion = 'AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT RO SE SI SK'.split(' ');
+const matchesMax = 8;
+
+/** A checkbox for each chosen country, and for those that match the search. */
+function Countries({ chosen, onChoose }: { chosen: string[]; onChoose: (codes: string[]) => void }): JSX.Element {
+  const language = useLanguage();
+  const t = shippingTexts[language];
+  const [search, setSearch] = useState('');
+  // A country that was removed keeps its checkbox, so that the keyboard's focus stays.
+  const [removed, setRemoved] = useState<string[]>([]);
+  const nameOf = (code: string): string => countryName(code, language);
+  const text = search.trim().toLowerCase();
+  const isMatch = (code: string): boolean =>
+    code.toLowerCase() === text ||
+    [nameOf(code), countryName(code, 'en')].some((one) => one.toLowerCase().includes(text));
+  const matches = text === '' ? [] : countryCodes.filter(isMatch).slice(0, matchesMax);
+  const shown = [...new Set([...chosen, ...removed, ...matches])].sort((a, b) =>
+    nameOf(a).localeCompare(nameOf(b), language),
+  );
+  const toggle = (code: string): void => {
+    if (!chosen.includes(code)) return onChoose([...chosen, code]);
+    setRemoved([...removed, code]);
+    onChoose(chosen.filter((one) => one !== code));
+  };
+  const hasEurope = europeanUnion.every((code) => chosen.includes(code));
+  return (
+    <fieldset>
+      <legend>{t.countries}</legend>
+      <Input
+        type="search"
+        autocomplete="off"
+        label={t.find}
+        hint={text !== '' && matches.length === 0 ? t.notFound : t.findHint}
+        value={search}
+        onText={setSearch}
+      />
+      <div class="countries">
+        {shown.map((code) => (
+          <label key={code} class="check">
+            <input type="checkbox" checked={chosen.includes(code)} onChange={() => toggle(code)} />
+            {nameOf(code)}
+          </label>
+        ))}
+      </div>
+      <button
+        type="button"
+        class="link"
+        onClick={() => onChoose(hasEurope ? [] : [...new Set([...chosen, ...europeanUnion])])}
+      >
+        {hasEurope ? t.clear : t.addEurope}
+      </button>
+    </fieldset>
+  );
+}

@@ -1,0 +1,63 @@
+import { formatMoney, type Money, type Sale } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useWords } from '../texts/words.js';
+import { useShippingTexts } from './shipping-texts.js';
+
+/** More names would push the products out of view, so they are folded away. */
+const namedMax = 5;
+
+/** The fee and the countries of a sale, for buyers who have not reserved yet. */
+export function ShippingTerms({ sale: { shipping, items } }: { sale: Sale }): JSX.Element | null {
+  const t = useShippingTexts();
+  const { language } = useWords();
+  if (!shipping || !items.some(({ kind }) => kind === 'goods')) return null;
+  const { fee, freeFrom, countries } = shipping;
+  const fees =
+    fee.amount === 0
+      ? [t.freeShipping]
+      : [t.fee(formatMoney(fee, language)), freeFrom && t.freeFrom(formatMoney(freeFrom, language))];
+  const isLong = countries !== null && countries.length > namedMax;
+  return (
+    <div class="facts shipping-terms">
+      <p>{[...fees, countries && !isLong && t.only(namesOf(countries, language))].filter(Boolean).join(' · ')}</p>
+      {isLong && <ServedCountries countries={countries} />}
+    </div>
+  );
+}
+
+export function ServedCountries({ countries }: { countries: readonly string[] }): JSX.Element {
+  const t = useShippingTexts();
+  const names = namesOf(countries, useWords().language);
+  if (countries.length <= namedMax) return <p class="served">{t.only(names)}</p>;
+  return (
+    <details class="served">
+      <summary>{t.many(countries.length)}</summary>
+      <p>{names}</p>
+    </details>
+  );
+}
+
+function namesOf(codes: readonly string[], language: string): string {
+  const names = new Intl.DisplayNames(language, { type: 'region' });
+  const sorted = codes.map((code) => names.of(code) ?? code).sort(new Intl.Collator(language).compare);
+  return new Intl.ListFormat(language).format(sorted);
+}
+
+/** The fee of an order, as the content of one of its lines. */
+export function ShippingLine({ fee }: { fee: Money }): JSX.Element {
+  const t = useShippingTexts();
+  const { language } = useWords();
+  return (
+    <>
+      <span>{t.shipping}</span>
+      <span>{fee.amount === 0 ? t.free : formatMoney(fee, language)}</span>
+    </>
+  );
+}
+
+/** Says what a total includes. */
+export function IncludedFee({ fee }: { fee: Money }): JSX.Element {
+  const t = useShippingTexts();
+  const { language } = useWords();
+  return <small>{fee.amount === 0 ? t.freeShipping : t.included(formatMoney(fee, language))}</small>;
+}

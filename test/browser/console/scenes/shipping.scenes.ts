@@ -1,0 +1,40 @@
+import type { Scenes } from '../scene.js';
+import { orderOf, pageOf, sales } from './orders.scenes.js';
+
+const eur = (amount: number) => ({ amount, currency: 'EUR' });
+const plain = orderOf(2);
+const money = { ...plain.money, taken: eur(5_480), left: eur(5_480) };
+const order = { ...plain, amount: eur(5_480), shipping: eur(490), money };
+
+export const scenes: Scenes = {
+  editor: {
+    roles: ['merchant'],
+    at: '#/sales/new/typed',
+    answers: { 'GET /v1/admin/sales': pageOf([]) },
+    act: async (page) => {
+      await page.locator('.shipping-fields input').check();
+      await page.locator('[name="shipping fee"]').fill('4,90');
+      await page.locator('[name="shipping taxRate"]').fill('190');
+      await page.locator('.shipping-fields [type=search]').fill('austr');
+      await page.locator('.countries input').last().check();
+      await page.locator('.next .primary').click();
+    },
+    shows: '[name="shipping taxRate"][aria-invalid]',
+  },
+  refund: {
+    roles: ['merchant'],
+    at: `#/orders/${order.id}`,
+    answers: {
+      'GET /v1/admin/sales': sales,
+      'GET /v1/admin/orders': pageOf([order]),
+      [`GET /v1/admin/orders/${order.id}`]: order,
+    },
+    act: async (page) => {
+      await page.locator('.order .story li').first().waitFor();
+      await page.keyboard.press('r');
+      await page.locator('dialog input[value=items]').click();
+      await page.locator('dialog input[name=shipping]').check();
+    },
+    shows: 'dialog input[value=shipping]',
+  },
+};

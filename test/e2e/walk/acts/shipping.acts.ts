@@ -1,0 +1,49 @@
+import { isVoucher, type Order } from '../books.js';
+import { isStanding, payerOf } from '../fate.js';
+import { asBuyer, outcomeOf } from '../purchase.js';
+import { demand } from '../waiting.js';
+import { yuan } from '../world.js';
+import { act, openSessions, orders, pick } from './act.js';
+import { isOwn } from './buyer.acts.js';
+import { refund } from './money.acts.js';
+
+const hasGoods = ({ items }: Order): boolean => !items.every(isVoucher);
+
+export const shippingActs = [
+  act({
+    does: 'staff refund the shipping fee of %',
+    weight: 4,
+    sends: ['refundOrder'],
+    on: orders((order) => isStanding(order) && order.fee > 0 && payerOf(order) !== undefined),
+    play(scene, order, die) {
+      const { itemId } = pick(order.items, Math.floor(die / 2));
+      return refund(scene, order, { shipping: true, ...(die % 2 === 1 && { items: [{ itemId, quantity: 1 }] }) });
+    },
+  }),
+  act({
+    does: 'the buyer wants % in a country that is not served',
+    weight: 1,
+    sends: ['setRecipient'],
+    on: orders((order, { features }) => features.shipping !== 'none' && isOwn(order) && hasGoods(order)),
+    async play({ caller }, order) {
+      const body = { name: 'Abroad', phone: '+41 44 1234567', lines: ['Weg 1'], city: 'Bern', country: 'CH' };
+      const answer = await caller.send(asBuyer(order.buyer), 'setRecipient', { at: [order.id], body });
+      demand(!answer.isAccepted, 'goods go only to the countries of their sale', order.name);
+      return outcomeOf(answer);
+    },
+  }),
+  act({
+    does: 'the merchant tries to raise the shipping fee of %',
+    weight: 1,
+    sends: ['updateSale'],
+    on: (world) => (world.features.shipping === 'none' ? [] : openSessions(world)),
+    async play({ caller, cast }, { id, name }) {
+      const answer = await caller.send(cast.merchant, 'updateSale', {
+        at: [id],
+        body: { shipping: { fee: yuan(990) } },
+      });
+      demand(!answer.isAccepted, 'the fee of an open sale does not change', name);
+      return outcomeOf(answer);
+    },
+  }),
+];
