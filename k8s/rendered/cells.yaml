@@ -1,4 +1,4 @@
-# sources eb62b4aee350bbf26966cc6944f6a46696b77932d864c6b84da03c97487a9967, rendered 20251ce7fba68ee33b853aa5fd14d3f2dc721eeac58a3d8085f0cfc1ab2c2d13, Kustomize v5.5.0
+# sources 7c92c51a2d5999af11198521107d3f759963ad2541c41e84dd2918d17bd2f87d, rendered 20251ce7fba68ee33b853aa5fd14d3f2dc721eeac58a3d8085f0cfc1ab2c2d13, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

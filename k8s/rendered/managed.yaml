@@ -1,4 +1,4 @@
-# sources eb62b4aee350bbf26966cc6944f6a46696b77932d864c6b84da03c97487a9967, rendered b05e63e22c8704adee358d2ae0f62f2037feefef49953eb847ccef22b4e2ce66, Kustomize v5.5.0
+# sources 7c92c51a2d5999af11198521107d3f759963ad2541c41e84dd2918d17bd2f87d, rendered 8c432eb7176d81d138b37632c0d027f4ed3e588140a0e53846ad9e2eb84e4f74, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -664,6 +664,8 @@ spec:
           value: /run/secrets/floodgate/SMTP_URL
         - name: BUYER_MAIL
           value: '{mail}'
+        - name: PUBLIC_URL
+          value: https://shop.example.com
         - name: ORDER_LINK
           value: https://shop.example.com/#/orders
         - name: BUYER_TIME_ZONE

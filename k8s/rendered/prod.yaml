@@ -1,4 +1,4 @@
-# sources eb62b4aee350bbf26966cc6944f6a46696b77932d864c6b84da03c97487a9967, rendered 0e3c171031cf2eb281de2c86083a8767fe8e9a3aadb2192d5a42dbbbb3da9fbc, Kustomize v5.5.0
+# sources 7c92c51a2d5999af11198521107d3f759963ad2541c41e84dd2918d17bd2f87d, rendered 0e3c171031cf2eb281de2c86083a8767fe8e9a3aadb2192d5a42dbbbb3da9fbc, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -117,6 +117,11 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     expectStatus(200, await api.admin('merchant', 'POST', `/activities/${id}/submit`));
     expect((await ended(0, `activity approve ${id}`)).out.match(/ APPROVED /g)).toHaveLength(2);
   },
+  'sale reminders': async () => {
+    const { stories, ended } = stage();
+    expect((await ended(0, `sale reminders ${await stories.submittedSale()}`)).out).toMatch(/^waiting +0\nsent +0$/m);
+    await ended(1, 'sale reminders nothing');
+  },
   'sale waves': async () => {
     const { api, ended } = stage();
     const asMerchant = { env: { FLOODGATE_TOKEN: api.as('m-test', 'merchant') } };

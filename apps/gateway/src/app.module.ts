@@ -82,6 +82,8 @@ import { ParcelController } from './admin/parcels/parcel.controller.js';
 import { Parcels } from './status/parcels.js';
 import { Services } from './services.js';
 import { PartnerController } from './partner/partner.controller.js';
+import { ReminderController } from './remind/reminder.controller.js';
+import { StopLinkController } from './remind/stop-link.controller.js';
 import { ReservationController } from './reservation/reservation.controller.js';
 import { WishController } from './reservation/wish.controller.js';
 import { RushListener } from './server/rush.listener.js';
@@ -113,6 +115,8 @@ import { BrowserHeaders } from './http/server-headers.js';
 const controllers = [
   ReservationController,
   WishController,
+  ReminderController,
+  StopLinkController,
   EntryTokenController,
   ChallengeController,
   SaleController,

@@ -82,7 +82,7 @@ export const configSchema = z
     JWT_MERCHANT_CLAIM: z.string().min(1).optional(),
     /**
      * The claim with the mail address of an account. It is ignored if `email_verified` is false. The notification
-     * service stores the address only for buyers with an order, only with `BUYER_MAIL={mail}`, and for 90 days.
+     * service stores the address only with `BUYER_MAIL={mail}`: for 90 days after an order, and as long as a reminder.
      */
     JWT_MAIL_CLAIM: z.string().min(1).optional(),
     /**

@@ -24,9 +24,15 @@ import { BuyerContact1768000000000 } from './migrations/1768000000000-buyer-cont
 import { Letter1769000000000 } from './migrations/1769000000000-letter.migration.js';
 import { MovedSale1769000045000 } from './migrations/1769000045000-moved-sale.migration.js';
 import { Pickup1770000047000 } from './migrations/1770000047000-pickup.migration.js';
+import { Reminder1775000066500 } from './migrations/1775000066500-reminder.migration.js';
 import { Translation1775000066700 } from './migrations/1775000066700-translation.migration.js';
 import { MovedSaleJob } from './moved/moved-sale.job.js';
 import { MovedSaleStore } from './moved/moved-sale.store.js';
+import { ReminderController } from './remind/reminder.controller.js';
+import { ReminderJob } from './remind/reminder.job.js';
+import { ReminderMailer } from './remind/reminder.mailer.js';
+import { ReminderQueue } from './remind/reminder.queue.js';
+import { ReminderStore } from './remind/reminder.store.js';
 import { ForgetSaleConsumer } from './sale/forget-sale.consumer.js';
 import { NoteSaleConsumer } from './sale/note-sale.consumer.js';
 import { SaleStore } from './sale/sale.store.js';
@@ -63,6 +69,7 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
     Letter1769000000000,
     MovedSale1769000045000,
     Pickup1770000047000,
+    Reminder1775000066500,
     Translation1775000066700,
   ],
   applicationName: 'notification',
@@ -72,6 +79,7 @@ const controllers = [
   TellBuyerConsumer,
   BuyerDataController,
   ContactController,
+  ReminderController,
   NoteSaleConsumer,
   ForgetSaleConsumer,
   ChannelController,
@@ -87,6 +95,10 @@ const providers = [
   LineNews,
   MovedSaleJob,
   MovedSaleStore,
+  ReminderJob,
+  ReminderMailer,
+  ReminderQueue,
+  ReminderStore,
   SaleStore,
   ChannelStore,
   TeamMessageStore,

@@ -93,6 +93,23 @@ export const configSchema = z
      * `{orderId}` and `{saleId}` in it are replaced. Without it, messages say that the order is in the shop.
      */
     ORDER_LINK: z.url({ protocol: /^https?$/ }).optional(),
+    /**
+     * The gateway's address for buyers, such as `https://shop.example.com`. With it and `BUYER_MAIL`, buyers can ask for
+     * reminders; the link that stops one leads here.
+     */
+    PUBLIC_URL: z.url({ protocol: /^https?$/ }).optional(),
+    /**
+     * The page of a sale in reminders, for shops that embed their sales. `{saleId}` in it is replaced.
+     * @default `/sale/{saleId}` at `PUBLIC_URL`
+     */
+    REMINDER_LINK: z.url({ protocol: /^https?$/ }).optional(),
+    /**
+     * The pace of reminders, for all instances and sales together. Choose less than the mail server takes: the pace decides how
+     * early a long list begins, and a list that is behind leaves as fast as possible. Reminders use half of `SMTP_CONNECTIONS`, and at
+     * least one.
+     * @default `10`
+     */
+    REMINDERS_PER_SECOND: z.coerce.number().min(0.1).max(10_000).optional(),
   })
   .superRefine((config, context) => {
     const fault = (variable: string, message: string): void =>

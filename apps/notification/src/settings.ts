@@ -13,9 +13,18 @@ export class Settings {
   readonly orderLink = this.config.ORDER_LINK ?? null;
   /** Whether buyers get mail at the addresses in their tokens. */
   readonly needsAddresses = this.config.BUYER_MAIL === '{mail}';
+  /** Null if the platform sends no reminders. */
+  readonly reminders = reminderSettings(this.config);
   /** For buyers who have chosen no language or no time zone. */
   readonly reader: MessageSettingsView = {
     language: this.config.BUYER_LANGUAGE ?? 'en',
     timeZone: this.config.BUYER_TIME_ZONE ?? 'UTC',
   };
+}
+
+function reminderSettings({ BUYER_MAIL, PUBLIC_URL, REMINDER_LINK, REMINDERS_PER_SECOND = 10 }: Partial<Config>) {
+  if (BUYER_MAIL === undefined || PUBLIC_URL === undefined) return null;
+  const gatewayUrl = new URL(PUBLIC_URL).href.replace(/\/$/, '');
+  const saleLink = REMINDER_LINK ?? `${gatewayUrl}/sale/{saleId}`;
+  return { mailbox: BUYER_MAIL, gatewayUrl, saleLink, perSecond: REMINDERS_PER_SECOND };
 }

@@ -7,8 +7,14 @@ patches:
     patch: |
       - { op: add, path: /spec/template/spec/containers/0/env/-, value: { name: SMTP_URL_FILE, value: /run/secrets/floodgate/SMTP_URL } }
       - { op: add, path: /spec/template/spec/containers/0/env/-, value: { name: BUYER_MAIL, value: '{mail}' } }
+      - { op: add, path: /spec/template/spec/containers/0/env/-, value: { name: PUBLIC_URL, value: 'https://shop.example.com' } }
       - { op: add, path: /spec/template/spec/volumes/0/projected/sources/-, value: { secret: { name: mail-secrets } } }
 replacements:
+  - source: { kind: ConfigMap, name: values, fieldPath: data.shopHost }
+    targets:
+      - select: { kind: Deployment, name: notification }
+        options: { delimiter: /, index: 2 }
+        fieldPaths: ['spec.template.spec.containers.0.env.[name=PUBLIC_URL].value']
   - source: { kind: ConfigMap, name: values, fieldPath: data.ordersPage }
     targets:
       - select: { kind: Deployment, name: notification }

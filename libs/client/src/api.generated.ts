@@ -401,6 +401,30 @@ export interface components {
             /** @description What happened, in words, oldest first. Only in answers to staff. */
             events?: components["schemas"]["StoryEvent"][];
         };
+        ReminderOffer: {
+            /** @description The platform sends reminders, and it is not too late for one. */
+            available: boolean;
+        };
+        Reminder: {
+            saleId: components["schemas"]["Id"];
+            /**
+             * @description `failed`: the mail server has refused the address.
+             * @enum {string}
+             */
+            state: "none" | "waiting" | "sent" | "failed";
+        };
+        ReminderCounts: {
+            /** @description Whether the platform sends reminders. */
+            available: boolean;
+            waiting: number;
+            sent: number;
+            /** @description Not sent, because the sale was withdrawn, or because the mail had not left a minute before the opening. */
+            dropped: number;
+            /** @description The mail server has refused the address. */
+            failed: number;
+            /** @description The buyer took it back before it was sent. */
+            stopped: number;
+        };
         MessageSettings: {
             /** @enum {string} */
             language: "en" | "zh-CN";

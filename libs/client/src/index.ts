@@ -13,6 +13,7 @@ export type { OrderFacts, OrderStatus } from './order/order-status.js';
 export { orderTitle } from './order/order-title.js';
 export { refundText } from './order/reservation-texts.js';
 export { getRecipient, setRecipient } from './recipient.js';
+export { getReminder, getReminderOffer, removeReminder, setReminder } from './reminders.js';
 export { answerOf, noAnswer } from './http/answer.js';
 export type { ProblemCode, Refusal, RefusalCode, Result } from './http/refusal.js';
 export { reserve, type ReserveOptions } from './reserve/reserve.js';

@@ -18,6 +18,8 @@ export type LinePlace = Schemas['LinePlace'];
 /** A buyer's wish for units that come back. */
 export type UnpaidReservations = Schemas['UnpaidReservations'];
 export type Wish = Schemas['Wish'];
+/** A buyer's request for a mail before a sale opens. */
+export type Reminder = Schemas['Reminder'];
 export type Order = Schemas['Order'];
 /** Who gets an order, and where. */
 export type Recipient = Schemas['Recipient'];

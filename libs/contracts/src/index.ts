@@ -39,6 +39,7 @@ export * from './views.js';
 export type { ActiveKey } from './requests/api-key.requests.js';
 export * from './requests/buyer-message.requests.js';
 export * from './requests/channel.requests.js';
+export * from './requests/reminder.requests.js';
 export * from './requests/code.requests.js';
 export { authorOf, merchantOf, noticesMax, readsMax } from './requests/fields.js';
 export * from './requests/rights.js';

@@ -17,6 +17,7 @@ import { purchaseRequests } from './requests/purchase.requests.js';
 import { queueRequests } from './requests/queue.requests.js';
 import { recipientRequests } from './requests/recipient.requests.js';
 import { rehearsalRequests } from './requests/rehearsal.requests.js';
+import { reminderRequests } from './requests/reminder.requests.js';
 import { reserveRequests } from './requests/reserve.requests.js';
 import { saleRequests } from './requests/sale.requests.js';
 import { soldOrderRequests } from './requests/sold-order.requests.js';
@@ -74,6 +75,7 @@ export const requests = {
   ...channelRequests,
   /** notification: how buyers get the messages about their orders. */
   ...buyerMessageRequests,
+  ...reminderRequests,
 } as const satisfies Record<string, { to: RequestQueueName; ask: z.ZodType; answer: z.ZodType }>;
 
 export type RequestName = keyof typeof requests;

@@ -74,6 +74,8 @@ function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
   if (part === 'audience') return scene.enterCode?.(route.request().postDataJSON().code);
   if (part === 'unpaid-reservations') return scene.unpaid;
   if (part === 'wishes') return wishAnswer(route, scene);
+  if (part === 'reminder-offer') return { available: scene.reminder !== undefined };
+  if (part === 'reminder') return reminderAnswer(route, scene);
   if (part === 'entry-token')
     return { token: 't', expiresAt: new Date(Date.now() + 3.6e6).toISOString(), line: scene.place ?? null };
   if (route.request().method() === 'POST') return scene.reserve(route.request().postDataJSON().items);
@@ -85,6 +87,14 @@ function wishAnswer(route: Route, scene: Scene): object {
   if (method === 'POST') scene.wish = wishFor(route.request().postDataJSON().items[0].itemId);
   if (method === 'DELETE') scene.wish = undefined;
   return scene.wish ?? (method === 'DELETE' ? {} : { code: 'NOT_FOUND' });
+}
+
+function reminderAnswer(route: Route, scene: Scene): object {
+  const method = route.request().method();
+  if (scene.reminder === 'no-address')
+    return method === 'PUT' ? { code: 'INVALID_TRANSITION', reason: 'no-address' } : { saleId: 'S1', state: 'none' };
+  if (method !== 'GET') scene.reminder = method === 'PUT' ? 'waiting' : 'none';
+  return { saleId: 'S1', state: scene.reminder };
 }
 
 function recipientAnswer(route: Route, scene: Scene, orderId: string): Schemas['OrderRecipient'] {

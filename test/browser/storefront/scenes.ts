@@ -17,6 +17,8 @@ export interface Scene {
   wish?: Schemas['Wish'] | undefined;
   /** What counts for the sale's limit of unpaid reservations. */
   unpaid?: Schemas['UnpaidReservations'];
+  /** The buyer's reminder. Absent: the platform offers none. `no-address`: it refuses one. */
+  reminder?: Schemas['Reminder']['state'] | 'no-address';
   /** Who gets the order of the reservation. */
   recipient?: Schemas['Recipient'] | undefined;
   /** Whether the network fails for this address. */

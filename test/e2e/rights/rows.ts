@@ -67,7 +67,7 @@ const written: Record<string, Row> = {
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
     getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
-    listPictures uploadPicture getUnpaidReservations`,
+    listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder`,
   ),
 
   // Sales.
@@ -77,6 +77,7 @@ const written: Record<string, Row> = {
   getSaleChanges: draft(),
   getActivity: activity(),
   getSaleReport: sale(),
+  getSaleReminders: sale(),
   getWithdrawal: sale(),
   auditSale: sale(),
   streamLiveSale: { aim: ({ sale }) => ({ query: { saleId: sale.id } }) },

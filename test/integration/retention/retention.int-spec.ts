@@ -91,6 +91,11 @@ const samples: Record<string, readonly [name: string, ...statements: string[]]> 
     `INSERT INTO channel (name, kind, url, hears, saved_by) VALUES ('c', 'slack', 'u', '{}', 'o') ON CONFLICT DO NOTHING`,
     `INSERT INTO team_message (channel, occasion, title, lines, state, created_at, settled_at) VALUES ('c', $1, 't', '{}', 'sent', $2, $2)`,
   ],
+  reminder: [
+    'sale_id',
+    `INSERT INTO digest_sale (sale_id, version, state, closes_at) VALUES ($1, 1, 'ENDED', $2)`,
+    `INSERT INTO reminder (sale_id, account_id, token) VALUES ($1, 'ann', gen_random_uuid())`,
+  ],
   digest: [
     'sale_id',
     `INSERT INTO digest_sale (sale_id, version, state, closes_at, done) VALUES ($1, 1, 'ENDED', $2, true)`,

@@ -34,6 +34,18 @@ export const saleCommands: readonly Command[] = [
     run: show,
   }),
   command({
+    name: 'sale reminders',
+    about: 'how many buyers wait for a mail before the opening, and how many got it',
+    role: staff,
+    parameters: [saleId],
+    async run({ gateway, args: [id] }) {
+      const value = await gateway.call('getSaleReminders', { path: { id } });
+      const { available, ...counts } = value;
+      const hint = available ? [] : ['this platform sends no reminders: notification needs BUYER_MAIL and PUBLIC_URL'];
+      return { value, lines: [...pairs(Object.entries(counts)), ...hint] };
+    },
+  }),
+  command({
     name: 'sale copy',
     about: 'make a draft with the same items, limits, texts and pictures, at another time',
     role: 'merchant',

@@ -12,6 +12,7 @@ import { CopySale } from './copy-sale.js';
 import { SaleChanges, SaleChecks } from './sale-checks.js';
 import { Approval, Proposal, unitsOf } from './sale-decisions.js';
 import { SaleItems } from './sale-items.js';
+import { SaleReminders } from './sale-reminders.js';
 import { useSalesTexts } from './sales.texts.js';
 import { StateChip, type SaleState } from './state-chip.js';
 import { formFields } from './terms/terms.js';
@@ -53,6 +54,9 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       {isApprover && <Approval {...{ sale, me }} />}
       <Proposal {...{ sale, me }} />
       <Terms sale={sale} />
+      {may(me, 'getSaleReminders', sale) && !isOneOf(['DRAFT', 'SUBMITTED', 'REJECTED'], state) && (
+        <SaleReminders saleId={sale.id} isUpcoming={isOneOf(beforeOpening, state)} />
+      )}
       {mayCheck && isOneOf(beforeOpening, state) && <SaleChecks saleId={sale.id} />}
       {mayCheck && isOneOf(['DRAFT', 'SUBMITTED'], state) && <SaleChanges saleId={sale.id} />}
       <SaleItems sale={sale} mayAddCodes={isOwn && isOneOf([...editable, 'SUBMITTED'], state)} />

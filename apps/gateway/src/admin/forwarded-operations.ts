@@ -38,6 +38,8 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
     accountId: actor.accountId,
   })),
   deleteWish: ask('remove-wish', ({ actor, path }) => ({ saleId: path.saleId, accountId: actor.accountId })),
+  getReminder: ask('get-reminder', ({ actor, path }) => ({ saleId: path.saleId, accountId: actor.accountId })),
+  deleteReminder: ask('remove-reminder', ({ actor, path }) => ({ saleId: path.saleId, accountId: actor.accountId })),
 
   listAdminSales: ask('list-sales', ({ actor, nowMs, query }) => ({
     actor,

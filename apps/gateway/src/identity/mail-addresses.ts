@@ -12,8 +12,8 @@ const everyMs = 250;
 const sentForMs = 86_400_000;
 
 /**
- * The mail addresses in the tokens of buyers. Only those of buyers with an order leave this process: the notification
- * service gets them for its mails.
+ * The mail addresses in the tokens of buyers. Only those of buyers with an order or a reminder leave this process: the
+ * notification service gets them for its mails.
  */
 @Injectable()
 export class MailAddresses implements OnApplicationBootstrap {
@@ -39,6 +39,11 @@ export class MailAddresses implements OnApplicationBootstrap {
   /** Notes the address in a verified token. */
   see(accountId: string, mail: string): void {
     this.seen.set(accountId, mail);
+  }
+
+  /** The address in the account's last token, if it is still remembered. */
+  of(accountId: string): string | null {
+    return this.seen.get(accountId) ?? null;
   }
 
   /** Notes that these accounts have orders, so that their addresses are sent. */

@@ -48,4 +48,4 @@ function shortened(text: string): string {
 }
 
 const entities: Record<string, string> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
-const escaped = (text: string): string => text.replaceAll(/[&<>"]/g, (character) => entities[character]!);
+export const escaped = (text: string): string => text.replaceAll(/[&<>"]/g, (character) => entities[character]!);

@@ -130,8 +130,9 @@ function acceptJsonOnly(app: NestFastifyApplication, server: FastifyInstance): v
     if (isPlainUtf8(request.headers)) done(null, readJsonBody(raw));
     else done(unsupported());
   });
-  // Alipay sends its notices as forms, and WeChat Pay's dashboard as XML. Only an operation that reads the bytes itself accepts them.
-  for (const type of ['application/x-www-form-urlencoded', 'text/xml'])
+  // Alipay sends its notices as forms, and WeChat Pay's dashboard as XML. Mail programs unsubscribe with either kind of form.
+  // Only an operation that reads the bytes itself accepts them.
+  for (const type of ['application/x-www-form-urlencoded', 'multipart/form-data', 'text/xml'])
     app.useBodyParser(type, {}, (request, raw, done) => {
       const wanted = request.routeOptions.config.route?.operation.bodyTypes.includes(type);
       if (wanted && raw.length > 0) done(null, { raw, value: undefined, faults: [] } satisfies JsonBody);

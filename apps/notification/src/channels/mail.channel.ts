@@ -18,7 +18,7 @@ export class MailChannel extends Channel {
 
   override async deliver(message: BuyerMessage, until: AbortSignal): Promise<void> {
     const { rid, kind, body, letter, language } = message;
-    const fault = await this.mailer
+    await this.mailer
       .send({
         to: mailboxFor(this.template, message),
         // A message of an earlier release is one short sentence.
@@ -29,11 +29,16 @@ export class MailChannel extends Channel {
         id: `${rid}.${kind}`,
         until,
       })
-      .then(() => null, mailFault);
-    if (fault?.kind === 'refused') throw new MessageRefusedError(fault.text);
-    if (fault?.kind === 'away') throw new ChannelAwayError(fault.text);
-    if (fault) throw new Error(fault.text);
+      .catch(throwMailFault);
   }
+}
+
+/** Turns an error of the mailer into one of a channel, without personal data. */
+export function throwMailFault(error: unknown): never {
+  const fault = mailFault(error);
+  if (fault.kind === 'refused') throw new MessageRefusedError(fault.text);
+  if (fault.kind === 'away') throw new ChannelAwayError(fault.text);
+  throw new Error(fault.text);
 }
 
 /**

@@ -27,6 +27,8 @@ export interface Mail {
   html?: string;
   /** The part of the Message-ID in front of the @. */
   id?: string;
+  /** A POST to this URL stops such mails (RFC 8058). */
+  stopLink?: string;
   /** Default: `usual`. */
   priority?: MailPriority;
   /** When it is aborted, sending stops waiting for an answer. */
@@ -88,7 +90,7 @@ export class Mailer implements OnApplicationShutdown {
   }
 
   /** @throws Error if the server has not accepted the mail; {@link mailFault} gives the reason */
-  async send({ to, subject, text, html, id, priority = 'usual', until }: Mail): Promise<void> {
+  async send({ to, subject, text, html, id, stopLink, priority = 'usual', until }: Mail): Promise<void> {
     const { transporter } = this;
     if (!transporter || !this.options) throw new Error('no mail server is configured (SMTP_URL)');
     const { from } = this.options;
@@ -99,7 +101,7 @@ export class Mailer implements OnApplicationShutdown {
       text,
       ...(html === undefined ? {} : { html }),
       signal: until,
-      headers: { 'auto-submitted': 'auto-generated' },
+      headers: { 'auto-submitted': 'auto-generated', ...(stopLink === undefined ? {} : stopHeaders(stopLink)) },
       ...(id === undefined ? {} : { messageId: `<${id}@${from.address.split('@')[1]}>` }),
     };
     await this.turns.take(priority, until, () => transporter.sendMail(mail));
@@ -116,6 +118,12 @@ export class Mailer implements OnApplicationShutdown {
     }
   }
 }
+
+/** `prepared`: a folded line would break the link for some mail programs. */
+const stopHeaders = (link: string) => ({
+  'List-Unsubscribe': { prepared: true, value: `<${link}>` },
+  'List-Unsubscribe-Post': 'List-Unsubscribe=One-Click',
+});
 
 /** The fields that we use of Nodemailer's errors. Its `message` is not used, because the server's text in it may contain the address. */
 interface MailError {

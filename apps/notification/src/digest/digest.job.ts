@@ -19,8 +19,8 @@ export class DigestJob {
 
   @Job({ name: 'digests', everyMs: 5_000 })
   async run(stopping: AbortSignal): Promise<void> {
-    const hasChannel = await this.digests.hasChannel();
     const due = await this.digests.due();
+    const hasChannel = due.some((sale) => sale.hasChannel);
     // Without a channel for digests, no figures are needed.
     const remaining = hasChannel ? await this.figures.remaining(due.map(({ saleId }) => saleId)) : new Map();
     for (const sale of due) {

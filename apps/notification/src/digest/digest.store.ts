@@ -6,6 +6,8 @@ import type { DigestSale } from './digest.text.js';
 /** A sale that is open, or that has ended but whose last digest was not sent yet. Times are by Postgres's clock. */
 export interface DueSale extends DigestSale {
   nowMs: number;
+  /** Whether any channel gets digests. */
+  hasChannel: boolean;
   /** The digests that were sent. */
   sent: string[];
   /** How often operators have changed the stock. */
@@ -21,11 +23,6 @@ export class DigestStore {
     private readonly database: Database,
     private readonly messages: TeamMessageStore,
   ) {}
-
-  /** Whether any channel gets digests. */
-  async hasChannel(): Promise<boolean> {
-    return (await this.database.query("SELECT FROM channel WHERE 'digests' = ANY (hears) LIMIT 1")).length > 0;
-  }
 
   /** All of them: with a limit, sales that are open for long would delay the digests of others. */
   due(): Promise<DueSale[]> {
@@ -59,6 +56,7 @@ const arrivesWithinMs = 10_000;
 const ms = (column: string): string => `(extract(epoch FROM ${column}) * 1000)::bigint`;
 const dueSql = `
 SELECT sale_id AS "saleId", title, state, ${ms('opens_at')} AS "opensAtMs", ${ms('closes_at')} AS "closesAtMs", units, items, ${ms('clock_timestamp()')} AS "nowMs",
+  EXISTS (SELECT FROM channel WHERE 'digests' = ANY (hears)) AS "hasChannel",
   ARRAY(SELECT occasion FROM digest WHERE digest.sale_id = digest_sale.sale_id) AS sent,
   (SELECT coalesce(sum((item->>'stockVersion')::int), 0)::int FROM jsonb_array_elements(goods) AS item) AS "stockChanges",
   EXISTS (SELECT FROM jsonb_array_elements(goods) AS item WHERE (item->>'laterWaves')::int > jsonb_array_length(coalesce(item->'wavesAddedAtMs', '[]'))

@@ -1,7 +1,7 @@
-import { Consume, Database, type DeliveryOf } from '@floodgate/platform';
+import { Consume, Database, deleteRows, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 
-/** Deletes the stored data of a purged sale's digests. */
+/** Deletes the digests and reminders of a purged sale. */
 @Controller()
 export class ForgetSaleConsumer {
   constructor(private readonly database: Database) {}
@@ -9,6 +9,7 @@ export class ForgetSaleConsumer {
   @Consume('notification.forget-sale')
   async forget(messages: DeliveryOf<'notification.forget-sale'>[]): Promise<void> {
     const saleIds = messages.map(({ body }) => body.saleId);
+    await deleteRows(this.database, 'reminder', 'sale_id = ANY($1)', [saleIds]);
     await this.database.query('DELETE FROM digest WHERE sale_id = ANY($1)', [saleIds]);
     await this.database.query('DELETE FROM digest_sale WHERE sale_id = ANY($1)', [saleIds]);
   }

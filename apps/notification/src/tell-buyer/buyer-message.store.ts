@@ -138,12 +138,15 @@ FROM unnest($1::text[], $2::text[], $3::text[], $4::integer[], $5::text[], $6::t
 ORDER BY news.rid, news.kind
 ON CONFLICT (rid, kind) DO NOTHING`;
 
+/** The messages that may be sent now, the oldest first. */
+export const dueMessagesSql = `
+FROM buyer_message AS due WHERE state = 'pending' AND claimed_until <= statement_timestamp()
+  AND NOT EXISTS (SELECT FROM buyer_message AS older WHERE older.rid = due.rid AND ${stateIs('older.state', 'pending')} AND older.version < due.version)
+ORDER BY claimed_until`;
+
 const claimSql = `
 UPDATE buyer_message SET claimed_until = clock_timestamp() + $2 * interval '1 millisecond', attempts = attempts + 1
-WHERE (rid, kind) IN (
-  SELECT rid, kind FROM buyer_message AS due WHERE state = 'pending' AND claimed_until <= statement_timestamp()
-    AND NOT EXISTS (SELECT FROM buyer_message AS older WHERE older.rid = due.rid AND ${stateIs('older.state', 'pending')} AND older.version < due.version)
-  ORDER BY claimed_until LIMIT $1 FOR UPDATE SKIP LOCKED)
+WHERE (rid, kind) IN (SELECT rid, kind ${dueMessagesSql} LIMIT $1 FOR UPDATE SKIP LOCKED)
 RETURNING rid, kind, account_id AS "accountId", body, letter, attempts, language,
   (SELECT mail FROM buyer_contact AS contact WHERE contact.account_id = buyer_message.account_id) AS mail`;
 

@@ -3,7 +3,7 @@ import type { Ask, MessageSettingsView } from '@floodgate/contracts';
 import { Database, texts } from '@floodgate/platform';
 import { Settings } from '../settings.js';
 
-/** A mail address is deleted if it was not received again for this time. */
+/** A mail address is deleted if it was not received again for this time, unless a reminder needs it. */
 const keptDays = 90;
 
 type ChosenSettings = Omit<Ask<'set-message-settings'>, 'accountId'>;
@@ -34,6 +34,15 @@ export class ContactStore {
       values: [language, timeZone, texts(accountIds)],
     });
     return new Map(rows.map(({ accountId, ...reader }) => [accountId, reader]));
+  }
+
+  /** The address in the buyer's tokens; null if none is known. */
+  async addressOf(accountId: string): Promise<string | null> {
+    const [row] = await this.database.query<{ mail: string | null }>(
+      'SELECT mail FROM buyer_contact WHERE account_id = $1',
+      [accountId],
+    );
+    return row?.mail ?? null;
   }
 
   /** The next buyers to whom messages can be sent, by account. */
@@ -72,7 +81,8 @@ export class ContactStore {
 
   async forgetOldAddresses(): Promise<void> {
     await this.database.query(
-      "UPDATE buyer_contact SET mail = NULL, mail_at = NULL WHERE mail IS NOT NULL AND mail_at < statement_timestamp() - $1 * interval '1 day'",
+      `UPDATE buyer_contact SET mail = NULL, mail_at = NULL WHERE mail IS NOT NULL AND mail_at < statement_timestamp() - $1 * interval '1 day'
+         AND NOT EXISTS (SELECT FROM reminder WHERE reminder.account_id = buyer_contact.account_id AND NOT is_stopped)`,
       [keptDays],
     );
   }

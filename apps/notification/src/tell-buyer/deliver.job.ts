@@ -89,7 +89,7 @@ export class DeliverJob {
 }
 
 /** Aborted `ms` after the given signal. */
-function laterThan(signal: AbortSignal, ms: number): AbortSignal {
+export function laterThan(signal: AbortSignal, ms: number): AbortSignal {
   const later = new AbortController();
   signal.addEventListener('abort', () => setTimeout(() => later.abort(), ms).unref(), { once: true });
   return later.signal;

@@ -4,7 +4,7 @@ import { encode } from 'uqr';
 import type { Letter } from './letter.js';
 
 /** The letter as plain text, for mail programs without HTML and for the log. */
-export function plainText({ heading, sentences, goods, details, button, shown }: Letter): string {
+export function plainText({ heading, sentences, goods, details, button, shown, stop }: Letter): string {
   const parts = [
     heading,
     sentences.join('\n'),
@@ -12,6 +12,7 @@ export function plainText({ heading, sentences, goods, details, button, shown }:
     shown ? `${shown.label}\n${orderNumber(shown.orderId)}` : '',
     button === null ? '' : `${button.label}:\n${button.link}`,
     details.map(([name, value]) => `${name}: ${value}`).join('\n'),
+    stop ? `${stop.reason}\n${stop.label}: ${stop.link}` : '',
   ];
   return parts.filter((part) => part !== '').join('\n\n');
 }
@@ -67,13 +68,16 @@ ${paragraphs}
 ${items}
 ${shown ? pickupCode(shown) : ''}
 ${action}
-${facts}
+${facts}${letter.stop ? stopLine(letter.stop) : ''}
 </div>
 </div>
 </body>
 </html>
 `;
 }
+
+const stopLine = ({ reason, label, link }: NonNullable<Letter['stop']>): string =>
+  `<p class="muted" style="margin:0;font-size:14px;color:#655d53">${escaped(reason)} <a href="${escaped(link)}" style="color:inherit">${escaped(label)}</a></p>`;
 
 /**
  * The order's number, and its id as a QR code. Its squares are cells of a table, because many mail programs hide pictures.

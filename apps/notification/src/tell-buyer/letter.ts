@@ -19,6 +19,8 @@ export interface Letter {
   button: { label: string; link: string } | null;
   /** What the buyer shows when collecting the order: its number, and its id as a QR code. Absent: there is nothing to show. */
   shown?: { label: string; orderId: string };
+  /** Why the buyer gets this mail, and the link that stops such mails. Absent in mails about orders. */
+  stop?: { reason: string; label: string; link: string };
 }
 
 export const letterTexts = textTable('mails', { en: english, 'zh-CN': chinese });
@@ -137,7 +139,7 @@ export function saleLetterOf({ kind, title, opensAtMs, toldOpensAtMs }: SaleNews
  * Replaces control characters, and those that change the direction of the text after them: a title must not imitate a line of ours, or
  * turn it around.
  */
-const oneLine = (text: string): string =>
+export const oneLine = (text: string): string =>
   text.replaceAll(/[\p{Cc}\u2028\u2029\u202A-\u202E\u2066-\u2069]+/gu, ' ').trim();
 
 /**
@@ -178,7 +180,8 @@ const moneyFormat = keptFormats((language, currency) => {
 });
 
 /** For example `Tuesday 22 December at 19:32 CET`. */
-const timeFor = (ms: number, { language, timeZone }: Reader): string => timeFormat(language, timeZone).format(ms);
+export const timeFor = (ms: number, { language, timeZone }: Reader): string =>
+  timeFormat(language, timeZone).format(ms);
 
 /** For example `£12.34`, always with the currency's own number of decimals. */
 const moneyFor = (amount: number, currency: string, language: MessageLanguage): string =>

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { InfrastructureError, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
+import { ReminderStore } from '../remind/reminder.store.js';
 import { BuyerMessageStore, type News } from './buyer-message.store.js';
 import { ContactStore, type Contact } from './contact.store.js';
 import type { SaleNews } from './letter-texts.js';
@@ -22,6 +23,7 @@ export class LineNews {
     private readonly contacts: ContactStore,
     private readonly messages: BuyerMessageStore,
     private readonly channel: Channel,
+    private readonly reminders: ReminderStore,
   ) {}
 
   /** @returns whether all were told; if not, a repeated call tells only the others */
@@ -37,7 +39,9 @@ export class LineNews {
       if (!answer.ok)
         throw new InfrastructureError(`the buyers who wait for the sale ${saleId} are not known: ${answer.detail}`);
       if (answer.value.accountIds === null) return true; // The sale has no line.
-      const waiting = new Set(answer.value.accountIds);
+      // Buyers who have had a reminder get its correction instead.
+      const reminded = await this.reminders.toldAmong(saleId, answer.value.accountIds);
+      const waiting = new Set(answer.value.accountIds).difference(reminded);
       const letters = contacts.filter(({ accountId }) => waiting.has(accountId)).map((one) => this.write(news, one));
       if (this.channel.isInstant) await this.channel.deliverAll(letters, stopping);
       else await this.messages.keep(letters.map((letter) => ({ ...letter, fate: 'pending' })));

@@ -17,6 +17,7 @@ export const personalColumns: Declaration = {
   buyer_contact: {
     rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id language mail time_zone translation' }],
   },
+  reminder: { plain: 'sale_id state', rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id token' }] },
   outbox: outboxDeclaration,
   channel: { plain: 'name kind url secret hears sent_at last_error', staff: 'saved_by' },
   digest: { plain: 'sale_id occasion' },

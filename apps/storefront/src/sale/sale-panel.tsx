@@ -5,6 +5,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { ShopLogin, type Logins } from '../login/logins.js';
 import { useMailLanguage } from '../login/mail-language.js';
 import { ProductList } from './product/product-list.js';
+import { WithReminder } from '../remind/with-reminder.js';
 import { useWords } from '../texts/words.js';
 import { Dock } from './dock.js';
 import { OutdatedNotice } from './outdated-notice.js';
@@ -78,7 +79,9 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
           <card.LineCard {...{ place, sale }} view={withChoice} session={line} pictureBase={client.url} />
         )}
         {wish && wishing?.waiting && <wish.WishCard wish={wishing.waiting} sale={sale} onRemove={wishing.remove} />}
-        {account === null && <SaleLogin {...{ logins, phase, acceptsCodes, purchase }} />}
+        <WithReminder {...{ logins, sale, phase, account }}>
+          {account === null && <SaleLogin {...{ logins, phase, acceptsCodes, purchase }} />}
+        </WithReminder>
         {code && mayUseCode && account && (
           <code.CodeForm
             key={account}

@@ -579,3 +579,36 @@ export const mails = {
   noLink: 'Sie finden Ihre Bestellung im Shop unter „Bestellungen“.',
   show: 'Bitte zeigen Sie dies bei der Abholung vor:',
 };
+
+export const remind = {
+  none: 'Wir erinnern Sie gern per E-Mail an den Start.',
+  waiting: 'Sie erhalten vor dem Start eine E-Mail.',
+  sent: 'Erinnerung gesendet. Ändert sich die Zeit, erhalten Sie eine E-Mail.',
+  failed: 'Die Erinnerung konnte nicht zugestellt werden.',
+  remind: 'Erinnern',
+  cancel: 'Nicht erinnern',
+  logIn: 'Melden Sie sich an, dann erinnern wir Sie vor dem Start per E-Mail.',
+  noAddress: 'Für Ihr Konto ist keine E-Mail-Adresse hinterlegt.',
+  tooLate: 'Für diese Aktion sind keine Erinnerungen mehr möglich.',
+};
+
+export const reminderMails = {
+  soon: 'Bald geht es los',
+  opensAt: (time: string) => `Die Aktion beginnt am ${time}.`,
+  comeEarly:
+    'Öffnen Sie die Seite ein paar Minuten vorher und melden Sie sich an. Diese Erinnerung ist keine Reservierung.',
+  moved: 'Neue Startzeit',
+  movedTo: (time: string, told: string) => `Die Aktion beginnt am ${time} statt am ${told}.`,
+  calledOff: 'Aktion abgesagt',
+  willNotOpen: (told: string) => `Der Shop hat die Aktion am ${told} abgesagt.`,
+  goToSale: 'Zur Aktion',
+  youAsked: 'Sie haben eine Erinnerung an diese Aktion angefordert.',
+  stop: 'Abbestellen',
+  stopQuestion: 'Erinnerung abbestellen?',
+  stopHint: (title: string) =>
+    `Sie erhalten dann keine Erinnerungen an „${title}“ mehr. E-Mails zu Ihren Bestellungen erhalten Sie weiterhin.`,
+  stopped: 'Erinnerung abbestellt',
+  stoppedHint: (title: string) => `Sie erhalten keine Erinnerungen an „${title}“ mehr.`,
+  unknown: 'Dieser Link ist ungültig',
+  unknownHint: 'Die Aktion ist vorbei, oder der Link ist unvollständig. Öffnen Sie ihn bitte erneut aus der E-Mail.',
+};

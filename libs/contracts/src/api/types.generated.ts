@@ -398,6 +398,30 @@ export interface Schemas {
         /** @description What happened, in words, oldest first. Only in answers to staff. */
         events?: Schemas["StoryEvent"][];
     };
+    ReminderOffer: {
+        /** @description The platform sends reminders, and it is not too late for one. */
+        available: boolean;
+    };
+    Reminder: {
+        saleId: Schemas["Id"];
+        /**
+         * @description `failed`: the mail server has refused the address.
+         * @enum {string}
+         */
+        state: "none" | "waiting" | "sent" | "failed";
+    };
+    ReminderCounts: {
+        /** @description Whether the platform sends reminders. */
+        available: boolean;
+        waiting: number;
+        sent: number;
+        /** @description Not sent, because the sale was withdrawn, or because the mail had not left a minute before the opening. */
+        dropped: number;
+        /** @description The mail server has refused the address. */
+        failed: number;
+        /** @description The buyer took it back before it was sent. */
+        stopped: number;
+    };
     MessageSettings: {
         /** @enum {string} */
         language: "en" | "zh-CN";
@@ -2796,6 +2820,67 @@ export interface Operations {
         answer: Schemas["Explanation"];
         /** @constant */
         answerName: "Explanation";
+    };
+    getReminderOffer: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["ReminderOffer"];
+        /** @constant */
+        answerName: "ReminderOffer";
+    };
+    getReminder: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Reminder"];
+        /** @constant */
+        answerName: "Reminder";
+    };
+    setReminder: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Reminder"];
+        /** @constant */
+        answerName: "Reminder";
+    };
+    deleteReminder: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+    };
+    getStopPage: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+    };
+    stopReminder: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+    };
+    getSaleReminders: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["ReminderCounts"];
+        /** @constant */
+        answerName: "ReminderCounts";
     };
     getMe: {
         input: Record<string, never>;

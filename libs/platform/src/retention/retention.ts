@@ -166,6 +166,14 @@ export const retention: readonly RetentionRule[] = [
   },
   {
     schema: 'notification',
+    table: 'reminder',
+    holds: 'who has asked for a mail before a sale opens',
+    keepMinutes: 30 * day,
+    old: 'sale_id IN (SELECT sale_id FROM digest_sale WHERE closes_at < $1)',
+    why: 'counted from the planned end of the sale; until then the link in the mail works',
+  },
+  {
+    schema: 'notification',
     table: 'team_message',
     holds: 'alerts and summaries that were sent to the team or given up',
     keepMinutes: 30 * day,

@@ -101,6 +101,14 @@ const ofSale = (change: object = {}) => ({
   'GET /v1/admin/sales/autumn': { ...sale, ...change },
   'GET /v1/admin/sales/autumn/preflight': preflight,
   'GET /v1/admin/sales/autumn/changes': changes,
+  'GET /v1/admin/sales/autumn/reminders': {
+    available: true,
+    waiting: 12_480,
+    sent: 3_100,
+    dropped: 0,
+    failed: 2,
+    stopped: 41,
+  },
 });
 
 /** A list as merchants save it, with 300 faults and a number that can mean two things. */
@@ -137,6 +145,12 @@ export const scenes: Scenes = {
     at: '#/sales/autumn',
     answers: ofSale({ state: 'SUBMITTED', submittedBy: 'bob' }),
     shows: '.changes .list tr >> text=FS-0004',
+  },
+  reminders: {
+    roles: ['merchant'],
+    at: '#/sales/autumn',
+    answers: ofSale({ state: 'APPROVED' }),
+    shows: 'dd >> text=480',
   },
   proposal: {
     roles: ['approver'],

@@ -39,6 +39,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
   'it decides who may call the API, and moves no unit and no money': ['createApiKey', 'revokeApiKey'],
   'it changes only texts or pictures, or where messages go': [
     ...['saveShop', 'uploadPicture', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
+    ...['setReminder', 'deleteReminder', 'stopReminder'],
     ...['saveWebhook', 'removeWebhook', 'testWebhook', 'changeWebhookSecret', 'sendEventsAgain'],
   ],
   'it concerns the whole platform, which many walks share': ['setSwitch', 'startRehearsal', 'endRehearsal'],

@@ -73,7 +73,7 @@ describe('the settings of each app', () => {
       ],
     ],
     ['fulfilment', ['AMQP_URL', 'DATABASE_URL', 'RECIPIENT_KEYS']],
-    ['notification', ['ALERTS_SECRET', 'AMQP_URL', 'DATABASE_URL', 'ORDER_LINK', 'SALE_LINK']],
+    ['notification', ['ALERTS_SECRET', 'AMQP_URL', 'DATABASE_URL', 'ORDER_LINK', 'PUBLIC_URL', 'SALE_LINK']],
     ['sandbox-payment', ['BOOK_FILE', 'PORT', 'PUBLIC_URL', 'SANDBOX_API_KEY', 'SANDBOX_WEBHOOK_SECRET']],
     ['second-sandbox-payment', ['BOOK_FILE', 'PORT', 'PUBLIC_URL', 'SANDBOX_API_KEY', 'SANDBOX_WEBHOOK_SECRET']],
   ] as const)('%s gets only its own and the common variables', (app, own) => {

@@ -135,6 +135,7 @@ function ownEnvironment(
         ALERTS_SECRET: secrets.alerts,
         SALE_LINK: `${urlForBuyers(reach, ports.gateway)}/v1/admin/sales/{saleId}/report`,
         ORDER_LINK: `${urlForBuyers(reach, ports.gateway)}/#/orders`,
+        PUBLIC_URL: urlForBuyers(reach, ports.gateway),
       };
     case 'seckill':
       return { AMQP_URL, REDIS_URL: urls.redis, ...(aofRequired ? { REDIS_AOF_REQUIRED: aofRequired } : {}) };

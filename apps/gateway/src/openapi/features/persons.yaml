@@ -54,7 +54,7 @@ paths:
       description: |-
         Removes:
 
-        - the account, also in Redis, with recipients, messages, wishes, places in audiences and the contents of dead letters
+        - the account, also in Redis, with recipients, messages, reminders, wishes, places in audiences and the contents of dead letters
         - references of orders and payments, receipt numbers, carriers and tracking numbers. A payment that the shop took gets its
           id as the reference; the shop can report a refund with either
         - what staff wrote about the person's orders or block, and other reasons that contain the person's mail address. Such a text

@@ -1,0 +1,79 @@
+import { Controller } from '@nestjs/common';
+import {
+  accept,
+  isRehearsal,
+  refuseReminder,
+  reminderLeavesByMs,
+  type Refusal,
+  type SaleDocument,
+} from '@floodgate/contracts';
+import { Sales } from '../board/sales.js';
+import { Eligibility } from '../entry/eligibility.js';
+import { refusalAt } from '../entry/gates.js';
+import { MailAddresses } from '../identity/mail-addresses.js';
+import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { isRefusal, Services } from '../services.js';
+
+/** Each visitor of an upcoming sale asks for the offer, so the notification service's answer is reused for this long. */
+const offerReusedMs = 60_000;
+
+/** A mail to the buyer before a sale opens. A request never names the address: it comes from the login. */
+@Controller()
+export class ReminderController {
+  private offer: { isAvailable: Promise<boolean>; untilMs: number } | undefined;
+
+  constructor(
+    private readonly sales: Sales,
+    private readonly eligibility: Eligibility,
+    private readonly addresses: MailAddresses,
+    private readonly services: Services,
+  ) {}
+
+  @Operation('getReminderOffer')
+  async getReminderOffer({ path }: Call<'getReminderOffer'>): Promise<Answer> {
+    const document = await this.sales.catalogue.find(path.saleId);
+    if (isRefusal(document)) return document;
+    const available = this.refusalOf(document) === null && (await this.sendsReminders());
+    return { ...accept({ available }), headers: { 'cache-control': 'public, max-age=30' } };
+  }
+
+  @Operation('setReminder')
+  async setReminder({ path, actor: { accountId } }: Call<'setReminder'>): Promise<Answer> {
+    const document = await this.sales.catalogue.find(path.saleId);
+    if (isRefusal(document)) return document;
+    const refusal = this.refusalOf(document) ?? (await this.eligibility.ready(document, accountId));
+    if (refusal) return refusal;
+    // What a buyer has in other sessions can change until the opening.
+    const eligible = this.eligibility.check(document, accountId);
+    if (eligible === 'buyer-blocked' || eligible === 'not-eligible') return refusalAt(eligible);
+    const mail = this.addresses.of(accountId);
+    return this.services.ask('set-reminder', { saleId: document.saleId, accountId, mail });
+  }
+
+  @Operation('getSaleReminders')
+  async getSaleReminders({ path, actor }: Call<'getSaleReminders'>): Promise<Answer> {
+    const sale = await this.services.ask('get-sale', {
+      actor,
+      saleId: path.id,
+      nowMs: this.sales.clock.nowOrLocalMs(),
+    });
+    return sale.ok ? this.services.ask('count-reminders', { saleId: path.id }) : sale;
+  }
+
+  private refusalOf({ saleId, state, opensAtMs }: SaleDocument): Refusal | null {
+    if (isRehearsal(saleId)) return refuseReminder('rehearsal');
+    const isInTime = opensAtMs - this.sales.clock.nowOrLocalMs() > reminderLeavesByMs;
+    return isInTime && (state === 'APPROVED' || state === 'ARMED') ? null : refuseReminder('too-late');
+  }
+
+  /** False also while the notification service does not answer. */
+  private sendsReminders(): Promise<boolean> {
+    if (!this.offer || performance.now() >= this.offer.untilMs) {
+      const isAvailable = this.services
+        .ask('offers-reminders', {})
+        .then((offer) => !isRefusal(offer) && offer.available);
+      this.offer = { isAvailable, untilMs: performance.now() + offerReusedMs };
+    }
+    return this.offer.isAvailable;
+  }
+}

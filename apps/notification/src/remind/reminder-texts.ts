@@ -1,0 +1,41 @@
+import { textTable } from '@floodgate/client';
+
+/** The texts of reminders, and of the page that stops them. */
+export const reminderTexts = textTable('reminderMails', {
+  en: {
+    soon: 'Opening soon',
+    opensAt: (time: string) => `The sale opens on ${time}.`,
+    comeEarly: 'Open the page and log in a few minutes early. This reminder does not reserve anything for you.',
+    moved: 'New opening time',
+    movedTo: (time: string, told: string) => `The sale now opens on ${time}, instead of ${told}.`,
+    calledOff: 'Sale cancelled',
+    willNotOpen: (told: string) => `The shop has cancelled the sale that was planned for ${told}.`,
+    goToSale: 'Go to the sale',
+    youAsked: 'You asked for a reminder about this sale.',
+    stop: 'Unsubscribe',
+    stopQuestion: 'Unsubscribe from this sale?',
+    stopHint: (title: string) => `You will get no more reminders about “${title}”. Emails about your orders continue.`,
+    stopped: 'You are unsubscribed',
+    stoppedHint: (title: string) => `You will get no more reminders about “${title}”.`,
+    unknown: 'This link is not valid',
+    unknownHint: 'The sale may be over, or the link may be incomplete. Try opening it from the email again.',
+  },
+  'zh-CN': {
+    soon: '即将开售',
+    opensAt: (time) => `活动将于 ${time} 开始。`,
+    comeEarly: '请提前几分钟打开页面并登录。本提醒不会为您保留商品。',
+    moved: '开售时间有变',
+    movedTo: (time, told) => `活动改为 ${time} 开始，原定时间为 ${told}。`,
+    calledOff: '活动已取消',
+    willNotOpen: (told) => `商家已取消原定于 ${told} 开始的活动。`,
+    goToSale: '前往活动页面',
+    youAsked: '您订阅了本场活动的开售提醒。',
+    stop: '退订',
+    stopQuestion: '退订本场活动的提醒？',
+    stopHint: (title) => `您将不再收到“${title}”的提醒，订单邮件不受影响。`,
+    stopped: '已退订',
+    stoppedHint: (title) => `您不会再收到“${title}”的提醒。`,
+    unknown: '链接无效',
+    unknownHint: '活动可能已结束，或链接不完整。请从邮件中重新打开。',
+  },
+});

@@ -1,0 +1,59 @@
+import { accept, refuseReminder, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { Settings } from '../settings.js';
+import { ContactStore } from '../tell-buyer/contact.store.js';
+import { stopPageOf } from './reminder.letter.js';
+import { ReminderMailer } from './reminder.mailer.js';
+import { ReminderStore } from './reminder.store.js';
+
+/** Buyers ask for reminders and stop them, and merchants count them. */
+@Controller()
+export class ReminderController {
+  constructor(
+    private readonly reminders: ReminderStore,
+    private readonly contacts: ContactStore,
+    private readonly mailer: ReminderMailer,
+    private readonly settings: Settings,
+  ) {}
+
+  @Answers('offers-reminders')
+  offers(): Answer<'offers-reminders'> {
+    return { available: this.settings.reminders !== null };
+  }
+
+  @Answers('set-reminder')
+  async set({ mail: given, ...key }: Ask<'set-reminder'>): Promise<Answer<'set-reminder'>> {
+    if (!this.settings.reminders) return refuseReminder('no-mail');
+    const { accountId } = key;
+    const mail = given ?? (await this.contacts.addressOf(accountId));
+    if (this.mailer.addressOf({ accountId, mail }) === null) return refuseReminder('no-address');
+    if (given !== null) await this.contacts.noteAddresses([{ accountId, mail: given }]);
+    await this.reminders.add(key);
+    return this.get(key);
+  }
+
+  @Answers('get-reminder')
+  async get(key: Ask<'get-reminder'>): Promise<Answer<'get-reminder'>> {
+    return accept({ saleId: key.saleId, state: await this.reminders.stateOf(key) });
+  }
+
+  @Answers('remove-reminder')
+  async remove(key: Ask<'remove-reminder'>): Promise<Answer<'remove-reminder'>> {
+    await this.reminders.stop(key);
+    return accept(null);
+  }
+
+  @Answers('use-stop-link')
+  async useLink({ token, stops }: Ask<'use-stop-link'>): Promise<Answer<'use-stop-link'>> {
+    if (stops) await this.reminders.stopByToken(token);
+    const reminder = await this.reminders.findByToken(token);
+    const chosen = reminder && (await this.contacts.settingsOf([reminder.accountId])).get(reminder.accountId);
+    return accept(stopPageOf(reminder, (chosen ?? this.settings.reader).language));
+  }
+
+  @Answers('count-reminders')
+  async count({ saleId }: Ask<'count-reminders'>): Promise<Answer<'count-reminders'>> {
+    return accept({ ...this.offers(), ...(await this.reminders.count(saleId)) });
+  }
+}

@@ -1,0 +1,243 @@
+import { randomBytes } from 'node:crypto';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import { accept, type Answer, type Ask, type StoredSaleState } from '@floodgate/contracts';
+import { Answers, Database, Jobs } from '@floodgate/platform';
+import { eventually, neverStopping, rowsRead, startService, type RunningService } from '@floodgate/platform/testing';
+import { Controller, Module } from '@nestjs/common';
+import { AppModule } from '../app.module.js';
+import { MovedSaleJob } from '../moved/moved-sale.job.js';
+import { SaleStore } from '../sale/sale.store.js';
+import { Settings } from '../settings.js';
+import { MailServer } from '../support/mail.server.js';
+import { ContactStore } from '../tell-buyer/contact.store.js';
+import { DeliverJob } from '../tell-buyer/deliver.job.js';
+import { ReminderJob } from './reminder.job.js';
+import { ReminderMailer } from './reminder.mailer.js';
+import { ReminderQueue } from './reminder.queue.js';
+
+@Controller()
+class FakePromotion {
+  @Answers('find-in-line')
+  find({ accountIds }: Ask<'find-in-line'>): Answer<'find-in-line'> {
+    return accept({ accountIds: accountIds.filter((accountId) => accountId.startsWith('in-line')) });
+  }
+}
+
+@Module({ controllers: [FakePromotion] })
+class WithPromotion {}
+
+let server: MailServer;
+let service: RunningService;
+beforeAll(async () => {
+  server = await MailServer.start();
+  const mail = { SMTP_URL: server.url, MAIL_FROM: { name: '', address: 'shop@shop.example' }, BUYER_MAIL: '{mail}' };
+  service = await startService((urls) => ({
+    module: WithPromotion,
+    imports: [AppModule.with({ ...urls, ...mail, PUBLIC_URL: 'https://shop.example/' })],
+  }));
+  await service.get(Jobs).stop('reminders', 'buyer-messages', 'moved-sales');
+});
+afterEach(async () => {
+  await query('TRUNCATE reminder, digest_sale, buyer_message, buyer_contact');
+  server.mails.length = 0;
+  server.answers.clear();
+});
+afterAll(async () => {
+  await service.stop();
+  await server.stop();
+});
+
+const query = <T>(sql: string, ...values: unknown[]) => service.get(Database).query<T>(sql, values);
+const run = () => service.get(ReminderJob).run(neverStopping);
+const week = 7 * 24 * 60;
+
+/** A sale that opens in so many minutes. */
+async function aSale(opensIn: number) {
+  const saleId = `Sale${randomBytes(5).toString('hex')}`;
+  let version = 0;
+  const change = (minutes: number, state: StoredSaleState = 'APPROVED') => {
+    const opensAtMs = Date.now() + minutes * 60_000;
+    const times = { opensAtMs, closesAtMs: opensAtMs + 3_600_000 };
+    return service.get(SaleStore).noteChange({ saleId, version: ++version, state, ...times });
+  };
+  await change(opensIn);
+  await query('UPDATE digest_sale SET title = $2 WHERE sale_id = $1', saleId, 'Ten <phones>\r\nBcc: x');
+  const ask = (accountId: string, mail: string | null = `${accountId}@buyers.example`) =>
+    service.client.ask('set-reminder', { saleId, accountId, mail });
+  const counts = async () => {
+    const answer = await service.client.ask('count-reminders', { saleId });
+    return answer.ok && answer.value;
+  };
+  /** Many buyers, without requests. */
+  const fill = async (buyers: number) => {
+    const rows = `FROM generate_series(1, ${buyers}) AS n`;
+    await query(`INSERT INTO reminder (sale_id, account_id, token) SELECT $1, 'b' || n, $1 || n ${rows}`, saleId);
+    await query(
+      `INSERT INTO buyer_contact (account_id, mail) SELECT 'b' || n, n || '@buyers.example' ${rows} LIMIT 500`,
+    );
+  };
+  return { saleId, change, ask, counts, fill };
+}
+
+/** Runs the job. @returns the receiver and the subject's first part of each new mail */
+async function sent(): Promise<string[]> {
+  const before = server.mails.length;
+  await run();
+  const mails = server.mails.slice(before);
+  return mails.map(({ to, text }) => `${to[0]!.split('@')[0]}: ${/^Subject: ([^:\r]*)/m.exec(text)![1]}`).toSorted();
+}
+
+const addOrderMail = (rid: string, dueAt: string, version = 1) =>
+  query(
+    `INSERT INTO buyer_message (rid, kind, account_id, version, body, state, claimed_until)
+     VALUES ($1, 'kind ${version}', 'b1', ${version}, 'Paid.', 'pending', ${dueAt})`,
+    rid,
+  );
+
+describe('a reminder', () => {
+  it('is one mail shortly before the opening, with the link, the time and one-click unsubscribing', async () => {
+    const sale = await aSale(20);
+    await service.client.ask('set-message-settings', { accountId: 'ann', language: 'en', timeZone: 'Asia/Tokyo' });
+    expect(await sale.ask('ann')).toEqual(accept({ saleId: sale.saleId, state: 'waiting' }));
+    expect(await sent()).toEqual([]);
+    await sale.change(14);
+    expect(await sent()).toEqual(['ann: Opening soon']);
+    const { text } = server.mails[0]!;
+    expect(text).toMatch(/^List-Unsubscribe: <https:\/\/shop\.example\/v1\/reminders\/[0-9a-f]{32}\/stop>\r$/m);
+    expect(text).toContain('List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n');
+    expect(text).not.toMatch(/^Bcc/m);
+    const body = text.replaceAll('=\r\n', '');
+    for (const part of [`https://shop.example/sale/${sale.saleId}`, 'GMT+9', 'Ten &lt;phones&gt;'])
+      expect(body).toContain(part);
+    await service.client.ask('remove-reminder', { saleId: sale.saleId, accountId: 'ann' });
+    expect(await sale.ask('ann')).toMatchObject({ value: { state: 'sent' } });
+    expect(await sent()).toEqual([]);
+  });
+
+  it('needs an address, which is kept as long as the reminder, and is erased with it', async () => {
+    const sale = await aSale(week);
+    expect(await sale.ask('ann', null)).toMatchObject({ extra: { reason: 'no-address' } });
+    await sale.ask('ann');
+    await query("UPDATE buyer_contact SET mail_at = now() - interval '1 year'");
+    await service.get(ContactStore).forgetOldAddresses();
+    expect(await sale.ask('ann', null)).toMatchObject({ ok: true });
+    expect(await service.client.ask('find-buyer-contact', { accountId: 'ann' })).toMatchObject({
+      'notification.reminder': [{ sale_id: sale.saleId }],
+    });
+    await service.client.ask('erase-buyer-contact', { accountId: 'ann' });
+    expect(await sale.counts()).toMatchObject({ waiting: 0 });
+  });
+
+  it('is stopped by its own link or on the page, and not by a look at the link', async () => {
+    const sale = await aSale(10);
+    for (const accountId of ['ann', 'bob', 'cid']) await sale.ask(accountId);
+    await service.client.ask('set-message-settings', { accountId: 'bob', language: 'zh-CN' });
+    const [ann, bob] = await query<{ token: string }>('SELECT token FROM reminder ORDER BY account_id');
+    const use = (token: string, stops: boolean) => service.client.ask('use-stop-link', { token, stops });
+    expect(await use(ann!.token, false)).toMatchObject({ value: { button: 'Unsubscribe' } });
+    expect(await use(bob!.token, true)).toMatchObject({ value: { heading: '已退订', button: null } });
+    expect(await use('guessed', true)).toMatchObject({ value: { heading: 'This link is not valid' } });
+    await service.client.ask('remove-reminder', { saleId: sale.saleId, accountId: 'cid' });
+    expect(await sent()).toEqual(['ann: Opening soon']);
+    expect(await sale.counts()).toEqual({ available: true, waiting: 0, sent: 1, dropped: 0, failed: 0, stopped: 2 });
+    await use(ann!.token, true);
+    await sale.change(week);
+    expect(await sent()).toEqual([]);
+  });
+
+  it('that is too late is dropped and counted, and waits again if the sale is postponed', async () => {
+    const sale = await aSale(0.9);
+    await sale.ask('ann');
+    expect([await sent(), await sale.counts()]).toMatchObject([[], { waiting: 0, dropped: 1 }]);
+    await sale.change(10);
+    expect(await sent()).toEqual(['ann: Opening soon']);
+  });
+
+  it('is tried again if the mail server is busy, and given up if it refuses the address', async () => {
+    const sale = await aSale(10);
+    for (const accountId of ['busy', 'gone']) await sale.ask(accountId);
+    server.answers.set('busy@buyers.example', { code: 451, text: 'later' });
+    server.answers.set('gone@buyers.example', { code: 550, text: 'unknown' });
+    expect([await sent(), await sale.counts()]).toMatchObject([[], { waiting: 1, failed: 1 }]);
+    server.answers.clear();
+    expect(await sent()).toEqual([]);
+    await query('UPDATE reminder SET claimed_until = now()');
+    expect(await sent()).toEqual(['busy: Opening soon']);
+  });
+});
+
+describe('a sale that changes after the reminder', () => {
+  it('is one correction each time, and another reminder only after a long delay', async () => {
+    const sale = await aSale(10);
+    await sale.ask('ann');
+    await run();
+    for (const minutes of [12, 5, week]) {
+      await sale.change(minutes);
+      expect([...(await sent()), ...(await sent())]).toEqual(['ann: New opening time']);
+    }
+    // Only the clock moves.
+    await query("UPDATE digest_sale SET opens_at = date_trunc('second', now()) + interval '10 minutes'");
+    await query('UPDATE reminder SET told_opens_at = (SELECT opens_at FROM digest_sale)');
+    expect(await sent()).toEqual(['ann: Opening soon']);
+  });
+
+  it('by a withdrawal is news only for the buyers who have had a mail', async () => {
+    const sale = await aSale(10);
+    await sale.ask('ann');
+    await run();
+    await sale.ask('bob');
+    await sale.change(10, 'WITHDRAWN');
+    expect([...(await sent()), ...(await sent())]).toEqual(['ann: Sale cancelled']);
+    expect(await sale.counts()).toMatchObject({ waiting: 0, sent: 1, dropped: 1 });
+  });
+
+  it('is not told twice to a buyer who is also in the waiting line', async () => {
+    const sale = await aSale(10);
+    await sale.ask('in-line-1');
+    await run();
+    await sale.ask('in-line-2');
+    await sale.change(week);
+    await service.get(MovedSaleJob).run(neverStopping);
+    expect(await query('SELECT account_id FROM buyer_message')).toEqual([{ account_id: 'in-line-2' }]);
+    expect(await sent()).toEqual(['in-line-1: New opening time']);
+  });
+});
+
+describe('many reminders', () => {
+  it('are sent once each by two instances', async () => {
+    await (await aSale(10)).fill(30);
+    const other = new ReminderJob(service.get(ReminderQueue), service.get(ReminderMailer), service.get(Settings));
+    await Promise.all([run(), other.run(neverStopping)]);
+    expect([server.mails.length, new Set(server.mails.map(({ to }) => to[0])).size]).toEqual([30, 30]);
+  });
+
+  it('pause while mails about orders queue up, but not for one that cannot be sent', async () => {
+    await (await aSale(10)).fill(1);
+    await addOrderMail('r', "now() - interval '1 minute'", 2);
+    expect(await sent()).toEqual([]);
+    await addOrderMail('r', "now() + interval '1 hour'", 1);
+    expect(await sent()).toEqual(['1: Opening soon']);
+  });
+
+  it('delay no mail about an order: 100,000 are due, and the mail server confirms none', async () => {
+    const sale = await aSale(10);
+    await sale.fill(100_000);
+    const read = await rowsRead(service.get(Database), () => service.get(ReminderQueue).claimReminder(sale.saleId));
+    expect(read.get('reminder')).toBeLessThan(50);
+    const [confirming, stopping] = [Promise.withResolvers<void>(), new AbortController()];
+    server.confirming = confirming.promise;
+    const running = [service.get(ReminderJob).run(stopping.signal)];
+    try {
+      await eventually(() => expect(server.mails.length).toBeGreaterThanOrEqual(2));
+      await addOrderMail('r', 'now()');
+      running.push(service.get(DeliverJob).run(neverStopping));
+      await eventually(() =>
+        expect(server.mails.map(({ text }) => text.includes('Paid.'))).toEqual([false, false, true]),
+      );
+    } finally {
+      stopping.abort();
+      confirming.resolve();
+      await Promise.all(running);
+    }
+  });
+});

@@ -1,0 +1,47 @@
+import type { MessageSettingsView, StopPage } from '@floodgate/contracts';
+import { oneLine, timeFor, type Letter } from '../tell-buyer/letter.js';
+import { reminderTexts } from './reminder-texts.js';
+import type { ClaimedReminder } from './reminder.queue.js';
+import type { LinkedReminder } from './reminder.store.js';
+
+type News = Pick<ClaimedReminder, 'title' | 'isCalledOff' | 'opensAtMs' | 'toldOpensAtMs'>;
+
+export function kindOf({ isCalledOff, opensAtMs, toldOpensAtMs }: News): 'reminder' | 'moved' | 'called-off' {
+  if (isCalledOff) return 'called-off';
+  return toldOpensAtMs === null || toldOpensAtMs === opensAtMs ? 'reminder' : 'moved';
+}
+
+export function reminderLetterOf(
+  news: News,
+  reader: MessageSettingsView,
+  links: { sale: string; stop: string },
+): Letter {
+  const t = reminderTexts(reader.language);
+  const kind = kindOf(news);
+  const opensAt = timeFor(news.opensAtMs, reader);
+  const told = timeFor(news.toldOpensAtMs ?? news.opensAtMs, reader);
+  const { heading, sentences } = {
+    reminder: { heading: t.soon, sentences: [t.opensAt(opensAt), t.comeEarly] },
+    moved: { heading: t.moved, sentences: [t.movedTo(opensAt, told)] },
+    'called-off': { heading: t.calledOff, sentences: [t.willNotOpen(told)] },
+  }[kind];
+  const title = oneLine(news.title);
+  return {
+    subject: `${heading}: ${title}`,
+    heading,
+    sentences,
+    goods: [title],
+    details: [],
+    button: kind === 'called-off' ? null : { label: t.goToSale, link: links.sale },
+    stop: { reason: t.youAsked, label: t.stop, link: links.stop },
+  };
+}
+
+export function stopPageOf(reminder: LinkedReminder | undefined, language: string): StopPage {
+  const t = reminderTexts(language);
+  if (!reminder) return { language, heading: t.unknown, text: t.unknownHint, button: null };
+  const title = oneLine(reminder.title ?? '');
+  return reminder.isStopped
+    ? { language, heading: t.stopped, text: t.stoppedHint(title), button: null }
+    : { language, heading: t.stopQuestion, text: t.stopHint(title), button: t.stop };
+}

@@ -1,0 +1,51 @@
+import { createHash } from 'node:crypto';
+import { Injectable } from '@nestjs/common';
+import { mailboxFor, throwMailFault } from '../channels/mail.channel.js';
+import { MessageRefusedError } from '../channels/channel.js';
+import { Mailer } from '../channels/mailer.js';
+import { Settings } from '../settings.js';
+import { ContactStore } from '../tell-buyer/contact.store.js';
+import { html, plainText } from '../tell-buyer/letter.layout.js';
+import { kindOf, reminderLetterOf } from './reminder.letter.js';
+import type { ClaimedReminder } from './reminder.queue.js';
+
+/** Writes and sends one reminder, after all other mails. */
+@Injectable()
+export class ReminderMailer {
+  constructor(
+    private readonly mailer: Mailer,
+    private readonly contacts: ContactStore,
+    private readonly settings: Settings,
+  ) {}
+
+  get parallelMax(): number {
+    return this.mailer.bulkConnections;
+  }
+
+  /** Where the buyer's reminders go. Null if there is no such address. */
+  addressOf(buyer: Pick<ClaimedReminder, 'accountId' | 'mail'>): string | null {
+    try {
+      return this.settings.reminders && mailboxFor(this.settings.reminders.mailbox, buyer);
+    } catch {
+      return null;
+    }
+  }
+
+  /** @throws as `Channel.deliver` */
+  async send(reminder: ClaimedReminder, until: AbortSignal): Promise<void> {
+    const { saleId, accountId, token, version } = reminder;
+    const { reminders } = this.settings;
+    const to = this.addressOf(reminder);
+    if (!reminders || to === null) throw new MessageRefusedError('the buyer has no mail address');
+    const links = {
+      sale: reminders.saleLink.replaceAll('{saleId}', saleId),
+      stop: `${reminders.gatewayUrl}/v1/reminders/${token}/stop`,
+    };
+    const reader = (await this.contacts.settingsOf([accountId])).get(accountId) ?? this.settings.reader;
+    const letter = reminderLetterOf(reminder, reader, links);
+    // Each attempt has the same id, so that mailboxes can recognise a repeated mail. Servers log ids, so it must not have the token.
+    const id = `${createHash('sha256').update(token).digest('hex').slice(0, 32)}.${kindOf(reminder)}.${version}`;
+    const content = { subject: letter.subject, text: plainText(letter), html: html(letter, reader.language) };
+    await this.mailer.send({ to, ...content, id, stopLink: links.stop, priority: 'bulk', until }).catch(throwMailFault);
+  }
+}

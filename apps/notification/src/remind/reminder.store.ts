@@ -1,0 +1,91 @@
+import { randomBytes } from 'node:crypto';
+import { reminderLeavesByMs, type View } from '@floodgate/contracts';
+import { Database, texts } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+
+type State = View.Schema<'Reminder'>['state'];
+type Counts = Omit<View.Schema<'ReminderCounts'>, 'available'>;
+
+export interface ReminderKey {
+  saleId: string;
+  accountId: string;
+}
+
+/** The reminder that a link names. */
+export interface LinkedReminder {
+  accountId: string;
+  title: string | null;
+  isStopped: boolean;
+}
+
+/** What buyers have asked for. `ReminderQueue` has the statements for sending. */
+@Injectable()
+export class ReminderStore {
+  constructor(private readonly database: Database) {}
+
+  /** A reminder that was sent stays sent. One that has failed is tried again, because the address may have changed. */
+  async add({ saleId, accountId }: ReminderKey): Promise<void> {
+    await this.database.query(
+      `INSERT INTO reminder AS r (sale_id, account_id, token) VALUES ($1, $2, $3)
+       ON CONFLICT (sale_id, account_id) DO UPDATE SET is_stopped = false, state = CASE r.state WHEN 'failed' THEN 'waiting' ELSE r.state END`,
+      [saleId, accountId, randomBytes(16).toString('hex')],
+    );
+  }
+
+  async stateOf({ saleId, accountId }: ReminderKey): Promise<State> {
+    const [row] = await this.database.query<{ state: State }>({
+      name: 'reminder-state',
+      text: `SELECT CASE state WHEN 'called-off' THEN 'sent' ELSE state END AS state FROM reminder
+        WHERE sale_id = $1 AND account_id = $2 AND NOT is_stopped`,
+      values: [saleId, accountId],
+    });
+    return row?.state ?? 'none';
+  }
+
+  async stop({ saleId, accountId }: ReminderKey): Promise<void> {
+    await this.database.query('UPDATE reminder SET is_stopped = true WHERE sale_id = $1 AND account_id = $2', [
+      saleId,
+      accountId,
+    ]);
+  }
+
+  async stopByToken(token: string): Promise<void> {
+    await this.database.query('UPDATE reminder SET is_stopped = true WHERE token = $1', [token]);
+  }
+
+  async findByToken(token: string): Promise<LinkedReminder | undefined> {
+    const [row] = await this.database.query<LinkedReminder>(
+      `SELECT account_id AS "accountId", is_stopped AS "isStopped", (SELECT title FROM digest_sale s WHERE s.sale_id = r.sale_id) AS title
+       FROM reminder r WHERE token = $1`,
+      [token],
+    );
+    return row;
+  }
+
+  /** Those of the accounts that have had a mail about the sale, and so get a correction from here. */
+  async toldAmong(saleId: string, accountIds: readonly string[]): Promise<Set<string>> {
+    const rows = await this.database.query<{ accountId: string }>(
+      `SELECT account_id AS "accountId" FROM reminder
+       WHERE sale_id = $1 AND account_id = ANY ($2::text[]) AND told_opens_at IS NOT NULL AND state <> 'failed' AND NOT is_stopped`,
+      [saleId, texts(accountIds)],
+    );
+    return new Set(rows.map(({ accountId }) => accountId));
+  }
+
+  /** `dropped` is not stored: if the sale is postponed, these reminders wait again. */
+  async count(saleId: string): Promise<Counts> {
+    const [counts] = await this.database.query<Counts>(countSql, [saleId, reminderLeavesByMs]);
+    return counts!;
+  }
+}
+
+const countSql = `
+SELECT count(*) FILTER (WHERE fate = 'waiting')::int AS waiting, count(*) FILTER (WHERE fate IN ('sent', 'called-off'))::int AS sent,
+  count(*) FILTER (WHERE fate = 'dropped')::int AS dropped, count(*) FILTER (WHERE fate = 'failed')::int AS failed,
+  count(*) FILTER (WHERE fate = 'stopped')::int AS stopped
+FROM (
+  SELECT CASE WHEN r.state <> 'waiting' THEN r.state WHEN is_stopped THEN 'stopped'
+    WHEN EXISTS (SELECT FROM digest_sale s WHERE s.sale_id = $1
+      AND (s.state IN ('WITHDRAWN', 'ENDED') OR opens_at <= statement_timestamp() + $2 * interval '1 millisecond')) THEN 'dropped'
+    ELSE 'waiting' END AS fate
+  FROM reminder r WHERE r.sale_id = $1) AS reminders`;

@@ -1,0 +1,35 @@
+/** All reminders of a sale should have left this long before its opening. The rest is a reserve for a slow mail server. */
+export const leadMs = 15 * 60_000;
+/** No reminder leaves earlier, however long the list is. */
+export const leadMaxMs = 24 * 3_600_000;
+
+/** The mails that one sale owes. */
+export interface ReminderList {
+  saleId: string;
+  /** Negative after the opening. */
+  opensInMs: number;
+  waiting: number;
+  /** Whether a buyer's last mail is no longer true. */
+  needsCorrection: boolean;
+}
+
+/**
+ * How many reminders of each sale must leave now, so that the others can leave in time at the given rate. Sales share the rate, and the
+ * earliest opening goes first. The result depends only on what still waits, so all instances keep the rate together.
+ */
+export function dueReminders(lists: readonly ReminderList[], perSecond: number): Map<string, number> {
+  const byOpening = lists.toSorted((a, b) => a.opensInMs - b.opensInMs);
+  let [waiting, behind] = [0, 0];
+  for (const list of byOpening) {
+    waiting += list.waiting;
+    const room = Math.floor((Math.max(0, list.opensInMs - leadMs) / 1_000) * perSecond);
+    behind = Math.max(behind, waiting - room);
+  }
+  const due = new Map<string, number>();
+  for (const list of byOpening) {
+    const count = Math.min(behind, list.waiting);
+    if (count > 0) due.set(list.saleId, count);
+    behind -= count;
+  }
+  return due;
+}

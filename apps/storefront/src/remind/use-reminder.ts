@@ -1,0 +1,63 @@
+import { getReminder, removeReminder, setReminder, type Refusal, type Reminder } from '@floodgate/client';
+import { useStoredState } from '@floodgate/pages';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { isOwnLogin, ShopLogin, type Logins } from '../login/logins.js';
+import { tellLanguage } from '../login/mail-language.js';
+
+/** A press that has waited longer for the login was probably forgotten. */
+const forgottenMs = 30 * 60_000;
+
+export interface Reminding {
+  state: Reminder['state'];
+  isOn: boolean;
+  refusal: Refusal | null;
+  /** Whether a guest has pressed the button. */
+  needsLogin: boolean;
+  toggle: () => void;
+  forgetLogin: () => void;
+}
+
+/** The buyer's reminder for a sale. A press without a login continues after the login. */
+export function useReminder(logins: Logins, saleId: string, account: string | null): Reminding {
+  const { client } = logins;
+  const [state, setState] = useState<Reminder['state']>('none');
+  const [refusal, setRefusal] = useState<Refusal | null>(null);
+  const [pressedAtMs, setPressedAtMs] = useStoredState<number | null>(`floodgate remind ${saleId}`, null);
+  /** Rises with each request, so that an answer to an earlier one, or for another account, is ignored. */
+  const turn = useRef(0);
+  const isOn = state === 'waiting' || state === 'sent';
+
+  const run = async (action: 'read' | 'set' | 'remove'): Promise<void> => {
+    const mine = ++turn.current;
+    const answer = await { read: getReminder, set: setReminder, remove }[action](client, saleId);
+    if (mine !== turn.current) return;
+    setRefusal(answer.ok || action === 'read' ? null : answer);
+    if (!answer.ok) return;
+    setState(answer.value.state);
+    // After a shop's own login, the platform may not know the buyer's time zone.
+    if (action === 'set') await tellLanguage(client);
+  };
+
+  useEffect(() => {
+    turn.current++;
+    setState('none');
+    setRefusal(null);
+    if (account === null) return;
+    const wasPressed = pressedAtMs !== null && Date.now() - pressedAtMs < forgottenMs && isOwnLogin(logins);
+    setPressedAtMs(null);
+    void run(wasPressed ? 'set' : 'read');
+  }, [account]);
+
+  const toggle = (): void => {
+    if (account !== null) return void run(isOn ? 'remove' : 'set');
+    setPressedAtMs(Date.now());
+    if (logins instanceof ShopLogin) logins.ask();
+  };
+  const needsLogin = account === null && pressedAtMs !== null;
+  return { state, isOn, refusal, needsLogin, toggle, forgetLogin: () => setPressedAtMs(null) };
+}
+
+const remove: typeof getReminder = async (client, saleId) => {
+  const answer = await removeReminder(client, saleId);
+  return answer.ok ? { ...answer, value: { saleId, state: 'none' } } : answer;
+};

@@ -1,0 +1,22 @@
+import type { Client } from './client.js';
+import type { Result } from './http/refusal.js';
+import { retry } from './http/retry.js';
+import type { Reminder, Schemas } from './types.js';
+
+const pathOf = (saleId: string): string => `/v1/sales/${encodeURIComponent(saleId)}/reminder`;
+
+/** Whether buyers can ask for a reminder now. It needs no login. */
+export const getReminderOffer = (client: Client, saleId: string): Promise<Result<Schemas['ReminderOffer']>> =>
+  client.request(`${pathOf(saleId)}-offer`, { anonymous: true });
+
+/** Asks for one mail shortly before the sale opens, to the address of the buyer's login. */
+export const setReminder = (client: Client, saleId: string): Promise<Result<Reminder>> =>
+  retry(client, () => client.request(pathOf(saleId), { method: 'PUT' }));
+
+/** The buyer's reminder for this sale. Its state is `none` if there is none. */
+export const getReminder = (client: Client, saleId: string): Promise<Result<Reminder>> =>
+  client.request(pathOf(saleId));
+
+/** Stops the buyer's reminder, and its corrections. */
+export const removeReminder = (client: Client, saleId: string): Promise<Result<unknown>> =>
+  retry(client, () => client.request(pathOf(saleId), { method: 'DELETE' }));
