@@ -25,6 +25,8 @@ export interface Request {
   query?: Record<string, string>;
   /** A string is sent as CSV. */
   body?: unknown;
+  /** The act sends it to be refused, so 400 is no fault. */
+  isInvalid?: boolean;
 }
 
 export interface Answer {
@@ -95,7 +97,11 @@ export class Caller {
       // An act that pauses a sale resumes it at once, but gateways learn of that a moment later.
       awaited(body.code !== 'SALE_PAUSED', rule, detail);
       const isAccepted = status < 300;
-      demand(isAccepted || [404, 409, 425].includes(status), rule, detail);
+      demand(
+        isAccepted || [404, 409, 425].includes(status) || (status === 400 && request.isInvalid === true),
+        rule,
+        detail,
+      );
       return { status, body, isAccepted, isRepeated: attempts > 1, acceptances: Number(isAccepted) };
     });
   }

@@ -18,7 +18,7 @@ export function ShippingTerms({ sale: { shipping, items } }: { sale: Sale }): JS
       : [t.fee(formatMoney(fee, language)), freeFrom && t.freeFrom(formatMoney(freeFrom, language))];
   const isLong = countries !== null && countries.length > namedMax;
   return (
-    <div class="facts shipping-terms">
+    <div class="shipping-terms">
       <p>{[...fees, countries && !isLong && t.only(namesOf(countries, language))].filter(Boolean).join(' · ')}</p>
       {isLong && <ServedCountries countries={countries} />}
     </div>

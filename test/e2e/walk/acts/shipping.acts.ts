@@ -27,7 +27,7 @@ export const shippingActs = [
     on: orders((order, { features }) => features.shipping !== 'none' && isOwn(order) && hasGoods(order)),
     async play({ caller }, order) {
       const body = { name: 'Abroad', phone: '+41 44 1234567', lines: ['Weg 1'], city: 'Bern', country: 'CH' };
-      const answer = await caller.send(asBuyer(order.buyer), 'setRecipient', { at: [order.id], body });
+      const answer = await caller.send(asBuyer(order.buyer), 'setRecipient', { at: [order.id], body, isInvalid: true });
       demand(!answer.isAccepted, 'goods go only to the countries of their sale', order.name);
       return outcomeOf(answer);
     },

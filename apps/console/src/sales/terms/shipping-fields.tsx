@@ -74,12 +74,12 @@ function Countries({ chosen, onChoose }: { chosen: string[]; onChoose: (codes: s
   };
   const hasEurope = europeanUnion.every((code) => chosen.includes(code));
   return (
-    <fieldset>
-      <legend>{t.countries}</legend>
+    <div role="group" aria-label={t.countries}>
       <Input
         type="search"
         autocomplete="off"
-        label={t.find}
+        label={t.countries}
+        placeholder={t.find}
         hint={text !== '' && matches.length === 0 ? t.notFound : t.findHint}
         value={search}
         onText={setSearch}
@@ -99,6 +99,6 @@ function Countries({ chosen, onChoose }: { chosen: string[]; onChoose: (codes: s
       >
         {hasEurope ? t.clear : t.addEurope}
       </button>
-    </fieldset>
+    </div>
   );
 }
