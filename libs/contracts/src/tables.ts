@@ -4,5 +4,6 @@ export * from './tables/cell.js';
 export * from './tables/column-check.js';
 export { damageTexts, type DamageKind } from './tables/damage.js';
 export * from './tables/header.js';
+export * from './tables/list-headings.js';
 export { protectText } from './tables/protected-text.js';
 export * from './tables/row-splitter.js';

@@ -57,6 +57,28 @@ async function ship(sale: SaleDocument, { rid }: Placed, trackingNumber: string)
   expect(await fulfilment.client.ask('move-parcels', ask)).toMatchObject({ value: { results: [{ result: 'moved' }] } });
 }
 
+it("a courier's file names an order by its reference or number, and ships none without its tracking number", async () => {
+  const [one, two, other] = [await bought(own), await bought(own), await bought(foreign)];
+  const refer = (sale: SaleDocument, { rid }: Placed, reference: string) =>
+    fulfilment.client.ask('set-reference', { actor: merchantOf(sale), rid, reference });
+  const named = async (...names: string[]) =>
+    (await fulfilment.client.ask('find-named-orders', { actor: merchantOf(own), names })).rids;
+  await Promise.all([refer(own, one, '#1001'), refer(foreign, other, '#1001')]);
+  await eventually(async () => expect(await found('#1001', { actor: operator })).toHaveLength(2));
+  const names = ['#1001', '1001', orderNumber(two.rid), orderNumber(other.rid), two.rid.slice(-6), "'\\{"];
+  expect(await named(...names)).toEqual([[one.rid], [one.rid], [two.rid], [], [], []]);
+  await refer(own, two, '#1001');
+  await eventually(async () => expect((await named('#1001'))[0]).toHaveLength(2));
+
+  const parcels = [{ rid: one.rid, trackingNumber: 'JJD1' }, { rid: one.rid }, { rid: two.rid }];
+  const ask = { actor: merchantOf(own), step: 'shipped' as const, needsNumber: true, parcels };
+  expect(await fulfilment.client.ask('move-parcels', ask)).toMatchObject({
+    value: {
+      results: [{ result: 'moved' }, { result: 'unchanged' }, { message: expect.stringMatching(/no tracking number/) }],
+    },
+  });
+});
+
 describe('a search finds', () => {
   it('an order by its short number, also one that waits for its pickup', async () => {
     const pickup = await vouchers.at.sale({ merchantId: 'own', collectByMs: Date.now() + 3_600_000 });

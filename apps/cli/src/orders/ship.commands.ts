@@ -9,7 +9,10 @@ export const shipCommands: readonly Command[] = [
     about: "mark orders as shipped, from a courier's file or by their numbers; exit 1 if one is refused",
     role: 'merchant (own sales) or operator',
     options: [
-      { flags: '--file <file>', about: 'a table with the columns order, tracking number and carrier' },
+      {
+        flags: '--file <file>',
+        about: 'a table with the columns order (id, number or your reference), tracking number and carrier',
+      },
       { flags: '--order <order-ids>', about: 'or the numbers of orders, with commas between them' },
       { flags: '--step <step>', about: 'another step than shipped', choices: parcelSteps, default: 'shipped' },
       { flags: '--carrier <name>', about: 'the carrier of all parcels that name none' },
@@ -18,6 +21,8 @@ export const shipCommands: readonly Command[] = [
       { flags: '--needs-address', about: 'refuses orders whose address is missing, instead of warning about them' },
       { flags: '--preview', about: 'shows what would happen, and changes nothing' },
       { flags: '--column <name>', about: 'the column with the orders, if it has another name' },
+      { flags: '--tracking <name>', about: 'the column with the tracking numbers, if it has another name' },
+      { flags: '--untracked', about: 'also ships rows without a tracking number, in a file whose other rows have one' },
       { flags: '--charset <name>', about: 'of a file that is not in UTF-8 or UTF-16, such as windows-1252' },
     ],
     async run({ gateway, options }) {
@@ -27,6 +32,8 @@ export const shipCommands: readonly Command[] = [
         step,
         carrier: carrier || undefined,
         column: column || undefined,
+        tracking: options.tracking || undefined,
+        untracked: options.untracked || undefined,
         preview,
         further,
         needsAddress,

@@ -21,13 +21,14 @@ const stateTexts: Readonly<Record<string, string>> = {
   NOTHING_OWED: 'has no goods left to ship, because they were refunded',
 };
 const noAddress = 'has no address yet';
+const noNumber = 'has no tracking number, but other rows have one: to ship it without, use the option `untracked`';
 
 /**
  * Does the step in memory.
  * @param withheld the orders of which nothing more may be packed or leave, with their states
  */
 export function moveOrders(
-  { step, needsAddress, parcels: wishes }: Omit<Ask<'move-parcels'>, 'actor'>,
+  { step, needsAddress, needsNumber, parcels: wishes }: Omit<Ask<'move-parcels'>, 'actor'>,
   orders: readonly DeliveredOrder[],
   withheld: ReadonlyMap<string, string | null> = new Map(),
 ): MovedOrders {
@@ -48,6 +49,8 @@ export function moveOrders(
     const isSending = number !== undefined || advanced(parcels, moved.parcels).some(([, state]) => state === 'packed');
     if (isSending && withheld.has(order.rid))
       return { result: 'refused', message: stateTexts[withheld.get(order.rid) ?? ''] ?? 'is not paid' };
+    if (needsNumber && number !== undefined && !moved.parcels.get(number)?.trackingNumber)
+      return { result: 'refused', message: noNumber };
     const lacksAddress = isSending && order.awaitsAddress;
     if (lacksAddress && needsAddress) return { result: 'refused', message: noAddress };
     changed.set(order.rid, moved.parcels);

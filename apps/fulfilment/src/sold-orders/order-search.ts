@@ -75,7 +75,7 @@ export class OrderSearch {
 }
 
 /** The merchant whose orders this person gets. Null: those of all. */
-const scopeOf = (actor: Actor): string | null => (seesAllSales(actor) ? null : merchantOf(actor));
+export const scopeOf = (actor: Actor): string | null => (seesAllSales(actor) ? null : merchantOf(actor));
 
 /** The order in a receipt: `rc1.<payload>.<signature>`. The signature does not matter, because staff may see the order without a receipt. */
 function orderOfReceipt(text: string): string | null {

@@ -160,6 +160,24 @@ export class SoldOrderStore {
     return rows.map(({ rid }) => rid);
   }
 
+  /**
+   * At most two orders for each name: a shop's reference, with or without its `#`, or an order's number.
+   * @param merchantId null: among the orders of all merchants
+   */
+  async named(names: readonly string[], merchantId: string | null): Promise<string[][]> {
+    // The six characters that older mails show are not taken: a reference can look like them.
+    const ends = names.map((name) => (/(?:\d[ -]?){9}/.test(name) ? idEndIn(name) : null));
+    const rows = await this.database.query<{ rids: string[] }>(
+      `SELECT ARRAY(
+         SELECT o.rid FROM sold_order o JOIN merchant m USING (merchant_no)
+         WHERE (o.reference IN (n.name, '#' || n.name, ltrim(n.name, '#')) OR ${idEndSql('o.rid')} = n.id_end)
+           AND ($3::text IS NULL OR m.merchant_id = $3)) AS rids
+       FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS n (name, id_end, place) ORDER BY place`,
+      [texts(names), texts(ends), merchantId],
+    );
+    return rows.map(({ rids }) => rids.slice(0, 2));
+  }
+
   /** Units of each item. Refunded ones include those whose money is on the way back. */
   countItems(saleId: string): Promise<{ itemId: string; sold: number; open: number; refunded: number }[]> {
     return this.database.query(

@@ -3,7 +3,7 @@ import { Answers, packCursor, pageOf, unpackCursor } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderDocuments } from '../document/order-documents.js';
 import { OrderList } from './order-list.js';
-import { OrderSearch } from './order-search.js';
+import { OrderSearch, scopeOf } from './order-search.js';
 import { SaleFinder } from './sale-finder.js';
 import { SoldOrderStore, type Position } from './sold-order.store.js';
 
@@ -35,6 +35,11 @@ export class SoldOrdersController {
     const page = pageOf(found, limit, ({ paidAtMs, rid }) => packCursor([paidAtMs, rid]));
     const items = await this.documents.of(page.items.map(({ rid }) => rid));
     return accept({ ...page, items, ...(total === null ? {} : { total }) });
+  }
+
+  @Answers('find-named-orders')
+  async findNamed({ actor, names }: Ask<'find-named-orders'>): Promise<Answer<'find-named-orders'>> {
+    return { rids: await this.orders.named(names, scopeOf(actor)) };
   }
 
   @Answers('count-sold-items')

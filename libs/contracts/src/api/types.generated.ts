@@ -3658,6 +3658,9 @@ export interface Operations {
                 /** @enum {string} */
                 step: "packed" | "shipped" | "delivered" | "undo";
                 column?: string;
+                tracking?: string;
+                /** @default false */
+                untracked?: boolean;
                 carrier?: string;
                 /** @default false */
                 preview?: boolean;
@@ -3674,7 +3677,7 @@ export interface Operations {
         /** @constant */
         answerName: "ParcelsMoved";
         /** @enum {unknown} */
-        defaulted: "preview" | "further" | "needsAddress" | "rows";
+        defaulted: "untracked" | "preview" | "further" | "needsAddress" | "rows";
     };
     listOrderExports: {
         input: {

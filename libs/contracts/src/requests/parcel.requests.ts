@@ -26,13 +26,15 @@ export const parcelRequests = {
   /**
    * Does one step for several parcels, and returns the results in the same sequence. A refused parcel does not keep the others.
    * `isPreview`: changes nothing. `parcel`: its number in the order. `isFurther`: an unknown tracking number belongs to another parcel.
-   * `needsAddress`: refuses orders whose address is missing, instead of warning about them.
+   * `needsAddress`: refuses orders whose address is missing, instead of warning about them. `needsNumber`: no parcel leaves without a
+   * tracking number.
    */
   'move-parcels': toFulfilment({
     actor,
     step: z.enum(parcelSteps),
     isPreview: z.boolean().optional(),
     needsAddress: z.boolean().optional(),
+    needsNumber: z.boolean().optional(),
     parcels: listOf(
       z.object({
         rid,
@@ -44,6 +46,10 @@ export const parcelRequests = {
       parcelsMax,
     ),
   }).outcome<{ results: View.MovedParcelView[] }>(),
+  /** The paid orders that each text names, as a shop's reference or as the order's number: at most two for each, among those of the actor. */
+  'find-named-orders': toFulfilment({ actor, names: listOf(z.string().min(1).max(400), parcelsMax) }).answer<{
+    rids: string[][];
+  }>(),
   /** For the buyers of these orders. The gateway has checked who asks. */
   'get-parcels': toFulfilment({ rids: listOf(rid, parcelsMax) }).answer<{
     parcels: Record<string, View.ParcelView[]>;

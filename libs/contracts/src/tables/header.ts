@@ -7,9 +7,13 @@ import { RowSplitter } from './row-splitter.js';
 export interface Column {
   readonly name: string;
   readonly aliases?: readonly string[];
+  /** If no heading has one of these names, the only heading that matches this has the column. */
+  readonly pattern?: RegExp;
   /** The name that the upload gives for the column in its file. It replaces all others. */
   readonly title?: string | undefined;
   readonly optional?: true;
+  /** The file must have the column, but its cells may be empty. */
+  readonly mayBeEmpty?: true;
   /** Its values are integers. In NDJSON they must be numbers, not text. */
   readonly integer?: true;
 }
@@ -58,6 +62,8 @@ export function findHeader(start: string, columns: readonly Column[], isWhole: b
   // With a wrong separator, the whole header is one cell. So the separator that results in the most cells is the right
   // one.
   const [best] = found.toSorted((a, b) => b.header.names.length - a.header.names.length);
+  if (!best && start.split('\n', 1)[0]!.includes('\uFFFD'))
+    return 'has no header in its encoding: save it as UTF-8, or name its charset, such as gb18030 or windows-1252';
   if (!best)
     return `has no header: one of its first lines must name the ${required(columns)}${columns[0]!.title === undefined ? '. If the column has another name, give it with the option `column`' : ''}`;
   const value = best.above.find(({ cells }) => cells.filter((cell) => cell.trim() !== '').every(looksLikeValue));
@@ -119,7 +125,9 @@ function headerOf(
 export function positionsOf(names: readonly string[], columns: readonly Column[]): number[] | null {
   const positions = columns.map((column) => {
     const known = namesOf(column).find((one) => names.includes(one));
-    return known === undefined ? -1 : names.indexOf(known);
+    const alike = column.title === undefined ? names.filter((name) => column.pattern?.test(name)) : [];
+    const name = known ?? (alike.length === 1 ? alike[0] : undefined);
+    return name === undefined ? -1 : names.indexOf(name);
   });
   return columns.every(({ optional }, index) => optional || positions[index]! >= 0) ? positions : null;
 }

@@ -81,7 +81,11 @@ describe('an import of codes', () => {
 
   it('keeps PINs with their codes if the merchant names their column', async () => {
     const file = 'code;PIN;value\n6035710000000001;0815;10\n6035710000000002;;10\n';
-    expect((await send(file)).json).toMatchObject({ added: 2, ignored: ['PIN', 'value'] });
+    expect((await send(file)).json).toMatchObject({
+      added: 2,
+      ignored: ['PIN', 'value'],
+      warnings: [expect.stringContaining('will not get the column `PIN`')],
+    });
     expect((await send(file, { query: '?pin=pin' })).json).toMatchObject({
       added: 1,
       invalid: 1,

@@ -10,7 +10,7 @@ import {
   type Refusal,
 } from '@floodgate/contracts';
 import { isRefusal, Services } from '../../services.js';
-import type { Column, Read } from '@floodgate/contracts/tables';
+import { codeHeadings, pinWords, type Column, type Read } from '@floodgate/contracts/tables';
 import type { Chunk, UploadedList } from '../uploads/upload.js';
 
 export type ImportTarget = Omit<Ask<'import-codes'>, 'importId' | 'chunk' | 'codes'>;
@@ -44,8 +44,17 @@ export class CodeImport implements UploadedList<ImportedCode> {
     { column, pin }: { column?: string | undefined; pin?: string | undefined } = {},
     private readonly delaysMs = retryDelaysMs,
   ) {
-    const code = { name: 'code', aliases: ['codes', 'vouchercode'], title: column };
+    const code = { name: 'code', aliases: codeHeadings, title: column };
     this.columns = pin === undefined ? [code] : [code, { name: 'pin', title: pin }];
+  }
+
+  warningsAbout(ignored: readonly string[]): string[] {
+    const pins = this.columns.length === 1 ? ignored.find((name) => pinWords.test(name)) : undefined;
+    return pins === undefined
+      ? []
+      : [
+          `Buyers will not get the column \`${pins}\`. If they need it, remove these codes, and import them with the option \`pin\`.`,
+        ];
   }
 
   read([code = '', pin]: readonly string[]): Read<ImportedCode> {

@@ -1,10 +1,13 @@
-import { idSchema, parcelsMax, type Actor, type Refusal } from '@floodgate/contracts';
+import { parcelsMax, type Actor, type Refusal } from '@floodgate/contracts';
 import { isRefusal, type Services } from '../../services.js';
 import type { QueryOf, Schemas } from '@floodgate/contracts/api';
-import type { Column, Read } from '@floodgate/contracts/tables';
+import { isVoided, parcelHeadings, trackingWords, type Column, type Read } from '@floodgate/contracts/tables';
+import type { RowFault } from '../uploads/table-reader.js';
 import type { Chunk, Stored, UploadedList } from '../uploads/upload.js';
+import { findOrders } from './named-orders.js';
 
 export interface ParcelInput {
+  /** Also the order's number, or the shop's reference. */
   orderId: string;
   /** The number of the parcel in its order. */
   parcel?: number | undefined;
@@ -16,6 +19,10 @@ export interface ParcelInput {
 const parcelTextMax = 100;
 /** A cell has room for the 20 parcels of an order. */
 const cellMax = 20 * (parcelTextMax + 2);
+
+const orderName = /^[^\p{Cc}]{1,200}$/u;
+/** Such as `Package Tracking Number`. The number of a return is another one. */
+const trackingHeading = /^(?!.*(?:return|master|old|previous)).*(?:tracking|waybill)(?:number|no\.?|nr\.?|code|id|#)$/;
 
 type ParcelOptions = QueryOf<'moveParcels'>;
 export type ParcelRow = NonNullable<Schemas['ParcelsMoved']['rows']>[number];
@@ -29,7 +36,6 @@ const rememberedMax = 100_000;
 
 /** The parcels of a list or a courier's file, which all make the same step. */
 export class ParcelList implements UploadedList<ParcelInput> {
-  /** Names as couriers and spreadsheets write them. */
   readonly columns: readonly [Column, ...Column[]];
   readonly chunkMax = parcelsMax;
   /** One chunk at a time, because a file may have an order twice. */
@@ -39,6 +45,8 @@ export class ParcelList implements UploadedList<ParcelInput> {
   readonly rows: ParcelRow[] = [];
   private readonly warned = new Map<string, string>();
   private unnamedWarnings = 0;
+  /** Whether a row of the file that was read so far has a tracking number. */
+  private hasNumbers = false;
   /** Several rows of an order are its parcels. */
   private readonly named = new Set<string>();
 
@@ -47,31 +55,26 @@ export class ParcelList implements UploadedList<ParcelInput> {
     private readonly actor: Actor,
     private readonly options: ParcelOptions,
   ) {
+    const { column, tracking } = options;
     this.columns = [
-      {
-        name: 'order',
-        aliases: [
-          ...['orderid', 'ordernumber', 'orderno', 'orderno.', 'order#', 'reference', 'referencenumber', 'reference1'],
-          ...['customerreference', 'customerref', 'shipmentreference', 'bestellnummer', 'referenz', 'sendungsreferenz'],
-          ...['订单', '订单号', '订单编号', '客户订单号'],
-        ],
-        title: options.column,
-      },
-      {
-        name: 'tracking number',
-        aliases: [
-          ...['trackingnumber', 'tracking', 'trackingno', 'trackingno.', 'trackingcode', 'trackingid', 'tracking#'],
-          ...['shipmentnumber', 'shipmentid', 'parcelnumber', 'consignmentnumber', 'waybill', 'waybillnumber', 'awb'],
-          ...['sendungsnummer', 'paketnummer', '运单号', '运单编号', '快递单号', '物流单号'],
-        ],
-        optional: true,
-      },
-      {
-        name: 'carrier',
-        aliases: ['courier', 'shippingcompany', 'shippingcarrier', 'versanddienstleister', '快递公司', '物流公司'],
-        optional: true,
-      },
+      { name: 'order', aliases: parcelHeadings.order, title: column },
+      tracking === undefined
+        ? { name: 'tracking number', aliases: parcelHeadings.tracking, pattern: trackingHeading, optional: true }
+        : { name: 'tracking number', title: tracking, mayBeEmpty: true },
+      { name: 'carrier', aliases: parcelHeadings.carrier, optional: true },
     ];
+  }
+
+  readonly rowFault: RowFault = (names, cells) =>
+    this.options.step !== 'undo' && isVoided(names, cells) ? 'is a label that was voided: it is left out' : null;
+
+  warningsAbout(ignored: readonly string[]): string[] {
+    const name = this.hasNumbers ? undefined : ignored.find((one) => trackingWords.test(one));
+    return name === undefined
+      ? []
+      : [
+          `No tracking numbers were read. If the column \`${name}\` has them, send the file again with the option \`tracking\`.`,
+        ];
   }
 
   /** The orders that have made the step, but need a look. */
@@ -83,7 +86,7 @@ export class ParcelList implements UploadedList<ParcelInput> {
   read([orderId = '', cell = '', carrier = '']: readonly string[]): Read<ParcelInput> {
     // A cell can list several tracking numbers, also one on each line.
     const trackingNumber = cell.replaceAll(/[\r\n]+/g, ', ');
-    if (!idSchema.safeParse(orderId).success) return { fault: `is no number of an order` };
+    if (!orderName.test(orderId)) return { fault: `is no number of an order` };
     for (const [name, text] of Object.entries({ 'tracking number': trackingNumber, carrier }))
       if (
         text.length > cellMax ||
@@ -91,32 +94,26 @@ export class ParcelList implements UploadedList<ParcelInput> {
         /\p{Cc}/u.test(text)
       )
         return { fault: `the ${name} must have at most ${parcelTextMax} printable characters` };
+    this.hasNumbers ||= trackingNumber !== '';
     return {
       value: { orderId, trackingNumber: trackingNumber || undefined, carrier: carrier || this.options.carrier },
     };
   }
 
   async store({ items, lines }: Pick<Chunk<ParcelInput>, 'items' | 'lines'>): Promise<Required<Stored> | Refusal> {
-    const { step, preview = false, further = false, needsAddress = false } = this.options;
-    const parcels = items.map(({ orderId: rid, ...parcel }) => ({
-      rid,
-      ...parcel,
-      isFurther: this.isNamed(rid) || further,
-    }));
-    const moved = await this.services.ask('move-parcels', {
-      actor: this.actor,
-      step,
-      isPreview: preview,
-      ...(needsAddress && { needsAddress }),
-      parcels,
-    });
-    if (isRefusal(moved)) return moved;
-    const rows = moved.value.results.map((one, at): ParcelRow => ({
-      line: lines[at]!,
-      orderId: items[at]!.orderId,
-      trackingNumber: items[at]!.trackingNumber ?? null,
-      ...one,
-    }));
+    const orders = await findOrders(
+      this.services,
+      this.actor,
+      items.map(({ orderId }) => orderId),
+    );
+    if (isRefusal(orders)) return orders;
+    const named = items.map((item, at) => ({ ...item, line: lines[at]!, order: orders[at]! }));
+    const found = named.flatMap(({ order, ...item }) => ('rid' in order ? [{ ...item, orderId: order.rid }] : []));
+    const unknown = named.flatMap(({ order, orderId, line }) =>
+      'fault' in order ? [{ line, message: `the order ${orderId} ${order.fault}` }] : [],
+    );
+    const rows = await this.move(found);
+    if (isRefusal(rows)) return rows;
     if (this.options.rows) this.rows.push(...rows.slice(0, rowsMax - this.rows.length));
     for (const { orderId, warning } of rows) {
       if (warning === undefined) continue;
@@ -127,10 +124,38 @@ export class ParcelList implements UploadedList<ParcelInput> {
     return {
       added: countOf('moved'),
       duplicates: countOf('unchanged'),
-      errors: rows.flatMap(({ line, orderId, message }) =>
-        message === undefined ? [] : [{ line, message: `the order ${orderId} ${message}` }],
-      ),
+      errors: [
+        ...rows.flatMap(({ line, orderId, message }) =>
+          message === undefined ? [] : [{ line, message: `the order ${orderId} ${message}` }],
+        ),
+        ...unknown,
+      ],
     };
+  }
+
+  private async move(items: readonly (ParcelInput & { line: number })[]): Promise<ParcelRow[] | Refusal> {
+    if (items.length === 0) return [];
+    const { step, preview = false, further = false, needsAddress = false, untracked = false } = this.options;
+    // In a file with tracking numbers, an empty cell usually means that the parcel has not left.
+    const needsNumber = this.hasNumbers && !untracked && step === 'shipped';
+    const parcels = items.map(({ orderId: rid, line: _line, ...parcel }) => ({
+      rid,
+      ...parcel,
+      isFurther: this.isNamed(rid) || further,
+    }));
+    const moved = await this.services.ask('move-parcels', {
+      actor: this.actor,
+      step,
+      isPreview: preview,
+      ...(needsAddress && { needsAddress }),
+      ...(needsNumber && { needsNumber }),
+      parcels,
+    });
+    if (isRefusal(moved)) return moved;
+    return moved.value.results.map((one, at) => {
+      const { line, orderId, trackingNumber = null } = items[at]!;
+      return { line, orderId, trackingNumber, ...one };
+    });
   }
 
   /** Whether an earlier row has named the order. */

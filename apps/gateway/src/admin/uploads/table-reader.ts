@@ -15,6 +15,9 @@ import type { Entry, ListReader } from './list-reader.js';
 const maybeName = /^\D{1,40}$/;
 const otherSeparators = /[,;\t|]/;
 
+/** Why a row is left out, by all its cells; null if it is not. */
+export type RowFault = (names: readonly string[], cells: readonly string[]) => string | null;
+
 /** Reads the wanted columns of a table that was saved as CSV, whatever program and country it comes from. */
 export class TableReader implements ListReader {
   fault: string | null = null;
@@ -24,7 +27,10 @@ export class TableReader implements ListReader {
   private table: { rows: RowSplitter; names: readonly string[]; positions: readonly number[] } | null = null;
 
   /** @param columns the first one is required, and its cells show whether a row is a repeated header */
-  constructor(private readonly columns: readonly [Column, ...Column[]]) {}
+  constructor(
+    private readonly columns: readonly [Column, ...Column[]],
+    private readonly rowFault?: RowFault,
+  ) {}
 
   push(text: string, isLast: boolean): Entry[] {
     if (this.table) return this.entries(this.table.rows.push(text, isLast));
@@ -57,7 +63,7 @@ export class TableReader implements ListReader {
     const { names, positions } = this.table!;
     const key = cells[positions[0]!] ?? '';
     if ((key.trim() === '' && isBlank(cells)) || (maybeName.test(key) && this.isHeader(key, cells))) return null;
-    const shape = shapeFault(cells, key, names.length);
+    const shape = shapeFault(cells, key, names.length) ?? this.rowFault?.(names, cells);
     if (shape) return { line, fault: shape };
     return { line, cells: positions.map((at) => cells[at] ?? '') };
   }

@@ -4,7 +4,7 @@ import type { StreamedBody } from '../../http/streamed-body.js';
 import type { Column, Read } from '@floodgate/contracts/tables';
 import { JsonReader } from './json-reader.js';
 import type { ListReader } from './list-reader.js';
-import { TableReader } from './table-reader.js';
+import { TableReader, type RowFault } from './table-reader.js';
 import { UploadedText } from './uploaded-text.js';
 import { ValueReader, type ReadEntry } from './value-reader.js';
 
@@ -26,6 +26,9 @@ export interface Stored {
 /** A kind of list that merchants upload. */
 export interface UploadedList<Item> {
   readonly columns: readonly [Column, ...Column[]];
+  readonly rowFault?: RowFault;
+  /** What the merchant should know about the columns that were not used. */
+  warningsAbout?(ignored: readonly string[]): string[];
   /** Makes an item of the columns' values. */
   read(values: readonly string[]): Read<Item>;
   readonly chunkMax: number;
@@ -56,7 +59,7 @@ export class Upload<Item> {
     { type, encoding }: Pick<StreamedBody, 'type' | 'encoding'>,
   ) {
     this.text = new UploadedText(encoding);
-    this.reader = type === 'text/csv' ? new TableReader(list.columns) : new JsonReader(list.columns);
+    this.reader = type === 'text/csv' ? new TableReader(list.columns, list.rowFault) : new JsonReader(list.columns);
     this.values = new ValueReader(list.columns);
   }
 
@@ -73,7 +76,7 @@ export class Upload<Item> {
     await this.store(1);
     await Promise.all(this.inFlight);
     const ignored = [...this.reader.ignored].slice(0, ignoredMax).map((name) => name.slice(0, ignoredMax));
-    const { warnings } = this.values;
+    const warnings = [...this.values.warnings, ...(this.list.warningsAbout?.(ignored) ?? [])];
     this.view.errors.sort((a, b) => a.line - b.line);
     if (this.failure) return this.failure;
     return accept({ ...this.view, ...(ignored.length > 0 && { ignored }), ...(warnings.length > 0 && { warnings }) });

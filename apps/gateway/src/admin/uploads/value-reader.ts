@@ -111,14 +111,14 @@ export class ValueReader {
     const values: string[] = [];
     const isMarked = cells.map((cell, index) => !this.quoted[index] && isMarkedText(cell));
     for (let index = 0; index < cells.length; index++) {
-      const { name, optional, integer } = this.columns[index]!;
+      const { name, optional, mayBeEmpty, integer } = this.columns[index]!;
       const value = integer ? readInteger(cells[index]!) : cellText(cells[index]!, this.quoted[index]);
       const damage = value === null || integer ? null : this.checks[index]!.faultOf(value);
       // What looks like damage was text before the export. Only the file's encoding can have changed since.
       const isKnownText = isMarked[index] && damage !== 'encoding';
       const fault = value === null ? notInteger : damage && !isKnownText ? damageTexts[damage] : null;
       if (fault !== null) return { line, fault: `the ${name} ${fault}` };
-      if (value === '' && !optional) return { line, fault: `the ${name} is missing` };
+      if (value === '' && !optional && !mayBeEmpty) return { line, fault: `the ${name} is missing` };
       values.push(value!);
     }
     return { line, values, ...(isMarked[0] && { isMarked: true }) };

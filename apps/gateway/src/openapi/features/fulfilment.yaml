@@ -17,6 +17,9 @@ paths:
         The columns `reference` and `order number` also name the order, and German and Chinese headers are understood. The formats
         of files are those of `importCodes`.
 
+        An order is named by its id, its number (`204-881-537`), or the shop's reference, with or without a leading `#`. A name that
+        fits several orders is refused. So are rows of a CSV file whose status says that the label was voided or cancelled.
+
         An order can have up to 20 parcels. Commas, semicolons or line breaks separate the tracking numbers in a cell. Uploading a
         file of orders adds no parcel to those that it lists as shipped. The buyer gets a message about each parcel on its way,
         about a corrected number, and when the last parcel has arrived.
@@ -28,6 +31,8 @@ paths:
       parameters:
         - { $ref: '#/components/parameters/ParcelStep' }
         - { $ref: 'common.yaml#/components/parameters/FileColumn' }
+        - { $ref: '#/components/parameters/TrackingColumn' }
+        - { $ref: '#/components/parameters/Untracked' }
         - { $ref: '#/components/parameters/Carrier' }
         - { $ref: '#/components/parameters/Preview' }
         - { $ref: '#/components/parameters/FurtherParcels' }
@@ -132,6 +137,18 @@ components:
       in: query
       required: true
       schema: { type: string, enum: [packed, shipped, delivered, undo] }
+    TrackingColumn:
+      name: tracking
+      in: query
+      description: The name of the column with the tracking numbers, if the file uses another name, or has several.
+      schema: { type: string, minLength: 1, maxLength: 200 }
+    Untracked:
+      name: untracked
+      in: query
+      description: >-
+        Also ships the rows of a file that have no tracking number. Without this, they are refused if an earlier row has one, or a row
+        in the same batch of 200.
+      schema: { type: boolean, default: false }
     Carrier:
       name: carrier
       in: query

@@ -1,0 +1,67 @@
+import { afterAll, beforeEach, describe, expect, it } from '@jest/globals';
+import type { Ask } from '@floodgate/contracts';
+import { callOperation } from '../../testing/contract.js';
+import { FakeClient } from '../../testing/fake.client.js';
+import { bearer, startGateway } from '../../testing/gateway.fixture.js';
+
+const client = new FakeClient();
+const gateway = await startGateway(client);
+afterAll(() => gateway.close());
+
+const [one, two] = [`S1.${'a'.repeat(22)}`, `S1.${'b'.repeat(22)}`];
+const references: Record<string, string[]> = { '#1001': [one], '2026/7': [one, two] };
+let moved: Ask<'move-parcels'>[];
+beforeEach(() => {
+  moved = [];
+  client
+    .on('find-named-orders', ({ names }) => ({ rids: names.map((name) => references[name] ?? []) }))
+    .on('move-parcels', (ask) => {
+      moved.push(ask);
+      return { ok: true, value: { results: ask.parcels.map(() => ({ result: 'moved' as const })) } };
+    });
+});
+
+const ship = async (body: string | Buffer, query = '') =>
+  (
+    await callOperation(gateway.app, 'moveParcels', {
+      ...{ body, query: `?step=shipped&rows=true${query}` },
+      headers: { 'content-type': 'text/csv', ...bearer('merchant', 'merchant') },
+    })
+  ).json;
+const numbers = () => moved.flatMap(({ parcels }) => parcels.map(({ trackingNumber }) => trackingNumber));
+
+describe("a courier's file", () => {
+  it('ships by reference only if exactly one order has it', async () => {
+    expect(await ship('Referenz;AWB\n#1001;A1\n2026/7;A2\n#9;A3')).toMatchObject({
+      rows: [{ line: 2, orderId: one, result: 'moved' }],
+      errors: [
+        { line: 3, message: expect.stringMatching('2026/7 fits several orders') },
+        { line: 4, message: 'the order #9 is no paid order of yours' },
+      ],
+    });
+  });
+
+  it('leaves out voided labels', async () => {
+    const { errors } = await ship(`Order,Tracking number,Status\n${one},A1,Cancelled\n${one},A2,Shipped`);
+    expect([errors, numbers()]).toEqual([[{ line: 2, message: expect.stringMatching('voided') }], ['A2']]);
+  });
+
+  it('needs a tracking number in each row if some have one, unless the merchant says otherwise', async () => {
+    const file = `Order,Tracking number\n${one},\n${two},A1`;
+    for (const [body, query] of [[file], [file, '&untracked=true'], [`Order,Tracking number\n${one},`]])
+      await ship(body!, query);
+    expect(moved.map(({ needsNumber }) => needsNumber)).toEqual([true, undefined, undefined]);
+  });
+
+  it('finds its tracking numbers under a longer heading, or says that it has not', async () => {
+    await ship(`Order Number,Package Tracking Number,Return Tracking Number\n${one},A1,R1`);
+    const unclear = `Order,Track & Trace\n${one},A2\n${two},`;
+    expect((await ship(unclear)).warnings).toEqual([expect.stringMatching('`Track & Trace`')]);
+    expect(await ship(unclear, '&tracking=track%20%26%20trace')).not.toHaveProperty('warnings');
+    expect(numbers()).toEqual(['A1', undefined, undefined, 'A2', undefined]);
+  });
+
+  it('in an old encoding is refused with its cause', async () => {
+    expect((await ship(Buffer.from('b6a9b5a5bac50a41310a', 'hex'))).detail).toMatch('name its charset');
+  });
+});
