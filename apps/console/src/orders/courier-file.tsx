@@ -1,54 +1,46 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { Fault } from '../parts/fault.js';
 import { Input } from '../parts/field.js';
-import type { FileFault } from '../spreadsheet/sheet.js';
-import { courierTable } from './courier-table.js';
+import { Question, rowList } from '../spreadsheet/columns/question.js';
+import { courierRows, type CourierRows } from '../spreadsheet/lists/courier-rows.js';
+import { ListFile, useList } from '../spreadsheet/lists/list-file.js';
+import { courierLayout } from '../spreadsheet/lists/list-layouts.js';
+import { bodyOf, listTable, type ListTable } from '../spreadsheet/lists/list-table.js';
 import { useCourierTexts } from './courier.texts.js';
 import { noteDone, type ParcelRow } from './parcels.js';
 import { ResultTable } from './results.js';
 import { UndoBar } from './undo-bar.js';
 
 type Moved = Schemas['ParcelsMoved'];
-type Outcomes = Moved & { isPreview: boolean };
+type Outcomes = Moved & { rows: ParcelRow[]; isPreview: boolean };
 interface Options {
   carrier: string;
   further: boolean;
 }
 
-/** Ships the orders in a courier's file: first a preview, then a result for each row. */
+const rowsMax = 100_000;
+
+/** Ships the orders in a courier's file: first its questions, then a preview, then a result for each row. */
 export function CourierFile({ place }: { place: Place }): JSX.Element {
   const t = useCourierTexts();
-  const { run, isBusy, fault } = useAction();
-  const [table, setTable] = useState<{ name: string; content: Blob } | null>(null);
+  const list = useList(courierLayout, rowsMax);
   const [options, setOptions] = useState<Options>({ carrier: '', further: false });
-  const [fileFault, setFileFault] = useState<FileFault | null>(null);
-  const [moved, setMoved] = useState<Outcomes | null>(null);
-  const send = async (content: Blob, isPreview: boolean, chosen: Options): Promise<void> => {
-    const carrier = chosen.carrier.trim() || undefined;
-    const query = { step: 'shipped', rows: true, preview: isPreview, further: chosen.further, carrier } as const;
-    const answer = await run('moveParcels', { query, body: content });
-    if (!answer.ok) return;
-    setMoved({ ...answer.value, isPreview });
-    if (!isPreview) noteDone('shipped', answer.value.rows ?? []);
-  };
-  const choose = async (file: File | undefined): Promise<void> => {
-    if (!file) return;
-    setMoved(null);
-    const content = await courierTable(file);
-    setFileFault(typeof content === 'string' ? content : null);
-    if (typeof content === 'string') return;
-    setTable({ name: file.name, content });
-    await send(content, true, options);
-  };
-  const change = (next: Partial<Options>): void => {
-    const chosen = { ...options, ...next };
-    setOptions(chosen);
-    if (table && moved?.isPreview) void send(table.content, true, chosen);
-  };
+  const sorted = useMemo(() => list.file && list.rows && courierRows(list.file, list.rows), [list]);
+  // The answer counts only for the rows that it was given for.
+  const [answer, setAnswer] = useState<{ sorted: CourierRows; isShipped: boolean } | null>(null);
+  const shipsUntracked = answer?.sorted === sorted ? answer?.isShipped : undefined;
+  const table = useMemo(() => {
+    if (!sorted || (sorted.untracked.length > 0 && shipsUntracked === undefined)) return null;
+    return listTable([...sorted.parcels, ...(shipsUntracked ? sorted.untracked : [])], courierLayout.fields);
+  }, [sorted, shipsUntracked]);
+  const { moved, ship, isBusy, fault } = useShipping(table, options);
+  const [voided = [], untracked = []] = [sorted?.voided, sorted?.untracked].map((rows) =>
+    rows?.map(({ number }) => number),
+  );
   return (
     <>
       <div class="head">
@@ -58,38 +50,65 @@ export function CourierFile({ place }: { place: Place }): JSX.Element {
         </a>
       </div>
       <UndoBar />
-      <CourierForm options={options} onFile={(file) => void choose(file)} onChange={change} />
-      {fileFault && (
-        <p class="notice fault" role="alert">
-          {t.faults[fileFault]}
-        </p>
-      )}
-      <Fault fault={fault} />
+      <div class="card courier">
+        {!list.file && <p>{t.fileHint}</p>}
+        <ListFile list={list}>
+          {sorted && untracked.length > 0 && (
+            <Question
+              about="untracked"
+              title={t.untracked(new Set(sorted.untracked.map(({ values }) => values.order)).size)}
+              hint={t.untrackedHint(rowList(untracked), untracked.length)}
+              choices={[
+                { value: false, text: t.leaveOut },
+                { value: true, text: t.shipAnyway },
+              ]}
+              answer={shipsUntracked}
+              onAnswer={(isShipped) => setAnswer({ sorted, isShipped })}
+            />
+          )}
+          {voided.length > 0 && <p class="notice warn">{t.voided(rowList(voided), voided.length)}</p>}
+        </ListFile>
+        {list.file && <CourierOptions options={options} onChange={(next) => setOptions({ ...options, ...next })} />}
+      </div>
+      {table && <Fault fault={fault} />}
       {isBusy && <p role="status">{t.reading}</p>}
-      {moved && table && !isBusy && <Outcome moved={moved} onShip={() => void send(table.content, false, options)} />}
+      {moved && !isBusy && <Outcome moved={moved} onShip={ship} />}
     </>
   );
 }
 
-function CourierForm({
+/** Previews the table after each change. Only a preview of the present table and options is shown, so only that can be shipped. */
+function useShipping(table: ListTable | null, options: Options) {
+  const { run, isBusy, fault } = useAction();
+  const [moved, setMoved] = useState<(Outcomes & { table: ListTable; options: Options }) | null>(null);
+  const requests = useRef(0);
+  const send = async (isPreview: boolean): Promise<void> => {
+    if (!table) return;
+    const request = ++requests.current;
+    const chosen = { further: options.further, carrier: options.carrier.trim() || undefined };
+    // The merchant has answered for the rows without a tracking number.
+    const query = { step: 'shipped', rows: true, preview: isPreview, untracked: true, ...chosen } as const;
+    const answer = await run('moveParcels', { query, body: bodyOf(table) });
+    if (!answer.ok) return;
+    if (!isPreview) noteDone('shipped', answer.value.rows ?? []);
+    if (request === requests.current)
+      setMoved({ ...answer.value, rows: allRows(answer.value, table), isPreview, table, options });
+  };
+  useEffect(() => void send(true), [table, options]);
+  const isPresent = moved?.table === table && moved?.options === options;
+  return { moved: isPresent ? moved : null, ship: () => void send(false), isBusy, fault };
+}
+
+function CourierOptions({
   options,
-  onFile,
   onChange,
 }: {
   options: Options;
-  onFile: (file: File | undefined) => void;
   onChange: (next: Partial<Options>) => void;
 }): JSX.Element {
   const t = useCourierTexts();
   return (
-    <div class="card courier">
-      <Input
-        label={t.file}
-        hint={t.fileHint}
-        type="file"
-        accept=".csv,.txt,.tsv,.xlsx,.xls,.ods,text/csv"
-        onChange={({ currentTarget }) => onFile(currentTarget.files?.[0])}
-      />
+    <>
       <Input
         label={t.carrier}
         hint={t.carrierHint}
@@ -105,7 +124,7 @@ function CourierForm({
         />{' '}
         {t.further}
       </label>
-    </div>
+    </>
   );
 }
 
@@ -132,20 +151,16 @@ function Outcome({ moved, onShip }: { moved: Outcomes; onShip: () => void }): JS
           {warning}
         </p>
       ))}
-      <ResultTable rows={allRows(moved)} withLines isPreview={moved.isPreview} />
+      <ResultTable rows={moved.rows} withLines isPreview={moved.isPreview} />
     </section>
   );
 }
 
-/** Also the lines that could not be read, which have no order. */
-function allRows({ rows = [], errors }: Moved): ParcelRow[] {
+/** The result of each row of the file, also of those that name no order. */
+function allRows({ rows = [], errors }: Moved, { rowOf }: ListTable): ParcelRow[] {
   const known = new Set(rows.map(({ line }) => line));
-  const unread = errors.filter(({ line }) => !known.has(line));
-  return [
-    ...rows,
-    ...unread.map(({ line, message }): ParcelRow => ({
-      ...{ line, message, orderId: '', trackingNumber: null },
-      result: 'refused',
-    })),
-  ];
+  const unread = errors
+    .filter(({ line }) => !known.has(line))
+    .map(({ line, message }): ParcelRow => ({ line, message, orderId: '', trackingNumber: null, result: 'refused' }));
+  return [...rows, ...unread].map((row) => ({ ...row, line: rowOf(row.line) }));
 }

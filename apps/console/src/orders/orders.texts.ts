@@ -290,7 +290,8 @@ export const useOrdersTexts = textsOf({
 
 /** Why an order was refused, as the end of a sentence that the gateway writes in English. */
 const refusals: readonly [RegExp, string][] = [
-  [/^is no paid order of yours$/, '不是您的已付款订单'],
+  [/is no paid order of yours$/, '不是您的已付款订单'],
+  [/fits several orders/, '对应多个订单，请改用订单 ID'],
   [/^is being refunded$/, '正在退款'],
   [/^was refunded or cancelled$/, '已退款或取消'],
   [/^belongs to a sale that was withdrawn/, '所属活动已撤回，正在退款'],

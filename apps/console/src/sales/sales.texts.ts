@@ -109,8 +109,8 @@ export const useSalesTexts = textsOf({
     codes: 'Codes',
     addCodes: 'Add codes',
     addCodesTitle: (item: string) => `Codes for ${item}`,
-    addCodesHint: 'A file with one code in each row. CSV and Excel work.',
-    chooseFile: 'Choose a file',
+    addCodesHint: 'A file with one code in each row, with or without a PIN. CSV, Excel and plain text work.',
+    addCount: (count: number, hasPins: boolean) => `Add ${counted(count, 'code')}${hasPins ? ' with PINs' : ''}`,
     codesAdded: (added: number, duplicates: number) =>
       `${counted(added, 'code is', 'codes are')} added${duplicates > 0 ? `, ${formatCount(duplicates)} were there already` : ''}.`,
     codesInvalid: (count: number) => `${counted(count, 'row was', 'rows were')} not accepted:`,
@@ -219,8 +219,8 @@ export const useSalesTexts = textsOf({
     codes: '兑换码',
     addCodes: '添加兑换码',
     addCodesTitle: (item) => `${item} 的兑换码`,
-    addCodesHint: '每行一个兑换码的文件，支持 CSV 和 Excel。',
-    chooseFile: '选择文件',
+    addCodesHint: '每行一个兑换码的文件，可带密码。支持 CSV、Excel 和纯文本。',
+    addCount: (count, hasPins) => `添加 ${formatCount(count)} 个${hasPins ? '带密码的' : ''}兑换码`,
     codesAdded: (added, duplicates) =>
       `已添加 ${formatCount(added)} 个兑换码${duplicates > 0 ? `，${formatCount(duplicates)} 个已存在` : ''}。`,
     codesInvalid: (count) => `${formatCount(count)} 行未被接受：`,

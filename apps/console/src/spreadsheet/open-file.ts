@@ -1,11 +1,11 @@
 import type { ReadRequest } from './read-file.worker.js';
-import { fileBytesMax, type Encoding, type FileFault, type Workbook } from './sheet.js';
+import { fileBytesMax, type FileFault, type ReadOptions, type Workbook } from './sheet.js';
 
 /** A damaged file can keep the reader busy for ever. The largest good ones take a few seconds. */
 const patienceMs = 60_000;
 
 /** Reads a file in a worker, so that the page stays quick. The worker's memory is free afterwards. */
-export async function openFile(file: File, encoding?: Encoding): Promise<Workbook | FileFault> {
+export async function openFile(file: File, options: ReadOptions = {}): Promise<Workbook | FileFault> {
   if (file.size > fileBytesMax) return 'too-large';
   const worker = new Worker(new URL('./read-file.worker.ts', import.meta.url), { type: 'module' });
   try {
@@ -17,7 +17,7 @@ export async function openFile(file: File, encoding?: Encoding): Promise<Workboo
       };
       worker.addEventListener('message', ({ data }: MessageEvent<Workbook | FileFault>) => settle(data));
       worker.addEventListener('error', () => settle('unreadable'));
-      worker.postMessage({ file, encoding } satisfies ReadRequest);
+      worker.postMessage({ file, options } satisfies ReadRequest);
     });
   } finally {
     worker.terminate();

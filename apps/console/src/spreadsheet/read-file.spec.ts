@@ -21,13 +21,16 @@ const read = (bytes: Uint8Array): Workbook => {
 const cellsIn = (bytes: Uint8Array) => read(bytes).sheets[0]!.rows.map(({ cells }) => cells);
 
 describe('a workbook', () => {
-  it.each(['xlsx', 'xls', 'xlsb', 'xlml', 'html'] as const)('%s has numbers as people see them', (type) => {
-    const [, first, second] = cellsIn(bytesOf(book([10_001, 'Kettle', 2_499], ['FS-2', '保温杯', 49.904]), type));
-    expect(first!.slice(0, 2)).toEqual(['00010001', 'Kettle']);
-    // Tables in web pages have only texts.
-    expect([2_499, '2,499.00 €']).toContain(first![2]);
-    expect([49.9, '49.90 €']).toContain(second![2]);
-  });
+  it.each(['xlsx', 'xls', 'xlsb', 'xlml', 'html'] as const)(
+    '%s has the values of numbers, and keeps leading zeros',
+    (type) => {
+      const [, first, second] = cellsIn(bytesOf(book([10_001, 'Kettle', 2_499], ['FS-2', '保温杯', 49.904]), type));
+      expect(first!.slice(0, 2)).toEqual(['00010001', 'Kettle']);
+      // Tables in web pages have only texts.
+      expect([2_499, '2,499.00 €']).toContain(first![2]);
+      expect([49.904, '49.90 €']).toContain(second![2]);
+    },
+  );
 
   it('of LibreOffice is read too', () => {
     expect(cellsIn(bytesOf(book(['00010001', 'Kettle', 2_499]), 'ods'))).toEqual([
@@ -86,8 +89,18 @@ describe('a text file', () => {
     expect(answer.sheets[0]!.rows[0]!.cells.join()).toMatch(/保温杯|Küche,Größe,Tür,für/);
   });
 
+  it.each([
+    ['shift_jis', '8fa4956996bc2c89bf8a690a837d834f834a83628376', '商品名,価格'],
+    ['big5', 'b0d3ab7ea657bad92cbbf9aee6', '商品名稱,價格'],
+    ['windows-1251', 'cde0e7e2e0ede8e52cd6e5ede0', 'Название,Цена'],
+    ['windows-1252', '4772f6df652cc4726d656c', 'Größe,Ärmel'],
+  ])('is told from Chinese if it is in %s', (encoding, hex, text) => {
+    const answer = read(new Uint8Array(Buffer.from(hex, 'hex')));
+    expect([answer.encoding, answer.sheets[0]!.rows[0]!.cells.join()]).toEqual([encoding, text]);
+  });
+
   it('is decoded as the merchant says', () => {
-    expect(readFile(new Uint8Array([0xe6]), 'list', 'windows-1251')).toMatchObject({
+    expect(readFile(new Uint8Array([0xe6]), 'list', { encoding: 'windows-1251' })).toMatchObject({
       sheets: [{ rows: [{ cells: ['ж'] }] }],
     });
   });

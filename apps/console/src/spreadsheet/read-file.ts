@@ -1,4 +1,4 @@
-import { fileBytesMax, rowsMax, unpackedBytesMax, type Encoding, type FileFault, type Workbook } from './sheet.js';
+import { fileBytesMax, rowsMax, unpackedBytesMax, type FileFault, type ReadOptions, type Workbook } from './sheet.js';
 import { decodeText, readTable } from './text-file.js';
 import { unpackedSize } from './unpacked-size.js';
 import { readWorkbook } from './workbook.js';
@@ -7,11 +7,9 @@ import { readWorkbook } from './workbook.js';
 const foreign = ['%PDF', '\x1F\x8B', '\x89PNG', '\xFF\xD8\xFF', 'GIF8', 'Rar!', '7z\xBC\xAF', '{\\rtf'];
 const compoundFile = '\xD0\xCF\x11\xE0';
 
-/**
- * Reads the sheets of a workbook (xlsx, xls, ods) or of a text file (csv).
- * @param encoding of a text file, if its bytes do not show the right one
- */
-export function readFile(bytes: Uint8Array, name: string, encoding?: Encoding): Workbook | FileFault {
+/** Reads the sheets of a workbook (xlsx, xls, ods) or of a text file (csv). */
+export function readFile(bytes: Uint8Array, name: string, options: ReadOptions = {}): Workbook | FileFault {
+  const { encoding, rowsMax: most = rowsMax } = options;
   if (bytes.length === 0) return 'empty';
   if (bytes.length > fileBytesMax) return 'too-large';
   const start = String.fromCharCode(...bytes.subarray(0, 8));
@@ -28,10 +26,11 @@ export function readFile(bytes: Uint8Array, name: string, encoding?: Encoding): 
   // Some shops call a web page or XML with a table `.xls`.
   const isMarkup = decoded !== null && /^\s*<(?:!doctype|html|table|\?xml|\w+:workbook)/i.test(decoded.text);
   try {
-    const sheets = decoded && !isMarkup ? [readTable(decoded.text, name)] : readWorkbook(bytes);
+    const sheets = decoded && !isMarkup ? [readTable(decoded.text, name)] : readWorkbook(bytes, most);
     const filled = sheets.filter(({ rows }) => rows.length > 0);
     if (filled.length === 0) return 'empty';
-    if (filled.some(({ rows }) => rows.length > rowsMax)) return 'too-many-rows';
+    if (filled.some(({ rows }) => rows.length > most || (isBook && (rows.at(-1)?.number ?? 0) > most)))
+      return 'too-many-rows';
     return { sheets: filled, encoding: isMarkup ? null : (decoded?.encoding ?? null) };
   } catch (error) {
     return /password|encrypt/i.test(String(error)) ? 'password' : 'unreadable';

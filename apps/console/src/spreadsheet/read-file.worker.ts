@@ -1,14 +1,14 @@
 import { readFile } from './read-file.js';
-import type { Encoding } from './sheet.js';
+import type { ReadOptions } from './sheet.js';
 
 export interface ReadRequest {
   file: File;
-  encoding?: Encoding | undefined;
+  options: ReadOptions;
 }
 
-addEventListener('message', ({ data: { file, encoding } }: MessageEvent<ReadRequest>) => {
+addEventListener('message', ({ data: { file, options } }: MessageEvent<ReadRequest>) => {
   void file.arrayBuffer().then(
-    (buffer) => postMessage(readFile(new Uint8Array(buffer), file.name, encoding)),
+    (buffer) => postMessage(readFile(new Uint8Array(buffer), file.name, options)),
     () => postMessage('unreadable'),
   );
 });

@@ -5,6 +5,8 @@ export interface SheetRow {
   /** As spreadsheets count, from 1. */
   number: number;
   cells: readonly Cell[];
+  /** Shop systems name the options of variants for each product, not in the header. */
+  optionNames?: readonly string[];
 }
 
 /** A sheet of a workbook, without its blank rows. */
@@ -15,6 +17,8 @@ export interface Sheet {
   units: readonly string[];
   /** The numbers of the rows that a filter hides. They are among `rows`. */
   hidden: readonly number[];
+  /** The shop system whose export this is, and the columns that it documents, by field. */
+  known?: { shop: string; columns: Readonly<Record<string, number>> };
 }
 
 /** Encodings in which old programs save text. */
@@ -37,6 +41,13 @@ export interface Workbook {
   encoding: Encoding | null;
 }
 
+export interface ReadOptions {
+  /** Of a text file, if its bytes do not show the right one. */
+  encoding?: Encoding | undefined;
+  /** The most rows of a sheet. Absent: as many as a list of products needs. */
+  rowsMax?: number | undefined;
+}
+
 /** Why a file cannot be read. */
 export type FileFault =
   | 'too-large'
@@ -54,3 +65,10 @@ export const unpackedBytesMax = 200 * mebibyte;
 export const itemsMax = 5_000;
 /** Titles, notes, sums and blank rows may be around the items. */
 export const rowsMax = itemsMax * 2;
+
+/** For the browser's dialog that chooses a file. */
+export const fileTypes = '.xlsx,.xls,.xlsm,.xlsb,.ods,.csv,.tsv,.txt';
+
+/** A cell as a spreadsheet shows it, without the last digits of a computed number: 13.993, not 13.992999999999999. */
+export const shownText = (cell: Cell): string =>
+  typeof cell === 'number' && !Number.isInteger(cell) ? String(Number(cell.toPrecision(15))) : String(cell);

@@ -1,5 +1,6 @@
 import { RowSplitter, separatorLine, separators } from '@floodgate/contracts/tables';
-import { encodings, type Encoding, type Sheet, type SheetRow } from './sheet.js';
+import { encodingOf } from './encoding.js';
+import type { Encoding, Sheet, SheetRow } from './sheet.js';
 
 /** So many characters show which separator a file has. */
 const startCharacters = 50_000;
@@ -42,37 +43,4 @@ export function decodeText(bytes: Uint8Array, given?: Encoding): { text: string;
   const text = new TextDecoder(encoding).decode(bytes);
   // Old tills end a file with the character that ended files in DOS.
   return { text: text.endsWith('\u001A') ? text.slice(0, -1) : text, encoding };
-}
-
-function encodingOf(bytes: Uint8Array): Encoding {
-  const [first = 0, second = 0] = bytes;
-  if (bytes.length > 1) {
-    if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
-    if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
-  }
-  if (isValid('utf-8', bytes)) return 'utf-8';
-  return isChinese(bytes) && isValid('gb18030', bytes) ? 'gb18030' : 'windows-1252';
-}
-
-function isValid(encoding: (typeof encodings)[number], bytes: Uint8Array): boolean {
-  try {
-    new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-/** In Chinese text, bytes above 0x80 stand together. In European text, they are single letters with accents. */
-function isChinese(bytes: Uint8Array): boolean {
-  let [single, together] = [0, 0];
-  for (let at = 0; at < bytes.length; at++) {
-    if (bytes[at]! < 0x80) continue;
-    let length = 1;
-    while (bytes[at + length]! >= 0x80) length++;
-    if (length === 1) single++;
-    else together += length;
-    at += length;
-  }
-  return together > single;
 }

@@ -1,12 +1,12 @@
 import { read, SSF, type CellObject, type WorkSheet } from '@e965/xlsx';
-import { rowsMax, type Cell, type Sheet, type SheetRow } from './sheet.js';
+import type { Cell, Sheet, SheetRow } from './sheet.js';
 import { isFilled } from './text-file.js';
 
 /** Columns behind this one are no part of an assortment. */
 const columnsMax = 200;
 
 /** Reads the visible sheets of a workbook. Throws if it is damaged or has a password. */
-export function readWorkbook(bytes: Uint8Array): Sheet[] {
+export function readWorkbook(bytes: Uint8Array, rowsMax: number): Sheet[] {
   const book = read(bytes, {
     type: 'array',
     dense: true,
@@ -38,8 +38,6 @@ function sheetOf(name: string, sheet: WorkSheet): Sheet {
 const shownNumber = /^([^\d-]*)(-?\d[\d.,'’\s]*)([^\d%]*)$/;
 /** A text beside a number is a currency, or it belongs to the value, as in `SKU-12`. */
 const unit = /^[\s(]*(?:\p{Sc}|[A-Z]{3}|[A-Z]{1,2}\p{Sc}|kr\.?|zł|Kč|Fr\.?|元|円|원)?[\s)]*$/u;
-const decimalsMax = 6;
-const digitsIn = (text: string): string => text.replaceAll(/\D/g, '');
 
 function cellOf(cell: CellObject | undefined, units: Set<string>): Cell {
   if (!cell || cell.t === 'z') return cell?.f ? `=${cell.f}` : '';
@@ -48,11 +46,10 @@ function cellOf(cell: CellObject | undefined, units: Set<string>): Cell {
   if (w === undefined || z === 'General' || z === '@') return v;
   const text = w.trim();
   const [, before = '', digits = '', after = ''] = shownNumber.exec(text) ?? [];
-  if (digits === '' || !unit.test(before) || !unit.test(after) || SSF.is_date(String(z ?? ''))) return text;
-  // The number with as many decimals as people see. With leading zeros, there is none: then the text is the value.
-  const rounded = Array.from({ length: decimalsMax + 1 }, (_, decimals) => v.toFixed(decimals));
-  const shown = rounded.find((one) => digitsIn(one) === digitsIn(digits));
-  if (shown === undefined) return text;
+  // With leading zeros, the text is the value.
+  if (digits === '' || /^0\d/.test(digits) || SSF.is_date(String(z ?? ''))) return text;
+  // A format may hide decimals, so the value counts, not the digits that people see.
+  if (!unit.test(before) || !unit.test(after)) return Number.isInteger(v) ? text : `${before}${v}${after}`;
   for (const sign of [before, after]) if (sign.trim() !== '') units.add(sign.trim());
-  return Number(shown);
+  return v;
 }

@@ -203,7 +203,7 @@ export const scenes: Scenes = {
     act: (page) =>
       page.locator('input[type=file]').setInputFiles({
         ...{ name: 'courier.csv', mimeType: 'text/csv' },
-        buffer: Buffer.from('order;tracking number\nS1.a;1'),
+        buffer: Buffer.from('order;tracking number\nS1.a;1Z999AA10123456784'),
       }),
     shows: '.results .refused',
   },

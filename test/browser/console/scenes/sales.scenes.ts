@@ -184,7 +184,7 @@ export const scenes: Scenes = {
     act: async (page) => {
       await choose(page, 'herbst.csv', assortment);
       await next(page);
-      await page.locator('.meaning [data-mark=","]').click();
+      await page.locator('[data-about=mark] [value=","]').click();
       await page.locator('h1').click();
       await page.keyboard.press('n');
       await page.keyboard.press('Control+A');

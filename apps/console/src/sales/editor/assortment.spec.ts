@@ -1,35 +1,37 @@
 import { describe, expect, it } from '@jest/globals';
+import { openBook, withColumn } from '../../spreadsheet/columns/opened-file.js';
+import { productLayout } from '../../spreadsheet/products/product-columns.js';
 import { readTable } from '../../spreadsheet/text-file.js';
-import { itemsFrom, opened, rowsOf, withColumn, withEdit, withNewRow, withSheet, type SaleItem } from './assortment.js';
+import { itemsFrom, opened, rowsOf, withEdit, withFile, withNewRow, type SaleItem } from './assortment.js';
 
 const text = 'SKU;Title;Price (GBP)\na;Kettle;49,90\nb;Cup;5\n';
 const book = { sheets: [readTable(text, 'A'), readTable(text.replace('GBP', '€'), 'B')], encoding: null };
 
 describe('the products of a new sale', () => {
   it('come from the likeliest sheet, in the currency that it names', () => {
-    const assortment = opened('list.csv', book, 'CHF');
+    const assortment = opened('list.csv', book);
     expect(assortment.rules.currency).toBe('GBP');
-    expect(withSheet(assortment, 1).rules.currency).toBe('EUR');
+    expect(withFile(assortment, openBook(productLayout, 'list.csv', book, 1)).rules.currency).toBe('EUR');
     expect(rowsOf(assortment)).toMatchObject([{ number: 2, values: { skuId: 'a', price: '49,90' } }, { number: 3 }]);
   });
 
   it('keep what was typed if a column gets another meaning', () => {
-    const assortment = withEdit(opened('list.csv', book, null), 2, 'title', 'Glass kettle');
-    const header = withColumn(assortment.file!.header, 2, 'listPrice');
-    expect(header.columns).toEqual({ skuId: 0, title: 1, listPrice: 2 });
-    expect(withColumn(header, 0, 'title').columns).toEqual({ listPrice: 2, title: 0 });
-    const changed = { ...assortment, file: { ...assortment.file!, header } };
+    const assortment = withEdit(opened('list.csv', book), 2, 'title', 'Glass kettle');
+    const file = withColumn(productLayout, assortment.file!, 'listPrice', 2);
+    expect(file.header.columns).toEqual({ skuId: 0, title: 1, listPrice: 2 });
+    expect(withColumn(productLayout, file, 'title', 0).header.columns).toEqual({ listPrice: 2, title: 0 });
+    const changed = withFile(assortment, file);
     expect(rowsOf(changed)[0]!.values).toEqual({ skuId: 'a', title: 'Glass kettle', listPrice: '49,90' });
   });
 
   it('can be removed and added', () => {
-    const assortment = withNewRow(opened('list.csv', book, null));
+    const assortment = withNewRow(opened('list.csv', book));
     expect(rowsOf({ ...assortment, removed: [2] }).map(({ number }) => number)).toEqual([3, 4]);
   });
 
   it('can be without the rows that a filter hides', () => {
     const hiding = { ...book, sheets: [{ ...book.sheets[0]!, hidden: [3] }] };
-    const { file, ...others } = opened('list.xlsx', hiding, null);
+    const { file, ...others } = opened('list.xlsx', hiding);
     expect(rowsOf({ ...others, file })).toHaveLength(2);
     expect(rowsOf({ ...others, file: { ...file!, withoutHidden: true } })).toHaveLength(1);
   });

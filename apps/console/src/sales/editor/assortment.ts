@@ -1,25 +1,20 @@
-import type { Schemas } from '@floodgate/client';
+import type { Money, Schemas } from '@floodgate/client';
 import { amountText } from '@floodgate/contracts/tables';
-import { productRows, type Product, type ProductRow, type Rules } from '../../spreadsheet/check.js';
-import { findHeader, likelySheet, type Columns, type Field, type Header } from '../../spreadsheet/columns.js';
-import { commonCurrency } from '../../spreadsheet/currency.js';
-import type { Workbook } from '../../spreadsheet/sheet.js';
+import { openBook, sheetOf, type OpenedFile } from '../../spreadsheet/columns/opened-file.js';
+import type { Product } from '../../spreadsheet/products/check.js';
+import { possibleCurrencies } from '../../spreadsheet/products/currency.js';
+import { productLayout, type Field } from '../../spreadsheet/products/product-columns.js';
+import { productRows, type ProductRow } from '../../spreadsheet/products/product-rows.js';
+import type { Rules } from '../../spreadsheet/products/read-numbers.js';
+import { fromShop } from '../../spreadsheet/products/shop-exports.js';
+import type { Cell, Workbook } from '../../spreadsheet/sheet.js';
 
 export type SaleItem = Schemas['SaleItem'];
-
-/** A file, and what the merchant has said about it. */
-export interface OpenedFile {
-  name: string;
-  book: Workbook;
-  /** The position of the chosen sheet. */
-  sheet: number;
-  header: Header;
-  withoutHidden: boolean;
-}
+export type ProductFile = OpenedFile<Field>;
 
 /** The products of a sale while somebody works on them. What was typed stays apart from the file, so it survives other columns. */
 export interface Assortment {
-  file: OpenedFile | null;
+  file: ProductFile | null;
   /** Rows that come from no file. */
   rows: readonly ProductRow[];
   rules: Rules;
@@ -35,45 +30,65 @@ export const emptyRow = (number: number): ProductRow => ({ number, values: {} })
 export const noAssortment: Assortment = { file: null, rows: [], rules: noRules, edits: {}, removed: [] };
 
 /** Opens a file with the sheet, header and columns that fit best. */
-export function opened(name: string, book: Workbook, currency: string | null): Assortment {
-  const sheet = likelySheet(book.sheets);
-  const header = findHeader(book.sheets[sheet]!);
-  const file = { name, book, sheet, header, withoutHidden: false };
-  return { ...noAssortment, file, rules: { ...noRules, currency: currencyOf(file) ?? currency } };
+export const opened = (name: string, book: Workbook): Assortment =>
+  withFile(noAssortment, openBook(productLayout, name, { ...book, sheets: book.sheets.map(fromShop) }));
+
+/** After an answer about the file. What was said about other cells does not count for those that are read now. */
+export function withFile(assortment: Assortment, file: ProductFile): Assortment {
+  const { file: before, rules } = assortment;
+  const isSameSheet = before?.sheet === file.sheet;
+  const isSame = (field: Field): boolean => isSameSheet && before.header.columns[field] === file.header.columns[field];
+  const base = isSameSheet ? { ...assortment, file } : { ...noAssortment, file };
+  if (isSame('price') && isSame('quota')) return base;
+  const [first = null, ...others] = currenciesOf(file);
+  const currency = isSame('price') ? rules.currency : others.length === 0 ? first : null;
+  return { ...base, rules: { ...noRules, currency, quota: base.rules.quota } };
 }
 
-/** Another sheet begins anew: its rows have nothing to do with what was typed. */
-export function withSheet(assortment: Assortment, sheet: number): Assortment {
-  const file = { ...assortment.file!, sheet, header: findHeader(assortment.file!.book.sheets[sheet]!) };
-  const currency = currencyOf(file) ?? assortment.rules.currency;
-  return { ...assortment, file, rules: { ...noRules, currency }, edits: {}, removed: [] };
+/** The cells of the column with the prices. */
+export function pricesOf(file: ProductFile): Cell[] {
+  const { at, columns } = file.header;
+  const below = sheetOf(file).rows.slice(at + 1);
+  return below.map(({ cells }) => cells[columns.price ?? -1] ?? '').filter((cell) => /\d/.test(String(cell)));
 }
 
-/** A column has one meaning, and a meaning has one column. */
-export function withColumn({ at, columns }: Header, column: number, field: Field | ''): Header {
-  const others = Object.entries(columns).filter(([name, place]) => place !== column && name !== field);
-  return { at, columns: { ...(Object.fromEntries(others) as Columns), ...(field ? { [field]: column } : {}) } };
-}
-
-/** The currency that prices, headings and number formats name. */
-function currencyOf({ book, sheet, header }: OpenedFile): string | null {
-  const { rows, units } = book.sheets[sheet]!;
-  const { price, listPrice } = header.columns;
-  const heads = rows[header.at]?.cells ?? [];
-  const named = [price, listPrice].flatMap((column) => (column === undefined ? [] : [heads[column] ?? '']));
-  const prices = price === undefined ? [] : rows.slice(header.at + 1).map(({ cells }) => cells[price] ?? '');
-  return commonCurrency(prices) ?? commonCurrency([...named, ...units]);
+/** The currencies that the prices can be in, by their cells, their heading and the number formats. */
+export function currenciesOf(file: ProductFile): string[] {
+  const { rows, units } = sheetOf(file);
+  const { at, columns } = file.header;
+  if (columns.price === undefined) return [];
+  const named = possibleCurrencies([rows[at]?.cells[columns.price] ?? '', ...pricesOf(file)]);
+  return named.length > 0 ? named : possibleCurrencies(units);
 }
 
 /** All rows with what was typed, without the removed ones. */
 export function rowsOf({ file, rows, edits, removed }: Assortment): ProductRow[] {
-  const sheet = file?.book.sheets[file.sheet];
-  const hidden = new Set(file?.withoutHidden ? sheet?.hidden : []);
   const gone = new Set(removed);
-  const own = file && sheet ? productRows(sheet, file.header.at, file.header.columns) : [];
-  return [...own.filter(({ number }) => !hidden.has(number)), ...rows]
+  return [...(file ? productRows(file) : []), ...rows]
     .filter(({ number }) => !gone.has(number))
     .map((row) => (edits[row.number] ? { ...row, values: { ...row.values, ...edits[row.number] } } : row));
+}
+
+export interface SaleResult {
+  /** The variants of a product count as one. */
+  products: number;
+  variants: number;
+  units: number;
+  lowest: Money;
+  highest: Money;
+}
+
+/** What a sale with these items sells. Null if there are none. */
+export function resultOf(items: readonly Product[]): SaleResult | null {
+  const prices = items.map(({ price }) => price).toSorted((a, b) => a.amount - b.amount);
+  const [lowest, highest] = [prices[0], prices.at(-1)];
+  if (!lowest || !highest) return null;
+  return {
+    products: new Set(items.map((item) => item.product ?? item)).size,
+    variants: items.filter(({ product }) => product !== undefined).length,
+    units: items.reduce((sum, { quota }) => sum + quota, 0),
+    ...{ lowest, highest },
+  };
 }
 
 export const withEdit = (assortment: Assortment, row: number, field: Field, text: string): Assortment => ({
@@ -85,7 +100,10 @@ export const withEdit = (assortment: Assortment, row: number, field: Field, text
 export function withNewRow(assortment: Assortment): Assortment {
   const { file, rows } = assortment;
   const last = file?.book.sheets[file.sheet]?.rows.at(-1)?.number ?? 0;
-  return { ...assortment, rows: [...rows, emptyRow(Math.max(last, ...rows.map(({ number }) => number)) + 1)] };
+  const number = Math.max(last, ...rows.map((row) => row.number)) + 1;
+  // A new row may be another variant.
+  const optionNames = file && productRows(file).findLast((row) => row.optionNames?.some(Boolean))?.optionNames;
+  return { ...assortment, rows: [...rows, { ...emptyRow(number), ...(optionNames && { optionNames }) }] };
 }
 
 /** The items of a sale as rows, so that they can be changed like those of a file. */

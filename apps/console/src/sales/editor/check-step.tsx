@@ -1,12 +1,14 @@
 import { formatMoney } from '@floodgate/client';
 import type { JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
 import { useLanguage } from '../../parts/values.js';
-import { blocks } from '../../spreadsheet/check.js';
-import { readNumber, type DecimalMark } from '../../spreadsheet/number-text.js';
-import { currencyDecimals } from '@floodgate/contracts/tables';
-import type { Assortment, AssortmentChange } from './assortment.js';
+import { rowList } from '../../spreadsheet/columns/question.js';
+import { blocks, type Checked } from '../../spreadsheet/products/check.js';
+import { resultOf, type Assortment, type AssortmentChange } from './assortment.js';
+import { CellQuestions } from './cell-questions.js';
 import { useEditorTexts } from './editor.texts.js';
 import { ProductTable } from './product-table.js';
+import { useQuestionTexts } from './question.texts.js';
 import type { CheckedRows } from './use-checked.js';
 
 interface Props extends CheckedRows {
@@ -15,59 +17,53 @@ interface Props extends CheckedRows {
   isForm?: boolean;
 }
 
-/** The products, what is wrong with them, and what was left out. */
+/** The products, what is unclear or wrong in them, and what was left out. */
 export function CheckStep({ assortment, rows, checked, onChange, isForm = false }: Props): JSX.Element {
   const t = useEditorTexts();
-  const faults = checked.faults.filter(blocks).length;
-  const products = [...checked.products.values()];
-  const units = products.reduce((sum, { quota }) => sum + quota, 0);
+  // A cell that waits for an answer is not wrong.
+  const shown = useMemo(
+    () => ({ ...checked, faults: checked.faults.filter(({ kind }) => kind !== 'asked') }),
+    [checked],
+  );
   return (
     <>
-      {!(isForm && products.length === 0) && (
-        <p class={`sum ${faults > 0 ? 'has-faults' : 'is-fine'}`} role="status">
-          <b>{t.summary(products.length, units)}</b> <span>{faults > 0 ? t.faults(faults) : t.noFaults}</span>
-        </p>
-      )}
+      {!(isForm && checked.products.size === 0) && <Result checked={checked} />}
       {checked.isTooLong && (
         <p class="notice fault" role="alert">
           {t.tooLong}
         </p>
       )}
-      <Meaning {...{ assortment, rows, checked, onChange }} />
-      {!isForm && checked.leftOut.length > 0 && <p class="notice">{t.leftOut(listOf(checked.leftOut))}</p>}
-      <ProductTable {...{ assortment, rows, checked, onChange, isForm }} />
+      <CellQuestions
+        doubts={checked.doubts}
+        rules={assortment.rules}
+        onChange={(rules) => onChange({ ...assortment, rules })}
+      />
+      {!isForm && checked.leftOut.length > 0 && <p class="notice">{t.leftOut(rowList(checked.leftOut))}</p>}
+      <ProductTable {...{ assortment, rows, onChange, isForm }} checked={shown} />
     </>
   );
 }
 
-const listOf = (rows: readonly number[]): string => rows.slice(0, 20).join(', ') + (rows.length > 20 ? ' …' : '');
-
-/** Asks once what `1.000` means. */
-function Meaning({ assortment, rows, checked, onChange }: Props): JSX.Element | null {
+/** What will be sold, in one sentence. */
+export function Result({ checked }: { checked: Checked }): JSX.Element {
   const t = useEditorTexts();
+  const words = useQuestionTexts();
   const language = useLanguage();
-  const { rules } = assortment;
-  const fault = checked.faults.find(({ kind }) => kind === 'ambiguous');
-  if (!fault) return null;
-  const currency = rules.currency ?? 'EUR';
-  const cell = rows.find(({ number }) => number === fault.row)?.values[fault.field];
-  const isPrice = fault.field === 'price' || fault.field === 'listPrice';
-  const meaning = (mark: DecimalMark): string => {
-    const read = readNumber(cell ?? '', isPrice ? (currencyDecimals.get(currency) ?? 2) : 0, mark);
-    if (typeof read === 'string') return '';
-    return isPrice ? formatMoney({ amount: read.value, currency }, language) : String(read.value);
-  };
+  const faults = checked.faults.filter((fault) => blocks(fault) && fault.kind !== 'asked').length;
+  const isAsking = checked.faults.some(({ kind }) => kind === 'asked');
+  const result = resultOf([...checked.products.values()]);
+  const sentence = result
+    ? words.result(
+        result.products,
+        result.variants,
+        result.units,
+        formatMoney(result.lowest, language),
+        formatMoney(result.highest, language),
+      )
+    : t.noProducts;
   return (
-    <fieldset class="notice warn meaning">
-      <legend>{t.twoMeanings(String(cell), fault.row)}</legend>
-      <div class="row">
-        {([',', '.'] as const).map((mark) => (
-          <button key={mark} data-mark={mark} onClick={() => onChange({ ...assortment, rules: { ...rules, mark } })}>
-            {meaning(mark)}
-          </button>
-        ))}
-        <small>{t.twoMeaningsHint}</small>
-      </div>
-    </fieldset>
+    <p class="sum" role="status">
+      <b>{isAsking ? words.open : sentence}</b> {faults > 0 && <span>{t.faults(faults)}</span>}
+    </p>
   );
 }

@@ -1,164 +1,96 @@
 import { currencyDecimals } from '@floodgate/contracts/tables';
 import type { JSX } from 'preact';
-import { Field as Labelled, Input, Options, Select } from '../../parts/field.js';
-import { fields, type Field } from '../../spreadsheet/columns.js';
-import { encodings, type Encoding, type Sheet } from '../../spreadsheet/sheet.js';
-import { withColumn, withSheet, type Assortment, type OpenedFile } from './assortment.js';
+import { useMemo } from 'preact/hooks';
+import { Input, Options } from '../../parts/field.js';
+import { useLanguage } from '../../parts/values.js';
+import { ColumnsStep } from '../../spreadsheet/columns/columns-step.js';
+import { Question } from '../../spreadsheet/columns/question.js';
+import { productLayout } from '../../spreadsheet/products/product-columns.js';
+import { shownText, type Encoding } from '../../spreadsheet/sheet.js';
+import { currenciesOf, pricesOf, withFile, type Assortment, type ProductFile } from './assortment.js';
 import { useEditorTexts } from './editor.texts.js';
+import { useQuestionTexts } from './question.texts.js';
+import { lastCurrency } from './use-creation.js';
 
-const rowsShown = 6;
-const rowsAboveMax = 20;
 /** The currencies of most shops come first. */
 const usualCurrencies = ['EUR', 'CNY', 'USD', 'GBP', 'CHF', 'JPY', 'HKD', 'PLN', 'SEK'];
+const choicesMax = 3;
 
 interface Props {
-  assortment: Assortment & { file: OpenedFile };
+  assortment: Assortment;
+  file: ProductFile;
   onChange: (assortment: Assortment) => void;
   /** Reads the file again; null if it is not here any more, for example after a reload. */
   onEncoding: ((encoding: Encoding) => void) | null;
 }
 
-/** Shows the first rows of the file, with the meaning of each column above it. */
-export function ColumnsStep(props: Props): JSX.Element {
-  const { assortment, onChange } = props;
+/** The columns of a list of products, and what they do not say. */
+export function ProductColumns(props: Props): JSX.Element {
+  const { assortment, file, onChange, onEncoding } = props;
   const t = useEditorTexts();
-  const { file } = assortment;
-  const { header, book } = file;
-  const { columns } = header;
-  const sheet = book.sheets[file.sheet]!;
-  const setFile = (change: Partial<OpenedFile>): void => onChange({ ...assortment, file: { ...file, ...change } });
+  const { rules } = assortment;
+  const { columns, questions } = file.header;
+  const isAsked = (field: string): boolean => questions.some((one) => one.field === field && one.isOpen);
   return (
     <>
-      <p>{t.columnsHint}</p>
-      <Preview {...{ sheet, file }} onField={(at, field) => setFile({ header: withColumn(header, at, field) })} />
-      {columns.title === undefined && <p class="notice warn">{t.noTitle}</p>}
-      {columns.price === undefined && <p class="notice warn">{t.noPrice}</p>}
-      {columns.title !== undefined && columns.skuId === undefined && <p class="notice">{t.skuFromTitle}</p>}
-      <div class="card settings">
-        <ListSettings {...props} />
-        <FileSettings {...props} />
-      </div>
-      {sheet.hidden.length > 0 && (
-        <label class="check">
-          <input
-            type="checkbox"
-            checked={file.withoutHidden}
-            onChange={() => setFile({ withoutHidden: !file.withoutHidden })}
-          />
-          {t.withoutHidden(sheet.hidden.length)}
-        </label>
+      <ColumnsStep
+        layout={productLayout}
+        {...{ file, onEncoding }}
+        onChange={(next) => onChange(withFile(assortment, next))}
+      >
+        {columns.price !== undefined && <CurrencyQuestion {...props} />}
+        {columns.quota === undefined && !isAsked('quota') && (
+          <div class="file-settings">
+            <Input
+              label={t.unitsForAll}
+              hint={t.unitsForAllHint}
+              type="number"
+              min="1"
+              name="quota"
+              value={rules.quota ?? ''}
+              onText={(text) =>
+                onChange({
+                  ...assortment,
+                  rules: { ...rules, quota: Number(text) >= 1 ? Math.floor(Number(text)) : null },
+                })
+              }
+            />
+          </div>
+        )}
+      </ColumnsStep>
+      {columns.title !== undefined && columns.skuId === undefined && !isAsked('skuId') && (
+        <p class="notice">{t.skuFromTitle}</p>
       )}
     </>
   );
 }
 
-/** What the columns do not say. */
-function ListSettings({ assortment, onChange }: Props): JSX.Element {
-  const t = useEditorTexts();
-  const { file, rules } = assortment;
-  const setRules = (change: Partial<typeof rules>): void => onChange({ ...assortment, rules: { ...rules, ...change } });
+/** Asks unless the file names exactly one currency. */
+function CurrencyQuestion({ assortment, file, onChange }: Props): JSX.Element | null {
+  const t = useQuestionTexts();
+  const language = useLanguage();
+  const named = useMemo(() => currenciesOf(file), [file]);
+  const { currency } = assortment.rules;
+  if (named.length === 1 && currency === named[0]) return null;
+  const usual = [lastCurrency() ?? [], language === 'en' ? [] : 'CNY', usualCurrencies].flat(2);
+  const offered = [...new Set(named.length > 0 ? named : usual)].slice(0, choicesMax);
+  const names = new Intl.DisplayNames(language, { type: 'currency' });
+  const choose = (next: string | null): void =>
+    onChange({ ...assortment, rules: { ...assortment.rules, currency: next } });
   return (
-    <>
-      <Labelled label={t.currency}>
-        <CurrencySelect value={rules.currency} onChoose={(currency) => setRules({ currency })} />
-      </Labelled>
-      {file.header.columns.quota === undefined && (
-        <Input
-          label={t.unitsForAll}
-          hint={t.unitsForAllHint}
-          type="number"
-          min="1"
-          name="quota"
-          value={rules.quota ?? ''}
-          onText={(text) => setRules({ quota: Number(text) > 0 ? Math.floor(Number(text)) : null })}
-        />
-      )}
-    </>
-  );
-}
-
-/** Where the table is, for files that are unlike most others. */
-function FileSettings({ assortment, onChange, onEncoding }: Props): JSX.Element {
-  const t = useEditorTexts();
-  const { file } = assortment;
-  const { book, header, sheet } = file;
-  return (
-    <>
-      {book.sheets.length > 1 && (
-        <Select
-          label={t.sheet}
-          options={book.sheets.map(({ name }, at) => [at, name])}
-          value={sheet}
-          onChoose={(at) => onChange(withSheet(assortment, at))}
-        />
-      )}
-      <Select
-        label={t.headings}
-        options={book.sheets[sheet]!.rows.slice(0, rowsAboveMax).map(({ number }, at) => [at, number])}
-        value={header.at}
-        onChoose={(at) => onChange({ ...assortment, file: { ...file, header: { ...header, at } } })}
-      />
-      {book.encoding && book.encoding !== 'utf-8' && onEncoding && (
-        <Select
-          label={t.encoding}
-          hint={t.encodingHint}
-          options={encodings.map((encoding) => [encoding, encoding])}
-          value={book.encoding}
-          onChoose={onEncoding}
-        />
-      )}
-    </>
-  );
-}
-
-interface PreviewProps {
-  sheet: Sheet;
-  file: OpenedFile;
-  onField: (column: number, field: Field | '') => void;
-}
-
-function Preview({ sheet, file: { header }, onField }: PreviewProps): JSX.Element {
-  const t = useEditorTexts();
-  const shown = sheet.rows.slice(header.at + 1, header.at + 1 + rowsShown);
-  const heads = sheet.rows[header.at]?.cells ?? [];
-  const width = Math.max(heads.length, ...shown.map(({ cells }) => cells.length));
-  const all = Array.from({ length: width }, (_, column) => column);
-  const used = all.filter((column) => [heads, ...shown.map(({ cells }) => cells)].some((cells) => cells[column]));
-  const fieldOf = (column: number): Field | undefined => fields.find((field) => header.columns[field] === column);
-  const nameOf = (column: number): string => String(heads[column] || t.column(column + 1));
-  return (
-    <div class="scroll" tabIndex={0} role="region" aria-label={t.steps.columns}>
-      <table class="preview">
-        <thead>
-          <tr>
-            {used.map((column) => (
-              <th key={column} class={fieldOf(column) ? 'used' : ''}>
-                <select
-                  aria-label={t.meaning(nameOf(column))}
-                  value={fieldOf(column) ?? ''}
-                  onChange={(event) => onField(column, event.currentTarget.value as Field | '')}
-                >
-                  <option value="">{t.notUsed}</option>
-                  <Options of={fields.map((field) => [field, t.fields[field]])} />
-                </select>
-                <span>{nameOf(column)}</span>
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {shown.map(({ number, cells }) => (
-            <tr key={number}>
-              {used.map((column) => (
-                <td key={column} class={fieldOf(column) ? 'used' : ''}>
-                  {cells[column]}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <Question
+      about="currency"
+      title={t.currency}
+      hint={(named.length > 0 ? t.severalCurrencies : t.noCurrency)(shownText(pricesOf(file)[0] ?? ''))}
+      choices={offered.map((value) => ({ value, text: names.of(value) ?? value, detail: value }))}
+      answer={currency ?? undefined}
+      onAnswer={choose}
+    >
+      <label>
+        <b>{t.otherCurrency}</b>
+        <CurrencySelect value={currency !== null && offered.includes(currency) ? null : currency} onChoose={choose} />
+      </label>
+    </Question>
   );
 }
 

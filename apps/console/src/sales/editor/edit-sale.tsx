@@ -8,7 +8,7 @@ import { Dialog } from '../../parts/confirm.js';
 import { Fault } from '../../parts/fault.js';
 import { Submit } from '../../parts/form.js';
 import { say } from '../../parts/notice.js';
-import { blocks } from '../../spreadsheet/check.js';
+import { blocks } from '../../spreadsheet/products/check.js';
 import { useTermTexts, wordFor } from '../terms/terms.texts.js';
 import { noAssortment, rowsOfItems, type AssortmentChange } from './assortment.js';
 import { CheckStep } from './check-step.js';
@@ -28,7 +28,11 @@ const unchanged = (sale: Sale): SaleEdit => ({
   assortment: {
     ...noAssortment,
     rows: rowsOfItems(sale.items),
-    rules: { ...noAssortment.rules, currency: sale.items[0]!.price.currency },
+    rules: {
+      ...noAssortment.rules,
+      currency: sale.items[0]!.price.currency,
+      ...(sale.items.some(({ price }) => price.amount === 0) && { isFree: true }),
+    },
   },
 });
 

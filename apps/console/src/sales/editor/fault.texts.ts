@@ -1,35 +1,26 @@
 import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
-import type { CellFault, FaultKind } from '../../spreadsheet/check.js';
-import type { FileFault } from '../../spreadsheet/sheet.js';
+import type { CellFault, FaultKind } from '../../spreadsheet/products/check.js';
 import type { FormFault } from '../terms/form-field.js';
 
 type Texts = {
-  /** Why a file cannot be read, and what to do. */
-  files: Record<FileFault, string>;
   /** What is wrong with a cell. `detail` is the number of another row, a limit, a currency, or what the platform says. */
   cells: Record<FaultKind, (detail: NonNullable<CellFault['detail']>) => string>;
   fields: Record<FormFault, string>;
 };
 
 const en: Texts = {
-  files: {
-    'too-large': 'This file is larger than 20 MB. Remove pictures from it, or save only the sheet with the products.',
-    'too-large-unpacked':
-      'Unpacked, this file would be larger than 200 MB. Copy the products into a new workbook, and try again.',
-    password: 'This file has a password. Save it without one, and try again.',
-    empty: 'This file has no rows. Is it the right one?',
-    'no-table': 'This is not a spreadsheet. Files from Excel, LibreOffice, Numbers (exported) and CSV work.',
-    unreadable: 'This file cannot be read. Open it in your spreadsheet program, save it again, and try once more.',
-    'too-many-rows': 'A sale has at most 5,000 products. Split the list into several sales.',
-  },
   cells: {
     missing: () => 'is missing',
     repeated: (row) => `is in row ${row} already`,
     'too-long': (most) => `has more than ${formatCount(Number(most))} characters`,
     'no-number': () => 'must be a number',
     'too-precise': () => 'has more decimals than the currency',
-    ambiguous: () => 'can mean two things: see above',
+    asked: () => 'can mean several things: see above',
+    free: () => 'must be more than 0',
+    shifted: () => 'type it again: this row has more cells than headings',
+    'too-many-variants': (most) => `has more than ${most} variants`,
+    'many-pictures': (most) => `only the first ${most} pictures are imported`,
     'other-currency': (currency) => `is in ${currency}, the sale is not`,
     'below-price': () => 'is lower than the price',
     'no-picture': () => 'must begin with https://, otherwise nobody sees the picture',
@@ -63,27 +54,23 @@ const en: Texts = {
     'before-opening': 'The sale must close after it opens.',
     'no-number': 'Please type a whole number.',
     'over-hundred': 'Enter a number from 1 to 100.',
+    'no-account': 'An account has at most 255 Latin letters, digits and signs.',
     'no-address': 'Each address must begin with https://',
   },
 };
 
 const zh: Texts = {
-  files: {
-    'too-large': '文件超过 20 MB。请删除其中的图片，或只保存商品所在的工作表。',
-    'too-large-unpacked': '此文件解压后超过 200 MB。请把商品复制到新的工作簿后重试。',
-    password: '此文件有密码。请取消密码后重新保存，再试一次。',
-    empty: '此文件没有内容。是否选错了文件？',
-    'no-table': '这不是表格文件。支持 Excel、WPS、LibreOffice 和 CSV 文件。',
-    unreadable: '无法读取此文件。请用表格软件打开并重新保存，然后再试一次。',
-    'too-many-rows': '一场活动最多 5,000 件商品。请把列表拆分成几场活动。',
-  },
   cells: {
     missing: () => '未填写',
     repeated: (row) => `与第 ${row} 行重复`,
     'too-long': (most) => `超过 ${formatCount(Number(most))} 个字符`,
     'no-number': () => '必须是数字',
     'too-precise': () => '小数位数过多',
-    ambiguous: () => '有两种含义，请在上方选择',
+    asked: () => '有多种含义，请在上方选择',
+    free: () => '必须大于 0',
+    shifted: () => '此行的单元格比列名多，请重新输入',
+    'too-many-variants': (most) => `超过 ${most} 个规格`,
+    'many-pictures': (most) => `只导入前 ${most} 张图片`,
     'other-currency': (currency) => `是 ${currency}，与活动货币不同`,
     'below-price': () => '低于售价',
     'no-picture': () => '必须以 https:// 开头，否则图片无法显示',
@@ -117,6 +104,7 @@ const zh: Texts = {
     'before-opening': '结束时间必须晚于开始时间。',
     'no-number': '请输入整数。',
     'over-hundred': '请输入 1 到 100 之间的数字。',
+    'no-account': '账号最多 255 个字符，只能包含英文字母、数字和符号。',
     'no-address': '每个地址必须以 https:// 开头',
   },
 };

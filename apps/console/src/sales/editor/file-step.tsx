@@ -1,10 +1,10 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { useColumnTexts } from '../../spreadsheet/columns/columns.texts.js';
 import { openFile } from '../../spreadsheet/open-file.js';
-import type { FileFault, Workbook } from '../../spreadsheet/sheet.js';
+import { fileTypes, type FileFault, type Workbook } from '../../spreadsheet/sheet.js';
 import { readTable } from '../../spreadsheet/text-file.js';
 import { useEditorTexts } from './editor.texts.js';
-import { useFaultTexts } from './fault.texts.js';
 
 interface Props {
   /** @param file null for pasted rows */
@@ -14,7 +14,7 @@ interface Props {
 /** Takes a spreadsheet as a file, dropped or chosen, or as copied rows. */
 export function FileStep({ onOpen }: Props): JSX.Element {
   const t = useEditorTexts();
-  const words = useFaultTexts();
+  const words = useColumnTexts();
   const [reading, setReading] = useState<string | null>(null);
   const [fault, setFault] = useState<FileFault | null>(null);
   const [isOver, setOver] = useState(false);
@@ -63,7 +63,7 @@ export function FileStep({ onOpen }: Props): JSX.Element {
         type="file"
         hidden
         aria-label={t.choose}
-        accept=".xlsx,.xls,.xlsm,.xlsb,.ods,.csv,.tsv,.txt"
+        accept={fileTypes}
         onChange={({ currentTarget }) => {
           void open(currentTarget.files?.[0]);
           // The same file can be chosen again after somebody has changed it.
@@ -72,7 +72,7 @@ export function FileStep({ onOpen }: Props): JSX.Element {
       />
       {fault && (
         <p class="notice fault" role="alert">
-          {words.files[fault]}
+          {fault === 'too-many-rows' ? t.tooLong : words.faults[fault]}
         </p>
       )}
     </div>

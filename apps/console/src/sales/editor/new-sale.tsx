@@ -3,41 +3,48 @@ import { useRef } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { Fault } from '../../parts/fault.js';
 import { say } from '../../parts/notice.js';
+import { isSettled } from '../../spreadsheet/columns/opened-file.js';
 import { openFile } from '../../spreadsheet/open-file.js';
+import { productLayout } from '../../spreadsheet/products/product-columns.js';
 import type { Encoding, Workbook } from '../../spreadsheet/sheet.js';
-import { noAssortment, opened, type Assortment, type OpenedFile } from './assortment.js';
-import { CheckStep } from './check-step.js';
-import { ColumnsStep } from './columns-step.js';
+import { noAssortment, opened, type Assortment } from './assortment.js';
+import { CheckStep, Result } from './check-step.js';
+import { ProductColumns } from './columns-step.js';
 import { useEditorTexts } from './editor.texts.js';
 import { FileStep } from './file-step.js';
 import { OtherWays } from './other-ways.js';
 import { emptyForm } from '../terms/sale-form.js';
 import { SaleFields } from '../terms/sale-fields.js';
-import { lastCurrency, useCreation, useNewSale, type Creation, type NewSale } from './use-creation.js';
+import { useCreation, useNewSale, type Creation, type NewSale } from './use-creation.js';
 
 const steps = ['file', 'columns', 'check', 'sale'] as const;
 type Step = (typeof steps)[number];
 const nothing: NewSale = { assortment: noAssortment, form: emptyForm };
 
+const isMapped = ({ file, rules }: Assortment): boolean =>
+  file !== null && isSettled(productLayout, file) && rules.currency !== null;
+
 /** From a spreadsheet to a draft, in four steps. What was typed survives a reload. */
 export function NewSalePage(props: PageProps): JSX.Element {
   const { me, place } = props;
   const t = useEditorTexts();
-  const [sale, setSale, change] = useNewSale(`console new sale ${me.accountId}`, nothing);
+  const [sale, setSale, change] = useNewSale(`console imported sale ${me.accountId}`, nothing);
   const source = useRef<File | null>(null);
   const { assortment } = sale;
   const { file } = assortment;
   const creation = useCreation(sale, props, () => setSale(nothing));
-  const step: Step = (file && steps.find((one) => one === place.parts[1])) || 'file';
+  const wanted: Step = (file && steps.find((one) => one === place.parts[1])) || 'file';
+  // No link leads past an open question.
+  const step = wanted === 'file' || isMapped(assortment) ? wanted : 'columns';
   const go = (next: Step): void => place.go(['new', next]);
   const open = (name: string, book: Workbook, opening: File | null): void => {
     source.current = opening;
-    change(opened(name, book, lastCurrency()));
+    change(opened(name, book));
     go('columns');
   };
   const readAgain = async (encoding: Encoding): Promise<void> => {
-    const book = await openFile(source.current!, encoding);
-    if (typeof book !== 'string') change(opened(file!.name, book, assortment.rules.currency));
+    const book = await openFile(source.current!, { encoding });
+    if (typeof book !== 'string') change(opened(file!.name, book));
   };
   const restart = (): void => {
     setSale(nothing);
@@ -61,14 +68,15 @@ export function NewSalePage(props: PageProps): JSX.Element {
           <OtherWays {...props} />
         </>
       )}
-      {step === 'columns' && (
-        <ColumnsStep
-          assortment={assortment as Assortment & { file: OpenedFile }}
+      {step === 'columns' && file && (
+        <ProductColumns
+          {...{ assortment, file }}
           onChange={change}
           onEncoding={source.current && ((encoding) => void readAgain(encoding))}
         />
       )}
       {step === 'check' && <CheckStep assortment={assortment} {...creation.list} onChange={change} />}
+      {step === 'sale' && <Result checked={creation.list.checked} />}
       {step === 'sale' && (
         <SaleFields values={sale.form} faults={creation.formFaults} onChange={(form) => setSale({ ...sale, form })} />
       )}
@@ -106,10 +114,8 @@ interface NextProps {
 /** The way to the next step, or why it is too early. */
 function Next({ step, go, creation, assortment }: NextProps): JSX.Element {
   const t = useEditorTexts();
-  const { file, rules } = assortment;
-  const { title, price } = file?.header.columns ?? {};
-  const isMapped = title !== undefined && price !== undefined && rules.currency !== null;
-  const isReady = step === 'columns' ? isMapped : step === 'sale' || creation.areProductsReady;
+  const isAsking = step === 'columns' || creation.list.checked.faults.some(({ kind }) => kind === 'asked');
+  const isReady = step === 'columns' ? isMapped(assortment) : step === 'sale' || creation.areProductsReady;
   const next = async (): Promise<void> => {
     if (step !== 'sale') return go(steps[steps.indexOf(step) + 1]!);
     if ((await creation.create()) === 'products') go('check');
@@ -122,8 +128,7 @@ function Next({ step, go, creation, assortment }: NextProps): JSX.Element {
         <button class="primary" disabled={!isReady} aria-busy={creation.isBusy} onClick={() => void next()}>
           {step === 'sale' ? t.create : t.next}
         </button>
-        {step === 'columns' && rules.currency === null && <small>{t.noCurrency}</small>}
-        {step === 'check' && !isReady && <small>{t.correctFirst}</small>}
+        {!isReady && <small>{isAsking ? t.answerFirst : t.correctFirst}</small>}
         {step === 'sale' && <small class="promise">{t.createHint}</small>}
       </div>
     </>

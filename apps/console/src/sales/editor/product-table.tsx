@@ -1,11 +1,14 @@
-import { formatMoney, type Money } from '@floodgate/client';
+import { formatCount, formatMoney } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useKeys } from '../../parts/keys.js';
 import { say } from '../../parts/notice.js';
 import { useLanguage } from '../../parts/values.js';
-import type { CellFault, Checked, ProductRow } from '../../spreadsheet/check.js';
-import { fields, type Field } from '../../spreadsheet/columns.js';
+import { useColumnTexts } from '../../spreadsheet/columns/columns.texts.js';
+import { blocks, type CellFault, type Checked, type Product } from '../../spreadsheet/products/check.js';
+import { fields, type Field } from '../../spreadsheet/products/product-columns.js';
+import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
+import { shownText } from '../../spreadsheet/sheet.js';
 import { withEdit, withNewRow, type Assortment, type AssortmentChange } from './assortment.js';
 import { useEditorTexts } from './editor.texts.js';
 import { useFaultTexts } from './fault.texts.js';
@@ -86,13 +89,14 @@ export function ProductTable(props: Props): JSX.Element {
 
 function Heads({ columns }: { columns: readonly Field[] }): JSX.Element {
   const t = useEditorTexts();
+  const names = useColumnTexts().fields;
   return (
     <thead>
       <tr>
         <th>{t.row}</th>
         {columns.map((field) => (
           <th key={field} class={`is-${field}`}>
-            {t.fields[field]}
+            {names[field]}
           </th>
         ))}
         <td />
@@ -203,7 +207,7 @@ function useNextFault(
 interface LineProps {
   row: ProductRow;
   columns: readonly Field[];
-  product: { price: Money; listPrice: Money | null } | undefined;
+  product: Product | undefined;
   faults: readonly CellFault[];
   edited: Partial<Record<Field, string>> | undefined;
   isOpen: boolean;
@@ -225,10 +229,15 @@ function ProductLine({
   ...cell
 }: LineProps): JSX.Element {
   const t = useEditorTexts();
+  const names = useColumnTexts().fields;
   const language = useLanguage();
   const textOf = (field: Field): string => {
-    const money = (field === 'price' || field === 'listPrice') && product?.[field];
-    return money ? formatMoney(money, language) : String(row.values[field] ?? '');
+    if (product && (field === 'price' || field === 'listPrice'))
+      return product[field] ? formatMoney(product[field], language) : '';
+    if (product && (field === 'quota' || field === 'perAccount'))
+      return product[field] === null ? '' : formatCount(product[field]);
+    if (product?.imageUrl && field === 'imageUrl') return t.pictures(1 + (product.moreImageUrls?.length ?? 0));
+    return shownText(row.values[field] ?? '');
   };
   return (
     <tr>
@@ -245,7 +254,7 @@ function ProductLine({
         const fault = faults.find((one) => one.field === field);
         const isField = isOpen || fault !== undefined || edited?.[field] !== undefined;
         return (
-          <td key={field} class={`is-${field}`} data-title={t.fields[field]} onClick={isField ? undefined : onOpen}>
+          <td key={field} class={`is-${field}`} data-title={names[field]} onClick={isField ? undefined : onOpen}>
             {isField ? <CellField row={row} field={field} fault={fault} {...cell} /> : <span>{textOf(field)}</span>}
           </td>
         );
@@ -264,9 +273,10 @@ type CellProps = Pick<LineProps, 'row' | 'onEdit' | 'onEnter'> & { field: Field;
 /** What was typed counts when somebody leaves the field, because each change checks the whole list. */
 function CellField({ row, field, fault, onEdit, onEnter }: CellProps): JSX.Element {
   const t = useEditorTexts();
+  const names = useColumnTexts().fields;
   const words = useFaultTexts();
   const name = cellName(row.number, field);
-  const value = String(row.values[field] ?? '');
+  const value = shownText(row.values[field] ?? '');
   const commit = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
     if (currentTarget.value !== value) onEdit(row.number, field, currentTarget.value);
   };
@@ -274,8 +284,8 @@ function CellField({ row, field, fault, onEdit, onEnter }: CellProps): JSX.Eleme
     <div class="cell">
       <input
         data-cell={name}
-        aria-label={`${t.fields[field]}, ${t.row} ${row.number}`}
-        aria-invalid={fault && fault.kind !== 'no-picture' ? true : undefined}
+        aria-label={`${names[field]}, ${t.row} ${row.number}`}
+        aria-invalid={fault && blocks(fault) ? true : undefined}
         aria-describedby={fault && `fault-${name.replace(' ', '-')}`}
         defaultValue={value}
         onChange={commit}
@@ -287,7 +297,7 @@ function CellField({ row, field, fault, onEdit, onEnter }: CellProps): JSX.Eleme
         }}
       />
       {fault && (
-        <small id={`fault-${name.replace(' ', '-')}`} class={fault.kind === 'no-picture' ? 'hint' : 'fault'}>
+        <small id={`fault-${name.replace(' ', '-')}`} class={blocks(fault) ? 'fault' : 'hint'}>
           {words.cells[fault.kind](fault.detail ?? '')}
         </small>
       )}

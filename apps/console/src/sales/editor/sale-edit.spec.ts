@@ -1,6 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import { describe, expect, it } from '@jest/globals';
-import { check } from '../../spreadsheet/check.js';
+import { check } from '../../spreadsheet/products/check.js';
 import { noAssortment, rowsOf, rowsOfItems, withEdit, type SaleItem } from './assortment.js';
 import { conflictOf, patchOf, type SaleEdit } from './sale-edit.js';
 import { formOf } from '../terms/sale-form.js';

@@ -1,5 +1,5 @@
 import type { Schemas } from '@floodgate/client';
-import type { Product } from '../../spreadsheet/check.js';
+import type { Product } from '../../spreadsheet/products/check.js';
 import { itemsFrom, type Assortment, type SaleItem } from './assortment.js';
 import { mergeItems } from './merge-items.js';
 import { changedFields, formOf } from '../terms/sale-form.js';

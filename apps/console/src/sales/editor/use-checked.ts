@@ -1,7 +1,8 @@
 import type { Refusal } from '@floodgate/client';
 import { useMemo } from 'preact/hooks';
-import { check, type CellFault, type Checked, type ProductRow } from '../../spreadsheet/check.js';
-import { fields, type Field } from '../../spreadsheet/columns.js';
+import { check, type CellFault, type Checked } from '../../spreadsheet/products/check.js';
+import { fields, type Field } from '../../spreadsheet/products/product-columns.js';
+import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import type { Cell } from '../../spreadsheet/sheet.js';
 import { rowsOf, type Assortment } from './assortment.js';
 

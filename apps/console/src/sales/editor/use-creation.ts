@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { useAction, type Action } from '../../parts/action.js';
 import { say } from '../../parts/notice.js';
-import { blocks } from '../../spreadsheet/check.js';
+import { blocks } from '../../spreadsheet/products/check.js';
 import { itemsFrom, type Assortment, type AssortmentChange } from './assortment.js';
 import { useEditorTexts } from './editor.texts.js';
 import { fieldsOf, formFaults, inCurrency, type FormFaults } from '../terms/sale-form.js';

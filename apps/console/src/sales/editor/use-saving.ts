@@ -2,7 +2,7 @@ import type { Refusal, Schemas } from '@floodgate/client';
 import { useState } from 'preact/hooks';
 import { call } from '../../frame/api.js';
 import { useAction } from '../../parts/action.js';
-import type { Product } from '../../spreadsheet/check.js';
+import type { Product } from '../../spreadsheet/products/check.js';
 import { conflictOf, patchOf, type Conflict, type SaleEdit } from './sale-edit.js';
 
 type Sale = Schemas['Sale'];

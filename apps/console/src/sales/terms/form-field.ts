@@ -7,12 +7,19 @@ export type Sale = Schemas['Sale'];
 export type Terms = Omit<Schemas['SaleInput'], 'items' | 'merchantId' | 'mode'>;
 type Term = keyof Terms & keyof Sale;
 
-export type FormFault = 'missing' | 'past' | 'before-opening' | 'no-number' | 'over-hundred' | 'no-address';
+export type FormFault =
+  | 'missing'
+  | 'past'
+  | 'before-opening'
+  | 'no-number'
+  | 'over-hundred'
+  | 'no-address'
+  | 'no-account';
 
 /** Everything that the console knows about one field of a sale, besides its texts. `Value` is what people type or choose. */
 export interface FormField<Value> {
   /** Counts that follow each other stand side by side, and so do the two times of the period. */
-  input: 'line' | 'lines' | 'count' | 'period' | 'choice' | 'switch' | 'shipping';
+  input: 'line' | 'lines' | 'count' | 'period' | 'choice' | 'switch' | 'shipping' | 'audience';
   attributes?: { maxLength?: number; class?: string; spellcheck?: boolean };
   /** Most merchants never change it, so it is behind "More settings". */
   isRare?: boolean;
@@ -34,6 +41,12 @@ export const field = <Value>(one: FormField<Value>): FormField<Value> => one;
 export const required = (text: string): FormFault | null => (text.trim() === '' ? 'missing' : null);
 export const wholeNumber = (text: string): FormFault | null =>
   /^(?:[1-9]\d{0,6})?$/.test(text.trim()) ? null : 'no-number';
+
+export const accountLines = (text: string): string[] =>
+  text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter(Boolean);
 
 /** The opening or the closing. */
 export const periodEnd = (term: 'opensAt' | 'closesAt'): FormField<string> => ({

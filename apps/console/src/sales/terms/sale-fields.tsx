@@ -3,6 +3,7 @@ import { Field, Input } from '../../parts/field.js';
 import { localTime } from '../../parts/local-time.js';
 import { useLanguage } from '../../parts/values.js';
 import { useFaultTexts } from '../editor/fault.texts.js';
+import { AudienceField } from './audience-field.js';
 import { fieldNames, type FormFaults } from './sale-form.js';
 import { ShippingFields } from './shipping-fields.js';
 import { formFields, type FieldName, type FormValues } from './terms.js';
@@ -81,8 +82,12 @@ function SaleField({ name, values, faults, onChange }: Props & { name: FieldName
   const { label, hint, placeholder, options = {} }: FieldTexts = useTermTexts().form[name];
   const words = useFaultTexts();
   const { input, attributes } = formFields[name];
-  const value = values[name];
   const set = (next: FormValues[FieldName]): void => onChange({ ...values, [name]: next });
+  if (name === 'audience') {
+    const fault = faults[name] && words.fields[faults[name]];
+    return <AudienceField {...{ label, fault }} value={values[name] ?? null} onChange={set} />;
+  }
+  const value = values[name];
   if (typeof value === 'object')
     return <ShippingFields {...{ label, value }} wasTried={name in faults} onChange={set} />;
   if (typeof value === 'boolean')

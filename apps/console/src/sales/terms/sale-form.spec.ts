@@ -49,6 +49,8 @@ const changes: Partial<FormValues>[] = [
   { perAccount: '1', perIp: '2', attemptsPerMinute: '3', totalAttemptsPerMinute: '4', unpaidReservations: '' },
   { shipping: { isOn: true, fee: '4.90', freeFrom: '50.00', taxRate: '7.7', countries: ['CH'], currency: 'CHF' } },
   { shipping: { isOn: true, fee: '500', freeFrom: '', taxRate: '', countries: [], currency: 'JPY' } },
+  { audience: '' },
+  { audience: 'ann@shop.example\nbob' },
   ...switches.map((name) => ({ [name]: !emptyForm[name] })),
 ];
 

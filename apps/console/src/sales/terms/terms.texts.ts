@@ -30,6 +30,7 @@ export const useTermTexts = textsOf({
       shipping: { label: 'Charge for shipping, or ship only to some countries' },
       description: { label: 'Description' },
       pictures: { label: 'Pictures of the sale', hint: 'Addresses that begin with https://, one in each line.' },
+      audience: { label: 'Only invited buyers can buy' },
       perIp: { label: 'Units for each internet address', placeholder: 'no limit' },
       attemptsPerMinute: { label: 'Attempts a minute for each buyer', placeholder: 'no limit' },
       totalAttemptsPerMinute: {
@@ -129,6 +130,7 @@ export const useTermTexts = textsOf({
       shipping: { label: '收取运费，或限定配送范围' },
       description: { label: '描述' },
       pictures: { label: '活动图片', hint: '以 https:// 开头的地址，每行一个。' },
+      audience: { label: '仅限受邀买家购买' },
       perIp: { label: '每个网络地址限购件数', placeholder: '不限' },
       attemptsPerMinute: { label: '每位买家每分钟尝试次数', placeholder: '不限' },
       totalAttemptsPerMinute: { label: '所有买家每分钟尝试次数', hint: '每台服务器单独计数。', placeholder: '不限' },

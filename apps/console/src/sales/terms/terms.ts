@@ -1,5 +1,6 @@
 import type { Schemas } from '@floodgate/client';
-import { field, limit, periodEnd, required, toggle, wholeNumber, type FormField } from './form-field.js';
+import { isAccount } from '../../spreadsheet/lists/accounts.js';
+import { accountLines, field, limit, periodEnd, required, toggle, wholeNumber, type FormField } from './form-field.js';
 import { shippingField } from './shipping-field.js';
 
 const linesOf = (text: string): string[] => text.split(/\s+/).filter(Boolean);
@@ -65,6 +66,14 @@ const rows = {
     read: ({ imageUrls = [] }) => imageUrls.join('\n'),
     send: (text) => ({ imageUrls: linesOf(text) }),
     fault: (text) => (linesOf(text).every(isPicture) ? null : 'no-address'),
+  }),
+  audience: field<string | null>({
+    input: 'audience',
+    isRare: true,
+    empty: null,
+    read: ({ audience }) => audience?.accounts.join('\n') ?? null,
+    send: (text) => ({ audience: typeof text === 'string' ? { accounts: [...new Set(accountLines(text))] } : null }),
+    fault: (text) => (accountLines(text ?? '').every(isAccount) ? null : 'no-account'),
   }),
   perIp: field({ ...limit('perIp'), isRare: true }),
   attemptsPerMinute: field({ ...limit('attemptsPerMinute'), isRare: true }),

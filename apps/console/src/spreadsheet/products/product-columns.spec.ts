@@ -1,6 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
-import { findHeader, likelySheet, type Columns } from './columns.js';
-import type { Cell, Sheet } from './sheet.js';
+import { findHeader } from '../columns/header.js';
+import { openBook } from '../columns/opened-file.js';
+import type { Cell, Sheet } from '../sheet.js';
+import { productLayout } from './product-columns.js';
 
 const sheetOf = (...rows: Cell[][]): Sheet => ({
   name: 'A',
@@ -8,7 +10,16 @@ const sheetOf = (...rows: Cell[][]): Sheet => ({
   units: [],
   hidden: [],
 });
-const guess = (heads: string): Columns => findHeader(sheetOf(heads.split(';'), ['x'])).columns;
+const guess = (heads: string) => {
+  const cells = heads.split(';');
+  return findHeader(
+    productLayout,
+    sheetOf(
+      cells,
+      cells.map(() => '1'),
+    ),
+  ).columns;
+};
 
 describe('the columns of an assortment', () => {
   it.each([
@@ -31,8 +42,8 @@ describe('the columns of an assortment', () => {
     expect(guess(heads)).toEqual(Object.fromEntries(fields.split(' ').map((field, at) => [field, at])));
   });
 
-  it('has the lower price as the price of the sale, whatever the other is called', () => {
-    expect(guess('SKU;Name;Price;Sale price')).toMatchObject({ listPrice: 2, price: 3 });
+  it('tells the price from the old one if the headings do', () => {
+    expect(guess('SKU;Name;Price;Sale price')).toEqual({ skuId: 0, title: 1 });
     expect(guess('Artikel-Nr.;Name;Aktionspreis EUR;Unverbindliche Preisempfehlung')).toMatchObject({
       price: 2,
       listPrice: 3,
@@ -42,15 +53,17 @@ describe('the columns of an assortment', () => {
 
   it('are under titles and notes', () => {
     const sheet = sheetOf(['Preisliste Herbst'], ['Stand: 1.9.', ''], ['SKU', 'Titel', 'Preis'], ['a', 'b', 1]);
-    expect(findHeader(sheet)).toEqual({ at: 2, columns: { skuId: 0, title: 1, price: 2 } });
+    expect(findHeader(productLayout, sheet)).toMatchObject({ at: 2, columns: { skuId: 0, title: 1, price: 2 } });
   });
 
   it('are not guessed in an unknown language, but their header is found', () => {
     const sheet = sheetOf(['Hinnasto'], ['Koodi', 'Kuvaus', 'Hinta'], ['a-1', 'Pannu', 12]);
-    expect(findHeader(sheet)).toEqual({ at: 1, columns: {} });
+    const { at, columns, questions } = findHeader(productLayout, sheet);
+    expect([at, columns, questions.map(({ field }) => field)]).toEqual([1, {}, ['title', 'price', 'quota']]);
   });
 
   it('are in the sheet that looks most like an assortment', () => {
-    expect(likelySheet([sheetOf(['Notes', 'by Ann']), sheetOf(['SKU', 'Title', 'Price'], ['a', 'b', 1])])).toBe(1);
+    const sheets = [sheetOf(['Notes', 'by Ann']), sheetOf(['SKU', 'Title', 'Price'], ['a', 'b', 1])];
+    expect(openBook(productLayout, 'A', { sheets, encoding: null }).sheet).toBe(1);
   });
 });

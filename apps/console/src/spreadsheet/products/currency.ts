@@ -1,18 +1,22 @@
 import { currencyDecimals } from '@floodgate/contracts/tables';
-import type { Cell } from './sheet.js';
+import type { Cell } from '../sheet.js';
 
 /** The currencies that a sign can mean, the most probable first. */
 const signs: readonly (readonly [pattern: RegExp, currencies: readonly string[]])[] = [
   [/€|\beuro?\b/iu, ['EUR']],
   [/£/u, ['GBP']],
-  [/\bRMB\b|人民币|元|圆/iu, ['CNY']],
   [/円|日元/u, ['JPY']],
+  [/美元|US\$/u, ['USD']],
+  [/欧元/u, ['EUR']],
+  [/HK\$|港[币元]/u, ['HKD']],
+  [/NT\$|新台[币幣]/u, ['TWD']],
+  [/\bRMB\b|人民币|元|圆/iu, ['CNY']],
   [/[¥￥]/u, ['CNY', 'JPY']],
-  [/HK\$|港币/u, ['HKD']],
-  [/NT\$|新台币/u, ['TWD']],
-  [/(?:A|AU)\$/u, ['AUD']],
-  [/(?:C|CA)\$/u, ['CAD']],
-  [/\$/u, ['USD', 'AUD', 'CAD', 'SGD', 'HKD', 'NZD', 'TWD', 'MXN']],
+  [/\bAU?\$/u, ['AUD']],
+  [/\bCA?\$/u, ['CAD']],
+  [/\bR\$/u, ['BRL']],
+  [/\bSG?\$/u, ['SGD']],
+  [/[$＄]/u, ['USD', 'AUD', 'CAD', 'SGD', 'HKD', 'NZD', 'TWD', 'MXN']],
   [/\bFr\.(?=\s|$)/u, ['CHF']],
   [/zł/iu, ['PLN']],
   [/Kč/iu, ['CZK']],
@@ -28,12 +32,10 @@ export function currenciesIn(cell: Cell): readonly string[] {
   return code ? [code] : (signs.find(([pattern]) => pattern.test(cell))?.[1] ?? []);
 }
 
-/** The currency that most of these texts name. Null if none does. */
-export function commonCurrency(cells: readonly Cell[]): string | null {
-  const counts = new Map<string, number>();
-  for (const cell of cells) {
-    const [first] = currenciesIn(cell);
-    if (first) counts.set(first, (counts.get(first) ?? 0) + 1);
-  }
-  return [...counts].toSorted(([, a], [, b]) => b - a)[0]?.[0] ?? null;
+/** The currencies that all these texts can mean. If they contradict each other: all that they name. Empty if none names one. */
+export function possibleCurrencies(cells: readonly Cell[]): string[] {
+  const named = cells.map(currenciesIn).filter(({ length }) => length > 0);
+  const all = [...new Set(named.flat())];
+  const common = all.filter((currency) => named.every((one) => one.includes(currency)));
+  return common.length > 0 ? common : all;
 }

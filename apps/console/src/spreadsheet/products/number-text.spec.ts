@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { commonCurrency, currenciesIn } from './currency.js';
+import { currenciesIn, possibleCurrencies } from './currency.js';
 import { markOf, readNumber } from './number-text.js';
 
 describe('a price that people write', () => {
@@ -41,9 +41,10 @@ describe('a price that people write', () => {
     expect(readNumber('1.200', 0, null)).toEqual({ value: 1_200 });
   });
 
-  it('may not have more decimals than its currency', () => {
-    expect(readNumber('9,995', 2, null)).toEqual({ value: 999_500 });
-    expect([readNumber('0,995', 2, null), readNumber(0.995, 2, null)]).toEqual(['too-precise', 'too-precise']);
+  it('says if it has more decimals than its currency', () => {
+    expect([readNumber('9,995', 2, null), readNumber('9,995', 2, '.')]).toEqual(['ambiguous', { value: 999_500 }]);
+    for (const cell of ['0,995', 0.995]) expect(readNumber(cell, 2, null)).toEqual({ value: 100, isRounded: true });
+    expect(readNumber(25_000.004, 2, null)).toEqual({ value: 2_500_000, isRounded: true });
   });
 
   it('can come as a number, which has no separators', () => {
@@ -65,8 +66,10 @@ describe('a currency', () => {
     ]);
   });
 
-  it('of a list is the one that most prices name', () => {
-    expect(commonCurrency(['1 €', '2 €', '$3', 4])).toBe('EUR');
-    expect(commonCurrency(['1', 2])).toBeNull();
+  it('of a list is one that all its prices can mean', () => {
+    expect(possibleCurrencies(['¥1', '2 円', 4])).toEqual(['JPY']);
+    expect(possibleCurrencies(['¥1', '¥2'])).toEqual(['CNY', 'JPY']);
+    expect(possibleCurrencies(['1 €', '2 €', '£3'])).toEqual(['EUR', 'GBP']);
+    expect(possibleCurrencies(['1', 2])).toEqual([]);
   });
 });

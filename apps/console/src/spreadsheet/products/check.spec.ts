@@ -1,14 +1,16 @@
 import { describe, expect, it } from '@jest/globals';
-import { check, productRows, type ProductRow, type Rules } from './check.js';
-import { fields, type Field } from './columns.js';
-import type { Cell } from './sheet.js';
+import type { Cell } from '../sheet.js';
+import { check } from './check.js';
+import type { Field } from './product-columns.js';
+import type { ProductRow } from './product-rows.js';
+import type { Rules } from './read-numbers.js';
 
 const rules: Rules = { currency: 'EUR', mark: null, quota: null };
-/** Rows with SKU, title, price, list price, quota and limit. */
+const fields = ['skuId', 'title', 'price', 'listPrice', 'quota', 'perAccount'];
 const rowsOf = (...rows: Cell[][]): ProductRow[] =>
   rows.map((cells, at) => ({
     number: at + 2,
-    values: Object.fromEntries(fields.slice(0, 6).map((field, column) => [field, cells[column] ?? ''])),
+    values: Object.fromEntries(fields.map((field, column) => [field, cells[column] ?? ''])),
   }));
 const faultsIn = (rows: ProductRow[], change: Partial<Rules> = {}) =>
   check(rows, { ...rules, ...change }).faults.map(({ row, field, kind }) => `${row} ${field} ${kind}`);
@@ -32,14 +34,14 @@ describe('the check of an assortment', () => {
       ['a', 'Two', '5,00', '', 1],
       ['', 'Three', 'soon', '', 1],
       ['d', '', '5 USD', '', 'many'],
-      ['4.00638E+12', 'Five', 0.995, '', 1, 0],
+      ['4.00638E+12', 'Five', 0.995, '', 1, 1.5],
       ['f', '#REF!', 5, 4, 1],
     );
     expect(faultsIn(rows)).toEqual([
       '3 skuId repeated',
       ...['4 price no-number', '4 skuId missing'],
       ...['5 price other-currency', '5 quota no-number', '5 title missing'],
-      ...['6 price too-precise', '6 perAccount no-number', '6 skuId changed'],
+      ...['6 price asked', '6 perAccount no-number', '6 skuId changed'],
       ...['7 listPrice below-price', '7 title error'],
     ]);
     expect(check(rows, rules).faults[0]).toMatchObject({ detail: 2 });
@@ -47,14 +49,14 @@ describe('the check of an assortment', () => {
 
   it('asks what 1.000 means only if no other number shows it', () => {
     const one = ['a', 'One', '1.000', '', 1];
-    expect(faultsIn(rowsOf(one))).toEqual(['2 price ambiguous']);
+    expect(faultsIn(rowsOf(one))).toEqual(['2 price asked']);
     const amount = (rows: ProductRow[], change = {}) =>
       check(rows, { ...rules, ...change }).products.get(2)?.price.amount;
     expect([amount(rowsOf(one), { mark: ',' }), amount(rowsOf(one), { mark: '.' })]).toEqual([100_000, 100]);
     expect(amount(rowsOf(one, ['b', 'Two', '49,90', '', 1]))).toBe(100_000);
     expect(amount(rowsOf(one, ['b', 'Two', '49.90', '', 1]))).toBe(100);
     const mixed = rowsOf(one, ['b', 'Two', '49.90', '', 1], ['c', 'Three', '4,99', '', 1]);
-    expect(faultsIn(mixed)).toEqual(['2 price ambiguous']);
+    expect(faultsIn(mixed)).toEqual(['2 price asked']);
   });
 
   it('leaves out headings, sums and notes, and says which', () => {
@@ -95,18 +97,4 @@ describe('the check of an assortment', () => {
     const many = rowsOf(...Array.from({ length: 5_001 }, (_, at): Cell[] => [`s${at}`, 'x', 1, '', 1]));
     expect([check(many, rules).isTooLong, check(many.slice(1), rules).isTooLong]).toEqual([true, false]);
   });
-});
-
-it('a repeated header is no product', () => {
-  const rows = [
-    ['SKU', 'Title'],
-    ['a', 'One'],
-    ['SKU', 'Title'],
-    ['b', 'Two'],
-  ].map((cells, at) => ({ number: at + 1, cells }));
-  const found = productRows({ name: '', rows, units: [], hidden: [] }, 0, { skuId: 0 });
-  expect(found).toEqual([
-    { number: 2, values: { skuId: 'a' } },
-    { number: 4, values: { skuId: 'b' } },
-  ]);
 });

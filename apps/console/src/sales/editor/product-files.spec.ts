@@ -1,0 +1,183 @@
+import { describe, expect, it } from '@jest/globals';
+import { isSettled, sheetOf, withColumn } from '../../spreadsheet/columns/opened-file.js';
+import { check } from '../../spreadsheet/products/check.js';
+import { productLayout, type Field } from '../../spreadsheet/products/product-columns.js';
+import type { Rules } from '../../spreadsheet/products/read-numbers.js';
+import { bookOf } from '../../spreadsheet/samples/read.sample.js';
+import { currenciesOf, opened, resultOf, rowsOf, withFile } from './assortment.js';
+
+/** Imports a file as a merchant who gives these answers. `open` has the questions that are left. */
+function imported(source: string, headings: Partial<Record<Field, string>> = {}, rules: Partial<Rules> = {}) {
+  let assortment = opened('list', bookOf(source));
+  const heads = sheetOf(assortment.file!).rows[assortment.file!.header.at]!.cells;
+  for (const field of productLayout.fields) {
+    const heading = headings[field];
+    if (heading)
+      assortment = withFile(assortment, withColumn(productLayout, assortment.file!, field, heads.indexOf(heading)));
+  }
+  const file = assortment.file!;
+  const all = { ...assortment.rules, ...rules };
+  const checked = check(rowsOf(assortment), all);
+  const waits = checked.doubts.filter(({ row, field }) =>
+    checked.faults.some((fault) => fault.kind === 'asked' && fault.row === row && fault.field === field),
+  );
+  const open = !isSettled(productLayout, file)
+    ? file.header.questions
+        .filter(({ isOpen }) => isOpen)
+        .map(({ field, columns }) => `${field}: ${columns.map((at) => heads[at]).join()}`)
+    : all.currency === null
+      ? [`currency: ${currenciesOf(file).slice(0, 2).join()}`]
+      : [...new Set(waits.map(({ about, word }) => `${about} ${word}`.trim()))];
+  const items = [...checked.products.values()];
+  return {
+    ...{ open, items, leftOut: checked.leftOut },
+    sold: items.map(({ price, quota }) => `${price.amount} ${price.currency} × ${quota}`),
+    faults: checked.faults
+      .filter(({ kind }) => kind !== 'asked')
+      .map(({ row, field, kind }) => `${row} ${field} ${kind}`),
+  };
+}
+const euro = { currency: 'EUR' };
+
+describe('the page asks', () => {
+  it('which of two columns has the price, and which the units', () => {
+    expect(imported('chinese-qty.csv').open).toEqual(['price: 售价,秒杀价格', 'quota: 库存,秒杀数量']);
+    const answers = { price: '秒杀价格', quota: '秒杀数量' };
+    expect(imported('chinese-qty.csv', answers).open).toEqual(['currency: ']);
+    const { sold, items } = imported('chinese-qty.csv', answers, { currency: 'CNY' });
+    expect([sold, items[0]?.listPrice?.amount]).toEqual([['5990 CNY × 100', '9900 CNY × 50'], 12_900]);
+  });
+
+  it('before it sells at a cost price', () => {
+    expect(imported('cost-price.csv').open).toEqual(['price: Cost price,Retail price']);
+    expect(imported('cost-price.csv', { price: 'Retail price' })).toMatchObject({
+      open: [],
+      sold: ['1400 EUR × 40', '2900 EUR × 10'],
+    });
+    for (const heading of ['Purchase price', 'Price (cost)', '进货价', 'Hinta'])
+      expect(imported(`Name,${heading},Qty\nMug,4,1\n`).open[0]).toMatch(`price: ${heading}`);
+  });
+
+  it('about a word behind a number, unless it is a numeral or means pieces', () => {
+    expect(imported('chinese-wan.csv')).toMatchObject({
+      open: ['word 箱'],
+      sold: ['990 CNY × 10000', '100 CNY × 2000'],
+    });
+    expect(imported('chinese-wan.csv', {}, { factors: { 箱: 24 } }).sold[2]).toBe('500 CNY × 72');
+    const list = 'Name;Price;Qty\nA;€1;10k\nB;€1;1.5万件\nC;€1;2 boxes\nD;€1;3 pcs\nE;€2k;1\nF;€1;1万5\n';
+    expect(imported(list)).toMatchObject({ open: ['word k', 'word boxes'], faults: ['7 quota no-number'] });
+    expect(imported(list, {}, { factors: { k: 1_000, boxes: 6 } }).items.map(({ quota }) => quota)).toEqual([
+      10_000, 15_000, 12, 3, 1,
+    ]);
+    expect(imported('名称,价格,库存(万)\n纸巾,1元,2\n').sold).toEqual(['100 CNY × 20000']);
+  });
+
+  it('once whether to round computed prices', () => {
+    expect(imported('computed.xlsx', {}, euro)).toMatchObject({ open: ['rounding'], faults: [], sold: [] });
+    expect(imported('computed.xlsx', {}, { ...euro, isRounded: true }).sold).toEqual(['1399 EUR × 20', '664 EUR × 30']);
+    expect(imported('computed.xlsx', {}, { ...euro, isRounded: false }).faults).toEqual([
+      '2 price too-precise',
+      '3 price too-precise',
+    ]);
+  });
+
+  it('whether three digits behind a point are thousands', () => {
+    const list = 'Name,Price,Qty\nMug,13.993,1\nTee,6.643,1\n';
+    expect(imported(list, {}, euro)).toMatchObject({ open: ['mark'], sold: [] });
+    expect(imported(list, {}, { ...euro, mark: '.', isRounded: true }).sold).toEqual(['1399 EUR × 1', '664 EUR × 1']);
+  });
+
+  it('which currency a sign means', () => {
+    expect(imported('jpy.csv').open).toEqual(['currency: CNY,JPY']);
+    expect(imported('jpy.csv', {}, { currency: 'JPY' }).sold).toEqual(['1200 JPY × 20', '980 JPY × 5']);
+    expect(imported('Name,Price,Qty\nMug,$4,1\n').open).toEqual(['currency: USD,AUD']);
+    expect(imported('Name,Price (CAD),Qty\nMug,$4,1\n').sold).toEqual(['400 CAD × 1']);
+  });
+
+  it('once about the price 0, and takes 0 and a dash as no old price and no limit', () => {
+    const none = { listPrice: null, perAccount: null };
+    expect(imported('zero-price.csv')).toMatchObject({ open: ['free'], faults: [], items: [none, none] });
+    expect(imported('zero-price.csv', {}, { isFree: true }).sold[0]).toBe('0 EUR × 40');
+    expect(imported('zero-price.csv', {}, { isFree: false }).faults).toEqual(['2 price free']);
+  });
+});
+
+it('a format that hides decimals does not change a price', () => {
+  expect(imported('rounded-format.xlsx')).toMatchObject({ open: [], sold: ['1999 EUR × 20', '949 EUR × 30'] });
+});
+
+it('a price with a separator in it does not become the units', () => {
+  expect(imported('Name,Price,Qty\nMug,€1,299,40\nTee,€5,1\n').faults).toEqual(['2 price shifted', '2 quota shifted']);
+});
+
+describe('variants', () => {
+  it('are rows with the same title and other options', () => {
+    const { items, open } = imported('sizes.csv');
+    expect([open, resultOf(items)]).toMatchObject([[], { products: 1, variants: 3, units: 12 }]);
+    expect(items[2]).toMatchObject({
+      ...{ skuId: 'T-L', product: 'Tee', title: 'Tee (L, blue)' },
+      options: [
+        { name: 'Size', value: 'L' },
+        { name: 'Colour', value: 'blue' },
+      ],
+    });
+  });
+
+  it('must differ, and have the same options', () => {
+    const list = 'Name,Size,Price,Qty\nTee,S,€1,1\nTee,S,€1,1\nTee,,€1,1\nMug,,€1,1\n';
+    expect(imported(list).faults).toEqual(['3 option1 repeated', '4 option1 missing']);
+  });
+});
+
+describe('an export', () => {
+  it('of Shopify has variants, units, SKUs and pictures', () => {
+    const { items, sold, ...rest } = imported('shopify-export.csv', {}, euro);
+    expect(rest).toEqual({ open: [], faults: [], leftOut: [] });
+    expect(sold).toEqual(['1900 EUR × 10', '1900 EUR × 12', '2100 EUR × 7', '950 EUR × 40']);
+    expect(items[1]).toMatchObject({
+      ...{ skuId: 'TEE-M', product: 'Organic tee', options: [{ name: 'Size', value: 'M' }], description: 'Soft.' },
+      ...{ imageUrl: 'https://cdn.shop.example/tee.jpg', moreImageUrls: ['https://cdn.shop.example/tee2.jpg'] },
+    });
+    expect([items[3]?.title, items[3]?.product]).toEqual(['Blue mug', undefined]);
+    expect(resultOf(items)).toMatchObject({
+      products: 2,
+      units: 69,
+      lowest: { amount: 950 },
+      highest: { amount: 2_100 },
+    });
+  });
+
+  it('of Shopify with the newer headings keeps two products with one title apart', () => {
+    const list = `Title,URL handle,SKU,Option1 name,Option1 value,Price,Cost per item,Inventory quantity,Product image URL,Variant image URL
+Cap,cap,,Color,Red,5,1,2,https://a.example/1.jpg,
+,cap,,,Blue,5,1,3,,https://a.example/2.jpg
+Cap,cap-2,,Color,Red,6,1,4,,`;
+    expect(imported(list, {}, euro).items).toMatchObject([
+      { skuId: 'cap-Red', product: 'Cap' },
+      { skuId: 'cap-Blue', imageUrl: 'https://a.example/2.jpg', moreImageUrls: ['https://a.example/1.jpg'] },
+      { skuId: 'cap-2-Red', product: 'Cap (2)' },
+    ]);
+  });
+
+  it('of WooCommerce has two pictures, plain text and no limit', () => {
+    const { items, sold, open } = imported('woocommerce-export.csv', {}, euro);
+    expect([open, sold]).toEqual([[], ['1800 EUR × 25', '1600 EUR × 40']]);
+    expect(items[0]).toMatchObject({
+      ...{ imageUrl: 'https://shop.example/b.jpg', moreImageUrls: ['https://shop.example/b2.jpg'] },
+      ...{ description: 'Nice thing\n• one', perAccount: null, listPrice: { amount: 2_000 } },
+    });
+  });
+
+  it('of WooCommerce has variations below their parents', () => {
+    const list = `ID,Type,SKU,Name,Description,Stock,Sale price,Regular price,Images,Parent,Attribute 1 name,Attribute 1 value(s)
+1,variable,,Tee &amp; top,Gr&uuml;n,,,,https://a.example/1.jpg,,Size,"S, M"
+2,variation,T-S,Tee - S,,4,15,20,,id:1,Size,S
+3,"variation, virtual",,Tee - M,,5,,20,,id:1,Size,M
+4,simple,MUG,Mug,,6,,9,,,Colour,Red`;
+    expect(imported(list, {}, euro).items).toMatchObject([
+      { title: 'Tee & top (S)', price: { amount: 1_500 }, description: 'Grün', imageUrl: 'https://a.example/1.jpg' },
+      { skuId: 'id-3', product: 'Tee & top', price: { amount: 2_000 }, listPrice: null },
+      { title: 'Mug' },
+    ]);
+  });
+});

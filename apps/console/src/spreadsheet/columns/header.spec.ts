@@ -1,0 +1,71 @@
+import { expect, it } from '@jest/globals';
+import fc from 'fast-check';
+import { accountLayout, codeLayout, courierLayout } from '../lists/list-layouts.js';
+import { productLayout } from '../products/product-columns.js';
+import type { Sheet } from '../sheet.js';
+import { headerAt } from './header.js';
+import { headingsIn, type Layout } from './layout.js';
+import { isSettled, openBook, withColumn } from './opened-file.js';
+
+const sheetOf = (heads: readonly string[]): Sheet => ({
+  ...{ name: 'A', units: [], hidden: [] },
+  rows: [heads, heads.map((_, at) => `1234567${at}`)].map((cells, at) => ({ number: at + 1, cells })),
+});
+const spellings = [
+  (text: string) => text,
+  (text: string) => ` ${text.toUpperCase()}* `,
+  (text: string) => `${text} (EUR)`,
+];
+
+/** Headings that no rule lists, but in which people would see the field. */
+const unlisted: Record<string, string[]> = {
+  price: ['Cost price', 'Member price', 'Deal', 'Einkaufspreis', '会员价', 'price_b2b', 'Prix TTC'],
+  quota: ['Sale qty', 'Units for the sale', 'Stock Berlin', 'Aktionsmenge', '可售库存', 'On hand'],
+  code: ['Partner code', '核销码'],
+  tracking: ['Return tracking number', '子运单号'],
+  order: ['Shop order', '平台订单'],
+};
+
+const layouts: [string, Layout<string>][] = [
+  ['products', productLayout],
+  ['codes', codeLayout],
+  ['accounts', accountLayout],
+  ['couriers', courierLayout],
+];
+
+it.each(layouts)('if two columns fit a field, the page asks: %s', (_, layout) => {
+  const { fields, rules } = layout;
+  const listed = (field: string) => headingsIn(rules[field]?.headings);
+  const own = (field: string) =>
+    listed(field).filter(
+      (name) => !name.includes('ß') && fields.every((other) => other === field || !listed(other).includes(name)),
+    );
+  const heading = (names: readonly string[]) =>
+    fc.tuple(fc.constantFrom(...names), fc.constantFrom(...spellings)).map(([name, spell]) => spell(name));
+  const files = fc.constantFrom(...fields).chain((field) =>
+    fc.record({
+      field: fc.constant(field),
+      first: heading(own(field)),
+      second: fc.oneof(heading(own(field)), fc.constantFrom(...(unlisted[field] ?? own(field)))),
+      others: fc.tuple(...fields.filter((one) => one !== field).map((one) => heading(own(one)))),
+      places: fc.tuple(fc.nat(12), fc.nat(12)),
+    }),
+  );
+  fc.assert(
+    fc.property(files, ({ field, first, second, others, places }) => {
+      const columns = others.map((text) => ({ text, fits: false }));
+      columns.splice(places[0], 0, { text: first, fits: true });
+      columns.splice(places[1], 0, { text: second, fits: true });
+      const fitting = columns.flatMap(({ fits }, at) => (fits ? [at] : []));
+      const sheet = sheetOf(columns.map(({ text }) => text));
+      const file = {
+        ...openBook(layout, 'A', { sheets: [sheet], encoding: null }),
+        header: headerAt(layout, sheet, 0),
+      };
+      expect(file.header.questions).toContainEqual({ field, cause: 'several', columns: fitting, isOpen: true });
+      expect([file.header.columns[field], isSettled(layout, file)]).toEqual([undefined, false]);
+      for (const at of fitting) expect(withColumn(layout, file, field, at).header.columns[field]).toBe(at);
+    }),
+    { seed: 67, numRuns: 150 },
+  );
+});

@@ -1,0 +1,82 @@
+import { describe, expect, it } from '@jest/globals';
+import type { Layout } from '../columns/layout.js';
+import { fieldRows, isSettled, openBook, withColumn, withHeaderAt, type OpenedFile } from '../columns/opened-file.js';
+import { bookOf } from '../samples/read.sample.js';
+import { accountsIn } from './accounts.js';
+import { courierRows } from './courier-rows.js';
+import { accountLayout, codeLayout, courierLayout } from './list-layouts.js';
+import { listTable } from './list-table.js';
+
+const open = <Field extends string>(layout: Layout<Field>, source: string) => openBook(layout, 'list', bookOf(source));
+const valuesOf = <Field extends string>(layout: Layout<Field>, file: OpenedFile<Field>) =>
+  isSettled(layout, file) ? fieldRows(layout, file).map(({ values }) => Object.values(values).join(' ')) : 'asks';
+
+describe('a file of codes', () => {
+  it.each([
+    ['codes-plain.txt', ['SPA-AAAA-1111', 'SPA-BBBB-2222', 'SPA-CCCC-3333']],
+    ['codes-zh.csv', ['SPA-ZH-1', 'SPA-ZH-2']],
+    ['codes-pin.csv', ['6035710000000001 4711', '6035710000000002 4712']],
+    ['PROMO-CODE-1\nPROMO-CODE-2', ['PROMO-CODE-1', 'PROMO-CODE-2']],
+    ['Codes\nCode;Value\nA1;10', ['A1']],
+    ['Code,PIN\nA1,111\nPIN,Code\n222,A2', ['A1 111', 'A2 222']],
+    ['Code,Secret\nA1,4711', 'asks'],
+    ['Code,Voucher code\n1,A1', 'asks'],
+    ['A1,4711\nA2,4712', 'asks'],
+  ])('%j', (source, values) => {
+    expect(valuesOf(codeLayout, open(codeLayout, source))).toEqual(values);
+  });
+
+  it('does not sell an unknown heading as a code', () => {
+    const file = open(codeLayout, 'Lahjakortti\nA-1\n');
+    expect([valuesOf(codeLayout, file), valuesOf(codeLayout, withHeaderAt(codeLayout, file, 0))]).toEqual([
+      'asks',
+      ['A-1'],
+    ]);
+  });
+});
+
+describe('a file of a courier', () => {
+  function sorted(file: OpenedFile<'order' | 'tracking' | 'carrier'>) {
+    const { parcels, voided, untracked } = courierRows(file, fieldRows(courierLayout, file));
+    expect(isSettled(courierLayout, file)).toBe(true);
+    const [others, asked] = [voided, untracked].map((rows) => rows.map(({ number }) => number));
+    return {
+      shipped: parcels.map(({ values }) => [values.tracking, values.carrier].join(' ').trim()),
+      voided: others,
+      asked,
+    };
+  }
+
+  it.each([
+    ['courier-gbk.csv', { shipped: ['SF1234567890123 顺丰速运'], voided: [], asked: [] }],
+    ['courier-empty-tracking.csv', { shipped: ['1Z999AA10123456784'], voided: [], asked: [3] }],
+    ['courier-voided.csv', { shipped: ['1Z999AA10123456785'], voided: [2], asked: [] }],
+    ['Order,AWB,Void indicator\nA1,1234567,Y\nA1,7654321,N\nA1,,N', { shipped: ['7654321'], voided: [2], asked: [] }],
+  ])('%j', (source, rows) => {
+    expect(sorted(open(courierLayout, source))).toEqual(rows);
+  });
+
+  it('with an unknown heading asks which column has the tracking numbers', () => {
+    const file = open(courierLayout, 'courier-unknown-tracking-heading.csv');
+    expect(file.header.questions).toMatchObject([{ field: 'tracking', columns: [1], isOpen: true }]);
+    expect(sorted(withColumn(courierLayout, file, 'tracking', 1)).shipped).toEqual(['1Z999AA10123456784 UPS']);
+    expect(isSettled(courierLayout, open(courierLayout, 'Order,Label\nA1,JJD0001234'))).toBe(false);
+  });
+});
+
+it('a file of accounts gives each once, and names the rows that have none', () => {
+  const file = open(
+    accountLayout,
+    'Name,E-Mail\nAnn,ann@a.example\nBo,#N/A\nAnn,ann@a.example \n李,李@a.example\nCy,cy@a.example',
+  );
+  expect(accountsIn(fieldRows(accountLayout, file))).toEqual({
+    accounts: ['ann@a.example', 'cy@a.example'],
+    refused: [3, 5],
+  });
+});
+
+it('the gateway gets only the chosen columns, and its lines lead back to the rows of the file', () => {
+  const row = (number: number, code: string | number) => ({ number, cells: [], values: { code }, isShifted: false });
+  const { csv, rowOf } = listTable([row(4, 'a"\nb'), row(9, 6_035_710_000_000_000)], ['code']);
+  expect([csv, rowOf(2), rowOf(4)]).toEqual(['code\n"a""\nb"\n"6.03571e+15"', 4, 9]);
+});

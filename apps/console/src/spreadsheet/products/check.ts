@@ -1,0 +1,203 @@
+import { ColumnCheck, type DamageKind } from '@floodgate/contracts/tables';
+import { itemsMax } from '../sheet.js';
+import { markOf, type DecimalMark } from './number-text.js';
+import { optionFields, type Field } from './product-columns.js';
+import { oneLine, textOf, type ProductRow } from './product-rows.js';
+import { decimalsOf, readCount, readPrice, type Doubt, type Rules } from './read-numbers.js';
+import { optionsOf, VariantCheck, type VariantOption } from './variants.js';
+
+/** `asked`: the cell waits for the answer to a question about the whole list. */
+export type FaultKind =
+  | DamageKind
+  | 'missing'
+  | 'repeated'
+  | 'too-long'
+  | 'no-number'
+  | 'too-precise'
+  | 'free'
+  | 'shifted'
+  | 'asked'
+  | 'too-many-variants'
+  | 'many-pictures'
+  | 'other-currency'
+  | 'below-price'
+  | 'no-picture'
+  | 'refused';
+
+export interface CellFault {
+  row: number;
+  field: Field;
+  kind: FaultKind;
+  /** The number of another row, or what the platform says. */
+  detail?: string | number;
+}
+
+export interface Product {
+  skuId: string;
+  title: string;
+  price: { amount: number; currency: string };
+  listPrice: { amount: number; currency: string } | null;
+  quota: number;
+  perAccount: number | null;
+  imageUrl: string | null;
+  moreImageUrls?: string[];
+  description?: string;
+  /** Only variants have these two. */
+  product?: string;
+  options?: VariantOption[];
+}
+
+export interface Checked {
+  /** Of the rows without a fault, by the row's number. */
+  products: ReadonlyMap<number, Product>;
+  /** In the order of the rows. */
+  faults: readonly CellFault[];
+  /** The cells that a question is about, also after its answer. */
+  doubts: readonly Doubt[];
+  /** Rows that are no products: headings, sums, notes. */
+  leftOut: readonly number[];
+  isTooLong: boolean;
+}
+
+const charactersMax = { skuId: 100, title: 500, product: 200, option: 80, description: 5_000, imageUrl: 2_048 };
+const picturesMax = 10;
+/** Damages that cannot be meant in a title. `Total` or `“Best”` can. */
+const neverInTitle = new Set<DamageKind>(['error', 'tooNarrow', 'encoding', 'misread', 'escaped', 'markup', 'program']);
+/** Titles without these characters have none of those damages. */
+const mayBeDamaged = /[#<&{[(\\\uFFFD\u00C2\u00C3]|^(?:Err|Fehler|Fout|错误)/;
+const besideTable = new Set<DamageKind | null>(['below', 'ruler', 'around']);
+/** So many values show what the column of SKUs contains. */
+const learned = 500;
+
+/** Checks all rows. Each fault names its cell. */
+export function check(rows: readonly ProductRow[], rules: Rules): Checked {
+  const skus = new ColumnCheck('sku');
+  skus.learn(rows.slice(0, learned).map(({ values }) => textOf(values.skuId)));
+  const own = rows.filter((row) => isProduct(row, skus));
+  const has = (field: Field): boolean => own.some(({ values }) => textOf(values[field]) !== '');
+  const list: List = {
+    ...{ rules, skus, shownMark: commonMark(own, rules.currency), variants: new VariantCheck(own) },
+    ...{ firstWith: new Map(), hasSkus: has('skuId'), hasQuotas: has('quota'), doubts: [] },
+  };
+  const products = new Map<number, Product>();
+  const faults: CellFault[] = [];
+  for (const row of own) {
+    const read = readRow(row, list);
+    faults.push(...read.faults);
+    if (read.product) products.set(row.number, read.product);
+  }
+  const kept = new Set(own);
+  const leftOut = rows.filter((row) => !kept.has(row)).map(({ number }) => number);
+  return { products, faults, doubts: list.doubts, leftOut, isTooLong: own.length > itemsMax };
+}
+
+/** Whether a row is a product. Headings of groups, sums and notes have a name at most. */
+function isProduct(row: ProductRow, skus: ColumnCheck): boolean {
+  const { values } = row;
+  const names = [textOf(values.skuId), textOf(values.title)].filter(Boolean);
+  const filled = Object.values(values).filter((cell) => textOf(cell) !== '').length;
+  const isWide = Object.keys(values).length > 2;
+  if (row.isShifted) return true;
+  if (isWide && filled === 1) return false;
+  if (names.length === 0) return optionsOf(row).length > 0;
+  return names.length === 2 ? /[\p{L}\d]/u.test(names[0]!) : !besideTable.has(skus.faultOf(names[0]!));
+}
+
+/** The decimal mark of a list, if all numbers that show one have the same. */
+function commonMark(rows: readonly ProductRow[], currency: string | null): DecimalMark | null {
+  const decimals = decimalsOf(currency);
+  const marks = new Set(
+    rows.flatMap(({ values }) => [
+      markOf(values.price ?? '', decimals),
+      markOf(values.listPrice ?? '', decimals),
+      markOf(values.quota ?? '', 0),
+    ]),
+  );
+  marks.delete(null);
+  return marks.size === 1 ? [...marks][0]! : null;
+}
+
+/** What the reading of one row needs to know about the others. */
+export interface List {
+  rules: Rules;
+  /** The decimal mark that the numbers show. */
+  shownMark: DecimalMark | null;
+  skus: ColumnCheck;
+  variants: VariantCheck;
+  /** The first row with each SKU. */
+  firstWith: Map<string, number>;
+  hasSkus: boolean;
+  hasQuotas: boolean;
+  doubts: Doubt[];
+}
+
+export type Tell = (field: Field, kind: FaultKind, detail?: string | number) => null;
+
+function readRow(row: ProductRow, list: List): { product: Product | null; faults: CellFault[] } {
+  const faults: CellFault[] = [];
+  const fault: Tell = (field, kind, detail) => {
+    faults.push({ row: row.number, field, kind, ...(detail === undefined ? {} : { detail }) });
+    return null;
+  };
+  const { currency } = list.rules;
+  const price = readPrice(row, 'price', list, fault);
+  const listPrice = readPrice(row, 'listPrice', list, fault);
+  if (price !== null && listPrice !== null && listPrice < price) fault('listPrice', 'below-price');
+  const quota = readCount(row, 'quota', list, fault);
+  const perAccount = readCount(row, 'perAccount', list, fault);
+  const names = readNames(row, list, fault);
+  const pictures = readPictures(row, fault);
+  const description = readText(row, 'description', charactersMax.description, fault);
+  if (faults.some(blocks) || price === null || quota === null || currency === null) return { product: null, faults };
+  return {
+    faults,
+    product: {
+      ...{ ...names, ...pictures, quota, perAccount, price: { amount: price, currency } },
+      listPrice: listPrice === null ? null : { amount: listPrice, currency },
+      ...(description ? { description } : {}),
+    },
+  };
+}
+
+/** Whether a sale can be made only without this fault. */
+export const blocks = ({ kind }: CellFault): boolean => kind !== 'no-picture' && kind !== 'many-pictures';
+
+function readText({ values }: ProductRow, field: Field, most: number, fault: Tell): string {
+  const text = textOf(values[field]);
+  if (text.length > most) fault(field, 'too-long', most);
+  return text;
+}
+
+/** A cell can list several addresses. An address itself can have commas. */
+function readPictures({ values }: ProductRow, fault: Tell): Pick<Product, 'imageUrl' | 'moreImageUrls'> {
+  const all = [...new Set(textOf(values.imageUrl).split(/[\s,;|，；]+(?=https?:\/\/)/i))].filter(Boolean);
+  const isShown = (url: string): boolean => /^(?:https:\/\/\S|\/)/i.test(url);
+  if (all.some(({ length }) => length > charactersMax.imageUrl)) fault('imageUrl', 'too-long', charactersMax.imageUrl);
+  else if (!all.every(isShown)) fault('imageUrl', 'no-picture');
+  else if (all.length > picturesMax) fault('imageUrl', 'many-pictures', picturesMax);
+  const [first = all[0] ?? null, ...more] = all.filter(isShown).slice(0, picturesMax);
+  return { imageUrl: first, ...(more.length > 0 && { moreImageUrls: more }) };
+}
+
+/** Rows with the same title and different options are the variants of one product. A list without SKUs takes the titles as SKUs. */
+function readNames(row: ProductRow, list: List, fault: Tell): Pick<Product, 'skuId' | 'title' | 'product' | 'options'> {
+  const options = optionsOf(row);
+  const isVariant = options.length > 0;
+  const title = oneLine(readText(row, 'title', charactersMax[isVariant ? 'product' : 'title'], fault));
+  if (isVariant) for (const field of optionFields) readText(row, field, charactersMax.option, fault);
+  const isNew = list.variants.add(row, fault);
+  const fullTitle = isVariant && title ? `${title} (${options.map(({ value }) => value).join(', ')})` : title;
+  const skuId = list.hasSkus ? textOf(row.values.skuId) : fullTitle;
+  const field = list.hasSkus ? 'skuId' : 'title';
+  const damage = list.hasSkus ? list.skus.faultOf(skuId) : null;
+  const first = list.firstWith.get(skuId);
+  if (skuId === '') fault(field, 'missing');
+  else if (damage) fault(field, damage);
+  else if (first !== undefined && (isNew || list.hasSkus)) fault(field, 'repeated', first);
+  else if (skuId.length > charactersMax.skuId) fault(field, 'too-long', charactersMax.skuId);
+  else list.firstWith.set(skuId, row.number);
+  const titleDamage = mayBeDamaged.test(title) ? list.skus.faultOf(title) : null;
+  if (title === '' && list.hasSkus) fault('title', 'missing');
+  else if (titleDamage && neverInTitle.has(titleDamage)) fault('title', titleDamage);
+  return { skuId, title: fullTitle, ...(isVariant && { product: title, options }) };
+}

@@ -1,0 +1,116 @@
+import type { FieldRule, Layout } from '../columns/layout.js';
+
+/** What tells the variants of a product apart, such as size and colour. */
+export const optionFields = ['option1', 'option2', 'option3'] as const;
+
+/** What a column of an assortment can be. */
+export const fields = [
+  'skuId',
+  'title',
+  ...optionFields,
+  'price',
+  'listPrice',
+  'quota',
+  'perAccount',
+  'imageUrl',
+  'description',
+] as const;
+export type Field = (typeof fields)[number];
+
+/** A number, perhaps with a currency or a unit. No date, and no percentage. */
+const number = /^[^\d%]{0,5}\d[\d.,'’\s]*[^\d%]{0,12}$/u;
+const priceWords = /price|preis|prix|precio|prezzo|preço|prijs|pris\b|cena|цена|[价價価]|가격/iu;
+const unitWords =
+  /qty|quant|stock|units|pieces|pcs|inventor|availab|alloc|quota|on ?hand|menge|anzahl|bestand|stück|kontingent|voorraad|aantal|cantidad|ilość|колич|остат|[数數量]|库存|庫存|在庫|名额|配额|재고/iu;
+/** Columns with these words have the price or the units of the sale, if they have numbers. */
+const saleWords =
+  /sale|deal|promo|offer|flash|special|discount|\bnow\b|\bnew\b|aktion|angebot|秒杀|活动|促销|抢购|优惠|セール/iu;
+const either = (...patterns: RegExp[]): RegExp => new RegExp(patterns.map(({ source }) => source).join('|'), 'iu');
+
+/** Headings as merchants write them. */
+const rules: Readonly<Record<Field, FieldRule>> = {
+  skuId: {
+    headings: `sku skuid skunumber articlenumber articleno itemnumber itemno itemcode productcode productnumber
+      productid stockcode partnumber modelnumber reference ref artikelnummer artikelnr artikel-nr artnr
+      art.-nr. art.nr. bestellnummer bestellnr produktnummer produktnr materialnummer sachnummer 货号 商品货号 商品编码
+      商品编号 产品编号 产品编码 商家编码 编码 编号 款号 型号 référence réf codearticle referencia código codigo codice codicearticolo
+      артикул 品番 商品コード 상품코드 indeks numerkatalogowy`,
+    fallbacks: 'ean gtin barcode upc 条码 条形码 id',
+    words: /\bsku\b|(?:article|artikel|item|product).?(?:n[or]|num|code)|货号|编码|编号/i,
+  },
+  title: {
+    headings: `title producttitle productname itemname itemtitle name product item article titel produkttitel
+      produktname artikelname artikelbezeichnung bezeichnung produkt artikel 商品名称 商品标题 商品名 产品名称 产品名 名称 标题 品名 商品
+      产品 désignation libellé nom produit nombre producto artículo nome prodotto articolo nazwa produktu
+      название наименование товар 상품명 商品名稱`,
+    // Many stock lists call the title so.
+    fallbacks: 'description productdescription itemdescription beschreibung 描述 商品描述',
+    words: /title|titel|name|bezeichnung|名称|名稱|标题|品名/i,
+    otherWords: /brand|vendor|supplier|categor|option|file|seo|shop|店铺|品牌|分类/i,
+    need: 'required',
+  },
+  option1: {
+    headings:
+      'size sizes shoesize größe groesse grösse taille talla taglia maat rozmiar размер 尺码 尺寸 尺碼 码数 鞋码 サイズ option1',
+  },
+  option2: { headings: 'colour color farbe couleur colore kleur kolor цвет 颜色 顏色 颜色分类 色 カラー option2' },
+  option3: {
+    headings: 'variant variation option style flavour flavor variante ausführung 规格 規格 商品规格 款式 口味 option3',
+  },
+  price: {
+    headings: `saleprice salesprice flashprice flashsaleprice dealprice offerprice promoprice promotionprice
+      specialprice discountprice discountedprice actionprice aktionspreis angebotspreis sonderpreis salepreis
+      活动价 秒杀价 促销价 特价 优惠价 折后价 到手价 抢购价 sellingprice unitprice price verkaufspreis vk vkpreis vk-preis vkbrutto
+      bruttopreis preisbrutto preis 售价 销售价 现价 单价 价格 价钱 prixpromo prix precio prezzo preço cena цена 価格 販売価格 가격
+      retailprice 零售价 秒杀价格 活动价格 價格 售價`,
+    words: either(priceWords, saleWords, /cost|\b[ev]k\b|netto|brutto|成本/),
+    otherWords: either(unitWords, /%|percent|limit|限购/),
+    doubts: /cost|purchase|wholesale|supplier|\bnet|excl|einkauf|\bek\b|成本|进货|批发|不含税/i,
+    cells: number,
+    signs: /\p{Sc}|元|円|\b(?:EUR|USD|CHF|GBP)\b/u,
+    isCostly: true,
+    need: 'required',
+  },
+  listPrice: {
+    headings: `listprice rrp msrp srp originalprice regularprice normalprice retailprice compareatprice wasprice
+      oldprice uvp uvpe unverb. unverbindlichepreisempfehlung preisempfehlung listenpreis normalpreis
+      regulärerpreis altpreis alterpreis streichpreis stattpreis statt 原价 市场价 划线价 吊牌价 零售价 建议零售价 官方价 日常价
+      prixconseillé prixbarré precioanterior prezzodilistino cenaregularna 定価 compareprice formerprice
+      previousprice was`,
+    // Beside `Sale price`, this is the usual price.
+    fallbacks: 'price preis 价格 售价 销售价',
+  },
+  quota: {
+    headings: `quantity qty quota units pieces pcs stock instock available availability inventory menge anzahl stück
+      stückzahl stk bestand lagerbestand verfügbar kontingent 数量 库存 活动库存 秒杀库存 库存数量 件数 quantité qté cantidad
+      quantità ilość количество кол-во 数 在庫 수량 秒杀数量 活动数量 數量 庫存 在庫数 stockquantity stockqty`,
+    words: either(unitWords, saleWords, /amount|count\b/),
+    otherWords: either(priceWords, /%|percent|discount|weight|low.?stock|重量|容量|销量/),
+    doubts: /sold|reserved|ordered|min|已售/i,
+    cells: /^[\d０-９][^%€$£¥元]{0,20}$/u,
+    isCostly: true,
+    need: 'wanted',
+  },
+  perAccount: {
+    headings: `limit limitperperson limitpercustomer limitperaccount perperson percustomer peraccount maxperperson
+      maxpercustomer maxperorder purchaselimit limitproperson limitprokunde maxproperson maxprokunde properson
+      prokunde höchstmenge 限购 限购数量 每人限购 每人限购数量 单人限购 限购件数`,
+    words: /(?:per|pro|each|je).?(?:person|customer|buyer|account|user|kunde)|限购|限購/i,
+    isCostly: true,
+  },
+  imageUrl: {
+    headings: `imageurl image imagelink imagesrc img picture pictureurl photo photourl mainimage bild bildurl bild-url
+      bildlink foto produktbild 图片 图片链接 图片地址 主图 主图链接 商品图片 产品图片 imagen immagine zdjęcie фото 画像 images pictures
+      photos bilder`,
+    words: /image|picture|photo|bild|图片|主图|画像/i,
+    cells: /\/|\.\w{3,4}$/,
+  },
+  description: {
+    headings: `description productdescription details longtext beschreibung produktbeschreibung langtext
+      beschreibungstext 描述 商品描述 产品描述 详情 说明 卖点 descripción descrizione opis описание`,
+    words: /description|beschreibung|描述|详情/i,
+    otherWords: /seo|meta/i,
+  },
+};
+
+export const productLayout: Layout<Field> = { fields, rules };
