@@ -35,6 +35,7 @@ const moreRows = [
   `INSERT INTO sale_draw (sale_id, joined, digest) VALUES ($1, 1, '${joinedDigest([pseudonym])}')`,
   `INSERT INTO line_place (sale_id, pseudonym, in_draw) VALUES ($1, '${pseudonym}', true)`,
   `INSERT INTO old_move (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'PAID'`,
+  `INSERT INTO forgiven_order (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'CLOSED'`,
   `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause)
      SELECT sale_id, rid, 1, $1 || '-1', 1, 'dropped', 'missing' FROM orders WHERE sale_id = $1 AND state = 'CLOSED' AND paid_at IS NOT NULL LIMIT 1`,
   `INSERT INTO wish (sale_id, account_id, ip_hash, items, item_id) SELECT sale_id, account_id, '', items, $1 || '-1' FROM orders WHERE sale_id = $1 LIMIT 1`,
