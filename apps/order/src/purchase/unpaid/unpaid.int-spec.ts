@@ -107,7 +107,7 @@ describe('unpaid reservations', () => {
     ]);
     expect(await toldRedis(saleId, rids[0]!)).toEqual([false, false, false]);
     const acts = await at.database.query<{ body: string }>(`SELECT body FROM outbox WHERE name = 'admin.acted'`);
-    expect(acts.map(({ body }) => JSON.parse(body).subject).sort()).toEqual(rids);
+    expect(acts.map(({ body }) => String(JSON.parse(body).subject)).sort()).toEqual(rids);
   });
 
   it('are not forgiven when the sale is over', async () => {
