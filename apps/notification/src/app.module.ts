@@ -50,6 +50,7 @@ import { ContactStore } from './tell-buyer/contact.store.js';
 import { DeliverJob } from './tell-buyer/deliver.job.js';
 import { LetterWriter } from './tell-buyer/letter.writer.js';
 import { LineNews } from './tell-buyer/line-news.js';
+import { ConfirmWithdrawalConsumer } from './buyer-withdrawal/confirm-withdrawal.consumer.js';
 import { TellBuyerConsumer } from './tell-buyer/tell-buyer.consumer.js';
 
 const entities = [ChannelEntity];
@@ -77,6 +78,7 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
 
 const controllers = [
   TellBuyerConsumer,
+  ConfirmWithdrawalConsumer,
   BuyerDataController,
   ContactController,
   ReminderController,

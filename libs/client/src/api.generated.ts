@@ -514,6 +514,11 @@ export interface components {
             /** @description The released order whose late payment has bought this one. */
             replaces?: components["schemas"]["Id"];
             refund?: components["schemas"]["OrderRefund"];
+            terms?: components["schemas"]["OrderTerms"];
+            /** @description The buyer has withdrawn from the purchase, or from parts of it. Oldest first. Absent: never. */
+            buyerWithdrawals?: components["schemas"]["BuyerWithdrawal"][];
+            /** @description The units from which the buyer can withdraw: those of a paid order with `terms` that are neither refunded nor withdrawn. Absent: none. */
+            withdrawable?: components["schemas"]["ReservationItem"][];
             /** @description The buyer. Only in answers to staff. */
             accountId?: string;
             /** @description Absent before the order is packed. */
@@ -725,8 +730,17 @@ export interface components {
             imprintUrl?: string | null;
             returnsUrl?: string | null;
             privacyUrl?: string | null;
+            /** @description The terms of sale. With them, the buttons that order say that it costs money, new orders store the terms, and their buyers can withdraw. */
+            termsUrl?: string | null;
+            /** @description Your name for the present terms, such as `2026-11`. One line of at most 100 characters. Needs `termsUrl`. */
+            termsVersion?: string | null;
             /** @description Codes such as `DE`. The address form offers these countries first, and all others after them. */
             countries?: string[] | null;
+        };
+        /** @description The shop's `termsUrl` and `termsVersion` when the order was made. They never change. Absent if the shop had none, or if a sales partner has sold the order. */
+        OrderTerms: {
+            url: string;
+            version?: string;
         };
         /** @description How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent. */
         Shop: {
@@ -737,6 +751,8 @@ export interface components {
             imprintUrl?: string;
             returnsUrl?: string;
             privacyUrl?: string;
+            termsUrl?: string;
+            termsVersion?: string;
             countries?: string[];
         };
         Picture: {
@@ -1364,7 +1380,7 @@ export interface components {
             /** @description An https URL without a user name. */
             url: string;
             /** @description Only these types of events. Null: all. */
-            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "refund.wanted" | "sale.opened" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
+            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
         };
         Webhook: {
             merchantId: string;
@@ -1530,6 +1546,8 @@ export interface components {
             paidUntil?: components["schemas"]["TimestampInput"];
             /** @enum {string} */
             recipient?: "missing";
+            /** @enum {string} */
+            buyerWithdrawal?: "open";
             search?: string;
         };
         OrderExport: {
@@ -1752,6 +1770,35 @@ export interface components {
         OrderCancelRequest: {
             /** @description For the audit log. */
             reason: string;
+        };
+        BuyerWithdrawalRequest: {
+            /** @description Absent: all that is `withdrawable`. */
+            items?: components["schemas"]["ReservationItemInput"][];
+            /** @description Buyers need not give one. */
+            reason?: string;
+        };
+        BuyerWithdrawalAnswer: {
+            /** @description The `number` of the withdrawal. */
+            number: number;
+        };
+        BuyerWithdrawal: {
+            /** @description Counts the withdrawals from one order. */
+            number: number;
+            /**
+             * @description `refunded`: staff have refunded these items or the whole order. A refund of an amount leaves it `open`.
+             * @enum {string}
+             */
+            state: "open" | "refunded" | "answered";
+            items: components["schemas"]["ReservationItem"][];
+            /** @description Null if the buyer gave none, or if the buyer's data was erased. */
+            reason: string | null;
+            declaredAt: components["schemas"]["Timestamp"];
+            answeredAt: components["schemas"]["Timestamp"] | null;
+        };
+        /** @description These fields of the order. */
+        BuyerWithdrawals: {
+            buyerWithdrawals?: components["schemas"]["BuyerWithdrawal"][];
+            withdrawable?: components["schemas"]["ReservationItem"][];
         };
         SoldItems: {
             saleId: components["schemas"]["Id"];

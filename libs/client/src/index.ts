@@ -7,6 +7,7 @@ export { eventsIn } from './follow/event-stream.js';
 export { follow } from './follow/follow.js';
 export type { KeyStore } from './browser/key-store.js';
 export { cancel, checkPayment, getOrder, getReservation, listMyOrders, listMyReservations, pay } from './orders.js';
+export { declareBuyerWithdrawal } from './buyer-withdrawal.js';
 export { describeOrder, type Formats, type OrderDescription } from './order/describe-order.js';
 export { orderNumber } from './order/order-number.js';
 export type { OrderFacts, OrderStatus } from './order/order-status.js';

@@ -24,6 +24,8 @@ export type Order = Schemas['Order'];
 /** Who gets an order, and where. */
 export type Recipient = Schemas['Recipient'];
 export type OrderRecipient = Schemas['OrderRecipient'];
+/** A buyer's withdrawal from a purchase. */
+export type BuyerWithdrawal = Schemas['BuyerWithdrawal'];
 export type Payment = Schemas['Payment'];
 export type OrderRefund = Schemas['OrderRefund'];
 

@@ -3,7 +3,7 @@ import { accountSchema } from './account.js';
 import { changedTerms } from './changed-price.js';
 import { orderLineSchema } from './order-lines.js';
 import { releaseReasons, reservationStates, storedSaleStates } from './sale-state.js';
-import { saleFrame } from './shop.js';
+import { saleFrame, shopTermsSchema } from './shop.js';
 import { switchStateSchema } from './switches.js';
 import { itemTerms, saleTerms } from './terms/sale-terms.js';
 import { messageShape } from './terms/term-forms.js';
@@ -176,6 +176,10 @@ const orderNoticeSchema = z.object({
   linesVersion: z.int().min(0).optional(),
   /** In `order.changed`: only the lines have changed, because fulfilment has announced a parcel. */
   byParcel: z.boolean().optional(),
+  /** In `order.changed`: the buyer has withdrawn from the purchase. */
+  byBuyerWithdrawal: z.boolean().optional(),
+  /** Until the order is complete or has ended: the terms of its shop that apply to it. */
+  terms: shopTermsSchema.optional(),
   /** One of `endCauses`, if the order ends. Any text is valid, so that later releases can add causes. */
   cause: z.string().optional(),
   /** In `order.closed`: the order that has the rest of this one, because units were missing at its pickup. */
@@ -258,6 +262,8 @@ export const messages = {
     ...changedTerms,
     reworded: z.boolean().optional(),
   }),
+  /** promotion: a merchant has saved the shop's profile. `terms` null: it has none. Apply only later ones. */
+  'shop.saved': z.object({ merchantId: z.string(), terms: shopTermsSchema.nullable(), savedAtMs: z.number() }),
   /** promotion: accounts were blocked or unblocked; apply only newer versions. */
   'block-list.changed': z.object({ entries: z.array(blockSchema).min(1) }),
   /** order: an operator's change, for the audit log of promotion. */
@@ -357,6 +363,12 @@ export const messages = {
   'order.closed': orderNotices,
   /** order: the sale was withdrawn after these orders were handed over. Their buyers keep what they have, and are not refunded. */
   'order.kept': orderNotices,
+  /** order → notification: confirm to a buyer that the withdrawal from a purchase has arrived. */
+  'confirm-buyer-withdrawal': z.object({
+    saleId: idSchema,
+    order: orderNoticeSchema,
+    withdrawal: z.object({ number: z.int().min(1), items, reason: z.string().nullable(), declaredAtMs: timeMs }),
+  }),
   /** fulfilment: these orders are paid, and still lack the address that their sale asks for. */
   'order.address-requested': orderNotices,
   /** fulfilment: the goods are on their way to the buyer. */

@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import { activityRequests } from './requests/activity.requests.js';
 import { apiKeyRequests } from './requests/api-key.requests.js';
 import { buyerMessageRequests } from './requests/buyer-message.requests.js';
+import { buyerWithdrawalRequests } from './requests/buyer-withdrawal.requests.js';
 import { channelRequests } from './requests/channel.requests.js';
 import { codeRequests } from './requests/code.requests.js';
 import { eventRequests } from './requests/event.requests.js';
@@ -46,6 +47,8 @@ export const requests = {
   ...purchaseRequests,
   /** order: a sale refuses buyers who reserve and do not pay. */
   ...unpaidRequests,
+  /** order: buyers withdraw from their purchases. */
+  ...buyerWithdrawalRequests,
   /** fulfilment: buyers say who gets their orders. */
   ...recipientRequests,
   /** order and seckill: paid orders get their redemption codes. */

@@ -10,10 +10,16 @@ const shopSchema = z.object({
   imprintUrl: z.string().optional(),
   returnsUrl: z.string().optional(),
   privacyUrl: z.string().optional(),
+  termsUrl: z.string().optional(),
+  termsVersion: z.string().optional(),
   /** The address form offers these countries first. */
   countries: z.array(z.string()).optional(),
 });
 export type Shop = z.infer<typeof shopSchema>;
+
+/** The legal terms of a shop at one time: their page, and the shop's name for their version. */
+export const shopTermsSchema = z.object({ url: z.string(), version: z.string().optional() });
+export type ShopTerms = z.infer<typeof shopTermsSchema>;
 
 /** The name under which a merchant groups several sales, its sessions. */
 const activitySchema = z.object({

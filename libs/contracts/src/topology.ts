@@ -16,6 +16,7 @@ export interface Queue {
  */
 export const queues = {
   'order.copy-sale': { binds: ['sale.approved', 'sale.changed'], prefetch: 8, attempts: 20 },
+  'order.note-terms': { binds: ['shop.saved'], prefetch: 8, attempts: 20 },
   'seckill.load-lanes': { binds: ['load-lanes'], prefetch: 1, attempts: 20 },
   'seckill.change-sale': { binds: ['sale.changed'], prefetch: 8, attempts: 20 },
   'order.note-loaded': { binds: ['lane.loaded'], prefetch: 8, attempts: 20 },
@@ -50,6 +51,7 @@ export const queues = {
   },
   'notification.forget-sale': { binds: ['sale.purged'], prefetch: 1, attempts: 20 },
   'notification.note-sale': { binds: ['sale.approved', 'sale.changed', 'stock.changed'], prefetch: 8, attempts: 20 },
+  'notification.confirm-withdrawal': { binds: ['confirm-buyer-withdrawal'], prefetch: 8, attempts: 20 },
   'notification.tell-buyer': {
     binds: [
       'order.created',

@@ -45,8 +45,10 @@ export class Belongings {
   }
 
   async create(): Promise<void> {
+    await this.ask(200, 'PUT', '/shop', { name: 'Shop', termsUrl: 'https://shop.example/terms' });
     await this.openSale();
     await this.order();
+    await this.withdraw();
     const price = { amount: 200, currency: 'GBP' };
     const [goods, voucher] = this.sale.items;
     await this.ask(200, 'PATCH', `/sales/${this.sale.id}`, { items: [{ ...goods, price }, voucher] });
@@ -137,6 +139,12 @@ export class Belongings {
       const { items } = await this.ask(200, 'GET', '/orders');
       expect(items.map(({ state }: { state: string }) => state).toSorted()).toEqual(['FULFILLED', 'PAID']);
     });
+  }
+
+  private async withdraw(): Promise<void> {
+    const body = { items: [{ itemId: this.sale.items[0]!.id, quantity: 1 }], reason: this.mark };
+    const options = { token: this.buyer.token, key: randomUUID(), body };
+    expectStatus(200, await this.api.call('POST', `/v1/orders/${this.orders.paid}/buyer-withdrawals`, options));
   }
 
   private async addCode({ id, items }: Sale, code: string): Promise<void> {

@@ -122,6 +122,8 @@ const written: Record<string, Row> = {
   startOrderExport: { aim: ({ sale }) => ({ body: { format: 'csv', saleId: sale.id } }) },
   setReservationReference: paid(() => ({ reference: reason })),
   setRecipient: paid(({ recipient }) => ({ ...recipient, city: 'York' })),
+  declareBuyerWithdrawal: paid(() => ({})),
+  answerBuyerWithdrawal: paid(() => ({ number: 1 })),
   startPayment: paid(() => ({ provider: 'sandbox' })),
   moveParcels: {
     aim: ({ orders }) => ({ query: { step: 'shipped' }, body: { parcels: [{ orderId: orders.paid }] } }),

@@ -84,6 +84,8 @@ export interface Order {
   isHandedOver: boolean;
   recipient: string | null;
   reference: string | null;
+  /** The buyer's withdrawal from the purchase. Absent: the buyer has not tried. */
+  withdrawal?: 'asked' | 'refused' | 'declared' | 'answered';
 }
 
 export interface Wish {

@@ -3,6 +3,7 @@ import { parse } from 'csv-parse/sync';
 import { isOwn } from './acts/buyer.acts.js';
 import { hasGoodsToShip } from './acts/delivery.acts.js';
 import { returnedOf } from './acts/money.acts.js';
+import { openWithdrawals } from './acts/withdrawal.acts.js';
 import { isVoucher, priceOf, sum, takesOwnMoney } from './books.js';
 import type { Item, Order, Session } from './books.js';
 import { hasEnded, haveGoodsLeft, isStanding, keptOf, paidFor, payerOf, redeemedOf, toShip, usable } from './fate.js';
@@ -50,6 +51,13 @@ export async function compareOrders({ caller, cast, books }: Scene): Promise<voi
       same('an order keeps its recipient', order.name, shown.recipient?.name, order.recipient);
     if (isStanding(order) && order.reference)
       same('an order keeps its reference', order.name, shown.reference, order.reference);
+    const open = (shown.buyerWithdrawals ?? []).map((one: any) => one.state === 'open');
+    same(
+      'a withdrawal is open until it is refunded or answered',
+      order.name,
+      open,
+      openWithdrawals(order) ?? open.slice(0, 1),
+    );
     if (order.state === 'paid')
       same('an order has the right money', order.name, amountsIn(shown.money), moneyOf([order]));
     for (const item of order.items)

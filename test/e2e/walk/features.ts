@@ -24,6 +24,8 @@ const choices = {
   codes: ['spare', 'spare', 'few', 'all'],
   pins: [false, true],
   waves: [false, false, true],
+  /** The shop has terms, so its buyers can withdraw. */
+  terms: [false, true, true],
   partner: [false, true, true],
   shipping: ['none', 'a fee', 'a fee below a threshold'],
   /** Where buyers pay. `in turn`: each order has the next provider. */

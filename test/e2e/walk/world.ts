@@ -53,6 +53,8 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
   const world = { name, features, cast, books, dashboards: new Dashboards(platform, stripe), stripe, reached };
   const caller = new Caller({ ...stage, patienceMs: openingPatienceMs });
 
+  if (features.terms)
+    await caller.must(cast.merchant, 'saveShop', { body: { name, termsUrl: 'https://walk.example' } });
   const nowMs = Date.now();
   for (const minutes of openings[features.sessions])
     sessions.push(await draft(caller, world, nowMs + minutes * 60_000));

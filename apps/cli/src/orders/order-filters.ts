@@ -15,6 +15,11 @@ export const filterOptions = [
     about: 'missing: only those whose buyers still have to say who gets them; needs --sale',
     choices: ['missing'],
   },
+  {
+    flags: '--buyer-withdrawal <state>',
+    about: 'open: only those whose buyers have withdrawn, and wait for a refund or an answer',
+    choices: ['open'],
+  },
   { flags: '--from <time>', about: 'only those paid at this time or later: 2026-11-27T10:00:00+01:00' },
   { flags: '--until <time>', about: 'only those paid before this time' },
   {
@@ -26,6 +31,16 @@ export const filterOptions = [
 
 /** The gateway's filters for paid orders. */
 export function filtersIn(options: OptionsOf<typeof filterOptions>) {
-  const { sale, state, delivery, item, recipient, from, until, search } = options;
-  return { saleId: sale, state, delivery, itemId: item, recipient, paidFrom: from, paidUntil: until, search };
+  const { sale, state, delivery, item, recipient, buyerWithdrawal, from, until, search } = options;
+  return {
+    saleId: sale,
+    state,
+    delivery,
+    itemId: item,
+    recipient,
+    buyerWithdrawal,
+    paidFrom: from,
+    paidUntil: until,
+    search,
+  };
 }

@@ -15,6 +15,7 @@ import { pagedTable } from '../output/list.js';
 import { pairs } from '../output/table.js';
 import { storyLines } from '../persons/story.lines.js';
 import { filterOptions, filtersIn } from './order-filters.js';
+import { buyerWithdrawalCommands, withdrawalPair } from './withdrawal.commands.js';
 
 const orderId: Parameter = {
   name: 'order-id',
@@ -38,6 +39,10 @@ export const orderCommands: readonly Command[] = [
         { head: 'buyer', cell: (order) => order.accountId, widthMax: 40 },
         { head: 'reference', cell: (order) => order.reference, widthMax: 30 },
         { head: 'number', cell: (order) => orderNumber(order.id) },
+        {
+          head: 'withdrawal',
+          cell: ({ buyerWithdrawals: all = [] }) => (all.find(({ state }) => state === 'open') ?? all.at(-1))?.state,
+        },
       ]),
   }),
   command({
@@ -60,6 +65,8 @@ export const orderCommands: readonly Command[] = [
         ...order.items.map(({ itemId, quantity, title }) => ['item', `${quantity} x ${title} (${itemId})`] as const),
         ...(order.lines ?? []).filter(({ out, dropped }) => out + dropped > 0).map(linePair),
         ['ordered', order.createdAt],
+        ...(order.terms ? [['terms', [order.terms.url, order.terms.version].join(' ').trim()] as const] : []),
+        ...(order.buyerWithdrawals ?? []).map(withdrawalPair),
         ...(order.refund ? [refundPair(order.refund)] : []),
       ]);
       return { value: order, lines };
@@ -113,6 +120,7 @@ export const orderCommands: readonly Command[] = [
       return { value: cancelled, lines: [`${cancelled.id} is cancelled`] };
     },
   }),
+  ...buyerWithdrawalCommands,
 ];
 
 /** The id of the order that has this number. Any other text is an id. Commands that change an order take only ids: a number can be misheard. */

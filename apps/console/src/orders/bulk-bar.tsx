@@ -6,7 +6,7 @@ import { useAction } from '../parts/action.js';
 import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
 import { collect } from './collect.js';
-import type { Filters, Order } from './order.js';
+import { openWithdrawals, type Filters, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { moveParcels, type ParcelRow, type ParcelStep } from './parcels.js';
 import { Results } from './results.js';
@@ -23,6 +23,14 @@ interface Props {
   children: ComponentChildren;
 }
 
+const withdrawnRow = ({ id }: Order): ParcelRow => ({
+  line: 0,
+  orderId: id,
+  trackingNumber: null,
+  result: 'refused',
+  message: 'has an open withdrawal of its buyer: open the order to decide',
+});
+
 /** What can be done with the selected orders. */
 export function BulkBar({ orders, filters, place, mayShip, onClear, children }: Props): JSX.Element {
   const t = useOrdersTexts();
@@ -36,9 +44,13 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
     const found = filters ? await collect(filters, setCollected) : ({ ok: true, value: orders } as const);
     setCollected(null);
     if (!found.ok) return setReadFault(found);
-    const parcels = found.value.map(({ id }) => ({ orderId: id, ...(carrier ? { carrier } : {}) }));
+    // Nobody looks at each of many orders, so those whose buyers have withdrawn stay in the house.
+    const stays = (order: Order): boolean => step !== 'delivered' && openWithdrawals(order).length > 0;
+    const parcels = found.value
+      .filter((order) => !stays(order))
+      .map(({ id }) => ({ orderId: id, ...(carrier ? { carrier } : {}) }));
     const { rows, failure } = await moveParcels(run, step, parcels);
-    const held = rows.filter(({ result }) => result === 'refused');
+    const held = [...found.value.filter(stays).map(withdrawnRow), ...rows.filter(({ result }) => result === 'refused')];
     setRefused(held);
     // The results are part of this bar, which goes away with the selection.
     if (!failure && held.length === 0) onClear();

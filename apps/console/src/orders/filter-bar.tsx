@@ -9,6 +9,7 @@ import { isoOf, localTime } from '../parts/local-time.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { filterNames, filtersIn, type Filters } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
+import { useWithdrawalTexts } from './withdrawal.texts.js';
 
 const latestSales = { query: { brief: true, limit: 100 } };
 
@@ -55,7 +56,9 @@ export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: s
   const t = useOrdersTexts();
   const language = useLanguage();
   const { value: sales } = useAnswer('listAdminSales', isOfSale && latestSales);
+  const { withdrew } = useWithdrawalTexts();
   return (name, value) => {
+    if (name === 'buyerWithdrawal') return withdrew;
     if (name === 'state') return t.states[value as keyof typeof t.states] ?? value;
     if (name === 'delivery') return t.deliveries[value as keyof typeof t.deliveries] ?? value;
     if (name === 'recipient') return t.missing;

@@ -12,6 +12,7 @@ import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/notice.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
+import { BuyerWithdrawals, WithdrawalWarning } from './buyer-withdrawals.js';
 import { itemsOf, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { moveParcels, type ParcelInput, type ParcelRow, type ParcelStep } from './parcels.js';
@@ -20,6 +21,7 @@ import { Results } from './results.js';
 import { ShipDialog } from './ship-dialog.js';
 import { StandingChip } from './standing.js';
 import { storyOf } from './story.texts.js';
+import { useWithdrawalTexts } from './withdrawal.texts.js';
 
 interface Props {
   id: string;
@@ -55,6 +57,7 @@ export function OrderPanel({ id, me, place }: Props): JSX.Element {
           {t.handedOver} <Time iso={order.handedOverAt} withSeconds />
         </p>
       )}
+      {order && <BuyerWithdrawals order={order} me={me} />}
       {order && <Actions order={order} me={me} place={place} />}
       {order && <Details order={order} me={me} />}
     </article>
@@ -110,6 +113,7 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
         <ShipDialog
           title={open === 'ship' ? t.shipTitle(1) : t.anotherParcel}
           withNumber
+          warning={<WithdrawalWarning order={order} />}
           onShip={(parcel) =>
             void move('shipped', { ...parcel, ...(open === 'parcel' && { parcel: nextNumber(order) }) })
           }
@@ -180,6 +184,7 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
         ))}
         {reference && <dt>{t.reference}</dt>}
         {reference && <dd>{reference}</dd>}
+        {order.terms && <TermsFacts {...order.terms} />}
         <dt>{t.account}</dt>
         <dd>
           {accountId} {mayHelp && <a href={addressOf('support', [accountId])}>{t.help}</a>}
@@ -216,6 +221,20 @@ function Units({ item: { kind, ordered, owed, redeemed = 0, refunded = 0 } }: { 
     kind === 'goods' && owed > 0 && owed < ordered && t.unitsOwed(owed),
   ].filter(Boolean);
   return facts.length > 0 ? <b class="units">{facts.join(' · ')}</b> : null;
+}
+
+function TermsFacts({ url, version }: NonNullable<Order['terms']>): JSX.Element {
+  const t = useWithdrawalTexts();
+  return (
+    <>
+      <dt>{t.terms}</dt>
+      <dd>
+        <a href={url} target="_blank" rel="noreferrer" dir="auto">
+          {version ?? t.termsLink}
+        </a>
+      </dd>
+    </>
+  );
 }
 
 function ParcelFacts({ parcel }: { parcel: Parcel }): JSX.Element {

@@ -75,6 +75,17 @@ export function remaining(order: Order): Pick<Order, 'items'> {
   return items.length === 0 || order.refunding || order.state === 'RELEASED' ? order : { items };
 }
 
+/** The buyer's withdrawals that wait for a refund or an answer. */
+export const openWithdrawals = ({ buyerWithdrawals = [] }: Order): Schemas['BuyerWithdrawal'][] =>
+  buyerWithdrawals.filter(({ state }) => state === 'open');
+
+/** Some units of an order, as items with titles. */
+export const withTitles = (order: Order, units: readonly Schemas['ReservationItem'][]): Pick<Order, 'items'> => ({
+  items: units.flatMap(({ itemId, quantity }) =>
+    order.items.filter((item) => item.itemId === itemId).map((item) => ({ ...item, quantity })),
+  ),
+});
+
 /** `12.50` or `12,5` in minor units; null if it is no amount of this currency. */
 export function minorUnits(text: string, currency: string): number | null {
   const decimals = currencyDecimals(currency);
@@ -91,6 +102,7 @@ export const filterNames = [
   'delivery',
   'itemId',
   'recipient',
+  'buyerWithdrawal',
   'paidFrom',
   'paidUntil',
 ] as const;

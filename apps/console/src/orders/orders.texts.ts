@@ -298,6 +298,7 @@ const refusals: readonly [RegExp, string][] = [
   [/^was handed over/, '买家已取货'],
   [/^has no goods left/, '商品已退款，无需发货'],
   [/^has no address yet$/, '尚无收货地址'],
+  [/^has an open withdrawal/, '买家已撤销购买，请打开订单处理'],
   [/^is not paid$/, '未付款'],
   [/^is delivered already$/, '已送达'],
   [/^is shipped already$/, '已发货'],

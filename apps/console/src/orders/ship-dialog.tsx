@@ -9,12 +9,13 @@ interface Props {
   title: string;
   /** Only one parcel has a tracking number. */
   withNumber?: boolean;
+  warning?: JSX.Element;
   onShip: (parcel: { carrier?: string; trackingNumber?: string }) => void;
   onClose: () => void;
 }
 
 /** Asks for the carrier, which stays the same for the next parcels. */
-export function ShipDialog({ title, withNumber = false, onShip, onClose }: Props): JSX.Element {
+export function ShipDialog({ title, withNumber = false, warning, onShip, onClose }: Props): JSX.Element {
   const t = useOrdersTexts();
   const [carrier, setCarrier] = useStoredState('floodgate console carrier', '');
   const ship = ({ text }: Entered): void => {
@@ -26,6 +27,7 @@ export function ShipDialog({ title, withNumber = false, onShip, onClose }: Props
   return (
     <Dialog title={title} onClose={onClose}>
       <Form class="consequence" onSend={ship}>
+        {warning}
         <p>{t.shipHint}</p>
         {withNumber && <Input label={t.trackingNumber} name="number" maxLength={100} autocomplete="off" />}
         <Input label={t.carrier} name="carrier" defaultValue={carrier} maxLength={100} />

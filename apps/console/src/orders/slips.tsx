@@ -7,9 +7,11 @@ import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
 import { Time, useLanguage } from '../parts/values.js';
+import { WithdrawalWarning } from './buyer-withdrawals.js';
 import { collect, ordersOf } from './collect.js';
-import { filtersIn, toPack, type Order } from './order.js';
+import { filtersIn, openWithdrawals, toPack, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
+import { useWithdrawalTexts } from './withdrawal.texts.js';
 
 /** More pages would keep the browser busy for minutes. */
 const slipsMax = 1_000;
@@ -21,6 +23,8 @@ export function Slips({ place }: { place: Place }): JSX.Element {
   const [fault, setFault] = useState<Refusal | null>(null);
   const [count, setCount] = useState(0);
   const [leftOut, setLeftOut] = useState(0);
+  const { slips: withdrawn } = useWithdrawalTexts();
+  const marked = orders?.filter((order) => openWithdrawals(order).length > 0).length ?? 0;
   const button = useRef<HTMLButtonElement>(null);
   const wanted = JSON.stringify([place.query['ids'], filtersIn(place.query)]);
   const load = async (): Promise<void> => {
@@ -52,6 +56,7 @@ export function Slips({ place }: { place: Place }): JSX.Element {
       <Fault fault={fault} onRetry={() => void load()} />
       {orders === null && !fault && <p role="status">{t.collecting(count)}</p>}
       {leftOut > 0 && <p class="notice no-print">{t.noSlips(leftOut)}</p>}
+      {marked > 0 && <p class="notice no-print">{withdrawn(marked)}</p>}
       {orders?.length === 0 && leftOut === 0 && <Empty>{t.none}</Empty>}
       <div class="slips">
         {orders?.map((order) => (
@@ -74,6 +79,7 @@ function Slip({ order }: { order: Order }): JSX.Element {
         <b dir="auto">{sale.title}</b>
         <span>{t.slip}</span>
       </header>
+      <WithdrawalWarning order={order} />
       <address dir="auto">
         {lines.map((line, at) => (
           <span key={at} class={line === recipient?.name ? 'name' : undefined}>

@@ -1,5 +1,5 @@
 import { formatMoney, type Language, type Money } from '@floodgate/client';
-import { itemsOf, type Order } from './order.js';
+import { itemsOf, withTitles, type Order } from './order.js';
 
 export interface StoryEvent {
   at: string;
@@ -22,6 +22,8 @@ const english = {
   delivered: 'Delivered',
   codes: 'Got the voucher codes',
   handedOver: 'Collected the goods',
+  withdrew: (items: string) => `The buyer withdrew from ${items}`,
+  answered: 'The withdrawal was marked as answered',
   refunding: (amount: string, reason: string) => `Refund of ${amount} began: ${reason}`,
   refunded: (amount: string) => `${amount} went back to the buyer`,
   ended: {
@@ -57,6 +59,8 @@ const chinese: typeof english = {
   delivered: '已送达',
   codes: '已获得兑换码',
   handedOver: '已取货',
+  withdrew: (items) => `买家撤销购买 ${items}`,
+  answered: '撤销已标记为已答复',
   refunding: (amount, reason) => `开始退款 ${amount}：${reason}`,
   refunded: (amount) => `已退还买家 ${amount}`,
   ended: {
@@ -107,6 +111,10 @@ export function storyOf(order: Order, language: Language): StoryEvent[] {
     ]),
     [order.state === 'FULFILLED' && hasVouchers ? order.updatedAt : null, t.codes],
     [order.handedOverAt ?? null, t.handedOver],
+    ...(order.buyerWithdrawals ?? []).flatMap(({ items, declaredAt, answeredAt }): [string | null, string][] => [
+      [declaredAt, t.withdrew(itemsText(withTitles(order, items), language))],
+      [answeredAt, t.answered],
+    ]),
     ...order.refunds.flatMap(({ amount, reason, createdAt, madeAt }): [string | null, string][] => [
       [createdAt, t.refunding(money(amount), reason)],
       [madeAt, t.refunded(money(amount))],

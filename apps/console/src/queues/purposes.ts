@@ -4,6 +4,7 @@ import type { Language } from '@floodgate/client';
 export const purposes: Record<Language, Readonly<Record<string, string>>> = {
   en: {
     'order.copy-sale': 'Approved sales reach the order service',
+    'order.note-terms': 'The terms of shops',
     'seckill.load-lanes': 'Sales are loaded before they open',
     'seckill.change-sale': 'Changes of a sale',
     'order.note-loaded': 'A part of a sale is loaded',
@@ -21,10 +22,12 @@ export const purposes: Record<Language, Readonly<Record<string, string>>> = {
     'fulfilment.follow-orders': 'The list of paid orders',
     'notification.forget-sale': 'Messages of deleted sales',
     'notification.note-sale': 'Titles and times for messages',
+    'notification.confirm-withdrawal': 'Confirmations of buyers’ withdrawals',
     'notification.tell-buyer': 'Messages to buyers',
   },
   'zh-CN': {
     'order.copy-sale': '已批准的活动传给订单服务',
+    'order.note-terms': '商店的条款',
     'seckill.load-lanes': '开售前加载活动',
     'seckill.change-sale': '活动的变更',
     'order.note-loaded': '活动的一部分已加载',
@@ -42,6 +45,7 @@ export const purposes: Record<Language, Readonly<Record<string, string>>> = {
     'fulfilment.follow-orders': '已付款订单列表',
     'notification.forget-sale': '已删除活动的通知',
     'notification.note-sale': '通知用的标题和时间',
+    'notification.confirm-withdrawal': '买家撤销购买的确认',
     'notification.tell-buyer': '给买家的通知',
   },
 };

@@ -44,6 +44,8 @@ function linkOf(task: Task): string {
   switch (task.kind) {
     case 'to-ship':
       return addressOf('orders', [], { state: 'PAID', delivery: 'open' });
+    case 'buyer-withdrawals':
+      return addressOf('orders', [], { buyerWithdrawal: 'open' });
     case 'refunds-late':
       return addressOf('orders', [], { state: 'REFUNDING' });
     case 'dead-letters':
@@ -56,7 +58,14 @@ function linkOf(task: Task): string {
   }
 }
 
-const urgent: readonly Task['kind'][] = ['dead-letters', 'stuck-orders', 'refunds-late', 'not-ready', 'rejected'];
+const urgent: readonly Task['kind'][] = [
+  'dead-letters',
+  'stuck-orders',
+  'refunds-late',
+  'buyer-withdrawals',
+  'not-ready',
+  'rejected',
+];
 
 function TaskRow({ task }: { task: Task }): JSX.Element {
   const t = useStartTexts();

@@ -22,6 +22,8 @@ export const useStartTexts = textsOf({
     },
     counts: {
       'to-ship': (count: number, isMore: boolean) => many(count, isMore, 'order to ship', 'orders to ship'),
+      'buyer-withdrawals': (count: number, isMore: boolean) =>
+        many(count, isMore, 'buyer withdrew from a purchase', 'buyers withdrew from purchases'),
       'refunds-late': (count: number, isMore: boolean) =>
         many(count, isMore, 'refund has not gone out yet', 'refunds have not gone out yet'),
       'dead-letters': (count: number, isMore: boolean) =>
@@ -34,6 +36,7 @@ export const useStartTexts = textsOf({
       'not-ready': 'See what is missing',
       ended: 'See its records',
       'to-ship': 'Ship them',
+      'buyer-withdrawals': 'Refund or answer',
       'refunds-late': 'See them',
       'dead-letters': 'See the causes',
       'stuck-orders': 'See them',
@@ -55,6 +58,7 @@ export const useStartTexts = textsOf({
     },
     counts: {
       'to-ship': (count, isMore) => `${number(count, isMore)}个订单待发货`,
+      'buyer-withdrawals': (count, isMore) => `${number(count, isMore)}个订单的买家已撤销购买`,
       'refunds-late': (count, isMore) => `${number(count, isMore)}笔退款尚未汇出`,
       'dead-letters': (count, isMore) => `${number(count, isMore)}条消息无法处理`,
       'stuck-orders': (count, isMore) => `${number(count, isMore)}个订单停滞`,
@@ -65,6 +69,7 @@ export const useStartTexts = textsOf({
       'not-ready': '查看缺少的内容',
       ended: '查看记录',
       'to-ship': '去发货',
+      'buyer-withdrawals': '退款或答复',
       'refunds-late': '查看',
       'dead-letters': '查看原因',
       'stuck-orders': '查看',

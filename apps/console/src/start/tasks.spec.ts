@@ -39,6 +39,10 @@ const answers: Record<string, object> = {
       { createdAt: at(-9), madeAt: at(-9) },
     ],
   }),
+  'listSoldOrders open': page(
+    { sale: { merchantId: 'ann' }, buyerWithdrawals: [{ state: 'open', declaredAt: at(-4) }] },
+    { sale: { merchantId: 'ann' }, buyerWithdrawals: [{ state: 'answered', declaredAt: at(-5) }] },
+  ),
   listDeadLetters: page({ id: '1' }),
   listSagas: page({ since: at(-1) }, { since: at(-2) }),
 };
@@ -53,7 +57,7 @@ async function workOf(roles: (keyof typeof allowed)[], given = answers): Promise
   const asked: string[] = [];
   const call = async (name: string, { path, query }: any): Promise<any> => {
     asked.push(name);
-    const value = given[name] ?? given[`${name} ${path?.id ?? query.state}`];
+    const value = given[name] ?? given[`${name} ${path?.id ?? query.state ?? query.buyerWithdrawal}`];
     return value ? { ok: true, value } : { ok: false, code: 'UNAVAILABLE', status: 503, detail: name };
   };
   const operations: Me['operations'] = Object.assign({}, ...roles.map((role) => allowed[role]));
@@ -65,7 +69,13 @@ const kinds = ({ tasks }: Work): string[] =>
 describe('the work that waits', () => {
   it('for merchants: late refunds, rejected drafts, sales that lack something, orders to ship', async () => {
     const work = await workOf(['merchant']);
-    expect(kinds(work)).toEqual(['refunds-late 1', 'rejected wrong', 'not-ready next', 'to-ship 2']);
+    expect(kinds(work)).toEqual([
+      'refunds-late 1',
+      'buyer-withdrawals 1',
+      'rejected wrong',
+      'not-ready next',
+      'to-ship 2',
+    ]);
     expect(work.tasks.at(-1)).toMatchObject({ isMore: true, since: at(-30) });
     expect(work.next?.id).toBe('next');
   });
@@ -83,7 +93,7 @@ describe('the work that waits', () => {
   it('leaves out what cannot be read, and says why', async () => {
     const { 'listSoldOrders PAID': _, ...others } = answers;
     const work = await workOf(['merchant'], others);
-    expect(kinds(work)).toEqual(['refunds-late 1', 'rejected wrong', 'not-ready next']);
+    expect(kinds(work)).toEqual(['refunds-late 1', 'buyer-withdrawals 1', 'rejected wrong', 'not-ready next']);
     expect(work.fault).toMatchObject({ code: 'UNAVAILABLE' satisfies Schemas['Code'] });
   });
 });

@@ -18,7 +18,10 @@ interface Count {
 export type Task =
   | { kind: 'rejected' | 'to-approve' | 'ended'; sale: Sale }
   | { kind: 'not-ready'; sale: Sale; checks: Check[] }
-  | ({ kind: 'to-ship' | 'refunds-late' | 'dead-letters' | 'stuck-orders'; since: string | null } & Count);
+  | ({
+      kind: 'to-ship' | 'buyer-withdrawals' | 'refunds-late' | 'dead-letters' | 'stuck-orders';
+      since: string | null;
+    } & Count);
 
 export interface Work {
   tasks: Task[];
@@ -51,10 +54,11 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
     return { ...page, items: page.items.filter(({ sale }) => isOwn(sale)) };
   };
   const none = Promise.resolve({ items: [], nextCursor: null });
-  const [sales, toShip, refunding, letters, sagas] = await Promise.all([
+  const [sales, toShip, refunding, withdrawn, letters, sagas] = await Promise.all([
     list(call('listAdminSales', { query: { brief: true, limit } })),
     may(me, 'updateSale') ? ownOrders({ state: 'PAID', delivery: 'open' }) : none,
     may(me, 'updateSale') ? ownOrders({ state: 'REFUNDING' }) : none,
+    may(me, 'updateSale') ? ownOrders({ buyerWithdrawal: 'open' }) : none,
     may(me, 'listDeadLetters') ? list(call('listDeadLetters', { query: { state: 'waiting', limit } })) : none,
     may(me, 'listSagas') ? list(call('listSagas', { query: { limit } })) : none,
   ]);
@@ -76,6 +80,7 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
       { items: late, nextCursor: refunding.nextCursor },
       late.map(({ createdAt }) => createdAt),
     ),
+    ...withdrawalsIn(withdrawn),
     ...(may(me, 'approveSale') ? inState('SUBMITTED').map((sale): Task => ({ kind: 'to-approve', sale })) : []),
     ...inState('REJECTED')
       .filter(isOwn)
@@ -94,6 +99,14 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
       : []),
   ];
   return { tasks, next: upcoming[0] ?? null, fault };
+}
+
+/** During an update, an older service ignores the filter, and lists all orders. */
+function withdrawalsIn({ items, nextCursor }: Page<Order>): Task[] {
+  const times = items.flatMap(
+    ({ buyerWithdrawals }) => buyerWithdrawals?.find(({ state }) => state === 'open')?.declaredAt ?? [],
+  );
+  return counted('buyer-withdrawals', { items: times, nextCursor }, times);
 }
 
 /** One task for all rows of a list, with the oldest of their times. */

@@ -32,7 +32,11 @@ export class SaleNewsStore {
       if (name === 'sale.approved') await this.note(body);
       else if (name === 'sale.changed') await this.noteChange(body);
       else if (name === 'sale.purged') await this.forget(body.saleId);
-      else if (name === 'refund.wanted') await this.tellRefunds(body);
+      else if (name === 'refund.wanted') await this.tellOrders(name, body);
+      else if (name === 'order.changed') {
+        const orders = body.orders.filter(({ byBuyerWithdrawal }) => byBuyerWithdrawal);
+        if (orders.length > 0) await this.tellOrders('order.buyer-withdrew', { ...body, orders });
+      }
     }
   }
 
@@ -62,10 +66,10 @@ export class SaleNewsStore {
     );
   }
 
-  private async tellRefunds({ saleId, orders }: MessageBody<'refund.wanted'>): Promise<void> {
+  private async tellOrders(type: EventType, { saleId, orders }: MessageBody<'order.changed'>): Promise<void> {
     await this.database.query(
-      `INSERT INTO new_event (merchant_no, type, subject) SELECT merchant_no, 'refund.wanted', unnest($2::text[]) FROM sold_sale WHERE sale_id = $1`,
-      [saleId, texts(orders.map(({ rid }) => rid))],
+      `INSERT INTO new_event (merchant_no, type, subject) SELECT merchant_no, $3, unnest($2::text[]) FROM sold_sale WHERE sale_id = $1`,
+      [saleId, texts(orders.map(({ rid }) => rid)), type],
     );
   }
 

@@ -3,6 +3,7 @@ import {
   amountText,
   decimalsOf,
   orderNumber,
+  type BuyerWithdrawalView,
   type Money,
   type OrderLineView,
   type OrderDocumentView,
@@ -68,6 +69,11 @@ const columns: Readonly<Record<string, (row: Row) => Cell>> = {
   // In one line, because programs read the file line by line.
   'full address': ({ order: { recipient } }) => (recipient?.lines ? addressLines(recipient).join(', ') : null),
   shipping: ({ order, isFirst }) => (isFirst && order.shipping ? money(order.shipping) : null),
+  terms: ({ order }) => order.terms?.url ?? null,
+  'terms version': ({ order }) => order.terms?.version ?? null,
+  'buyer withdrawal': (row) => withdrawalOf(row)?.state ?? null,
+  'units withdrawn': (row) => (withdrawalOf(row) ? count(unitsWithdrawn(row)) : null),
+  'withdrawn at (UTC)': (row) => timeOf(withdrawalOf(row)?.declaredAt ?? null),
 };
 const valuesOf = Object.values(columns);
 
@@ -81,6 +87,17 @@ function ofLine({ order, item }: Row, unitsOf: (line: OrderLineView) => number):
   const line = order.lines?.find(({ itemId }) => itemId === item.itemId);
   return line ? count(unitsOf(line)) : null;
 }
+
+/** The buyer's withdrawal from this item. Of several, the oldest one that is open, or else the last one. */
+function withdrawalOf({ order, item }: Row): BuyerWithdrawalView | undefined {
+  const all = (order.buyerWithdrawals ?? []).filter(({ items }) => items.some(({ itemId }) => itemId === item.itemId));
+  return all.find(({ state }) => state === 'open') ?? all.at(-1);
+}
+
+const unitsWithdrawn = ({ order, item }: Row): number =>
+  (order.buyerWithdrawals ?? [])
+    .flatMap(({ items }) => items)
+    .reduce((sum, { itemId, quantity }) => sum + (itemId === item.itemId ? quantity : 0), 0);
 
 /** An order that waits for its pickup owes nothing yet, but the shop prepares it. */
 function unitsToPack({ state, atPickup }: OrderDocumentView, { kind, ordered, dropped, owed }: OrderLineView): number {

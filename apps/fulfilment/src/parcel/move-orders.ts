@@ -22,15 +22,18 @@ const stateTexts: Readonly<Record<string, string>> = {
 };
 const noAddress = 'has no address yet';
 const noNumber = 'has no tracking number, but other rows have one: to ship it without, use the option `untracked`';
+const buyerWithdrew = 'has an open withdrawal of its buyer';
 
 /**
  * Does the step in memory.
  * @param withheld the orders of which nothing more may be packed or leave, with their states
+ * @param withBuyerWithdrawal the orders that get a warning, because their buyers have withdrawn
  */
 export function moveOrders(
   { step, needsAddress, needsNumber, parcels: wishes }: Omit<Ask<'move-parcels'>, 'actor'>,
   orders: readonly DeliveredOrder[],
   withheld: ReadonlyMap<string, string | null> = new Map(),
+  withBuyerWithdrawal: readonly string[] = [],
 ): MovedOrders {
   const found = new Map(orders.map((order) => [order.rid, order]));
   const changed = new Map<string, Parcels>();
@@ -56,6 +59,7 @@ export function moveOrders(
     changed.set(order.rid, moved.parcels);
     if (isSending) sending.add(order);
     if (number !== undefined && !leaving.has(order.rid)) leaving.set(order.rid, number);
+    if (withBuyerWithdrawal.includes(order.rid)) return { result: 'moved', warning: buyerWithdrew };
     return { result: 'moved', ...(lacksAddress && { warning: noAddress }) };
   };
   const results = wishes.map(resultOf);

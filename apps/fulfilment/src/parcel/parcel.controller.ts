@@ -60,10 +60,11 @@ export class ParcelController {
     const orders = await this.parcels.lock(tx, rids);
     const wanted = moveOrders(ask, orders);
     if (!(await this.doubts.hasAll(tx, firstShipped(orders, wanted)))) return null;
-    const withheld = await (ask.step === 'packed'
-      ? this.doubts.foresee(wanted.sending)
-      : this.doubts.announce(wanted.leaving));
-    const { results, changed, leaving } = moveOrders(ask, orders, withheld);
+    const { withheld, withBuyerWithdrawal } =
+      ask.step === 'packed'
+        ? { withheld: await this.doubts.foresee(wanted.sending), withBuyerWithdrawal: [] }
+        : await this.doubts.announce(wanted.leaving);
+    const { results, changed, leaving } = moveOrders(ask, orders, withheld, withBuyerWithdrawal);
     await this.doubts.remove(tx, [...leaving.keys()]);
     if (changed.size > 0) await this.store(tx, ask, orders, changed);
     return results;

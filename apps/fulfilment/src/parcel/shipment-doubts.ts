@@ -2,6 +2,12 @@ import { Database, Job, RequestClient, texts, type Transaction } from '@floodgat
 import { Injectable } from '@nestjs/common';
 import type { DeliveredOrder } from './parcel.store.js';
 
+/** What the order service says about the parcels of some orders. */
+interface Verdict {
+  withheld: Map<string, string | null>;
+  withBuyerWithdrawal?: string[] | undefined;
+}
+
 const ordersMax = 200;
 /** Longer than a request to the order service and the transaction after it take. */
 const doubtSeconds = 30;
@@ -41,14 +47,15 @@ export class ShipmentDoubts {
   }
 
   /**
-   * Tells the order service that parcels of locked orders leave. Returns the states of the orders that it refuses.
+   * Tells the order service that parcels of locked orders leave.
    * @param parcels the number of the first parcel that leaves, by order
+   * @returns the states of the orders that it refuses, and the orders whose buyers have withdrawn
    */
-  async announce(parcels: ReadonlyMap<string, number>): Promise<Map<string, string | null>> {
-    if (parcels.size === 0) return new Map();
+  async announce(parcels: ReadonlyMap<string, number>): Promise<Verdict> {
+    if (parcels.size === 0) return { withheld: new Map() };
     const ask = { rids: [...parcels.keys()], isShipped: true, parcels: Object.fromEntries(parcels) };
-    const { refused } = await this.client.ask('note-shipments', ask);
-    return new Map(refused.map(({ rid, state }) => [rid, state]));
+    const { refused, withBuyerWithdrawal } = await this.client.ask('note-shipments', ask);
+    return { withheld: new Map(refused.map(({ rid, state }) => [rid, state])), withBuyerWithdrawal };
   }
 
   /** The states of the orders whose parcels the order service would refuse, for steps that it is not told of. Changes nothing. */

@@ -35,7 +35,7 @@ export class OrderSearch {
    */
   async queryFor(
     actor: Actor,
-    { search, ...filters }: Filters,
+    { search, buyerWithdrawal, ...filters }: Filters,
     place: '/query' | '',
   ): Promise<Omit<SoldOrderQuery, 'after' | 'limit'> | Refusal> {
     const refusal = filters.saleId ? await this.sales.refusalOf(actor, filters.saleId) : null;
@@ -56,7 +56,9 @@ export class OrderSearch {
         `fits more than ${foundMax} recipients: add a name, or use the mail address or phone number`,
         'The search finds too many orders.',
       );
-    return { ...filters, merchantId, rids };
+    if (!buyerWithdrawal) return { ...filters, merchantId, rids };
+    const open = await this.client.ask('find-buyer-withdrawals', { merchantId, saleId: filters.saleId ?? null });
+    return { ...filters, merchantId, rids: open.rids.filter((rid) => rids?.includes(rid) ?? true) };
   }
 
   /** Null: the text fits too many recipients. */

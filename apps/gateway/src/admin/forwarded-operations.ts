@@ -37,6 +37,13 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
     saleId: path.saleId,
     accountId: actor.accountId,
   })),
+  declareBuyerWithdrawal: ask('declare-buyer-withdrawal', ({ actor, path, headers, body }) => ({
+    rid: path.id,
+    accountId: actor.accountId,
+    key: headers['idempotency-key'] ?? '',
+    items: body.items ?? null,
+    reason: body.reason ?? null,
+  })),
   deleteWish: ask('remove-wish', ({ actor, path }) => ({ saleId: path.saleId, accountId: actor.accountId })),
   getReminder: ask('get-reminder', ({ actor, path }) => ({ saleId: path.saleId, accountId: actor.accountId })),
   deleteReminder: ask('remove-reminder', ({ actor, path }) => ({ saleId: path.saleId, accountId: actor.accountId })),
@@ -86,7 +93,7 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
   listSoldOrders: ask('list-sold-orders', ({ actor, query }) => ({
     actor,
     ...pageQuery(query),
-    ...filtersIn(query, 'saleId', 'state', 'delivery', 'itemId', 'recipient', 'search'),
+    ...filtersIn(query, 'saleId', 'state', 'delivery', 'itemId', 'recipient', 'buyerWithdrawal', 'search'),
     ...(query.total && { isCounted: true }),
     paidFromMs: timeIn(query.paidFrom),
     paidUntilMs: timeIn(query.paidUntil),
@@ -161,6 +168,7 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
     ...pageQuery(query),
   })),
   handOverOrder: ask('hand-over-order', ({ actor, path, body }) => ({ ...body, actor, rid: path.id })),
+  answerBuyerWithdrawal: ask('answer-buyer-withdrawal', ({ actor, path, body }) => ({ ...body, actor, rid: path.id })),
   reportMoney: ask('report-money', ({ actor, path, body }) => ({ ...body, actor, rid: path.id })),
   settleRefund: ask('settle-refund', ({ actor, path, body }) => ({ ...body, actor, paymentId: path.id })),
 

@@ -6,7 +6,7 @@ export interface BuyerMessage {
   /** The reservation that it is about, or an id of its own. */
   rid: string;
   /** A buyer gets one message of each kind about an order. An order can have several partial refunds, so theirs has the refund's id. A corrected tracking number is told, too. */
-  kind: LetterKind | SaleNews['kind'] | `part-refunded ${string}` | `shipped ${string}`;
+  kind: LetterKind | SaleNews['kind'] | `part-refunded ${string}` | `shipped ${string}` | `buyer-withdrew ${number}`;
   accountId: string;
   language: MessageLanguage;
   /** The address in the buyer's tokens; null if none is known. */

@@ -74,7 +74,7 @@ export const chinese: LetterTexts = {
     }),
   },
   goods: (quantity, title) => `${quantity} × ${title}`,
-  names: { sale: '活动', shipping: '运费', amount: '金额', order: '订单', to: '收件人' },
+  names: { sale: '活动', shipping: '运费', amount: '金额', order: '订单', to: '收件人', terms: '条款' },
   freeShipping: '包邮',
   buttons: { pay: '去付款', address: '填写收货地址', codes: '查看兑换码', order: '查看订单' },
   noLink: '您可以在商店的订单列表中找到该订单。',

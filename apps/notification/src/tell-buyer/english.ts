@@ -88,6 +88,7 @@ export const english: LetterTexts = {
     amount: 'Amount',
     order: 'Order',
     to: 'To',
+    terms: 'Terms',
   },
   freeShipping: 'Free',
   buttons: { pay: 'Pay now', address: 'Enter my address', codes: 'Show my codes', order: 'See my order' },

@@ -69,7 +69,7 @@ export interface LetterTexts {
     Record<SaleNews['kind'], (times: { opensAt: string; told: string }) => { heading: string; sentences: string[] }>
   >;
   readonly goods: (quantity: number, title: string) => string;
-  readonly names: Readonly<Record<'sale' | 'shipping' | 'amount' | 'order' | 'to', string>>;
+  readonly names: Readonly<Record<'sale' | 'shipping' | 'amount' | 'order' | 'to' | 'terms', string>>;
   /** In the place of a shipping fee of 0. */
   readonly freeShipping: string;
   readonly buttons: Readonly<Record<'pay' | 'address' | 'codes' | 'order', string>>;

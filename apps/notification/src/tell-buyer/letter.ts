@@ -69,6 +69,7 @@ export function letterOf(
       ...(order.amount === 0 ? [] : [[texts.names.amount, amount] as [string, string]]),
       ...(order.parcel?.to ? [[texts.names.to, oneLine(order.parcel.to)] as [string, string]] : []),
       [texts.names.order, order.reference ? `${oneLine(order.reference)} (${number})` : number],
+      ...(kind === 'created' || kind === 'paid' ? termsDetail(order, reader) : []),
     ],
     button:
       page === null ? null : { label: texts.buttons[kind === 'address-missing' ? 'address' : button], link: page },
@@ -86,6 +87,11 @@ function partFor({ part, shipping, lines }: OrderNews): Wording['partFor'] {
   if (part?.shipping) return part.items ? 'itemsAndShipping' : 'shipping';
   if (!part?.items) return 'amount';
   return shipping && lines?.every(({ ordered, refunded }) => refunded === ordered) ? 'allItems' : 'items';
+}
+
+function termsDetail({ terms }: OrderNews, { language }: Reader): Letter['details'] {
+  const { names } = letterTexts(language);
+  return terms ? [[names.terms, oneLine(terms.version ? `${terms.url} (${terms.version})` : terms.url)]] : [];
 }
 
 /** The order's state in the words of the pages, and what only this letter says. */

@@ -99,6 +99,29 @@ const letClaimsPass = async () => {
 };
 
 describe('messages to buyers', () => {
+  it('confirm a withdrawal once, with its content and time, also after newer news', async () => {
+    const order = newOrder({ version: 2, state: 'PAID', terms: { url: 'https://shop.example/terms', version: 'v7' } });
+    await publish('order.paid', order);
+    await eventually(() => expect(toldTo(order.rid)[0]).toContain('Terms: https://shop.example/terms (v7)'));
+    const withdrawal = {
+      number: 1,
+      items: order.items,
+      reason: 'Too\nsmall',
+      declaredAtMs: Date.UTC(2026, 10, 27, 12, 5, 9),
+    };
+    const confirm = (number: number) =>
+      service.publisher.publish('confirm-buyer-withdrawal', {
+        saleId: 'Sale000001',
+        order,
+        withdrawal: { ...withdrawal, number },
+      });
+    for (const number of [1, 1, 2]) await confirm(number);
+    const all = ['buyer-withdrew 1 delivered', 'buyer-withdrew 2 delivered', 'paid delivered'];
+    await eventually(async () => expect((await stateOf(order.rid)).toSorted()).toEqual(all));
+    const told = expect.stringMatching(/on 27 November 2026 at \d\d:05:09 .*1 × .*Your reason: Too small/s);
+    expect(toldTo(order.rid).slice(1)).toEqual([told, told]);
+  });
+
   it('report the order, the payment and the release, each once', async () => {
     const paid = newOrder();
     const closed = newOrder();

@@ -30,6 +30,7 @@ import { AddSaleArchive1768000023031 } from './add-sale-archive.migration.js';
 import { AddSaleExports1765000009002 } from './add-sale-exports.migration.js';
 import { AddSaleVersions1769000045011 } from './add-sale-versions.migration.js';
 import { AddShipping1775000066201 } from './add-shipping.migration.js';
+import { AddShopTerms1775000066401 } from './add-shop-terms.migration.js';
 import { AddStockChanges1765000003001 } from './add-stock-changes.migration.js';
 import { AddSupportDay1769000046002 } from './add-support-day.migration.js';
 import { AddStripeTurns1767000020005 } from './add-stripe-turns.migration.js';
@@ -124,5 +125,6 @@ export const migrations = [
   AddPaymentDescriptions1772000060401,
   CreateProviderCheckTable1772000060402,
   AddShipping1775000066201,
+  AddShopTerms1775000066401,
   AddUnpaidLimit1775000066601,
 ];

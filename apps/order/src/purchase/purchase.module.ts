@@ -1,5 +1,7 @@
 import { Module, type DynamicModule } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
+import { AnswerWithdrawalController } from './buyer-withdrawal/answer-withdrawal.controller.js';
+import { DeclareWithdrawalController } from './buyer-withdrawal/declare-withdrawal.controller.js';
 import { CodeOwnerStore } from './codes/code-owner.store.js';
 import { CodeReader } from './codes/code-reader.js';
 import { DropUnits } from './ending/drop-units.js';
@@ -45,7 +47,15 @@ const exported = [
 
 /** Makes orders from reservations, by the saga. It owns the states and lines of orders, and calls no payment provider. */
 @Module({
-  controllers: [PlaceOrderConsumer, OrderController, SetReference, UnpaidController, WishController],
+  controllers: [
+    PlaceOrderConsumer,
+    OrderController,
+    SetReference,
+    UnpaidController,
+    WishController,
+    DeclareWithdrawalController,
+    AnswerWithdrawalController,
+  ],
   providers: [
     ...exported,
     PurchaseSaga,

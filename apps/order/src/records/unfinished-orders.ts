@@ -5,7 +5,7 @@ import { isFinishedSql } from '../purchase/order/lines.sql.js';
 /** The most orders that a refusal names. */
 const namedMax = 100;
 
-/** The first orders of a sale or an account that still owe goods, have unused vouchers, or wait for money. */
+/** The first orders of a sale or an account that still owe goods, have unused vouchers, or wait for money or for the answer to a withdrawal. */
 export async function unfinishedOrders(
   from: Transaction | Database,
   column: 'sale_id' | 'account_id',
@@ -23,7 +23,7 @@ export function refuseUnfinished(orders: readonly string[]): Refusal {
   const named = `${orders.slice(0, 5).join(', ')}${orders.length > 5 ? ', and more' : ''}`;
   return refuse(
     'INVALID_TRANSITION',
-    `These orders still owe goods, or have vouchers that are not used: ${named}. Deliver or refund them, or set \`unfinished\` to \`abandon\`.`,
+    `These orders still owe goods, have vouchers that are not used, or have a buyer's withdrawal that is open: ${named}. Deliver, refund or answer them, or set \`unfinished\` to \`abandon\`.`,
     { state: 'order-open', orders },
   );
 }

@@ -25,6 +25,7 @@ import { StockPositionStore } from './inventory/stock-position.store.js';
 import { LedgerStore } from './ledger/ledger.store.js';
 import { PickupSales } from './sale/pickup-sales.js';
 import { SaleStore } from './sale/sale.store.js';
+import { ShopTermsConsumer } from './sale/shop-terms.consumer.js';
 import { AddWavesJob } from './stock-change/add-waves.job.js';
 import { ChangeStock } from './stock-change/change-stock.js';
 import { PassOnUnitsJob } from './stock-change/pass-on-units.job.js';
@@ -59,7 +60,15 @@ const exported = [
 
 /** The copy of each sale, and what the sale can sell: ledger, inventory, warehouse and voucher codes. It knows no orders. */
 @Module({
-  controllers: [CopySaleConsumer, LanesConsumer, ImportCodes, UnsoldCodes, InventoryController, StockChangeController],
+  controllers: [
+    CopySaleConsumer,
+    ShopTermsConsumer,
+    LanesConsumer,
+    ImportCodes,
+    UnsoldCodes,
+    InventoryController,
+    StockChangeController,
+  ],
   providers: [
     ...exported,
     ArmingMessages,

@@ -39,6 +39,7 @@ const moreRows = [
   `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause)
      SELECT sale_id, rid, 1, $1 || '-1', 1, 'dropped', 'missing' FROM orders WHERE sale_id = $1 AND state = 'CLOSED' AND paid_at IS NOT NULL LIMIT 1`,
   `INSERT INTO wish (sale_id, account_id, ip_hash, items, item_id) SELECT sale_id, account_id, '', items, $1 || '-1' FROM orders WHERE sale_id = $1 LIMIT 1`,
+  `INSERT INTO buyer_withdrawal (sale_id, rid, number, items, answered_at) SELECT sale_id, rid, 1, '[]', now() FROM orders WHERE sale_id = $1 AND state = 'PAID'`,
   `INSERT INTO settlement (id, provider, trigger, state) VALUES (md5($1), 'sandbox', 'asked', 'different')`,
   `INSERT INTO settlement_difference (settlement_id, order_id, payment_id, kind, here, there) VALUES (md5($1), $1 || '.x', '', 'state', 'h', 't')`,
 ];

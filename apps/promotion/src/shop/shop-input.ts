@@ -30,6 +30,10 @@ const shopInputSchema = z.strictObject({
   imprintUrl: page.nullish(),
   returnsUrl: page.nullish(),
   privacyUrl: page.nullish(),
+  termsUrl: page.nullish(),
+  termsVersion: textSchema(100)
+    .refine((text) => !/\p{Cc}/u.test(text), 'must be one line of text')
+    .nullish(),
   countries: countries.nullish(),
 }) satisfies z.ZodType<{ [Field in keyof Shop]: Shop[Field] | null }>;
 
@@ -37,6 +41,8 @@ const shopInputSchema = z.strictObject({
 export function readShop(raw: unknown): Outcome<Shop> {
   const parsed = shopInputSchema.safeParse(raw);
   if (!parsed.success) return invalid(parsed.error.issues.flatMap(faultsOf));
+  if (parsed.data.termsVersion && !parsed.data.termsUrl)
+    return invalid([{ path: '/termsUrl', message: 'is needed with termsVersion' }]);
   const given = Object.entries(parsed.data).filter(([, value]) => value !== null && value !== undefined);
   return accept(Object.fromEntries(given) as unknown as Shop);
 }

@@ -43,6 +43,9 @@ it.each([
   ['a logo that no browser shows', { logoUrl: 'http://lantern.example/logo.png' }, '/logoUrl'],
   ['a colour with more style in it', { accentColor: '#fff;display:none' }, '/accentColor'],
   ['a code that is no country', { countries: ['DE', 'EU'] }, '/countries/1'],
+  ['terms that run a script', { termsUrl: 'javascript:alert(1)' }, '/termsUrl'],
+  ['a version without terms', { termsVersion: '2026-11' }, '/termsUrl'],
+  ['a version of two lines', { termsUrl: 'https://lantern.example', termsVersion: 'a\nb' }, '/termsVersion'],
   ['an unknown field', { phone: '1' }, '/phone'],
 ])('refuses %s', async (_what, change, path) => {
   expect(await save({ ...shop, ...change })).toMatchObject({ code: 'INVALID_REQUEST', extra: { errors: [{ path }] } });

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import type { Repository } from 'typeorm';
 import { accept, type Outcome, type Shop } from '@floodgate/contracts';
-import { Database } from '@floodgate/platform';
+import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { notePictureUses, refuseMissingPictures, usesOfShop } from '../picture/picture-use.js';
 import { ShopEntity } from './shop.entity.js';
@@ -14,6 +14,7 @@ export class ShopStore {
     private readonly database: Database,
     @InjectRepository(ShopEntity) private readonly shops: Repository<ShopEntity>,
     private readonly auditLog: AuditLogStore,
+    private readonly outbox: Outbox,
   ) {}
 
   async find(merchantId: string): Promise<Shop | null> {
@@ -36,9 +37,17 @@ export class ShopStore {
         [merchantId],
       );
       await notePictureUses(tx, pictures);
+      await this.announce(tx, merchantId, shop);
       const entry = { accountId, action: 'save-shop', subject: merchantId };
       await this.auditLog.add(tx, { ...entry, before: before && { ...before.profile }, after: { ...shop } });
       return accept(shop);
     });
+  }
+
+  /** Call it while the profile is locked, so that the times of its changes rise. */
+  private async announce(tx: Transaction, merchantId: string, { termsUrl, termsVersion }: Shop): Promise<void> {
+    const [now] = await tx.query<{ ms: number }>('SELECT (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS ms');
+    const terms = termsUrl === undefined ? null : { url: termsUrl, version: termsVersion };
+    await this.outbox.add(tx, 'shop.saved', [{ merchantId, terms, savedAtMs: now!.ms }]);
   }
 }

@@ -15,6 +15,7 @@ import { whileVisible } from '../look/while-visible.js';
 import { OrderState } from '../sale/order-state.js';
 import { lacksRecipient, lookAtOrdersMs } from '../sale/use-order-facts.js';
 import { useShipping } from '../shipping/use-shipping.js';
+import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { useCardTexts } from './order-card-texts.js';
 import type { SaleDescription } from './order-sales.js';
@@ -46,6 +47,10 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
   const recipient = useLater(!!asked, () => import('../recipient/recipient-card.js'));
   const pickup = useLater(status === 'to-collect', () => import('../pickup/pickup-card.js'));
   const codes = useLater(hasCodes, () => import('../sale/codes.js'));
+  const withdrawals = useLater(
+    !!(order.withdrawable ?? order.buyerWithdrawals),
+    () => import('../terms/buyer-withdrawal.js'),
+  );
   return (
     <li class={`card ${state.toLowerCase()}`}>
       <header>
@@ -77,8 +82,10 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
       {pickup && status === 'to-collect' && <pickup.PickupCard orderId={id} />}
       {codes && hasCodes && <codes.Codes orderId={id} client={client} />}
       <a class={`button ${isToPay ? 'primary' : ''}`} href={linkTo.sale(order.saleId)}>
-        {isToPay ? t.pay(formatMoney(order.amount, language)) : t.toSale}
+        {isToPay ? (order.terms ? t.orderAndPay : t.pay)(formatMoney(order.amount, language)) : t.toSale}
       </a>
+      {withdrawals && <withdrawals.BuyerWithdrawals order={order} client={client} />}
+      {order.terms && <TermsNote shop={{ ...sale?.shop, termsUrl: order.terms.url }} />}
     </li>
   );
 }

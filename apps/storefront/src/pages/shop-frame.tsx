@@ -43,6 +43,7 @@ export function Footer({ shop }: { shop: Shop | undefined }): JSX.Element {
   const { t, language } = useWords();
   const links = [
     [t.imprint, shop?.imprintUrl],
+    [t.shopTerms, shop?.termsUrl],
     [t.returns, shop?.returnsUrl],
     [t.privacy, shop?.privacyUrl],
   ] as const;

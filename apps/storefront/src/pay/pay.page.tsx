@@ -14,6 +14,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { useCountdown } from '../look/countdown.js';
 import { showColours } from '../look/shop-colours.js';
 import { QrCode } from '../pickup/qr-code.js';
+import { TermsLinks } from '../terms/terms-links.js';
 import { usePageLanguage } from '../texts/page-language.js';
 import { ShippingLine } from '../shipping/shipping.js';
 import { useWords } from '../texts/words.js';
@@ -59,7 +60,7 @@ function PayPage({ client, first, code, Footer }: Props): JSX.Element {
   const shop = useShop(client, payment.page?.saleId);
   return (
     <LanguageContext.Provider value={language}>
-      <Main client={client} payment={payment} shopName={shop?.name ?? payment.page?.shop} />
+      <Main client={client} payment={payment} shop={shop} />
       <Footer shop={shop} />
     </LanguageContext.Provider>
   );
@@ -85,18 +86,11 @@ function factsOf({ state, order, isConfirming }: Page): OrderFacts {
   return { state: 'ORDERED', reason: null, payment: order === 'closing' ? order : isConfirming ? 'confirming' : null };
 }
 
-function Main({
-  client,
-  payment,
-  shopName,
-}: {
-  client: Client;
-  payment: Payment;
-  shopName: Page['shop'];
-}): JSX.Element {
+function Main({ client, payment, shop }: { client: Client; payment: Payment; shop: Shop | undefined }): JSX.Element {
   const { language, t: words } = useWords();
   const t = payTexts(language);
   const { page, refusal, hint, home } = payment;
+  const shopName = shop?.name ?? page?.shop;
   const description = page && describeOrder(factsOf(page), language);
   const isToPay = page?.state === 'open' && description?.status === 'to-pay';
   const leftMs = useCountdown(client.clock, page ? Date.parse(page.expiresAt) : null);
@@ -123,7 +117,8 @@ function Main({
       )}
       {page?.goods && <Goods goods={page.goods} fee={page.shipping} />}
       {isToPay && page.way?.kind === 'code' && <Code text={page.way.text ?? ''} t={t} />}
-      {isToPay && <Ways page={page} payment={payment} t={t} />}
+      {isToPay && <Ways page={page} payment={payment} t={t} hasTerms={!!shop?.termsUrl} />}
+      {isToPay && <TermsLinks shop={shop} />}
       {page && description && !isToPay && <Result page={page} description={description} t={t} />}
       {hint && <p role="status">{t[hint]}</p>}
       {refusal && (
@@ -185,7 +180,18 @@ function Result({ page, description, t }: { page: Page; description: OrderDescri
 }
 
 /** The providers that take this amount. While a QR code is shown, those besides it. */
-function Ways({ page, payment, t }: { page: Page; payment: Payment; t: Texts }): JSX.Element | null {
+function Ways({
+  page,
+  payment,
+  t,
+  hasTerms,
+}: {
+  page: Page;
+  payment: Payment;
+  t: Texts;
+  hasTerms: boolean;
+}): JSX.Element | null {
+  const { language, t: words } = useWords();
   const { busy, choose } = payment;
   const isScanning = page.way?.kind === 'code';
   const shown = page.providers.filter((provider) => !isScanning || provider !== page.provider);
@@ -201,6 +207,7 @@ function Ways({ page, payment, t }: { page: Page; payment: Payment; t: Texts }):
             <span>
               {name}
               <small>{busy === provider ? t.opening : about}</small>
+              {hasTerms && <small class="costs">{words.orderAndPay(formatMoney(page.amount, language))}</small>}
             </span>
           </button>
         );

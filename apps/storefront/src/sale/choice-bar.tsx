@@ -4,6 +4,8 @@ import type { JSX } from 'preact';
 import css from '../look/sale/choice.css?inline';
 import { addStyles } from '../look/styles.js';
 import { useShipping } from '../shipping/use-shipping.js';
+import { isBinding } from '../terms/binding.js';
+import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { unitsOf } from './choice.js';
 import { selection, type Purchase } from './use-purchase.js';
@@ -32,6 +34,7 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
   const refusal = purchase.refusalOf(selection);
   const refused = refusal?.code === 'SOLD_OUT' ? sale.items.find(({ id }) => id === refusal.itemId) : undefined;
   const isWaiting = isAsked && isLoggedIn && (later !== null || view.phase === 'paused');
+  const binds = isBinding(sale, amount);
   const only = lines.length === 1 && lines[0]!.quantity === 1 ? lines[0]!.item.title : null;
   return (
     <div class="choice">
@@ -47,7 +50,10 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
         <button class={isWaiting ? '' : 'link'} onClick={purchase.clear}>
           {isWaiting ? t.cancel : t.clear}
         </button>
-        {!isWaiting && <MainButton view={view} purchase={purchase} isShort={short.length > 0} />}
+        {!isWaiting && (
+          <MainButton view={view} purchase={purchase} isShort={short.length > 0} mustPay={binds && amount > 0} />
+        )}
+        {binds && <TermsNote shop={sale.shop} lead={later && !isWaiting ? t.reserveLater[later] : undefined} />}
       </div>
       <p class={`promise ${isWaiting ? 'is-on' : ''}`} role="status">
         {isWaiting ? (short.length > 0 ? t.reserveIfBack : t.willReserve) : isAsked && !isLoggedIn && t.logInForTurn}
@@ -62,7 +68,13 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
   );
 }
 
-function MainButton({ view, purchase, isShort }: Omit<Props, 'sale'> & { isShort: boolean }): JSX.Element {
+/** @param mustPay the press places an order that the buyer has to pay */
+function MainButton({
+  view,
+  purchase,
+  isShort,
+  mustPay,
+}: Omit<Props, 'sale'> & { isShort: boolean; mustPay: boolean }): JSX.Element {
   const { t } = useWords();
   const { chosen, press, later, isAsked, isLoggedIn } = purchase;
   if (isAsked && !isLoggedIn)
@@ -76,7 +88,7 @@ function MainButton({ view, purchase, isShort }: Omit<Props, 'sale'> & { isShort
   const now = view.phase === 'paused' ? t.phases.paused : chosen.length > 1 ? t.reserveAll : t.reserveOne;
   return (
     <button class="primary" aria-disabled={!isReady} onClick={() => isReady && purchase.buy(selection, chosen)}>
-      {isReserving ? t.buying : later ? t.reserveLater[later] : now}
+      {isReserving ? t.buying : mustPay && isReady ? t.orderToPay : later ? t.reserveLater[later] : now}
     </button>
   );
 }

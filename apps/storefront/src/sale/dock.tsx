@@ -9,6 +9,7 @@ import {
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useCountdown } from '../look/countdown.js';
+import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { useTabTitle } from './call-buyer.js';
 import type { Purchase } from './use-purchase.js';
@@ -34,7 +35,7 @@ export function Dock(props: Props): JSX.Element | null {
   );
 }
 
-function PayBar({ clock, view, purchase, toPay }: Props & { toPay: MyReservation }): JSX.Element {
+function PayBar({ sale, clock, view, purchase, toPay }: Props & { toPay: MyReservation }): JSX.Element {
   const { t, time, language } = useWords();
   const leftMs = useCountdown(clock, toPay.payBy ? Date.parse(toPay.payBy) : null);
   const amount = toPay.amount ? formatMoney(toPay.amount, language) : '';
@@ -47,8 +48,13 @@ function PayBar({ clock, view, purchase, toPay }: Props & { toPay: MyReservation
         <small>{t.payIn}</small>
       </span>
       <button class="primary" aria-disabled={isPaying} onClick={() => isPaying || purchase.act(toPay.id, 'pay')}>
-        {isPaying ? t.paying : purchase.isPaidInShop ? t.checkout : t.pay(amount)}
+        {isPaying
+          ? t.paying
+          : purchase.isPaidInShop
+            ? t.checkout
+            : (sale.shop?.termsUrl ? t.orderAndPay : t.pay)(amount)}
       </button>
+      <TermsNote shop={sale.shop} />
     </div>
   );
 }

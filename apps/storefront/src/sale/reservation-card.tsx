@@ -16,6 +16,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { useCountdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
 import { useShipping } from '../shipping/use-shipping.js';
+import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { OrderState } from './order-state.js';
 import { lacksRecipient, useOrderFacts } from './use-order-facts.js';
@@ -165,7 +166,11 @@ function ToPay({ reservation, sale, client, view, purchase }: Props): JSX.Elemen
               aria-disabled={busy !== null}
               onClick={() => busy ?? act(reservation.id, 'pay')}
             >
-              {busy === 'pay' ? t.paying : isPaidInShop ? t.checkout : t.pay(amount)}
+              {busy === 'pay'
+                ? t.paying
+                : isPaidInShop
+                  ? t.checkout
+                  : (sale.shop?.termsUrl ? t.orderAndPay : t.pay)(amount)}
             </button>
           )}
           <button class="link" onClick={() => setSure(true)}>
@@ -173,6 +178,7 @@ function ToPay({ reservation, sale, client, view, purchase }: Props): JSX.Elemen
           </button>
         </div>
       )}
+      <TermsNote shop={sale.shop} />
     </>
   );
 }

@@ -16,6 +16,7 @@ export const chinese: TextTable = {
   imprint: '商家信息',
   returns: '退换货',
   privacy: '隐私',
+  shopTerms: '条款',
 
   offline: '网络已断开。恢复连接后，页面会自动继续。',
 
@@ -127,6 +128,8 @@ export const chinese: TextTable = {
   payIn: '剩余付款时间',
   payBy: (time) => `请在 ${time} 前付款`,
   pay: (amount) => `付款 ${amount}`,
+  orderAndPay: (amount) => `下单并付款 ${amount}`,
+  orderToPay: '下单（须付款）',
   paying: '正在打开付款页面…',
   checkout: '去结算',
   cancel: '取消',

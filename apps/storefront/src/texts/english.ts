@@ -23,6 +23,7 @@ export const english = {
   imprint: 'Imprint',
   returns: 'Returns',
   privacy: 'Privacy',
+  shopTerms: 'Terms',
 
   offline: 'You are offline. This page continues by itself as soon as you are connected again.',
 
@@ -149,6 +150,9 @@ export const english = {
   payIn: 'Time left to pay',
   payBy: (time: string) => `Pay by ${time}`,
   pay: (amount: string) => `Pay ${amount}`,
+  /** For shops with terms: the law of the EU wants a button to say that the order costs money. */
+  orderAndPay: (amount: string) => `Order and pay ${amount}`,
+  orderToPay: 'Order with obligation to pay',
   paying: 'Opening the payment…',
   /** Instead of `pay`, if the shop's page takes the payment. */
   checkout: 'To the checkout',

@@ -199,6 +199,7 @@ export const storefront = {
   imprint: 'Impressum',
   returns: 'Widerruf und Rückgabe',
   privacy: 'Datenschutz',
+  shopTerms: 'AGB',
 
   offline: 'Sie sind offline. Sobald die Verbindung wieder steht, geht es automatisch weiter.',
 
@@ -312,6 +313,8 @@ export const storefront = {
   payBy: (time: string) => `Bezahlen bis ${time} Uhr`,
   // German law allows no other words on this button (§ 312j BGB).
   pay: () => 'Zahlungspflichtig bestellen',
+  orderAndPay: () => 'Zahlungspflichtig bestellen',
+  orderToPay: 'Zahlungspflichtig bestellen',
   paying: 'Zahlung wird geöffnet …',
   checkout: 'Zur Kasse',
   cancel: 'Stornieren',
@@ -426,6 +429,34 @@ export const pickup = {
   copy: 'Kopieren',
   copied: 'Kopiert',
   copyByHand: 'Der Code ist markiert. Sie können ihn jetzt kopieren.',
+};
+
+export const buyerWithdrawal = {
+  withdraw: 'Vertrag widerrufen',
+  confirm: 'Widerruf bestätigen',
+  confirming: 'Wird gesendet …',
+  title: (order: string) => `Bestellung ${order} widerrufen`,
+  account: (account: string) => `Ihr Konto: ${account}`,
+  units: 'Diese Artikel widerrufen',
+  noUnits: 'Wählen Sie mindestens einen Artikel.',
+  reason: 'Grund (optional)',
+  hint: 'Sie erhalten eine Bestätigung per E-Mail. Der Shop kümmert sich um Rücksendung und Erstattung.',
+  keep: 'Bestellung behalten',
+  received: 'Widerruf eingegangen',
+  yourReason: (reason: string) => `Grund: ${reason}`,
+  states: {
+    open: 'Der Shop meldet sich bei Ihnen oder erstattet den Betrag.',
+    refunded: 'Der Shop hat die Erstattung veranlasst.',
+    answered: 'Der Shop hat ihn als beantwortet markiert.',
+  },
+};
+
+export const buyerWithdrawalMails = {
+  heading: 'Ihr Widerruf ist eingegangen',
+  received: (order: string, at: string) =>
+    `Sie haben am ${at} den Kauf der folgenden Artikel widerrufen (Bestellung ${order}).`,
+  next: 'Der Shop ist informiert und kümmert sich um Rücksendung und Erstattung. Bitte bewahren Sie diese E-Mail als Bestätigung auf.',
+  reason: 'Ihr Grund',
 };
 
 export const pay = {
@@ -573,7 +604,14 @@ export const mails = {
     }),
   },
   goods: (quantity: number, title: string) => `${quantity} × ${title}`,
-  names: { sale: 'Aktion', shipping: 'Versand', amount: 'Betrag', order: 'Bestellnummer', to: 'Lieferung an' },
+  names: {
+    sale: 'Aktion',
+    shipping: 'Versand',
+    amount: 'Betrag',
+    order: 'Bestellnummer',
+    to: 'Lieferung an',
+    terms: 'AGB',
+  },
   freeShipping: 'Kostenlos',
   buttons: { pay: 'Jetzt bezahlen', address: 'Adresse angeben', codes: 'Codes anzeigen', order: 'Bestellung ansehen' },
   noLink: 'Sie finden Ihre Bestellung im Shop unter „Bestellungen“.',

@@ -511,6 +511,11 @@ export interface Schemas {
         /** @description The released order whose late payment has bought this one. */
         replaces?: Schemas["Id"];
         refund?: Schemas["OrderRefund"];
+        terms?: Schemas["OrderTerms"];
+        /** @description The buyer has withdrawn from the purchase, or from parts of it. Oldest first. Absent: never. */
+        buyerWithdrawals?: Schemas["BuyerWithdrawal"][];
+        /** @description The units from which the buyer can withdraw: those of a paid order with `terms` that are neither refunded nor withdrawn. Absent: none. */
+        withdrawable?: Schemas["ReservationItem"][];
         /** @description The buyer. Only in answers to staff. */
         accountId?: string;
         /** @description Absent before the order is packed. */
@@ -722,8 +727,17 @@ export interface Schemas {
         imprintUrl?: string | null;
         returnsUrl?: string | null;
         privacyUrl?: string | null;
+        /** @description The terms of sale. With them, the buttons that order say that it costs money, new orders store the terms, and their buyers can withdraw. */
+        termsUrl?: string | null;
+        /** @description Your name for the present terms, such as `2026-11`. One line of at most 100 characters. Needs `termsUrl`. */
+        termsVersion?: string | null;
         /** @description Codes such as `DE`. The address form offers these countries first, and all others after them. */
         countries?: string[] | null;
+    };
+    /** @description The shop's `termsUrl` and `termsVersion` when the order was made. They never change. Absent if the shop had none, or if a sales partner has sold the order. */
+    OrderTerms: {
+        url: string;
+        version?: string;
     };
     /** @description How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent. */
     Shop: {
@@ -734,6 +748,8 @@ export interface Schemas {
         imprintUrl?: string;
         returnsUrl?: string;
         privacyUrl?: string;
+        termsUrl?: string;
+        termsVersion?: string;
         countries?: string[];
     };
     Picture: {
@@ -1361,7 +1377,7 @@ export interface Schemas {
         /** @description An https URL without a user name. */
         url: string;
         /** @description Only these types of events. Null: all. */
-        types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "refund.wanted" | "sale.opened" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
+        types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
     };
     Webhook: {
         merchantId: string;
@@ -1527,6 +1543,8 @@ export interface Schemas {
         paidUntil?: Schemas["TimestampInput"];
         /** @enum {string} */
         recipient?: "missing";
+        /** @enum {string} */
+        buyerWithdrawal?: "open";
         search?: string;
     };
     OrderExport: {
@@ -1749,6 +1767,35 @@ export interface Schemas {
     OrderCancelRequest: {
         /** @description For the audit log. */
         reason: string;
+    };
+    BuyerWithdrawalRequest: {
+        /** @description Absent: all that is `withdrawable`. */
+        items?: Schemas["ReservationItemInput"][];
+        /** @description Buyers need not give one. */
+        reason?: string;
+    };
+    BuyerWithdrawalAnswer: {
+        /** @description The `number` of the withdrawal. */
+        number: number;
+    };
+    BuyerWithdrawal: {
+        /** @description Counts the withdrawals from one order. */
+        number: number;
+        /**
+         * @description `refunded`: staff have refunded these items or the whole order. A refund of an amount leaves it `open`.
+         * @enum {string}
+         */
+        state: "open" | "refunded" | "answered";
+        items: Schemas["ReservationItem"][];
+        /** @description Null if the buyer gave none, or if the buyer's data was erased. */
+        reason: string | null;
+        declaredAt: Schemas["Timestamp"];
+        answeredAt: Schemas["Timestamp"] | null;
+    };
+    /** @description These fields of the order. */
+    BuyerWithdrawals: {
+        buyerWithdrawals?: Schemas["BuyerWithdrawal"][];
+        withdrawable?: Schemas["ReservationItem"][];
     };
     SoldItems: {
         saleId: Schemas["Id"];
@@ -3450,6 +3497,8 @@ export interface Operations {
                 itemId?: Schemas["Id"];
                 /** @enum {string} */
                 recipient?: "missing";
+                /** @enum {string} */
+                buyerWithdrawal?: "open";
                 paidFrom?: Schemas["TimestampInput"];
                 paidUntil?: Schemas["TimestampInput"];
                 search?: string;
@@ -3801,6 +3850,28 @@ export interface Operations {
         answer: Schemas["CodeReissue"];
         /** @constant */
         answerName: "CodeReissue";
+    };
+    declareBuyerWithdrawal: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["BuyerWithdrawalRequest"];
+        };
+        answer: Schemas["BuyerWithdrawals"];
+        /** @constant */
+        answerName: "BuyerWithdrawals";
+    };
+    answerBuyerWithdrawal: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["BuyerWithdrawalAnswer"];
+        };
+        answer: Schemas["BuyerWithdrawals"];
+        /** @constant */
+        answerName: "BuyerWithdrawals";
     };
     auditSale: {
         input: {

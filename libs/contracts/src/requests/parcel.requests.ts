@@ -22,6 +22,8 @@ export const parcelRequests = {
     parcels: z.record(z.string(), z.int().min(1)).optional(),
   }).answer<{
     refused: { rid: string; state: string | null }[];
+    /** The orders whose parcels leave although their buyers have withdrawn. Absent: none. */
+    withBuyerWithdrawal?: string[];
   }>(),
   /**
    * Does one step for several parcels, and returns the results in the same sequence. A refused parcel does not keep the others.

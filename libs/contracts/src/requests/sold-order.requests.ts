@@ -46,6 +46,7 @@ export const soldOrderFilters = {
   paidUntilMs: timeMs.nullish(),
   /** The sale asks for a recipient, and it is not given yet. */
   recipient: z.enum(['missing']).nullish(),
+  buyerWithdrawal: z.enum(['open']).nullish(),
   search: z.string().nullish(),
 };
 

@@ -19,6 +19,8 @@ export interface OrderDocumentView extends Always<'OrderDocument', 'lines'> {
   cause?: EndCause;
 }
 
+export type BuyerWithdrawalView = Schema<'BuyerWithdrawal'>;
+export type BuyerWithdrawalsView = Schema<'BuyerWithdrawals'>;
 export type OrderPaymentView = Schema<'OrderPayment'>;
 export type OrderRefundDocumentView = Schema<'OrderRefundEntry'>;
 export type RecipientView = Schema<'OrderRecipient'>;

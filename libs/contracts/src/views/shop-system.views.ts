@@ -12,6 +12,7 @@ export const eventTypes = [
   'order.shipped',
   'order.delivered',
   'order.changed',
+  'order.buyer-withdrew',
   'refund.wanted',
   'sale.opened',
   'sale.ended',

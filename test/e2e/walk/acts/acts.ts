@@ -8,6 +8,7 @@ import { partnerActs } from './partner.acts.js';
 import { refusalActs } from './refusal.acts.js';
 import { saleActs } from './sale.acts.js';
 import { shippingActs } from './shipping.acts.js';
+import { withdrawalActs } from './withdrawal.acts.js';
 
 export const acts: readonly Act[] = [
   ...buyerActs,
@@ -15,6 +16,7 @@ export const acts: readonly Act[] = [
   ...moneyActs,
   ...refusalActs,
   ...deliveryActs,
+  ...withdrawalActs,
   ...partnerActs,
   ...saleActs,
   ...hoarderActs,
@@ -25,7 +27,7 @@ export const acts: readonly Act[] = [
 export const noActs: Readonly<Record<string, readonly string[]>> = {
   'each walk sends it at its start': [
     ...['createSale', 'submitSale', 'approveSale', 'createActivity', 'submitActivity', 'approveActivity'],
-    ...['savePartner', 'changePartnerSecret'],
+    ...['saveShop', 'savePartner', 'changePartnerSecret'],
   ],
   'each walk sends it at its end': ['startOrderExport'],
   'the providers send it when an act pays or refunds there': ['receivePaymentCallback'],
@@ -38,7 +40,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
   ],
   'it decides who may call the API, and moves no unit and no money': ['createApiKey', 'revokeApiKey'],
   'it changes only texts or pictures, or where messages go': [
-    ...['saveShop', 'uploadPicture', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
+    ...['uploadPicture', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
     ...['setReminder', 'deleteReminder', 'stopReminder'],
     ...['saveWebhook', 'removeWebhook', 'testWebhook', 'changeWebhookSecret', 'sendEventsAgain'],
   ],

@@ -80,7 +80,8 @@ paths:
         - For the warehouse: `units to pack` is what the order still owes, or what a waiting pickup order has reserved. `quantity`
           is what the buyer ordered, and `units refunded` what was refunded. `cause` says why an order has ended.
           `short number` is the order number that the buyer sees.
-          `full address` is the address in one line, as its country writes it.
+          `full address` is the address in one line, as its country writes it. `buyer withdrawal` is the state of the buyer's withdrawal
+          from the row's item: do not ship an `open` one unknowingly.
         - For the accountant: `shipping` is the fee that `amount` includes. `account`, `provider`, `payment` and `payment reference` name the buyer and the payment. The sums of
           `taken`, `returned` and `waiting` equal `money` of the sale's report. So do `amount` and `refunded`, over the orders that
           are `PAID` or `FULFILLED`. `refunds` and `refunded at (UTC)` list each refund, separated by semicolons. `other payments`
@@ -252,6 +253,7 @@ components:
         paidFrom: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
         paidUntil: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
         recipient: { type: string, enum: [missing] }
+        buyerWithdrawal: { type: string, enum: [open] }
         search: { type: string, minLength: 1, maxLength: 2000 }
       additionalProperties: false
     OrderExport:

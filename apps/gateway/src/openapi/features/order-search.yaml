@@ -41,6 +41,7 @@ paths:
         - { $ref: '#/components/parameters/DeliveryFilter' }
         - { $ref: '#/components/parameters/ItemFilter' }
         - { $ref: '#/components/parameters/RecipientFilter' }
+        - { $ref: 'buyer-withdrawals.yaml#/components/parameters/BuyerWithdrawalFilter' }
         - { $ref: '#/components/parameters/PaidFrom' }
         - { $ref: '#/components/parameters/PaidUntil' }
         - { $ref: '#/components/parameters/OrderSearch' }

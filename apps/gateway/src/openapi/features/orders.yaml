@@ -242,6 +242,15 @@ components:
           $ref: 'common.yaml#/components/schemas/Id'
           description: The released order whose late payment has bought this one.
         refund: { $ref: '#/components/schemas/OrderRefund' }
+        terms: { $ref: 'shop.yaml#/components/schemas/OrderTerms' }
+        buyerWithdrawals:
+          type: array
+          items: { $ref: 'buyer-withdrawals.yaml#/components/schemas/BuyerWithdrawal' }
+          description: 'The buyer has withdrawn from the purchase, or from parts of it. Oldest first. Absent: never.'
+        withdrawable:
+          type: array
+          items: { $ref: 'reservations.yaml#/components/schemas/ReservationItem' }
+          description: 'The units from which the buyer can withdraw: those of a paid order with `terms` that are neither refunded nor withdrawn. Absent: none.'
         accountId: { type: string, description: The buyer. Only in answers to staff. }
         parcels:
           type: array

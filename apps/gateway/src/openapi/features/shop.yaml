@@ -40,12 +40,23 @@ components:
         imprintUrl: { type: [string, 'null'], description: Pages begin with `https://`. }
         returnsUrl: { type: [string, 'null'] }
         privacyUrl: { type: [string, 'null'] }
+        termsUrl:
+          type: [string, 'null']
+          description: The terms of sale. With them, the buttons that order say that it costs money, new orders store the terms, and their buyers can withdraw.
+        termsVersion:
+          type: [string, 'null']
+          description: Your name for the present terms, such as `2026-11`. One line of at most 100 characters. Needs `termsUrl`.
         countries:
           type: [array, 'null']
           maxItems: 252
           items: { type: string }
           description: Codes such as `DE`. The address form offers these countries first, and all others after them.
       additionalProperties: false
+    OrderTerms:
+      type: object
+      required: [url]
+      properties: { url: { type: string }, version: { type: string } }
+      description: The shop's `termsUrl` and `termsVersion` when the order was made. They never change. Absent if the shop had none, or if a sales partner has sold the order.
     Shop:
       type: object
       required: [name]
@@ -57,5 +68,7 @@ components:
         imprintUrl: { type: string }
         returnsUrl: { type: string }
         privacyUrl: { type: string }
+        termsUrl: { type: string }
+        termsVersion: { type: string }
         countries: { type: array, items: { type: string } }
       description: How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent.

@@ -138,6 +138,7 @@ components:
               - order.shipped
               - order.delivered
               - order.changed
+              - order.buyer-withdrew
               - refund.wanted
               - sale.opened
               - sale.ended

@@ -2,6 +2,7 @@ import { owedGoods, saleOfReservation, type Answer, type Ask } from '@floodgate/
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { WithdrawalStore } from '../../payment/closing/withdrawal/withdrawal.store.js';
+import { stateOfDeclared } from '../../purchase/order/buyer-withdrawal.js';
 import { isLive, standingOuts } from '../../purchase/order/lines.js';
 import { addMoves, readLines, undoParcels, type NewMove, type OrderLines } from '../../purchase/order/lines.store.js';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
@@ -11,7 +12,7 @@ import { publicState } from '../../purchase/order/order.transitions.js';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 
-type Refused = Answer<'note-shipments'>['refused'];
+type Noted = Required<Answer<'note-shipments'>>;
 
 /** Turns the parcels of fulfilment into moves, and refuses parcels that must not leave. */
 @Controller()
@@ -26,18 +27,20 @@ export class ShipmentController {
 
   @Answers('note-shipments')
   async note(ask: Ask<'note-shipments'>): Promise<Answer<'note-shipments'>> {
-    const refused: Refused = [];
+    const noted: Noted[] = [];
     for (const [saleId, rids] of Map.groupBy(new Set(ask.rids), (rid) => saleOfReservation(rid) ?? ''))
-      refused.push(...(await this.database.transaction((tx) => this.move(tx, saleId, { ...ask, rids }))));
-    return { refused };
+      noted.push(await this.database.transaction((tx) => this.move(tx, saleId, { ...ask, rids })));
+    const refused = noted.flatMap((one) => one.refused);
+    const withBuyerWithdrawal = noted.flatMap((one) => one.withBuyerWithdrawal);
+    return { refused, ...(withBuyerWithdrawal.length > 0 && { withBuyerWithdrawal }) };
   }
 
-  private async move(tx: Transaction, saleId: string, ask: Ask<'note-shipments'>): Promise<Refused> {
+  private async move(tx: Transaction, saleId: string, ask: Ask<'note-shipments'>): Promise<Noted> {
     if (!ask.isShipped) await this.lockLanes(tx, saleId, ask.rids);
     const orders = new Map((await this.orders.lockAll(tx, saleId, ask.rids)).map((order) => [order.rid, order]));
     const found = await readLines(tx, [...orders.values()]);
     const isWithdrawn = (await this.sales.read(tx, saleId))?.state === 'WITHDRAWN';
-    const refused: Refused = [];
+    const refused: Noted['refused'] = [];
     const moves = ask.rids.flatMap((rid): NewMove[] => {
       const [order, own] = [orders.get(rid), found.get(rid)];
       if (!ask.isShipped) return undoParcels(rid, own?.moves ?? []);
@@ -53,7 +56,9 @@ export class ShipmentController {
     await this.announcer.changed(tx, moved, ask.isShipped ? { byParcel: true } : {});
     // The buyer has neither the goods nor the money now, so the withdrawal must look at the order again.
     if (isWithdrawn && moves.length > 0) await this.withdrawals.reopen(tx, saleId);
-    return refused;
+    const hasWithdrawn = (order: OrderRow): boolean =>
+      found.get(order.rid)!.declared.some((one) => stateOfDeclared(order, one) === 'open');
+    return { refused, withBuyerWithdrawal: [...orders.values()].filter(hasWithdrawn).map(({ rid }) => rid) };
   }
 
   /** A withdrawal waits for these locks before it reads the orders. So it sees an undo, or the undo sees the withdrawal. */

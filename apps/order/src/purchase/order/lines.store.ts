@@ -1,7 +1,14 @@
 import type { ItemQuantity, OrderLineView } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
+import type { Declared } from './buyer-withdrawal.js';
 import { linesOf, standingOuts, type LinedOrder, type Move } from './lines.js';
-import { isRefundedByItemSql, movesSql, unusedCodesSql } from './lines.sql.js';
+import {
+  buyerWithdrawalsSql,
+  isRefundedByItemSql,
+  isWithdrawalRefundedSql,
+  movesSql,
+  unusedCodesSql,
+} from './lines.sql.js';
 import type { OrderRow } from './order.row.js';
 
 /*
@@ -13,6 +20,8 @@ export interface OrderLines {
   lines: OrderLineView[];
   /** Oldest first. Their count is the version of the lines. */
   moves: (Move & { atMs: number })[];
+  /** The buyer's withdrawals, oldest first. */
+  declared: Declared[];
 }
 
 /** One act that moves units of an order. */
@@ -26,6 +35,7 @@ interface Row {
   vouchers: string[];
   unusedCodes: Record<string, number> | null;
   moves: OrderLines['moves'] | null;
+  declared: Declared[] | null;
 }
 
 /** The lines of each of these orders, by id. One statement. */
@@ -41,7 +51,9 @@ export async function readLines(
           JOIN LATERAL (SELECT item_id FROM sale_item WHERE sale_id = o.sale_id AND item_id = w.item_id AND kind = 'voucher' OFFSET 0) AS i ON true) AS vouchers,
         (SELECT json_object_agg(item_id, codes) FROM (SELECT item_id, count(*) AS codes FROM ${unusedCodesSql} AS u GROUP BY 1) AS n) AS "unusedCodes",
         (SELECT json_agg(json_build_object('number', number, 'itemId', item_id, 'quantity', quantity, 'kind', kind, 'cause', cause, 'causeId', cause_id,
-          'undoes', undoes, 'atMs', floor(extract(epoch FROM at) * 1000)) ORDER BY at, number, item_id) FROM ${movesSql} AS v) AS moves
+          'undoes', undoes, 'atMs', floor(extract(epoch FROM at) * 1000)) ORDER BY at, number, item_id) FROM ${movesSql} AS v) AS moves,
+        (SELECT json_agg(json_build_object('number', number, 'items', items, 'reason', reason, 'declaredAtMs', floor(extract(epoch FROM declared_at) * 1000),
+          'answeredAtMs', floor(extract(epoch FROM answered_at) * 1000), 'isRefunded', ${isWithdrawalRefundedSql}) ORDER BY number) FROM ${buyerWithdrawalsSql} AS w) AS declared
       FROM unnest($1::text[], $2::text[], $3::text[]) AS o (sale_id, rid, item_ids)`,
     values: [
       texts(orders.map(({ saleId }) => saleId)),
@@ -52,9 +64,9 @@ export async function readLines(
   const found = new Map(rows.map((row) => [row.rid, row]));
   return new Map(
     orders.map((order) => {
-      const { vouchers, unusedCodes, moves } = found.get(order.rid)!;
+      const { vouchers, unusedCodes, moves, declared } = found.get(order.rid)!;
       const lines = linesOf(order, new Set(vouchers), unusedCodes ?? {}, moves ?? []);
-      return [order.rid, { lines, moves: moves ?? [] }];
+      return [order.rid, { lines, moves: moves ?? [], declared: declared ?? [] }];
     }),
   );
 }

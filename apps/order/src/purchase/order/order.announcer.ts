@@ -2,6 +2,7 @@ import {
   holderOf,
   type Allotment,
   type ItemQuantity,
+  type MessageBody,
   type MessageName,
   type OrderNotice,
   type SyncRow,
@@ -129,7 +130,11 @@ export class OrderAnnouncer {
   }
 
   /** Sends order.changed. Ignores orders that were never paid. */
-  async changed(tx: Transaction, orders: readonly OrderRow[], more: Pick<OrderNotice, 'byParcel'> = {}): Promise<void> {
+  async changed(
+    tx: Transaction,
+    orders: readonly OrderRow[],
+    more: Pick<OrderNotice, 'byParcel' | 'byBuyerWithdrawal'> = {},
+  ): Promise<void> {
     const paid = orders.filter(({ paidAt }) => paidAt !== null);
     const noticeOf = await withLines(tx, paid);
     await this.outbox.add(
@@ -137,6 +142,16 @@ export class OrderAnnouncer {
       'order.changed',
       bodiesOf(paid, (order) => ({ ...noticeOf(order), ...more })),
     );
+  }
+
+  /** Tells the merchant that the buyer has withdrawn from the purchase, and has the buyer's confirmation sent. */
+  async buyerWithdrew(
+    tx: Transaction,
+    order: OrderRow,
+    withdrawal: MessageBody<'confirm-buyer-withdrawal'>['withdrawal'],
+  ): Promise<void> {
+    await this.changed(tx, [order], { byBuyerWithdrawal: true });
+    await this.outbox.add(tx, 'confirm-buyer-withdrawal', [{ saleId: order.saleId, order: notice(order), withdrawal }]);
   }
 
   /** Sends order.replaced: the buyer's late payment bought the units again, as order `newRid`. */
@@ -266,6 +281,7 @@ function notice(order: OrderRow, money?: Pick<PaymentMoney, 'taken' | 'parts'>):
     items: order.items,
     number: order.number,
     ...(order.reference === null ? {} : { reference: order.reference }),
+    ...(order.terms && (order.state === 'PENDING' || order.state === 'PAID') ? { terms: order.terms } : {}),
     ...(isPaidBack(order) ? { paidBack: true } : {}),
     ...(isRefunded(order) ? { refunded: true } : {}),
     ...(money && money.taken !== order.amount ? { taken: money.taken } : {}),

@@ -1,4 +1,11 @@
-import { refuse, type EndCause, type ItemQuantity, type Refusal, type ReleaseReason } from '@floodgate/contracts';
+import {
+  refuse,
+  type EndCause,
+  type ItemQuantity,
+  type Refusal,
+  type ReleaseReason,
+  type ShopTerms,
+} from '@floodgate/contracts';
 import type { OrderState } from './order.transitions.js';
 
 /**
@@ -38,12 +45,14 @@ export interface OrderRow {
   missing: ItemQuantity[] | null;
   /** The shop's own reference. */
   reference: string | null;
+  /** The terms of the shop when the order was made. */
+  terms: ShopTerms | null;
 }
 
 /** The columns of {@link OrderRow}, for statements that read or return whole rows. `orders` needs the alias o. */
 export const orderColumns = `o.sale_id AS "saleId", o.rid, o.lane, o.account_id AS "accountId", o.ip_hash AS "ipHash", o.number::float8 AS number,
   o.items, o.state, o.reason, o.cause, o.version, o.amount::float8 AS amount, o.shipping::float8 AS shipping, o.currency, o.pay_by AS "payBy", o.reserved_at AS "reservedAt",
-  o.created_at AS "createdAt", o.updated_at AS "updatedAt", o.paid_at AS "paidAt", o.closing_since AS "closingSince", o.missing, o.reference`;
+  o.created_at AS "createdAt", o.updated_at AS "updatedAt", o.paid_at AS "paidAt", o.closing_since AS "closingSince", o.missing, o.reference, o.terms`;
 
 /** Also the answer for an order of another account or merchant. */
 export const noSuchOrder = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');

@@ -75,11 +75,11 @@ export class OrderStore {
     if (!first) return;
     await tx.query({
       name: 'orders-insert',
-      text: `INSERT INTO orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash, number, items, state, reason, amount, pay_by, reserved_at, shipping)
+      text: `INSERT INTO orders (sale_id, currency, created_at, updated_at, rid, lane, account_id, ip_hash, number, items, state, reason, amount, pay_by, reserved_at, shipping, terms)
         SELECT $1, $2, $3, $3, n.rid, n.lane, n.account_id, n.ip_hash, n.number, n.items, n.state, n.reason, n.amount,
-          CASE WHEN n.pay_by_ms > 0 THEN to_timestamp(n.pay_by_ms / 1000) END, to_timestamp(n.reserved_at_ms / 1000), nullif(n.shipping, -1)
-        FROM unnest($4::text[], $5::int[], $6::text[], $7::text[], $8::bigint[], $9::jsonb[], $10::text[], $11::text[], $12::bigint[], $13::float8[], $14::float8[], $15::bigint[])
-          AS n (rid, lane, account_id, ip_hash, number, items, state, reason, amount, pay_by_ms, reserved_at_ms, shipping)`,
+          CASE WHEN n.pay_by_ms > 0 THEN to_timestamp(n.pay_by_ms / 1000) END, to_timestamp(n.reserved_at_ms / 1000), nullif(n.shipping, -1), n.terms
+        FROM unnest($4::text[], $5::int[], $6::text[], $7::text[], $8::bigint[], $9::jsonb[], $10::text[], $11::text[], $12::bigint[], $13::float8[], $14::float8[], $15::bigint[], $16::jsonb[])
+          AS n (rid, lane, account_id, ip_hash, number, items, state, reason, amount, pay_by_ms, reserved_at_ms, shipping, terms)`,
       values: [
         first.saleId,
         first.currency,
@@ -97,6 +97,7 @@ export class OrderStore {
         numbers(orders.map((o) => o.reservedAt.getTime())),
         // `unnest` fills a shorter array with nulls.
         numbers(orders.some((o) => o.shipping !== null) ? orders.map((o) => o.shipping ?? -1) : []),
+        texts(orders.some((o) => o.terms) ? orders.map((o) => o.terms && JSON.stringify(o.terms)) : []),
       ],
     });
   }

@@ -155,7 +155,9 @@ export class Arbiter {
     const locked = await this.lockOrders(tx, saleId, [before], 'close');
     const purchase = locked?.purchases[0];
     if (!locked || purchase?.order.state !== 'PENDING') return null;
-    const work: PurchaseWork = { ...locked.work, together: [], allotments: [], replacedBy: rid };
+    // The new order continues the purchase, so it keeps its terms.
+    const sale = { ...locked.work.sale, terms: purchase.order.terms };
+    const work: PurchaseWork = { ...locked.work, sale, together: [], allotments: [], replacedBy: rid };
     const { lane, accountId, ipHash, number, items, reservedAt, reference } = purchase.order;
     await this.saga.inventory.foundMissing(work, lane, missing);
     await this.ending.dropMissing(work, purchase.order, missing, rid);

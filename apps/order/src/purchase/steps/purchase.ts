@@ -82,6 +82,8 @@ export function newPurchase(
     closingSince: null,
     missing: null,
     reference: null,
+    // The buyers of a sales partner have not seen the shop's terms.
+    terms: reservation.accountId.startsWith('partner:') ? null : sale.terms,
   };
   return { order, hasRow: false, holdsStock: 'no' };
 }

@@ -1,6 +1,7 @@
 import { idEndIn, idEndSql, type OrderView, type ReservationState } from '@floodgate/contracts';
 import { Database, packCursor, texts, unpackCursor, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { buyerWithdrawalsOf } from '../order/buyer-withdrawal.js';
 import { linesOf, standingOuts } from '../order/lines.js';
 import { readLines } from '../order/lines.store.js';
 import { orderColumns, type OrderRow } from '../order/order.row.js';
@@ -98,7 +99,8 @@ export class OrderListStore {
     const vouchers = new Set([...facts].flatMap(([itemId, { isVoucher }]) => (isVoucher ? [itemId] : [])));
     return orders.map((order) => {
       const lines = moved.get(order.rid)?.lines ?? linesOf(order, vouchers);
-      const view = orderView(order, facts, { ...later.get(order.rid), lines });
+      const withdrawals = buyerWithdrawalsOf(order, { lines, declared: moved.get(order.rid)?.declared ?? [] });
+      const view = orderView(order, facts, { ...later.get(order.rid), lines, ...withdrawals });
       const handOver = standingOuts(moved.get(order.rid)?.moves ?? []).find(({ cause }) => cause === 'receipt');
       return handOver ? { ...view, handedOverAt: new Date(handOver.atMs).toISOString() } : view;
     });

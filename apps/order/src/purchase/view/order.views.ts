@@ -82,7 +82,7 @@ export function reservationView(order: OrderRow, vouchers: ReadonlySet<string>):
 export function orderView(
   order: OrderRow,
   facts: ReadonlyMap<string, ItemFacts>,
-  replacement: Replacement & Pick<OrderView, 'refund' | 'lines'> = {},
+  replacement: Replacement & Pick<OrderView, 'refund' | 'lines' | 'buyerWithdrawals' | 'withdrawable'> = {},
 ): OrderView {
   const cause = causeOf(order);
   return {
@@ -105,6 +105,7 @@ export function orderView(
     ...(order.items.some(({ itemId }) => facts.get(itemId)?.isWithdrawn) ? { saleWithdrawn: true } : {}),
     ...(order.items.some(({ itemId }) => facts.get(itemId)?.isPickup) ? { atPickup: true } : {}),
     ...(cause ? { cause } : {}),
+    ...(order.terms ? { terms: order.terms } : {}),
     ...replacement,
   };
 }

@@ -19,7 +19,7 @@ export const isLetterOfPerson = `(t.reservation_ids && :rids OR ${namesPerson(`e
 
 const purchases: Declaration = {
   orders: {
-    plain: 'sale_id rid items state reason cause currency close_error missing',
+    plain: 'sale_id rid items state reason cause currency close_error missing terms',
     rules: [
       {
         rows: ofOrders,
@@ -66,6 +66,7 @@ const purchases: Declaration = {
     rules: [{ rows: `${ofOrders} AND t.cause = 'receipt'`, set: { cause_id: 'NULL' } }],
   },
   forgiven_order: { plain: 'sale_id rid' },
+  buyer_withdrawal: { plain: 'sale_id rid items', rules: [{ rows: ofOrders, set: { reason: 'NULL' } }] },
   old_move: { plain: 'sale_id rid' },
   line_place: {
     plain: 'sale_id',
@@ -229,6 +230,7 @@ const sales: Declaration = {
     exports: '',
   },
   sale_item: { plain: 'sale_id item_id sku_id title image_url kind later_waves waves_added_at_ms' },
+  shop_terms: { plain: 'terms', staff: 'merchant_id' },
   sale_purge: { plain: 'sale_id head' },
 };
 

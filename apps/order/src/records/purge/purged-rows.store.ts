@@ -78,6 +78,7 @@ const afterOrders: readonly string[] = [
     'forgiven_order',
     'move',
     'old_move',
+    'buyer_withdrawal',
     'wish',
     'stock_change',
     'line_place',

@@ -1,6 +1,7 @@
 import { moneyText, type ReleaseReason, type View } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
+import type { Declared } from '../../purchase/order/buyer-withdrawal.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 
 /** A payment of an order, with its refunds. Amounts in minor units of the order's currency. */
@@ -48,16 +49,22 @@ export function orderStory(
   order: OrderRow,
   titleOf: (itemId: string) => string,
   payments: readonly PaymentFacts[],
+  withdrawals: readonly Declared[],
 ): View.StoryEvent[] {
   const { saleId, rid: orderId, currency, amount, state, reason, payBy, paidAt } = order;
   const money = (minor: number): string => moneyText({ amount: minor, currency });
-  const goods = order.items.map(({ itemId, quantity }) => `${quantity} x ${titleOf(itemId)}`).join(', ');
+  const goods = (items: OrderRow['items']): string =>
+    items.map(({ itemId, quantity }) => `${quantity} x ${titleOf(itemId)}`).join(', ');
   const told: [at: Date | null, text: string][] = [
-    [order.reservedAt, `reserved ${goods}`],
+    [order.reservedAt, `reserved ${goods(order.items)}`],
     [payBy && order.createdAt, `got the order of ${money(amount)}, to be paid by ${payBy && isoTime(payBy.getTime())}`],
     ...payments.flatMap((payment) => paymentStory(payment, money)),
     [paidAt, `the order was paid with ${money(amount)}`],
     [state === 'FULFILLED' ? order.updatedAt : null, 'the order was handed over'],
+    ...withdrawals.flatMap(({ items, reason: given, declaredAtMs, answeredAtMs }): [Date | null, string][] => [
+      [new Date(declaredAtMs), `withdrew from the purchase of ${goods(items)}${given === null ? '' : `: ${given}`}`],
+      [answeredAtMs === null ? null : new Date(answeredAtMs), 'staff marked the withdrawal as answered'],
+    ]),
     [state === 'CLOSING' || state === 'REFUNDING' ? order.closingSince : null, `the order began to end: ${why(order)}`],
     [state === 'CLOSED' ? order.updatedAt : null, `the order ended: ${why({ reason, paidAt })}`],
   ];

@@ -1,6 +1,7 @@
 import type { View } from '@floodgate/contracts';
 import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { readLines } from '../../purchase/order/lines.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { ReportStore } from '../report/report.store.js';
@@ -32,9 +33,15 @@ export class StoryStore {
   /** What happened to these orders, one after the other. */
   async ofOrders(orders: readonly OrderRow[]): Promise<View.StoryEvent[]> {
     if (orders.length === 0) return [];
-    const [facts, payments] = await Promise.all([this.lists.itemFacts(orders), this.payments(orders)]);
+    const [facts, payments, lines] = await Promise.all([
+      this.lists.itemFacts(orders),
+      this.payments(orders),
+      readLines(this.database, orders),
+    ]);
     const titleOf = (itemId: string): string => facts.get(itemId)?.title ?? itemId;
-    return orders.flatMap((order) => orderStory(order, titleOf, payments.get(order.rid) ?? []));
+    return orders.flatMap((order) =>
+      orderStory(order, titleOf, payments.get(order.rid) ?? [], lines.get(order.rid)!.declared),
+    );
   }
 
   /** The person's place in the waiting line of a sale, if it had one. */

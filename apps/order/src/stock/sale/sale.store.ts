@@ -10,6 +10,7 @@ import {
   type Refusal,
   type SaleDocument,
   type Shipping,
+  type ShopTerms,
   type StoredSaleState,
 } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
@@ -45,12 +46,15 @@ export interface SaleCopy {
   stockFreed: boolean;
   /** Null if its times and prices have never changed. */
   versions: SaleVersion[] | null;
+  /** The present terms of the merchant's shop. */
+  terms: ShopTerms | null;
   /** Time of this read by the database's clock, in epoch milliseconds. */
   readAtMs: number;
 }
 
 export const saleColumns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
   payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, collect_by_ms::float8 AS "collectByMs", returns, shipping, armed, stock_freed AS "stockFreed", versions,
+  (SELECT t.terms FROM shop_terms t WHERE t.merchant_id = sale.merchant_id) AS terms,
   (extract(epoch FROM clock_ms()) * 1000)::float8 AS "readAtMs"`;
 
 /** Thrown if this service does not have the sale yet. The sale follows within moments, so the caller tries again. */

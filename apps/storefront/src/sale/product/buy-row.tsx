@@ -4,6 +4,8 @@ import { useState } from 'preact/hooks';
 import { allowanceOf } from '../limits.js';
 import type { Purchase } from '../use-purchase.js';
 import type { Wishing } from '../use-wish.js';
+import { isBinding } from '../../terms/binding.js';
+import { TermsNote } from '../../terms/terms-note.js';
 import { useWords, type Words } from '../../texts/words.js';
 
 /** The sale, and what this buyer can do in it. */
@@ -32,7 +34,12 @@ export function BuyRow(props: Props): JSX.Element {
   const chosen = purchase.chosen.find(({ itemId }) => itemId === id)?.quantity ?? 0;
   const quantity = Math.max(1, Math.min(chosen || wanted, left));
   const toggle = (): void => purchase.choose(id, chosen ? 0 : quantity);
-  const main = item ? mainButton(item, props, { left, chosen, quantity, toggle }, words) : { text: t.unavailable };
+  const usual: MainButton = item
+    ? mainButton(item, props, { left, chosen, quantity, toggle }, words)
+    : { text: t.unavailable };
+  const binds = !!item && !!usual.press && isBinding(sale, item.price.amount);
+  const main: MainButton =
+    binds && item.price.amount > 0 && !usual.isOn ? { ...usual, text: t.orderToPay, name: undefined } : usual;
   const refusal = purchase.refusalOf(id) ?? (wishing?.refusal?.itemId === id ? wishing.refusal.why : null);
   return (
     <div class="row buy">
@@ -74,6 +81,9 @@ export function BuyRow(props: Props): JSX.Element {
       >
         {main.text}
       </button>
+      {binds && (
+        <TermsNote shop={sale.shop} lead={main.text === usual.text || usual.text === t.buy ? undefined : usual.text} />
+      )}
       {reached !== null && !item?.soldOut && <p>{t.atLimit(reached)}</p>}
       {view.repeated !== null && purchase.press?.of === id && <p role="status">{t.repeated}</p>}
       {refusal && (
@@ -97,7 +107,7 @@ interface Amount {
 interface MainButton {
   text: string;
   /** For screen readers. Default: the text and the item's title. */
-  name?: string;
+  name?: string | undefined;
   /** Without it, the text says why the buyer can do nothing. */
   press?: () => void;
   /** Whether the button reserves, now or later. */

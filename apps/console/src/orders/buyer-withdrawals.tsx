@@ -1,0 +1,47 @@
+import type { JSX } from 'preact';
+import { may } from '../frame/may.js';
+import type { Me } from '../frame/page.js';
+import { Confirm } from '../parts/confirm.js';
+import { Time, useLanguage } from '../parts/values.js';
+import { openWithdrawals, withTitles, type Order } from './order.js';
+import { itemsText } from './story.texts.js';
+import { useWithdrawalTexts } from './withdrawal.texts.js';
+
+/** The buyer's withdrawals from an order, and what staff can do about the open ones. */
+export function BuyerWithdrawals({ order, me }: { order: Order; me: Me }): JSX.Element {
+  const t = useWithdrawalTexts();
+  const language = useLanguage();
+  return (
+    <>
+      {order.buyerWithdrawals?.map(({ number, state, items, reason, declaredAt }) => (
+        <div key={number} class={`notice buyer-withdrawal ${state === 'open' ? 'is-open' : ''}`} role="note">
+          <b>{t.titles[state]}</b>
+          <p>
+            <span dir="auto">{itemsText(withTitles(order, items), language)}</span> · <Time iso={declaredAt} />
+          </p>
+          {reason !== null && <p dir="auto">{t.reason(reason)}</p>}
+          {state === 'open' && <p>{t.next}</p>}
+          {state === 'open' && may(me, 'answerBuyerWithdrawal', order.sale) && (
+            <Confirm
+              title={t.answerTitle}
+              action={t.answer}
+              onConfirm={(run) => run('answerBuyerWithdrawal', { path: { id: order.id }, body: { number } })}
+              done={t.answered}
+            >
+              <p>{t.answerHint}</p>
+            </Confirm>
+          )}
+        </div>
+      ))}
+    </>
+  );
+}
+
+/** For people who pack or ship an order whose buyer has withdrawn. */
+export function WithdrawalWarning({ order }: { order: Order }): JSX.Element | null {
+  const t = useWithdrawalTexts();
+  const language = useLanguage();
+  const items = openWithdrawals(order).flatMap((one) => one.items);
+  if (items.length === 0) return null;
+  return <p class="withdrawal-warning">{t.doNotShip(itemsText(withTitles(order, items), language))}</p>;
+}

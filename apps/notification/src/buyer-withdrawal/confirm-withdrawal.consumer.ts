@@ -1,0 +1,46 @@
+import { isRehearsal } from '@floodgate/contracts';
+import { Consume, type DeliveryOf } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { Channel } from '../channels/channel.js';
+import { SaleStore } from '../sale/sale.store.js';
+import { Settings } from '../settings.js';
+import { BuyerMessageStore, type News } from '../tell-buyer/buyer-message.store.js';
+import { ContactStore } from '../tell-buyer/contact.store.js';
+import { plainText } from '../tell-buyer/letter.layout.js';
+import { confirmationOf } from './confirmation.js';
+
+/** An instant channel never waits, so nothing has to stop it. */
+const never = new AbortController().signal;
+
+/** Confirms each withdrawal to its buyer. Unlike other news of an order, it is sent even if the buyer has newer news. */
+@Controller()
+export class ConfirmWithdrawalConsumer {
+  constructor(
+    private readonly messages: BuyerMessageStore,
+    private readonly sales: SaleStore,
+    private readonly contacts: ContactStore,
+    private readonly channel: Channel,
+    private readonly settings: Settings,
+  ) {}
+
+  @Consume('notification.confirm-withdrawal')
+  async confirm([message]: DeliveryOf<'notification.confirm-withdrawal'>[]): Promise<void> {
+    const { saleId, order, withdrawal } = message!.body;
+    if (isRehearsal(saleId)) return;
+    const { rid, accountId } = order;
+    const sale = (await this.sales.find([saleId])).get(saleId);
+    const reader = (await this.contacts.settingsOf([accountId])).get(accountId) ?? this.settings.reader;
+    // An instant channel is a log, and the reason is personal.
+    const told = this.channel.isInstant ? { ...withdrawal, reason: null } : withdrawal;
+    const letter = confirmationOf({ saleId, order, withdrawal: told }, sale, reader, this.settings.orderLink);
+    const news: News = {
+      ...{ rid, accountId, language: reader.language, mail: null, letter, body: plainText(letter) },
+      kind: `buyer-withdrew ${withdrawal.number}`,
+      // It is older than any version of the order, so it makes no other message outdated.
+      version: 0,
+    };
+    if (this.channel.isInstant) return this.channel.deliver(news, never);
+    const unknown = await this.messages.unknown([news]);
+    await this.messages.keep(unknown.map((one) => ({ ...one.news, fate: 'pending' })));
+  }
+}

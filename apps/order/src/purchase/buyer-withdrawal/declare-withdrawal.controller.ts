@@ -1,0 +1,102 @@
+import { createHash } from 'node:crypto';
+import {
+  accept,
+  refuse,
+  refuseField,
+  type Answer,
+  type Ask,
+  type ItemQuantity,
+  type Refusal,
+} from '@floodgate/contracts';
+import { Answers, Database, type Transaction } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { lockStock } from '../../stock/ledger/lane-stock.js';
+import { findPurge } from '../../stock/sale/sale-purge.js';
+import { IdempotencyKeyStore, type KeyScope } from '../idempotency/idempotency-key.store.js';
+import { buyerWithdrawalsOf, unitsGone, withdrawableOf } from '../order/buyer-withdrawal.js';
+import { isLive } from '../order/lines.js';
+import { readLinesOf } from '../order/lines.store.js';
+import { OrderAnnouncer } from '../order/order.announcer.js';
+import { noSuchOrder, type OrderRow } from '../order/order.row.js';
+import { OrderStore } from '../order/order.store.js';
+import { publicState } from '../order/order.transitions.js';
+
+type Wish = Ask<'declare-buyer-withdrawal'>;
+
+/** Records that a buyer withdraws from a purchase, and tells buyer and merchant. It moves no money and no units. */
+@Controller()
+export class DeclareWithdrawalController {
+  constructor(
+    private readonly database: Database,
+    private readonly orders: OrderStore,
+    private readonly keys: IdempotencyKeyStore,
+    private readonly announcer: OrderAnnouncer,
+  ) {}
+
+  /** Refusals: NOT_FOUND, INVALID_REQUEST, INVALID_TRANSITION, IDEMPOTENCY_KEY_REUSED. */
+  @Answers('declare-buyer-withdrawal')
+  async declare(wish: Wish): Promise<Answer<'declare-buyer-withdrawal'>> {
+    const found = await this.orders.find(wish.rid, wish.accountId);
+    if (!found) return noSuchOrder();
+    return this.database.transaction(async (tx) => {
+      // A purge waits for the lane, and an erasure for the order.
+      await lockStock(tx, found.saleId, new Map([[found.lane, []]]));
+      const order = await this.orders.lock(tx, found.rid);
+      if (order?.accountId !== wish.accountId || (await findPurge(tx, found.saleId))) return noSuchOrder();
+      const refusal = await this.addOnce(tx, order, wish);
+      return refusal ?? accept(buyerWithdrawalsOf(order, await readLinesOf(tx, order)));
+    });
+  }
+
+  private async addOnce(tx: Transaction, order: OrderRow, wish: Wish): Promise<Refusal | null> {
+    const { accountId, rid, key, reason } = wish;
+    const scope: KeyScope = { accountId, route: 'declare-buyer-withdrawal', subject: rid, key };
+    const fingerprint = createHash('sha256')
+      .update(JSON.stringify([wish.items, reason]))
+      .digest('base64url');
+    const [bound] = await this.keys.findAll(tx, [scope]);
+    if (bound && bound.fingerprint === fingerprint) return null;
+    if (bound) return refuse('IDEMPOTENCY_KEY_REUSED', 'This key was used with another body.');
+    const facts = await readLinesOf(tx, order);
+    const left = withdrawableOf(order, facts);
+    if (!wish.items && left.length === 0 && facts.declared.length > 0) return null;
+    const items = wish.items ?? left;
+    const refusal = faultOfOrder(order, left) ?? faultOfItems(order, items, left);
+    if (refusal) return refusal;
+    const number = facts.declared.length + 1;
+    const stored = items.map((item) => ({ ...item, upTo: unitsGone(facts, item.itemId) + item.quantity }));
+    const [row] = await tx.query<{ at: Date }>(
+      `INSERT INTO buyer_withdrawal (sale_id, rid, number, items, reason) VALUES ($1, $2, $3, $4, $5) RETURNING declared_at AS at`,
+      [order.saleId, rid, number, JSON.stringify(stored), reason],
+    );
+    await this.keys.bind(tx, scope, { fingerprint, status: 200, body: { number } });
+    await this.announcer.buyerWithdrew(tx, order, { number, items, reason, declaredAtMs: row!.at.getTime() });
+    return null;
+  }
+}
+
+function faultOfOrder(order: OrderRow, left: readonly ItemQuantity[]): Refusal | null {
+  const refused = (detail: string): Refusal =>
+    refuse('INVALID_TRANSITION', detail, { state: publicState(order.state, order.payBy) });
+  if (order.paidAt === null) return refused('This order is not paid. Unpaid orders can be cancelled.');
+  if (!isLive(order)) return refused('This order is refunded already.');
+  if (!order.terms) return refused('This order has no terms of its shop. Send your withdrawal to the shop.');
+  return left.length === 0 ? refused('All items of this order are refunded or withdrawn already.') : null;
+}
+
+function faultOfItems(order: OrderRow, items: readonly ItemQuantity[], left: readonly ItemQuantity[]): Refusal | null {
+  for (const [index, { itemId, quantity }] of items.entries()) {
+    const isIt = (item: ItemQuantity): boolean => item.itemId === itemId;
+    const at = `/items/${index}/itemId`;
+    if (!order.items.some(isIt)) return refuseField(at, 'is not in this order', `The order has no item ${itemId}.`);
+    if (items.findIndex(isIt) < index) return refuseField(at, 'is listed twice', `The item ${itemId} is listed twice.`);
+    const remaining = left.find(isIt)?.quantity ?? 0;
+    if (quantity > remaining)
+      return refuse('INVALID_TRANSITION', `Only ${remaining} of ${itemId} can still be withdrawn.`, {
+        state: publicState(order.state, order.payBy),
+        itemId,
+        remaining,
+      });
+  }
+  return null;
+}

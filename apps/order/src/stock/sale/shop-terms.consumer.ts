@@ -1,0 +1,18 @@
+import { Consume, Database, type DeliveryOf } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+
+/** Keeps the present terms of each shop. They are read together with a sale, and each new order gets a copy. */
+@Controller()
+export class ShopTermsConsumer {
+  constructor(private readonly database: Database) {}
+
+  @Consume('order.note-terms')
+  async note([message]: DeliveryOf<'order.note-terms'>[]): Promise<void> {
+    const { merchantId, terms, savedAtMs } = message!.body;
+    await this.database.query(
+      `INSERT INTO shop_terms AS t (merchant_id, terms, saved_at_ms) VALUES ($1, $2, $3)
+       ON CONFLICT (merchant_id) DO UPDATE SET terms = $2, saved_at_ms = $3 WHERE t.saved_at_ms < $3`,
+      [merchantId, terms && JSON.stringify(terms), savedAtMs],
+    );
+  }
+}

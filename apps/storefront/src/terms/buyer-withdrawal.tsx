@@ -1,0 +1,67 @@
+import type { BuyerWithdrawal, Client, Order, Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useWords } from '../texts/words.js';
+import { titleIn, WithdrawalForm } from './withdrawal-form.js';
+import { useWithdrawalTexts } from './withdrawal-texts.js';
+import css from './withdrawal.css?inline';
+
+const styles = new CSSStyleSheet();
+styles.replaceSync(css);
+document.adoptedStyleSheets.push(styles);
+
+type Known = Schemas['BuyerWithdrawals'];
+const countIn = (known: Known | null): number => known?.buyerWithdrawals?.length ?? 0;
+
+/** The buyer's withdrawals from an order, and the button for a new one. */
+export function BuyerWithdrawals({ order, client }: { order: Order; client: Client }): JSX.Element {
+  const t = useWithdrawalTexts();
+  const root = useRef<HTMLDivElement>(null);
+  const [step, setStep] = useState<'first' | 'form' | 'kept' | 'sent'>('first');
+  const [answered, setAnswered] = useState<Known | null>(null);
+  // The page loads its orders again only from time to time.
+  const known = answered && countIn(answered) > countIn(order) ? answered : order;
+  const { buyerWithdrawals = [], withdrawable = [] } = known;
+  useLayoutEffect(() => {
+    const next = { first: null, form: 'form h3', kept: 'button', sent: '.notice:last-of-type' }[step];
+    if (next) root.current?.querySelector<HTMLElement>(next)?.focus();
+  }, [step]);
+  const onSent = (answer: Known): void => {
+    setAnswered(answer);
+    setStep('sent');
+  };
+  return (
+    <div ref={root} class="buyer-withdrawal">
+      {buyerWithdrawals.map((one) => (
+        <Received key={one.number} withdrawal={one} order={order} />
+      ))}
+      {withdrawable.length > 0 &&
+        (step === 'form' ? (
+          <WithdrawalForm {...{ order, client, withdrawable, onSent }} onKeep={() => setStep('kept')} />
+        ) : (
+          <button onClick={() => setStep('form')}>{t.withdraw}</button>
+        ))}
+    </div>
+  );
+}
+
+function Received({ withdrawal, order }: { withdrawal: BuyerWithdrawal; order: Order }): JSX.Element {
+  const t = useWithdrawalTexts();
+  const { language } = useWords();
+  const { items, reason, state, declaredAt } = withdrawal;
+  return (
+    <div class="notice" tabIndex={-1}>
+      <h3>{t.received}</h3>
+      <time class="when" dateTime={declaredAt}>
+        {new Date(declaredAt).toLocaleString(language, { dateStyle: 'long', timeStyle: 'short' })}
+      </time>
+      {items.map(({ itemId, quantity }) => (
+        <p key={itemId} dir="auto">
+          {quantity} × {titleIn(order, itemId)}
+        </p>
+      ))}
+      {reason !== null && <p dir="auto">{t.yourReason(reason)}</p>}
+      <small>{t.states[state]}</small>
+    </div>
+  );
+}

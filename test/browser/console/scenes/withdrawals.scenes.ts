@@ -1,0 +1,38 @@
+import type { Schemas } from '@floodgate/client';
+import { inMinutes, type Scenes } from '../scene.js';
+import { orderOf, pageOf, sales } from './orders.scenes.js';
+
+const withdrawal: Schemas['BuyerWithdrawal'] = {
+  ...{ number: 1, state: 'open', items: [{ itemId: 'S1-1', quantity: 1 }] },
+  ...{ reason: 'I ordered one too many', declaredAt: inMinutes(-3), answeredAt: null },
+};
+const withdrawn = orderOf(1, {
+  terms: { url: 'https://shop.example/terms', version: '2026-11' },
+  buyerWithdrawals: [withdrawal],
+});
+const answers = {
+  'GET /v1/admin/orders': pageOf([withdrawn, orderOf(2)]),
+  'GET /v1/admin/sales': sales,
+  [`GET /v1/admin/orders/${withdrawn.id}`]: withdrawn,
+};
+const roles = ['merchant'];
+
+export const scenes: Scenes = {
+  order: {
+    roles,
+    at: `#/orders/${withdrawn.id}`,
+    answers,
+    shows: '.order:has(.chip.withdrew) .buyer-withdrawal button',
+  },
+  slips: { roles, at: '#/orders/slips', answers, shows: '.slip .withdrawal-warning' },
+  'held-back': {
+    roles,
+    at: '#/orders',
+    answers,
+    act: async (page) => {
+      await page.locator('.list td.select input').first().click();
+      await page.locator('.bulk .row button').nth(1).click();
+    },
+    shows: '.results td.refused',
+  },
+};
