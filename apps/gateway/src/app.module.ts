@@ -65,6 +65,10 @@ import { OrderCodesController } from './admin/codes/order-codes.controller.js';
 import { UnsoldCodesController } from './admin/codes/unsold-codes.controller.js';
 import { gatewayConfigToken, type GatewayConfig } from './config.js';
 import { LoginController } from './identity/login.controller.js';
+import { LoginLimits } from './identity/mail-login/login-limits.js';
+import { LoginPuzzles } from './identity/mail-login/login-puzzles.js';
+import { MailLoginController } from './identity/mail-login/mail-login.controller.js';
+import { MailLoginTokens } from './identity/mail-login/mail-login.tokens.js';
 import { MeController } from './identity/me.controller.js';
 import { DevLoginController } from './identity/dev-login.controller.js';
 import { HealthController } from './server/health.controller.js';
@@ -125,6 +129,7 @@ const controllers = [
   PricesController,
   WaitingLineController,
   LoginController,
+  MailLoginController,
   MeController,
   StatusController,
   OrderController,
@@ -162,6 +167,8 @@ const controllers = [
 const providers = [
   Services,
   MailAddresses,
+  LoginLimits,
+  LoginPuzzles,
   Uploads,
   Parcels,
   Switches,
@@ -228,6 +235,7 @@ const providers = [
  * services.
  */
 export function gatewayModule(config: GatewayConfig): Type {
+  const mailLogin = config.MAIL_LOGIN_SECRET ? new MailLoginTokens(config.MAIL_LOGIN_SECRET) : null;
   @Module({
     controllers: config.DEV_LOGIN ? [...controllers, DevLoginController] : controllers,
     providers: [
@@ -244,10 +252,12 @@ export function gatewayModule(config: GatewayConfig): Type {
             secrets: config.JWT_SECRET,
             keySet,
             rules: tokenRules(config),
+            mailLogin,
             seeMail: (accountId, mail) => addresses.see(accountId, mail),
           }),
         inject: [IdentityKeys, MailAddresses],
       },
+      { provide: MailLoginTokens, useValue: mailLogin },
       { provide: EntryTokens, useFactory: () => new EntryTokens(config.ENTRY_TOKEN_SECRET) },
       { provide: Challenges, useFactory: () => new Challenges(config.ENTRY_TOKEN_SECRET) },
       { provide: Receipts, useFactory: () => new Receipts(config.RECEIPT_SECRET) },

@@ -96,6 +96,12 @@ export const configSchema = z
      * The scopes that the pages ask for. `email` gives the buyer's mail address, and `offline_access` renews the login.
      */
     LOGIN_SCOPE: z.string().min(1).default('openid'),
+    /**
+     * Lets buyers log in with a code in a mail, and signs their tokens. The notification service needs `SMTP_URL`, and
+     * `BUYER_MAIL` as `{mail}` or `{accountId}`. Set it after all services are updated. Two during a rotation: tokens are
+     * valid for 30 days, and removing a secret logs out the buyers who got theirs with it.
+     */
+    MAIL_LOGIN_SECRET: secretPair.optional(),
     /** The memory for uploaded pictures. If it is full, those that were not asked for the longest are loaded again when needed. */
     PICTURE_MEMORY_MB: z.coerce.number().int().min(8).max(65_536).default(128),
     /**
@@ -150,7 +156,7 @@ export const configSchema = z
       context.addIssue({ code: 'custom', path: [name], message });
     };
     if (!config.JWT_SECRET && !config.JWKS_URL)
-      refuse('JWT_SECRET', 'JWT_SECRET or JWKS_URL is needed, or nobody could log in');
+      refuse('JWT_SECRET', 'JWT_SECRET or JWKS_URL is needed, or staff could not log in');
     if (config.DEV_LOGIN && !config.JWT_SECRET) refuse('DEV_LOGIN', 'needs a JWT_SECRET to sign with');
     if ((config.LOGIN_ISSUER === undefined) !== (config.LOGIN_CLIENT_ID === undefined))
       refuse('LOGIN_ISSUER', 'LOGIN_ISSUER and LOGIN_CLIENT_ID need each other');

@@ -13,6 +13,9 @@ import { mailOptions, type Config } from './config.js';
 import { DigestJob } from './digest/digest.job.js';
 import { DigestStore } from './digest/digest.store.js';
 import { FiguresClient } from './digest/figures.client.js';
+import { LoginCodeController } from './login/login-code.controller.js';
+import { LoginCodeStore } from './login/login-code.store.js';
+import { LoginMails } from './login/login-mails.js';
 import { BuyerMessage1764000000000 } from './migrations/1764000000000-buyer-message.migration.js';
 import { BuyerMessageKinds1765000001000 } from './migrations/1765000001000-buyer-message-kinds.migration.js';
 import { TeamChannel1766000000000 } from './migrations/1766000000000-team-channel.migration.js';
@@ -24,6 +27,7 @@ import { BuyerContact1768000000000 } from './migrations/1768000000000-buyer-cont
 import { Letter1769000000000 } from './migrations/1769000000000-letter.migration.js';
 import { MovedSale1769000045000 } from './migrations/1769000045000-moved-sale.migration.js';
 import { Pickup1770000047000 } from './migrations/1770000047000-pickup.migration.js';
+import { LoginCode1775000066100 } from './migrations/1775000066100-login-code.migration.js';
 import { Reminder1775000066500 } from './migrations/1775000066500-reminder.migration.js';
 import { Translation1775000066700 } from './migrations/1775000066700-translation.migration.js';
 import { MovedSaleJob } from './moved/moved-sale.job.js';
@@ -70,6 +74,7 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
     Letter1769000000000,
     MovedSale1769000045000,
     Pickup1770000047000,
+    LoginCode1775000066100,
     Reminder1775000066500,
     Translation1775000066700,
   ],
@@ -81,6 +86,7 @@ const controllers = [
   ConfirmWithdrawalConsumer,
   BuyerDataController,
   ContactController,
+  LoginCodeController,
   ReminderController,
   NoteSaleConsumer,
   ForgetSaleConsumer,
@@ -95,6 +101,8 @@ const providers = [
   DeliverJob,
   LetterWriter,
   LineNews,
+  LoginCodeStore,
+  LoginMails,
   MovedSaleJob,
   MovedSaleStore,
   ReminderJob,

@@ -72,7 +72,8 @@ export const configSchema = z
     SMTP_CONNECTIONS: z.coerce.number().int().min(1).max(100).default(5),
     /**
      * Where a buyer's mail goes. `{mail}`: to the address in the buyer's tokens (`JWT_MAIL_CLAIM`); the mail waits
-     * until a token has one. `{accountId}`: to the account id, if ids are mail addresses. `{accountId}@relay.example`:
+     * until a token has one. `{accountId}`: to the account id if that is a mail address, and otherwise to the log. The
+     * login by mail needs one of these two. `{accountId}@relay.example`:
      * to a mail server of yours that forwards it; the id is percent-encoded where RFC 5321 demands it, as in
      * `ann%40shop.example@relay.example`. Needs `SMTP_URL`. Without this setting, messages to buyers are written to the
      * log: of more than 20 at once only their number, unless `LOG_LEVEL` is `debug`.

@@ -13,6 +13,10 @@ export class Settings {
   readonly orderLink = this.config.ORDER_LINK ?? null;
   /** Whether buyers get mail at the addresses in their tokens. */
   readonly needsAddresses = this.config.BUYER_MAIL === '{mail}';
+  /** Whether buyers can log in by mail. They must then get the mails about their orders at the same address. */
+  readonly mailsLogins = this.needsAddresses || this.config.BUYER_MAIL === '{accountId}';
+  /** The name of the sender of mails; may be empty. */
+  readonly shopName = this.config.MAIL_FROM?.name ?? '';
   /** Null if the platform sends no reminders. */
   readonly reminders = reminderSettings(this.config);
   /** For buyers who have chosen no language or no time zone. */

@@ -204,10 +204,53 @@ export interface components {
              * @enum {string}
              */
             kind: "openid-connect" | "name" | "none";
+            /** @description True: buyers can also log in with a code in a mail (`requestLoginCode`). */
+            mail?: boolean;
             /** Format: uri */
             issuer?: string;
             clientId?: string;
             scope?: string;
+        };
+        /** @description A code works only together with the `loginId` of its request. Keep it as secret as the code. */
+        LoginId: string;
+        LoginCodeRequest: {
+            /** @description In ASCII, in any letter case. */
+            email: string;
+            /** @description Of the mail, such as `zh-CN`. Default: `BUYER_LANGUAGE`. */
+            language?: string;
+            /** @description To send a code again: that of the first answer. Then the earlier codes stay valid, too. */
+            loginId?: components["schemas"]["LoginId"];
+            /** @description For the `puzzle` of a refusal, as in `createEntryToken`. */
+            solution?: string;
+        };
+        PendingLogin: {
+            loginId: components["schemas"]["LoginId"];
+            /** @description In small letters. */
+            email: string;
+            expiresAt: components["schemas"]["Timestamp"];
+        };
+        LoginCodeTry: {
+            email: string;
+            loginId: components["schemas"]["LoginId"];
+            /** @description Blanks and dashes are ignored. */
+            code: string;
+        };
+        MailLogin: {
+            token: string;
+            accountId: components["schemas"]["Account"];
+            expiresAt: components["schemas"]["Timestamp"];
+        };
+        LoginPuzzleProblem: components["schemas"]["Problem"] & {
+            /** @constant */
+            code: "CHALLENGE_FAILED";
+            /** @description An ALTCHA (version 2) puzzle. It is valid for this mail address, once, for three minutes. */
+            puzzle: unknown;
+        };
+        LoginCodeProblem: components["schemas"]["Problem"] & {
+            /** @constant */
+            code: "UNAUTHENTICATED";
+            /** @description 0: request a new code. */
+            triesLeft: number;
         };
         Challenge: {
             /** @description The input of the solver. */

@@ -7,6 +7,7 @@ import { channelRequests } from './requests/channel.requests.js';
 import { codeRequests } from './requests/code.requests.js';
 import { eventRequests } from './requests/event.requests.js';
 import { laneRequests } from './requests/lane.requests.js';
+import { loginRequests } from './requests/login.requests.js';
 import { operatorRequests } from './requests/operator.requests.js';
 import { orderExportRequests } from './requests/order-export.requests.js';
 import { parcelRequests } from './requests/parcel.requests.js';
@@ -41,6 +42,8 @@ export const requests = {
   ...rehearsalRequests,
   /** order and seckill: the lanes of the sale are loaded into Redis, and compared with Postgres. */
   ...laneRequests,
+  /** notification: buyers log in by mail. */
+  ...loginRequests,
   /** seckill: buyers reserve. */
   ...reserveRequests,
   /** order: buyers follow, pay and cancel their orders. */

@@ -114,6 +114,21 @@ export const switches = {
     default: 3,
     meaning: 'Puzzles of one account within three minutes, after which each takes twice as long.',
   },
+  'login.requests-per-client-minute': {
+    type: 'integer',
+    min: 2,
+    max: 100_000,
+    default: 120,
+    meaning:
+      'Requests for login codes from one address (IPv6: its /64), and as many tries of codes. A code with a puzzle takes two requests.',
+  },
+  'login.codes-per-minute-calm': {
+    type: 'integer',
+    min: 1,
+    max: 1_000_000,
+    default: 300,
+    meaning: 'Login codes of all clients a minute, per gateway, from which each request needs a puzzle.',
+  },
   'block-list.forged-attempts-max': {
     type: 'integer',
     min: 0,

@@ -86,6 +86,10 @@ const samples: Record<string, readonly [name: string, ...statements: string[]]> 
     'rid',
     `INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until, created_at) VALUES ($1, 'paid', 'a', 1, 'delivered', $2, $2)`,
   ],
+  login_code: [
+    'mail',
+    `INSERT INTO login_code (mail, client, login_hash, code_hash, created_at) VALUES ($1, 'c', '', '', $2)`,
+  ],
   team_message: [
     'occasion',
     `INSERT INTO channel (name, kind, url, hears, saved_by) VALUES ('c', 'slack', 'u', '{}', 'o') ON CONFLICT DO NOTHING`,

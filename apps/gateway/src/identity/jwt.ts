@@ -4,6 +4,7 @@ import { Logger } from '@nestjs/common';
 import QuickLRU from 'quick-lru';
 import { accountOfSubject, claimsReader, isRecord, mismatch, type TokenRules, type Verified } from './jwt-claims.js';
 import type { KeySet } from './key-set.js';
+import { mailLoginType, type MailLoginTokens } from './mail-login/mail-login.tokens.js';
 import { isSignedBy, readPart, sign, signingKey, writePart } from './signature.js';
 
 /** Clocks of issuer and gateway may differ by this much. */
@@ -26,6 +27,8 @@ export interface JwtKeys {
   /** For RS256, ES256 and EdDSA. */
   keySet?: KeySet | undefined;
   rules?: TokenRules;
+  /** For the tokens of buyers who have logged in by mail. `rules` do not apply to them. */
+  mailLogin?: MailLoginTokens | null;
   /** Called once for each token with a mail address. */
   seeMail?: ((accountId: string, mail: string) => void) | undefined;
 }
@@ -46,6 +49,7 @@ interface CachedIdentity extends Verified {
 export class JwtVerifier {
   private readonly secrets: readonly KeyObject[];
   private readonly keySet: KeySet | undefined;
+  private readonly mailLogin: MailLoginTokens | null;
   private readonly type: string | undefined;
   private readonly readClaims: (claims: unknown) => Verified | string;
   private readonly seeMail: JwtKeys['seeMail'];
@@ -54,7 +58,8 @@ export class JwtVerifier {
   private readonly cache = new QuickLRU<string, CachedIdentity>({ maxSize: tokensMax });
   private readonly refused = new QuickLRU<string, string>({ maxSize: refusedMax });
 
-  constructor({ secrets, keySet, rules = {}, seeMail }: JwtKeys) {
+  constructor({ secrets, keySet, rules = {}, mailLogin = null, seeMail }: JwtKeys) {
+    this.mailLogin = mailLogin;
     this.seeMail = seeMail;
     this.secrets = secrets.map(signingKey);
     this.keySet = keySet;
@@ -76,6 +81,8 @@ export class JwtVerifier {
     const head = readPart(header);
     // `crit` lists extensions that the verifier must support. This verifier supports none.
     if (!isRecord(head) || 'crit' in head) return null;
+    if (this.mailLogin && head['typ'] === mailLoginType)
+      return this.accept(token, this.mailLogin.read(head['kid'], [header, payload, signature]), null, nowMs);
     if (head['alg'] !== 'HS256')
       return this.keySet?.isFor(head['alg']) ? this.verifyByKeySet(this.keySet, token, head, nowMs) : null;
     if (!this.secrets.some((key) => isSignedBy(key, `${header}.${payload}`, signature))) return null;

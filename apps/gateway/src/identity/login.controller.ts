@@ -9,7 +9,7 @@ export class LoginController {
   private readonly offer: Tagged;
 
   constructor(@Inject(gatewayConfigToken) config: GatewayConfig) {
-    this.offer = tagged(offerOf(config));
+    this.offer = tagged({ ...offerOf(config), ...(config.MAIL_LOGIN_SECRET ? { mail: true } : {}) });
   }
 
   @Operation('getLogin')

@@ -57,12 +57,14 @@ describe('the OpenAPI document and the routes', () => {
       'getTime',
       'issueForPartner',
       'listSales',
+      'logInWithCode',
       'loginDeveloper',
       'preOrderForPartner',
       'queryForPartner',
       'receivePartnerCall',
       'receivePaymentCallback',
       'refundForPartner',
+      'requestLoginCode',
       'usePaymentPage',
     ]);
   });

@@ -38,6 +38,11 @@ export abstract class Channel {
    */
   abstract deliver(message: BuyerMessage, until: AbortSignal): Promise<void>;
 
+  /** The channel for this account: another one, if this one cannot reach it. */
+  of(_accountId: string): Channel {
+    return this;
+  }
+
   /** A channel that would only count so many messages does it here, and returns true. Then their texts need not be written. */
   countOnly(_messages: readonly Pick<BuyerMessage, 'kind'>[]): boolean {
     return false;

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Channel, ChannelAwayError, MessageRefusedError, type BuyerMessage } from './channel.js';
+import { LogChannel } from './log.channel.js';
 import { mailFault, type Mailer } from './mailer.js';
 import { html } from '../tell-buyer/letter.layout.js';
 
@@ -7,6 +8,7 @@ import { html } from '../tell-buyer/letter.layout.js';
 export class MailChannel extends Channel {
   override readonly isInstant = false;
   override readonly parallelMax: number;
+  private readonly log = new LogChannel();
 
   constructor(
     private readonly mailer: Mailer,
@@ -14,6 +16,10 @@ export class MailChannel extends Channel {
   ) {
     super();
     this.parallelMax = mailer.connections;
+  }
+
+  override of(accountId: string): Channel {
+    return this.template === '{accountId}' && !accountId.includes('@') ? this.log : this;
   }
 
   override async deliver(message: BuyerMessage, until: AbortSignal): Promise<void> {

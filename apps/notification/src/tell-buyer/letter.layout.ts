@@ -4,9 +4,10 @@ import { encode } from 'uqr';
 import type { Letter } from './letter.js';
 
 /** The letter as plain text, for mail programs without HTML and for the log. */
-export function plainText({ heading, sentences, goods, details, button, shown, stop }: Letter): string {
+export function plainText({ heading, code = '', sentences, goods, details, button, shown, stop }: Letter): string {
   const parts = [
     heading,
+    code,
     sentences.join('\n'),
     goods.join('\n'),
     shown ? `${shown.label}\n${orderNumber(shown.orderId)}` : '',
@@ -23,7 +24,7 @@ export function plainText({ heading, sentences, goods, details, button, shown, s
  * tell the shop when the buyer reads the mail.
  */
 export function html(letter: Letter, language: MessageLanguage): string {
-  const { subject, heading, sentences, goods, details, button, shown } = letter;
+  const { subject, heading, code, sentences, goods, details, button, shown } = letter;
   const paragraphs = sentences.map((text) => `<p style="margin:0 0 12px">${escaped(text)}</p>`).join('');
   const items = goods
     .map(
@@ -63,7 +64,7 @@ export function html(letter: Letter, language: MessageLanguage): string {
 <body class="page" style="margin:0;padding:0;background:#f8f6f3">
 <div class="page" style="padding:16px 12px;background:#f8f6f3">
 <div class="card" style="max-width:520px;margin:0 auto;padding:24px 20px;border-radius:16px;background:#ffffff;color:#1d1a16;font:16px/1.5 system-ui,-apple-system,'Segoe UI',Roboto,'PingFang SC','Microsoft YaHei','Noto Sans CJK SC',sans-serif">
-<h1 style="margin:0 0 12px;font-size:24px;line-height:1.25">${escaped(heading)}</h1>
+<h1 style="margin:0 0 12px;font-size:24px;line-height:1.25">${escaped(heading)}</h1>${code === undefined ? '' : typedCode(code)}
 ${paragraphs}
 ${items}
 ${shown ? pickupCode(shown) : ''}
@@ -75,6 +76,9 @@ ${facts}${letter.stop ? stopLine(letter.stop) : ''}
 </html>
 `;
 }
+
+const typedCode = (code: string): string =>
+  `<p style="margin:16px 0;font:700 32px/1.2 ui-monospace,Menlo,Consolas,monospace;letter-spacing:4px">${escaped(code)}</p>`;
 
 const stopLine = ({ reason, label, link }: NonNullable<Letter['stop']>): string =>
   `<p class="muted" style="margin:0;font-size:14px;color:#655d53">${escaped(reason)} <a href="${escaped(link)}" style="color:inherit">${escaped(label)}</a></p>`;

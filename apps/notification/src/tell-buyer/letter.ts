@@ -11,6 +11,8 @@ import QuickLRU from 'quick-lru';
 export interface Letter {
   subject: string;
   heading: string;
+  /** A code to type, below the heading. */
+  code?: string;
   sentences: string[];
   /** What the order contains, one line for each item. */
   goods: string[];

@@ -43,8 +43,10 @@ export class LineNews {
       const reminded = await this.reminders.toldAmong(saleId, answer.value.accountIds);
       const waiting = new Set(answer.value.accountIds).difference(reminded);
       const letters = contacts.filter(({ accountId }) => waiting.has(accountId)).map((one) => this.write(news, one));
-      if (this.channel.isInstant) await this.channel.deliverAll(letters, stopping);
-      else await this.messages.keep(letters.map((letter) => ({ ...letter, fate: 'pending' })));
+      for (const [channel, some] of Map.groupBy(letters, ({ accountId }) => this.channel.of(accountId))) {
+        if (channel.isInstant) await channel.deliverAll(some, stopping);
+        else await this.messages.keep(some.map((letter) => ({ ...letter, fate: 'pending' })));
+      }
     }
   }
 

@@ -17,6 +17,10 @@ export const personalColumns: Declaration = {
   buyer_contact: {
     rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id language mail time_zone translation' }],
   },
+  login_code: {
+    rules: [{ rows: 't.mail = :person', deletes: 'mail client' }],
+    exports: 'mail tries is_used created_at',
+  },
   reminder: { plain: 'sale_id state', rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id token' }] },
   outbox: outboxDeclaration,
   channel: { plain: 'name kind url secret hears sent_at last_error', staff: 'saved_by' },

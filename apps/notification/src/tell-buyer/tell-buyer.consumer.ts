@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import { Channel } from '../channels/channel.js';
 import { BuyerMessageStore } from './buyer-message.store.js';
 import { kinds } from './letter-texts.js';
-import { LetterWriter } from './letter.writer.js';
+import { LetterWriter, type OrderChange } from './letter.writer.js';
 
 /**
  * Stores a message to the buyer for each event of an order. A job delivers the messages. An instant channel gets them here, and nothing is
@@ -29,10 +29,15 @@ export class TellBuyerConsumer {
       // An order that costs nothing is paid as soon as it exists, so one message says both.
       .filter(({ kind, order }) => kind !== 'created' || order.amount > 0)
       .sort((a, b) => a.order.version - b.order.version);
-    if (changes.length === 0 || this.channel.countOnly(changes)) return;
+    for (const [channel, some] of Map.groupBy(changes, ({ order }) => this.channel.of(order.accountId)))
+      await this.tellBy(channel, some);
+  }
+
+  private async tellBy(channel: Channel, changes: readonly OrderChange[]): Promise<void> {
+    if (channel.countOnly(changes)) return;
     // An instant channel is a log that no buyer reads, so the buyers' settings are not queried.
-    const news = await this.letters.write(changes, { isPersonal: !this.channel.isInstant });
-    if (this.channel.isInstant) return this.channel.deliverAll(news, this.shutdown.stopping);
+    const news = await this.letters.write(changes, { isPersonal: !channel.isInstant });
+    if (channel.isInstant) return channel.deliverAll(news, this.shutdown.stopping);
     const unknown = await this.messages.unknown(news);
     await this.messages.keep(
       unknown.map(({ news: one, isOld }) => ({ ...one, fate: isOld ? 'superseded' : 'pending' })),

@@ -12,6 +12,10 @@ export type RefusalCode = ProblemCode | 'NO_ANSWER' | 'UNEXPECTED_ANSWER';
 /** Additional members, by the code of the refusals that have them. */
 interface Members {
   INVALID_REQUEST: Pick<Schemas['InvalidRequestProblem'], 'errors'>;
+  /** Only for a login code. */
+  UNAUTHENTICATED: Partial<Pick<Schemas['LoginCodeProblem'], 'triesLeft'>>;
+  /** Only for the request of a login code. */
+  CHALLENGE_FAILED: Partial<Pick<Schemas['LoginPuzzleProblem'], 'puzzle'>>;
   INVALID_TRANSITION: Pick<Schemas['InvalidTransitionProblem'], 'state'>;
   SOLD_OUT: Pick<Schemas['SoldOutProblem'], 'itemId' | 'remaining' | 'mayReturn' | 'nextUnitsAt'>;
   LIMIT_REACHED: Pick<Schemas['LimitReachedProblem'], 'limit' | 'scope' | 'otherSession' | 'unpaidReservations'>;

@@ -363,6 +363,40 @@ export const login = {
   noLogin: 'Bitte melden Sie sich im Shop an, und öffnen Sie diese Seite dann erneut.',
 };
 
+export const mailLogin = {
+  email: 'E-Mail-Adresse',
+  sendCode: 'Code senden',
+  sending: 'Wird gesendet …',
+  emailHint: 'Wir senden Ihnen einen Code. Sie brauchen kein Passwort.',
+  emailFault: 'Geben Sie eine E-Mail-Adresse ein, etwa name@example.com.',
+  sentTo: (email: string) => `Wir haben einen Code an ${email} gesendet. Sehen Sie auch im Spam-Ordner nach.`,
+  sentAgain: (email: string) => `Wir haben einen weiteren Code an ${email} gesendet.`,
+  code: 'Anmeldecode',
+  codeFault: 'Geben Sie alle Ziffern des Codes aus der E-Mail ein.',
+  wrongCode: (triesLeft: number) =>
+    `Dieser Code ist falsch. Noch ${triesLeft} ${triesLeft === 1 ? 'Versuch' : 'Versuche'}.`,
+  spentCode: 'Dieser Code ist abgelaufen oder wurde zu oft eingegeben. Fordern Sie einen neuen an.',
+  resend: 'Neuen Code senden',
+  otherEmail: 'Andere Adresse verwenden',
+  tooOften: (minutes: number) =>
+    `Zu viele Versuche. Versuchen Sie es in ${minutes} ${minutes === 1 ? 'Minute' : 'Minuten'} erneut.`,
+  noPuzzle:
+    'Ihr Browser hat die Prüfung gegen Bots nicht bestanden. Versuchen Sie es erneut oder mit einem anderen Browser.',
+  offline: 'Keine Verbindung. Prüfen Sie Ihr Netzwerk und versuchen Sie es erneut.',
+  unavailable: 'Die Anmeldung ist gerade nicht möglich. Versuchen Sie es gleich noch einmal.',
+  byMail: 'Mit E-Mail anmelden',
+  otherWay: 'Anders anmelden',
+};
+
+export const loginMails = {
+  heading: 'Ihr Anmeldecode',
+  subject: (shop: string) => `Ihr Anmeldecode für ${shop}`,
+  enter:
+    'Geben Sie diesen Code auf der Seite ein, auf der Sie ihn angefordert haben. Er gilt einmal und 10 Minuten lang.',
+  secret: 'Geben Sie ihn nicht weiter. Wir werden Sie nie danach fragen.',
+  notAsked: 'Wenn Sie keinen Code angefordert haben, können Sie diese E-Mail ignorieren.',
+};
+
 export const orderCard = { total: 'Gesamt', refunded: (count: number) => `${count} erstattet` };
 
 export const recipient = {

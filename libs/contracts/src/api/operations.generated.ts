@@ -8,6 +8,8 @@ export const operationRoutes = {
   getSaleDescription: "GET /v1/sales/{saleId}/description",
   getSaleStock: "GET /v1/sales/{saleId}/stock",
   getPrices: "GET /v1/prices",
+  requestLoginCode: "POST /v1/login/code",
+  logInWithCode: "POST /v1/login/token",
   getSaleLine: "GET /v1/sales/{saleId}/line",
   joinAudience: "POST /v1/sales/{saleId}/audience",
   createChallenge: "POST /v1/sales/{saleId}/challenge",

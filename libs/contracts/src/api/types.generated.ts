@@ -201,10 +201,53 @@ export interface Schemas {
          * @enum {string}
          */
         kind: "openid-connect" | "name" | "none";
+        /** @description True: buyers can also log in with a code in a mail (`requestLoginCode`). */
+        mail?: boolean;
         /** Format: uri */
         issuer?: string;
         clientId?: string;
         scope?: string;
+    };
+    /** @description A code works only together with the `loginId` of its request. Keep it as secret as the code. */
+    LoginId: string;
+    LoginCodeRequest: {
+        /** @description In ASCII, in any letter case. */
+        email: string;
+        /** @description Of the mail, such as `zh-CN`. Default: `BUYER_LANGUAGE`. */
+        language?: string;
+        /** @description To send a code again: that of the first answer. Then the earlier codes stay valid, too. */
+        loginId?: Schemas["LoginId"];
+        /** @description For the `puzzle` of a refusal, as in `createEntryToken`. */
+        solution?: string;
+    };
+    PendingLogin: {
+        loginId: Schemas["LoginId"];
+        /** @description In small letters. */
+        email: string;
+        expiresAt: Schemas["Timestamp"];
+    };
+    LoginCodeTry: {
+        email: string;
+        loginId: Schemas["LoginId"];
+        /** @description Blanks and dashes are ignored. */
+        code: string;
+    };
+    MailLogin: {
+        token: string;
+        accountId: Schemas["Account"];
+        expiresAt: Schemas["Timestamp"];
+    };
+    LoginPuzzleProblem: Schemas["Problem"] & {
+        /** @constant */
+        code: "CHALLENGE_FAILED";
+        /** @description An ALTCHA (version 2) puzzle. It is valid for this mail address, once, for three minutes. */
+        puzzle: unknown;
+    };
+    LoginCodeProblem: Schemas["Problem"] & {
+        /** @constant */
+        code: "UNAUTHENTICATED";
+        /** @description 0: request a new code. */
+        triesLeft: number;
     };
     Challenge: {
         /** @description The input of the solver. */
@@ -2718,6 +2761,22 @@ export interface Operations {
         answer: Schemas["PriceList"];
         /** @constant */
         answerName: "PriceList";
+    };
+    requestLoginCode: {
+        input: {
+            body: Schemas["LoginCodeRequest"];
+        };
+        answer: Schemas["PendingLogin"];
+        /** @constant */
+        answerName: "PendingLogin";
+    };
+    logInWithCode: {
+        input: {
+            body: Schemas["LoginCodeTry"];
+        };
+        answer: Schemas["MailLogin"];
+        /** @constant */
+        answerName: "MailLogin";
     };
     getSaleLine: {
         input: {

@@ -166,6 +166,14 @@ export const retention: readonly RetentionRule[] = [
   },
   {
     schema: 'notification',
+    table: 'login_code',
+    holds: 'mail addresses that got a login code, with keyed hashes of the code and of the client',
+    keepMinutes: day,
+    old: 'created_at < $1',
+    why: 'the limits of an address count its codes of one day',
+  },
+  {
+    schema: 'notification',
     table: 'reminder',
     holds: 'who has asked for a mail before a sale opens',
     keepMinutes: 30 * day,

@@ -38,7 +38,12 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     ...['joinAudience', 'createChallenge', 'importAudience', 'addAudienceCodes'],
     ...['blockAccount', 'unblockAccount', 'removePartner'],
   ],
-  'it decides who may call the API, and moves no unit and no money': ['createApiKey', 'revokeApiKey'],
+  'it decides who may call the API, and moves no unit and no money': [
+    'createApiKey',
+    'revokeApiKey',
+    'requestLoginCode',
+    'logInWithCode',
+  ],
   'it changes only texts or pictures, or where messages go': [
     ...['uploadPicture', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
     ...['setReminder', 'deleteReminder', 'stopReminder'],

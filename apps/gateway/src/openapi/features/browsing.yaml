@@ -408,6 +408,7 @@ components:
           type: string
           enum: [openid-connect, name, none]
           description: '`openid-connect`: authorization code with PKCE, at `issuer`. `name`: `POST /v1/dev/login`, in development. `none`: the shop makes the tokens.'
+        mail: { type: boolean, description: 'True: buyers can also log in with a code in a mail (`requestLoginCode`).' }
         issuer: { type: string, format: uri }
         clientId: { type: string }
         scope: { type: string }

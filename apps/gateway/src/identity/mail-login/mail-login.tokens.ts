@@ -1,0 +1,43 @@
+import { isRecord, type Verified } from '../jwt-claims.js';
+import { Keyring } from '../keyring.js';
+import { readPart, writePart } from '../signature.js';
+
+/** The `typ` in the header. It tells these tokens from those of a shop or an identity provider. */
+export const mailLoginType = 'floodgate-mail-login+jwt';
+/** Long enough that buyers can log in when a sale is announced. */
+const lifeSeconds = 30 * 86_400;
+
+/**
+ * The tokens of buyers who have logged in by mail. They have keys of their own, and no claim for roles or a merchant. So they are a
+ * buyer's, whatever the address is, and whatever the `JWT_` settings say.
+ */
+export class MailLoginTokens {
+  private readonly keys: Keyring;
+
+  /** @param secrets tokens are signed with the first, and accepted with any */
+  constructor(secrets: readonly string[]) {
+    this.keys = new Keyring(secrets, 'mail login');
+  }
+
+  issue(mail: string, nowMs: number): { token: string; expiresMs: number } {
+    const iat = Math.floor(nowMs / 1_000);
+    const exp = iat + lifeSeconds;
+    const text = `${writePart({ alg: 'HS256', typ: mailLoginType, kid: this.keys.currentId })}.${writePart({ sub: mail, iat, exp })}`;
+    return { token: `${text}.${this.keys.sign(text)}`, expiresMs: exp * 1_000 };
+  }
+
+  /** Null if the token is not signed with one of the keys. The caller checks the time. */
+  read(keyId: unknown, [header, payload, signature]: readonly [string, string, string]): Verified | null {
+    if (typeof keyId !== 'string' || !this.keys.hasSigned(keyId, `${header}.${payload}`, signature)) return null;
+    const claims = readPart(payload);
+    if (!isRecord(claims)) return null;
+    const { sub, exp } = claims;
+    if (typeof sub !== 'string' || typeof exp !== 'number') return null;
+    return { actor: { accountId: sub, roles: ['buyer'] }, mail: sub, notBeforeMs: 0, expiresMs: exp * 1_000 };
+  }
+
+  /** Stands for a client's address in the limits of a mail address, so that the database does not reveal it. */
+  clientHash(address: string): string {
+    return this.keys.sign(`client\n${address}`).slice(0, 22);
+  }
+}

@@ -1,0 +1,161 @@
+import { randomBytes } from 'node:crypto';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Ask } from '@floodgate/contracts';
+import { Database } from '@floodgate/platform';
+import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
+import { AppModule } from '../app.module.js';
+import { MailServer } from '../support/mail.server.js';
+
+let server: MailServer;
+let service: RunningService;
+beforeAll(async () => {
+  server = await MailServer.start();
+  const mail = { SMTP_URL: server.url, MAIL_FROM: { name: 'Lamps', address: 'shop@shop.example' } };
+  service = await startService((urls) => AppModule.with({ ...urls, ...mail, BUYER_MAIL: '{accountId}' }));
+});
+afterAll(async () => {
+  await service.stop();
+  await server.stop();
+});
+
+type Login = Ask<'send-login-code'>;
+const newId = (): string => randomBytes(16).toString('base64url');
+const newLogin = (changes: Partial<Login> = {}): Login => ({
+  mail: `${randomBytes(6).toString('hex')}@buyers.example`,
+  ...{ loginId: newId(), client: 'home', hasSolvedPuzzle: false, ...changes },
+});
+const send = (login: Login) => service.client.ask('send-login-code', login);
+const mailsTo = (mail: string) => server.mails.filter(({ to }) => to.includes(mail));
+const sql = (text: string, ...values: unknown[]) => service.get(Database).query(text, values);
+const age = ({ mail }: Login, time: string) =>
+  sql('UPDATE login_code SET created_at = created_at - $2::interval WHERE mail = $1', mail, time);
+
+/** Requests a code, and reads it in the mail. */
+async function codeOf(login: Login): Promise<string> {
+  const before = mailsTo(login.mail).length;
+  expect(await send(login)).toMatchObject({ ok: true });
+  await eventually(() => expect(mailsTo(login.mail)).toHaveLength(before + 1));
+  return /^\d{6,}/m.exec(mailsTo(login.mail)[before]!.text)![0];
+}
+
+/** `in`, or the tries that are left. */
+async function enter({ mail, loginId }: Login, code: string): Promise<unknown> {
+  const answer = await service.client.ask('use-login-code', { mail, loginId, code });
+  return answer.ok ? 'in' : answer.extra?.['triesLeft'];
+}
+const wrong = 'no code';
+const times = <T>(count: number, call: (at: number) => Promise<T>): Promise<T[]> =>
+  Promise.all(Array.from({ length: count }, (_, at) => call(at)));
+
+describe('a login code', () => {
+  it('works once, also if it is sent many times at once', async () => {
+    const login = newLogin();
+    const code = await codeOf(login);
+    expect(code).toMatch(/^\d{6}$/);
+    expect((await times(8, () => enter(login, code))).filter((answer) => answer === 'in')).toHaveLength(1);
+    expect(await enter(login, code)).toBe(0);
+  });
+
+  it('has five tries, also if they come at once', async () => {
+    const [patient, guessed] = [newLogin(), newLogin()];
+    const codes = [await codeOf(patient), await codeOf(guessed)];
+    for (const left of [4, 3, 2, 1]) expect(await enter(patient, wrong)).toBe(left);
+    expect(await enter(patient, codes[0]!)).toBe('in');
+    await times(20, () => enter(guessed, wrong));
+    expect(await sql('SELECT tries FROM login_code WHERE mail = $1', guessed.mail)).toEqual([{ tries: 5 }]);
+    expect(await enter(guessed, codes[1]!)).toBe(0);
+  });
+
+  it('expires after ten minutes', async () => {
+    const login = newLogin();
+    const code = await codeOf(login);
+    await age(login, '9 minutes');
+    expect(await enter(login, wrong)).toBe(4);
+    await age(login, '1 minute');
+    expect(await enter(login, code)).toBe(0);
+  });
+
+  it('does not log in to another address', async () => {
+    const own = newLogin();
+    const other = newLogin({ loginId: own.loginId });
+    await codeOf(other);
+    expect(await enter(other, await codeOf(own))).toBe(4);
+  });
+
+  it('is neither replaced nor used up by a stranger', async () => {
+    const buyer = newLogin();
+    const stranger = newLogin({ mail: buyer.mail, client: 'elsewhere' });
+    const code = await codeOf(buyer);
+    await codeOf(stranger);
+    await times(5, () => enter(stranger, wrong));
+    expect(await enter(buyer, code)).toBe('in');
+  });
+
+  it('still works after the buyer has asked again, and then ends the other one', async () => {
+    const login = newLogin();
+    const [first, second] = [await codeOf(login), await codeOf(login)];
+    expect([await enter(login, first), await enter(login, second)]).toEqual(['in', 0]);
+  });
+
+  it('is in no row and no subject, and its row is exported and erased with the person', async () => {
+    const login = newLogin();
+    const code = await codeOf(login);
+    expect(mailsTo(login.mail)[0]!.text).toContain('Subject: Your login code for Lamps\r\n');
+    const rows = await sql(
+      "SELECT mail, client, encode(login_hash || code_hash, 'escape') FROM login_code WHERE mail = $1",
+      login.mail,
+    );
+    for (const secret of [code, login.loginId]) expect(JSON.stringify(rows)).not.toContain(secret);
+    const person = { accountId: login.mail.toUpperCase() };
+    expect((await service.client.ask('find-buyer-contact', person))['notification.login_code']).toEqual([
+      { mail: login.mail, tries: 0, is_used: false, created_at: expect.any(String) },
+    ]);
+    await service.client.ask('erase-buyer-contact', person);
+    expect(await sql('SELECT FROM login_code WHERE mail = $1', login.mail)).toEqual([]);
+  });
+});
+
+describe('requests for the codes of one address', () => {
+  it('need a puzzle after three unused codes in a day, and then get longer codes', async () => {
+    const login = newLogin();
+    expect(await enter(login, await codeOf(login))).toBe('in');
+    for (let count = 0; count < 3; count++) await codeOf(login);
+    await age(login, '23 hours');
+    expect(await send(login)).toMatchObject({ code: 'CHALLENGE_FAILED' });
+    expect(await codeOf({ ...login, hasSolvedPuzzle: true })).toMatch(/^\d{10}$/);
+    await age(login, '1 hour');
+    expect(await codeOf(login)).toMatch(/^\d{6}$/);
+  });
+
+  it('are limited for one client, so that the buyer still gets a code', async () => {
+    const stranger = newLogin({ client: 'elsewhere', hasSolvedPuzzle: true });
+    const answers = await times(20, () => send({ ...stranger, loginId: newId() }));
+    expect(answers.filter(({ ok }) => ok)).toHaveLength(4);
+    await eventually(() => expect(mailsTo(stranger.mail)).toHaveLength(4));
+    const buyer = newLogin({ mail: stranger.mail, hasSolvedPuzzle: true });
+    expect(await enter(buyer, await codeOf(buyer))).toBe('in');
+  });
+
+  it('are limited for all clients together, for ten minutes', async () => {
+    const login = newLogin({ hasSolvedPuzzle: true });
+    const answers = await times(20, (at) => send({ ...login, client: `bot ${at}` }));
+    expect(answers.filter(({ ok }) => ok)).toHaveLength(12);
+    await age(login, '9 minutes');
+    const refused = await send(login);
+    expect(refused).toMatchObject({ code: 'RATE_LIMITED', extra: { scope: 'account' } });
+    expect(!refused.ok && refused.extra?.['retryAfterMs']).toBeLessThanOrEqual(60_000);
+    await age(login, '1 minute');
+    expect(await send(login)).toMatchObject({ ok: true });
+  });
+});
+
+it('the answer does not say whether a mailbox exists, but it says that the mail server takes no mails', async () => {
+  const [unknown, closing] = [newLogin(), newLogin()];
+  server.answers.set(unknown.mail, { code: 550, text: 'no such user' });
+  expect(await send(unknown)).toEqual({ ok: true, value: { expiresMs: expect.any(Number) } });
+  server.answers.set(closing.mail, { code: 421, text: 'closing' });
+  await send(closing);
+  await eventually(async () => expect(await send(newLogin())).toMatchObject({ code: 'UNAVAILABLE' }));
+  server.answers.clear();
+  await eventually(() => expect(mailsTo(closing.mail)).toHaveLength(1), 20_000);
+});
