@@ -1,5 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLater } from '../look/use-later.js';
 import type { LoginStore } from './login-store.js';
 import { useLoginTexts } from './login-texts.js';
 import type { LoginOffer } from './login.js';
@@ -14,11 +15,11 @@ interface Props {
   hasFocus?: boolean;
   /** Instead of leaving the page for the identity provider. */
   onRedirect?: () => void;
-  /** In development: fields named `role`. Without them, the account is a buyer's. */
+  /** In development: fields named `role`. Without them, the account is a buyer's. If the platform has no login for staff: a form. */
   children?: ComponentChildren;
 }
 
-/** The login of this platform: a button to the identity provider, or a name in development. */
+/** The login of this platform: a button to the identity provider, a code in a mail for buyers, or a name in development. */
 export function LoginForm({ logins, reason, hasFocus = false, onRedirect, children }: Props): JSX.Element {
   const t = useLoginTexts();
   const [offer, setOffer] = useState<LoginOffer | null>(null);
@@ -37,9 +38,11 @@ export function LoginForm({ logins, reason, hasFocus = false, onRedirect, childr
       setFailed(true);
     }
   };
-  return (
-    <div class="login card">
-      <p>{offer?.kind === 'none' ? t.noLogin : reason}</p>
+  const isByMail = !logins.area && !!offer?.mail;
+  const mail = useLater(isByMail, () => import('./mail-login.js'));
+  const form = (
+    <>
+      {offer?.kind === 'none' && children}
       {offer?.kind === 'openid-connect' && (
         <button class="primary" onClick={() => void redirect()}>
           {t.logIn}
@@ -50,6 +53,18 @@ export function LoginForm({ logins, reason, hasFocus = false, onRedirect, childr
           {children}
         </NameForm>
       )}
+    </>
+  );
+  return (
+    <div class="login card">
+      <p>{offer?.kind === 'none' && !isByMail && !children ? t.noLogin : reason}</p>
+      {isByMail
+        ? mail && (
+            <mail.MailLogin logins={logins} kind={offer.kind} hasFocus={hasFocus}>
+              {form}
+            </mail.MailLogin>
+          )
+        : form}
       {failed && (
         <p class="fault" role="alert">
           {t.loginFailed}{' '}

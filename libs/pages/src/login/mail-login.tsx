@@ -1,0 +1,148 @@
+import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { LoginStore } from './login-store.js';
+import { useLoginTexts } from './login-texts.js';
+import type { LoginOffer } from './login.js';
+import { useMailLoginTexts } from './mail-login-texts.js';
+import { useMailLogin, type Fault, type MailLoginSteps } from './use-mail-login.js';
+
+interface Props {
+  logins: LoginStore;
+  /** The platform's other way to log in. */
+  kind: LoginOffer['kind'];
+  hasFocus: boolean;
+  /** The form of that way. */
+  children: ComponentChildren;
+}
+
+/** The login with a code in a mail. In development, the quicker login by name comes first. */
+export function MailLogin({ logins, kind, hasFocus, children }: Props): JSX.Element {
+  const t = useMailLoginTexts();
+  const steps = useMailLogin(logins);
+  const [isByMail, setByMail] = useState(kind !== 'name' || steps.pending !== null);
+  // A field takes the focus only after the buyer has done something here. Otherwise the page would scroll to it.
+  const isUsed = useRef(false);
+  const field = { steps, hasFocus: hasFocus || isUsed.current };
+  return (
+    <div class="login" onFocusIn={() => (isUsed.current = true)} onClick={() => (isUsed.current = true)}>
+      {!isByMail && children}
+      {isByMail && (steps.pending ? <CodeStep {...field} email={steps.pending.email} /> : <EmailStep {...field} />)}
+      {kind !== 'none' && !steps.pending && (
+        <div class="row">
+          <button class="link" onClick={() => setByMail(!isByMail)}>
+            {isByMail ? t.otherWay : t.byMail}
+          </button>
+        </div>
+      )}
+    </div>
+  );
+}
+
+interface StepProps {
+  steps: MailLoginSteps;
+  hasFocus: boolean;
+}
+
+function EmailStep({ steps, hasFocus }: StepProps): JSX.Element {
+  const t = useMailLoginTexts();
+  const { field, submit } = useField(hasFocus, steps.send);
+  return (
+    <form noValidate onSubmit={submit}>
+      <label for="login-email">{t.email}</label>
+      <div class="row">
+        <input
+          ref={field}
+          id="login-email"
+          type="email"
+          autocomplete="email"
+          autocapitalize="none"
+          spellcheck={false}
+          maxLength={254}
+          aria-describedby="login-hint"
+          aria-invalid={steps.fault?.refusal.code === 'INVALID_REQUEST'}
+          onInput={steps.clearFault}
+        />
+        <button class="primary" aria-disabled={steps.busy !== null}>
+          {steps.busy ? t.sending : t.sendCode}
+        </button>
+      </div>
+      <Hint fault={steps.fault}>{t.emailHint}</Hint>
+    </form>
+  );
+}
+
+function CodeStep({ steps, hasFocus, email }: StepProps & { email: string }): JSX.Element {
+  const t = useMailLoginTexts();
+  const { logIn } = useLoginTexts();
+  const { field, submit } = useField(hasFocus, steps.enter);
+  const resend = async (): Promise<void> => {
+    await steps.send(email);
+    field.current?.select();
+    field.current?.focus();
+  };
+  return (
+    <>
+      <form noValidate onSubmit={submit}>
+        <label for="login-code">{t.code}</label>
+        <div class="row">
+          <input
+            ref={field}
+            id="login-code"
+            inputMode="numeric"
+            autocomplete="one-time-code"
+            spellcheck={false}
+            maxLength={64}
+            aria-describedby="login-hint"
+            aria-invalid={steps.fault?.step === 'enter'}
+            onInput={steps.clearFault}
+          />
+          <button class="primary" aria-disabled={steps.busy !== null}>
+            {logIn}
+          </button>
+        </div>
+        <Hint fault={steps.fault}>
+          {steps.busy === 'send' ? t.sending : (steps.isSentAgain ? t.sentAgain : t.sentTo)(email)}
+        </Hint>
+      </form>
+      <div class="row">
+        <button class="link" aria-disabled={steps.busy !== null} onClick={() => void resend()}>
+          {t.resend}
+        </button>
+        <button class="link" onClick={steps.restart}>
+          {t.otherEmail}
+        </button>
+      </div>
+    </>
+  );
+}
+
+/** The only field of a form. */
+function useField(hasFocus: boolean, use: (typed: string) => Promise<void>) {
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    if (hasFocus) field.current?.focus();
+  }, []);
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    field.current?.focus();
+    void use(field.current?.value ?? '');
+  };
+  return { field, submit };
+}
+
+function Hint({ fault, children }: { fault: Fault | null; children: string }): JSX.Element {
+  const t = useMailLoginTexts();
+  return (
+    <small id="login-hint" class={fault ? 'fault' : ''} aria-live="polite" style={{ overflowWrap: 'anywhere' }}>
+      {fault ? faultText(fault, t) : children}
+    </small>
+  );
+}
+
+function faultText({ step, refusal }: Fault, t: ReturnType<typeof useMailLoginTexts>): string {
+  if (refusal.code === 'INVALID_REQUEST') return step === 'send' ? t.emailFault : t.codeFault;
+  if (refusal.code === 'UNAUTHENTICATED') return refusal.triesLeft ? t.wrongCode(refusal.triesLeft) : t.spentCode;
+  if (refusal.code === 'RATE_LIMITED') return t.tooOften(Math.ceil((refusal.retryAfterMs ?? 1) / 60_000));
+  if (refusal.code === 'CHALLENGE_FAILED') return t.noPuzzle;
+  return refusal.code === 'NO_ANSWER' ? t.offline : t.unavailable;
+}
