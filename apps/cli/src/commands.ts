@@ -30,6 +30,7 @@ import { providerCheckCommands } from './settlement/provider-check.commands.js';
 import { settlementCommands } from './settlement/settlement.commands.js';
 import { switchCommands } from './switches/switch.commands.js';
 import { tailCommands } from './tail/tail.commands.js';
+import { tokenCommands } from './tokens/token.commands.js';
 
 /** All commands, in the order of the help. */
 export const commands: readonly Command[] = [
@@ -59,6 +60,7 @@ export const commands: readonly Command[] = [
   ...eventCommands,
   ...webhookCommands,
   ...apiKeyCommands,
+  ...tokenCommands,
   ...refundCommands,
   ...personCommands,
   ...switchCommands,

@@ -28,7 +28,7 @@ export interface Outcome {
   readonly failed: boolean;
 }
 
-/** Runs a command line and returns the exit code. Never throws, and never prints a token. */
+/** Runs a command line and returns the exit code. Never throws, and never prints the caller's token. */
 export async function runCli(argv: readonly string[], environment: Environment): Promise<number> {
   return exitCodes[(await runCommand(argv, environment)).ending].code;
 }

@@ -1,6 +1,6 @@
-import { createHmac } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { signToken } from '../tokens/sign-token.js';
 
 /** How long the token is valid: long enough to follow a sale with `tail`. The token is not stored. */
 const lifeSeconds = 86_400;
@@ -27,12 +27,8 @@ export const localConnection = (gatewayUrl: string, jwtSecret: string): Connecti
 });
 
 /** An HS256 token for all staff roles. */
-function localToken(jwtSecret: string, accountId = 'local-operator'): string {
-  const encode = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url');
-  const iat = Math.floor(Date.now() / 1_000);
-  const unsigned = `${encode({ alg: 'HS256', typ: 'JWT' })}.${encode({ sub: accountId, roles, iat, exp: iat + lifeSeconds })}`;
-  return `${unsigned}.${createHmac('sha256', jwtSecret).update(unsigned).digest('base64url')}`;
-}
+const localToken = (jwtSecret: string, accountId = 'local-operator'): string =>
+  signToken(jwtSecret, { sub: accountId, roles }, lifeSeconds);
 
 export interface Connection {
   readonly url: URL;

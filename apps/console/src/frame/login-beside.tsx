@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { useShared } from '../parts/shared.js';
 import { useFrameTexts } from './frame.texts.js';
-import { RoleChoice } from './login-page.js';
+import { StaffFields } from './login-page.js';
 import { client, logins, waiting } from './login.js';
 import { openLoginWindow } from './login-window.js';
 import type { Me } from './page.js';
@@ -26,7 +26,7 @@ export function LoginBeside({ me }: { me: Me }): JSX.Element | null {
       onRedirect={openLoginWindow}
       onClose={() => request.settle(false)}
     >
-      <RoleChoice chosen={me.roles[0]} />
+      <StaffFields chosen={me.roles[0]} />
     </LoginSheet>
   );
 }

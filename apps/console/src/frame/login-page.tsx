@@ -4,22 +4,20 @@ import { useEffect, useState } from 'preact/hooks';
 import { useFrameTexts } from './frame.texts.js';
 import { logins } from './login.js';
 import { roles, type Me, type Role } from './page.js';
+import { TokenForm } from './token-form.js';
 
 /** The first page of somebody who is not logged in. */
 export function LoginPage({ onLanguage }: { onLanguage: () => void }): JSX.Element {
   const t = useFrameTexts();
   const offer = useLoginOffer();
+  const reasons = { 'openid-connect': t.logIn, name: t.logInByName, none: t.logInByToken };
   return (
     <main class="door">
       <img src="./favicon.svg" alt="" width="44" height="44" />
       <h1>{t.welcome}</h1>
-      {offer?.kind === 'none' ? (
-        <p class="card">{t.noLogin}</p>
-      ) : (
-        <LoginForm logins={logins} reason={offer?.kind === 'name' ? t.logInByName : t.logIn} hasFocus>
-          <RoleChoice />
-        </LoginForm>
-      )}
+      <LoginForm logins={logins} reason={reasons[offer?.kind ?? 'openid-connect']} hasFocus>
+        <StaffFields />
+      </LoginForm>
       <button class="link" onClick={onLanguage}>
         {t.otherLanguage}
       </button>
@@ -33,8 +31,14 @@ function useLoginOffer(): LoginOffer | null {
   return offer;
 }
 
-/** In development, people say what their role is. @param chosen at first */
-export function RoleChoice({ chosen = 'merchant' }: { chosen?: Role | undefined }): JSX.Element {
+/** What the console adds to the login form. @param chosen the role at first */
+export function StaffFields({ chosen }: { chosen?: Role | undefined }): JSX.Element | null {
+  const offer = useLoginOffer();
+  return offer && (offer.kind === 'none' ? <TokenForm /> : <RoleChoice chosen={chosen} />);
+}
+
+/** In development, people say what their role is. */
+function RoleChoice({ chosen = 'merchant' }: { chosen?: Role | undefined }): JSX.Element {
   const t = useFrameTexts();
   return (
     <fieldset class="roles">

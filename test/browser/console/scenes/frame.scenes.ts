@@ -45,6 +45,16 @@ const calm = { 'GET /v1/admin/sales': nothing, 'GET /v1/admin/orders': nothing }
 
 export const scenes: Scenes = {
   login: { roles: null, at: '', shows: 'input[name=name]' },
+  'login-by-token': {
+    roles: null,
+    at: '',
+    answers: { 'GET /v1/login': { kind: 'none', mail: true } },
+    act: async (page) => {
+      await page.locator('#login-token').fill('no token');
+      await page.keyboard.press('Enter');
+    },
+    shows: '#login-hint.fault',
+  },
   start: { roles: everybody, at: '#/start', answers, shows: '.tasks li:nth-child(5)' },
   'nothing-to-do': { roles: ['merchant'], at: '#/start', answers: calm, shows: '.empty' },
   'part-unknown': {
