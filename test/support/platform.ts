@@ -46,6 +46,8 @@ export interface PlatformChanges {
   readonly secondSandbox?: boolean;
   /** Alipay and WeChat Pay, as the sandbox fakes them. */
   readonly wallets?: boolean;
+  /** Starts a mailbox (`run.mailbox`), and lets buyers log in by mail. */
+  readonly mailbox?: boolean;
   /** Starts the private broker with its management page and its metrics. */
   readonly brokerPages?: boolean;
   /** Servers that this platform does not share, for tests that kill or stop them. It never shares Redis. */
@@ -85,6 +87,7 @@ export async function startPlatform(changes: PlatformChanges = {}): Promise<OwnP
     ...(changes.data ? { data: changes.data } : {}),
     secondSandbox: changes.secondSandbox ?? false,
     wallets: changes.wallets ?? false,
+    mailbox: changes.mailbox ?? false,
     brokerPages: changes.brokerPages ?? false,
     shared: {
       ...(shared && !own.includes('postgres') ? { postgres: shared.databaseUrl } : {}),

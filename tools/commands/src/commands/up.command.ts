@@ -46,6 +46,7 @@ function describe(run: RunFile, note: (line: string) => void): void {
     `storefront ${run.gatewayUrl}/ · console ${run.gatewayUrl}/console/ · API ${run.gatewayUrl}/docs · sandbox payment provider ${run.sandboxPayment.url}`,
   );
   if (run.secondSandboxPayment) note(`a second payment provider, sandbox-2, is at ${run.secondSandboxPayment.url}`);
+  if (run.mailbox) note(`mailbox ${run.mailbox.url}/ has the login codes, and the mails about orders`);
   note(`everything else is in ${path.relative(process.cwd(), runFilePath()) || runFilePath()}`);
 }
 

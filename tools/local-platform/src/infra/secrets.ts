@@ -19,6 +19,7 @@ const names = [
   'codeFingerprint',
   'alerts',
   'recipient',
+  'mailLogin',
 ] as const;
 export type Secrets = Readonly<Record<(typeof names)[number], string>>;
 

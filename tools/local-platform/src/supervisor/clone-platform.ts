@@ -53,6 +53,7 @@ export class ClonePlatform {
       instance: { demo: isDemo },
       // The virtual buyers of a demo use only one payment provider.
       secondSandbox: !isDemo,
+      mailbox: !isDemo,
       wallets,
       brokerPages: isObserved,
       reach,

@@ -5,6 +5,7 @@ import { floodgateDir, loadToolsConfig, repositoryRoot } from '../config.js';
 import { PrivateInfra, type InfraUrls } from '../infra/private-infra.js';
 import type { ServerName } from '../infra/server-programs.js';
 import { loadSecrets, loadWallets, type Secrets } from '../infra/secrets.js';
+import { Mailbox } from '../mailbox/mailbox.js';
 import { retryTakenPorts } from '../process/free-port.js';
 import { KeptPorts } from '../process/kept-ports.js';
 import { SupervisedProcess, type ProcessEvent, type ServerSpec } from '../process/supervised-process.js';
@@ -43,6 +44,8 @@ export interface PlatformOptions {
   readonly secondSandbox?: boolean;
   /** The sandbox provider also fakes Alipay and WeChat Pay. */
   readonly wallets?: boolean;
+  /** Starts a mailbox, and lets buyers log in by mail. */
+  readonly mailbox?: boolean;
   /** Servers to use instead of private ones. */
   readonly externalUrls?: Partial<InfraUrls>;
   /** Starts a private broker with its management page and its metrics. */
@@ -84,6 +87,7 @@ export class Platform {
   private readonly secrets: Secrets;
   private readonly keptPorts: KeptPorts;
   private ports!: PlatformPorts;
+  private mailbox: Mailbox | undefined;
   private stopped: Promise<void> | null = null;
 
   constructor(private readonly options: PlatformOptions) {
@@ -112,6 +116,7 @@ export class Platform {
     try {
       await this.infra.start();
       await this.joinInstance();
+      await this.startMailbox();
       await this.startApps();
     } catch (error) {
       await this.stop();
@@ -139,6 +144,7 @@ export class Platform {
       ...(ports.secondSandbox === undefined
         ? {}
         : { secondSandboxPayment: { url: urlHere(reach, ports.secondSandbox), pid: pidOf(secondSandboxName) } }),
+      ...(this.mailbox ? { mailbox: { url: this.mailbox.url } } : {}),
     };
   }
 
@@ -202,6 +208,12 @@ export class Platform {
     if (instance) await joinServers({ stateDir, namespace, urls: this.infra.urls, secrets: this.secrets, ...instance });
   }
 
+  private async startMailbox(): Promise<void> {
+    if (this.options.mailbox) this.mailbox = await Mailbox.start(await this.keptPorts.of('mailbox'));
+    // `stop` may have run in the meantime.
+    if (this.stopped) await this.mailbox?.stop();
+  }
+
   /** If the port of one app was taken, all start again, because they know each other's addresses. */
   private async startApps(): Promise<void> {
     const { note, restore, overrides } = this.options;
@@ -240,6 +252,7 @@ export class Platform {
 
   private async stopAll(): Promise<void> {
     await this.stopApps();
+    await this.mailbox?.stop();
     await this.infra.stop();
   }
 
@@ -256,6 +269,7 @@ export class Platform {
       logLevel: loadToolsConfig().LOG_LEVEL,
       aofRequired: loadToolsConfig().REDIS_AOF_REQUIRED,
       reach: this.reach,
+      smtpUrl: this.mailbox?.smtpUrl,
       ...(options.wallets ? { wallets: loadWallets(options.stateDir) } : {}),
     };
     const app = new SupervisedProcess(

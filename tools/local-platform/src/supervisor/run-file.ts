@@ -17,6 +17,8 @@ const runFileSchema = z.object({
   sandboxPayment: z.object({ url: z.string(), pid: z.number().int(), webhookSecret: z.string() }),
   /** A second sandbox provider with the same secrets as the first; absent: there is none. */
   secondSandboxPayment: z.object({ url: z.string(), pid: z.number().int() }).optional(),
+  /** The page with the mails that the platform has sent; absent: it sends none. */
+  mailbox: z.object({ url: z.string() }).optional(),
 });
 
 export type RunFile = z.infer<typeof runFileSchema>;

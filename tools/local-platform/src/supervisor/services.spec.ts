@@ -32,6 +32,7 @@ const context: ServiceContext = {
     codeFingerprint: 'fingerprint-of-tests',
     alerts: 'alerts-secret-of-tests',
     recipient: 'recipient-secret-of-tests',
+    mailLogin: 'mail-login-secret-of-tests',
   },
   namespace: 'floodgate',
   stateDir: '/state',

@@ -65,6 +65,8 @@ export interface ServiceContext {
   readonly reach: Reach;
   /** The sandbox also fakes Alipay and WeChat Pay, with these keys. */
   readonly wallets?: FakeKeys;
+  /** The local mailbox. With it, buyers can log in by mail. */
+  readonly smtpUrl?: string | undefined;
 }
 
 /** The whole environment of an app: exactly the variables that its config.ts reads. */
@@ -106,7 +108,7 @@ const isPublic = (app: AppName): boolean => app === 'gateway' || app === sandbox
 
 function ownEnvironment(
   app: AppName,
-  { urls, ports, secrets, stateDir, reach, wallets, aofRequired }: ServiceContext,
+  { urls, ports, secrets, stateDir, reach, wallets, aofRequired, smtpUrl }: ServiceContext,
 ): Record<string, string> {
   const AMQP_URL = urls.rabbitmq;
   const DATABASE_URL = urls.postgres;
@@ -120,6 +122,7 @@ function ownEnvironment(
         ENTRY_TOKEN_SECRET: secrets.entryToken,
         RECEIPT_SECRET: secrets.receipt,
         DEV_LOGIN: 'true',
+        ...(smtpUrl ? { MAIL_LOGIN_SECRET: secrets.mailLogin } : {}),
         // Vite's development server, so that a shop's page can be tried against this platform.
         CORS_ORIGINS: ['http://localhost:5173', ...reach.origins].join(','),
         TRUSTED_PROXIES: '127.0.0.0/8,::1',
@@ -136,6 +139,7 @@ function ownEnvironment(
         SALE_LINK: `${urlForBuyers(reach, ports.gateway)}/v1/admin/sales/{saleId}/report`,
         ORDER_LINK: `${urlForBuyers(reach, ports.gateway)}/#/orders`,
         PUBLIC_URL: urlForBuyers(reach, ports.gateway),
+        ...(smtpUrl ? { SMTP_URL: smtpUrl, MAIL_FROM: 'Floodgate <shop@localhost>', BUYER_MAIL: '{accountId}' } : {}),
       };
     case 'seckill':
       return { AMQP_URL, REDIS_URL: urls.redis, ...(aofRequired ? { REDIS_AOF_REQUIRED: aofRequired } : {}) };

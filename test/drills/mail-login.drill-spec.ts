@@ -1,0 +1,118 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { createClient, logInWithCode, requestLoginCode, type Client } from '@floodgate/client';
+import type { ReceivedMail } from '../../tools/local-platform/src/mailbox/mailbox-page.js';
+import { Api, expectStatus } from '../support/api.js';
+import { startBrowser } from '../support/browser.js';
+import { eventually } from '../support/eventually.js';
+import { takePicture } from '../support/picture.js';
+import { startPlatform, type Platform } from '../support/platform.js';
+import { buttonOf, shows } from '../support/storefront.js';
+
+describe('promise: buyers log in by mail, at a gateway in production that has no identity provider', () => {
+  let platform: Platform;
+  let api: Api;
+  beforeAll(async () => {
+    const gateway = { NODE_ENV: 'production', DEV_LOGIN: 'false', LOG_LEVEL: 'debug' };
+    const serviceEnv = () => Promise.resolve({ gateway, notification: { LOG_LEVEL: 'debug' } });
+    platform = await startPlatform({ mailbox: true, serviceEnv });
+    api = new Api(platform.run);
+  });
+  afterAll(() => platform?.stop());
+
+  const mailsTo = async (email = ''): Promise<ReceivedMail[]> =>
+    (await (await fetch(`${platform.run.mailbox!.url}/mails?to=${email}`)).json()) as ReceivedMail[];
+  const logOf = (file: string): string => readFileSync(path.join(platform.logDir, file), 'utf8');
+
+  /** @param count the number of the mail to this address */
+  async function codeFor(email: string, count = 1): Promise<string> {
+    await eventually(async () => expect(await mailsTo(email)).toHaveLength(count));
+    return /^\d{6,}$/m.exec((await mailsTo(email))[0]!.text)![0];
+  }
+
+  const clientAt = (address: string): Client =>
+    createClient({
+      url: platform.run.gatewayUrl,
+      fetch: (url, init) => {
+        const headers = new Headers(init.headers);
+        headers.set('x-forwarded-for', address);
+        return fetch(url, { ...init, headers });
+      },
+    });
+
+  it("a buyer with a merchant's address logs in, buys, and gets the mail about the order, but no right of the merchant", async () => {
+    const email = 'ann@shop.example';
+    const sale = await api.armedSale([{ title: 'Lamp', quota: 5 }]);
+    expectStatus(200, await api.call('GET', '/v1/admin/sales', { token: api.as(email, 'merchant') }));
+    const browser = await startBrowser();
+    try {
+      const page = await browser.newPage({ locale: 'en-GB', viewport: { width: 390, height: 844 } });
+      await page.goto(`${platform.run.gatewayUrl}/sale/${sale.id}`);
+      await page.getByLabel('Email address').fill('Ann@Shop.example');
+      await page.keyboard.press('Enter');
+      const code = await codeFor(email);
+      await page.getByLabel('Login code').fill(` ${code.slice(0, 3)} ${code.slice(3)} `);
+      await page.keyboard.press('Enter');
+      await page.getByTitle(email).waitFor();
+      await buttonOf(page, 'Buy Lamp').click();
+      await shows(page, 'Reserved for you.');
+      await eventually(async () => expect((await mailsTo(email))[0]!.subject).toContain('Lamp'));
+      const { token } = JSON.parse((await page.evaluate(() => localStorage.getItem('floodgate login ')))!);
+      expect((await api.call('GET', '/v1/admin/sales', { token })).status).toBe(403);
+      for (const file of readdirSync(platform.logDir))
+        expect(logOf(file)).not.toMatch(new RegExp(`(?<![\\w.])${code}(?!\\w)|${email}`, 'i'));
+      await page.goto(`${platform.run.gatewayUrl}/console/`);
+      await page.getByLabel('Access token').fill(token.slice(0, -2));
+      await page.keyboard.press('Enter');
+      await shows(page, 'This token is incomplete');
+      await page.getByLabel('Access token').fill(api.as(email, 'merchant'));
+      await page.keyboard.press('Enter');
+      await page.getByLabel('Access token').waitFor({ state: 'detached' });
+      for (const [name, place] of Object.entries({ mailbox: '/', 'login-mail': '/mails/1' })) {
+        await page.goto(platform.run.mailbox!.url + place);
+        await takePicture(page, name);
+      }
+    } finally {
+      await browser.close();
+    }
+  });
+
+  it('the messages to an account that is no address go to the log', async () => {
+    const sale = await api.armedSale([{ title: 'Kettle', quota: 5 }]);
+    await api.buyer('bob').reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
+    await eventually(() => expect(logOf('notification.log')).toContain('Kettle'));
+  });
+
+  it('the client solves the puzzle for an address that has had many codes', async () => {
+    const [client, email] = [clientAt('203.0.113.1'), 'often@shop.example'];
+    for (const count of [1, 2, 3]) {
+      await requestLoginCode(client, { email });
+      await codeFor(email, count);
+    }
+    const pending = await requestLoginCode(client, { email });
+    if (!pending.ok) throw new Error(pending.detail);
+    const code = await codeFor(email, 4);
+    expect(code).toHaveLength(10);
+    expect(await logInWithCode(client, pending.value, code)).toMatchObject({ value: { accountId: email } });
+    expect(await logInWithCode(client, pending.value, code)).toMatchObject({ code: 'UNAUTHENTICATED', triesLeft: 0 });
+  });
+
+  it("10,000 requests of one client send a few mails, and do not delay another buyer's", async () => {
+    const [flooder, before, startedMs] = [clientAt('203.0.113.2'), (await mailsTo()).length, performance.now()];
+    let sent = 0;
+    const flood = Array.from({ length: 20 }, async () => {
+      while (sent < 10_000)
+        await flooder.request('/v1/login/code', { method: 'POST', body: { email: `victim${sent++}@shop.example` } });
+    });
+    await eventually(() => expect(sent).toBeGreaterThan(500));
+    const askedMs = performance.now();
+    expect(await requestLoginCode(clientAt('203.0.113.3'), { email: 'bo@shop.example' })).toMatchObject({ ok: true });
+    await codeFor('bo@shop.example');
+    expect(performance.now() - askedMs).toBeLessThan(3_000);
+    expect(sent).toBeLessThan(10_000);
+    await Promise.all(flood);
+    const minutes = (performance.now() - startedMs) / 60_000;
+    expect((await mailsTo()).length - before - 1).toBeLessThanOrEqual(5 + minutes);
+  }, 240_000);
+});
