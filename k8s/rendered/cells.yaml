@@ -1,4 +1,4 @@
-# sources 7c92c51a2d5999af11198521107d3f759963ad2541c41e84dd2918d17bd2f87d, rendered 20251ce7fba68ee33b853aa5fd14d3f2dc721eeac58a3d8085f0cfc1ab2c2d13, Kustomize v5.5.0
+# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered c8d2f9b5415a8bba66c7efb4ad59b9089a2315c374bcb60add978940cf8b795d, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2912,7 +2912,7 @@ spec:
         type: Exact
         value: /v1/time
     - path:
-        type: Exact
+        type: PathPrefix
         value: /v1/login
     - path:
         type: PathPrefix
@@ -3072,7 +3072,7 @@ spec:
         type: Exact
         value: /v1/time
     - path:
-        type: Exact
+        type: PathPrefix
         value: /v1/login
     - path:
         type: PathPrefix

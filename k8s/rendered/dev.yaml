@@ -1,4 +1,4 @@
-# sources 7c92c51a2d5999af11198521107d3f759963ad2541c41e84dd2918d17bd2f87d, rendered a41aee18570fdb5e7f6b65caf296b8810a400dbad4a4599ee1f42cc636193f30, Kustomize v5.5.0
+# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered a41aee18570fdb5e7f6b65caf296b8810a400dbad4a4599ee1f42cc636193f30, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# sources 7c92c51a2d5999af11198521107d3f759963ad2541c41e84dd2918d17bd2f87d, rendered 8c432eb7176d81d138b37632c0d027f4ed3e588140a0e53846ad9e2eb84e4f74, Kustomize v5.5.0
+# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered 3f2eb355838207148be7679a7a8f3ed716ad18320e1c2ab5f4cc3f89159f1d22, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -524,6 +524,8 @@ spec:
           value: floodgate-storefront
         - name: LOGIN_SCOPE
           value: openid email offline_access
+        - name: MAIL_LOGIN_SECRET_FILE
+          value: /run/secrets/floodgate/MAIL_LOGIN_SECRET
         - name: PUBLIC_URL
           value: https://shop.example.com
         - name: CONSOLE_HOST
@@ -614,6 +616,8 @@ spec:
               - key: connection_string
                 path: AMQP_URL
               name: rabbitmq-default-user
+          - secret:
+              name: mail-login-secrets
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -1460,6 +1464,24 @@ spec:
 apiVersion: external-secrets.io/v1
 kind: ExternalSecret
 metadata:
+  name: mail-login-secrets
+  namespace: floodgate-managed
+spec:
+  data:
+  - remoteRef:
+      key: floodgate-managed/mail-login
+      property: MAIL_LOGIN_SECRET
+    secretKey: MAIL_LOGIN_SECRET
+  refreshInterval: 1h
+  secretStoreRef:
+    kind: ClusterSecretStore
+    name: floodgate-managed
+  target:
+    name: mail-login-secrets
+---
+apiVersion: external-secrets.io/v1
+kind: ExternalSecret
+metadata:
   name: mail-secrets
   namespace: floodgate-managed
 spec:
@@ -1757,7 +1779,7 @@ spec:
         type: Exact
         value: /v1/time
     - path:
-        type: Exact
+        type: PathPrefix
         value: /v1/login
     - path:
         type: PathPrefix

@@ -1,4 +1,4 @@
-# sources 7c92c51a2d5999af11198521107d3f759963ad2541c41e84dd2918d17bd2f87d, rendered 0e3c171031cf2eb281de2c86083a8767fe8e9a3aadb2192d5a42dbbbb3da9fbc, Kustomize v5.5.0
+# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered 321e55fb54ee1f5bd838b29c837b4ba508a4a182eacdc0f144b33e9b2063b039, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -5719,7 +5719,7 @@ spec:
         type: Exact
         value: /v1/time
     - path:
-        type: Exact
+        type: PathPrefix
         value: /v1/login
     - path:
         type: PathPrefix

@@ -1,4 +1,4 @@
-# sources 7c92c51a2d5999af11198521107d3f759963ad2541c41e84dd2918d17bd2f87d, rendered ef718c8a0cd0b2617d93c7c840e8d05375098aac22f47d897bc1b923c6473808, Kustomize v5.5.0
+# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered de8c09e5048208e2580627ba6e9e6d24303e9cb901a525251239c89636ddae3b, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2194,7 +2194,7 @@ spec:
         type: Exact
         value: /v1/time
     - path:
-        type: Exact
+        type: PathPrefix
         value: /v1/login
     - path:
         type: PathPrefix

@@ -1,4 +1,4 @@
-# sources 7c92c51a2d5999af11198521107d3f759963ad2541c41e84dd2918d17bd2f87d, rendered 2f39e8b0b347d378d6d778535d69b381c9f61ad51a0d3be1f320591735bb4ae7, Kustomize v5.5.0
+# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered 8bbfaa82f2e34649182cbcd6284dd570e135cee63f6b2a0455d48e90f039598c, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2194,7 +2194,7 @@ spec:
         type: Exact
         value: /v1/time
     - path:
-        type: Exact
+        type: PathPrefix
         value: /v1/login
     - path:
         type: PathPrefix

@@ -25,6 +25,7 @@ const optional = [
   'CORS_ORIGINS',
   'CONSOLE_HOST',
   'LOGIN_SCOPE',
+  'MAIL_LOGIN_SECRET_FILE',
 ];
 
 /** Tokens are checked with our own secret or with the keys of an identity provider. */

@@ -30,7 +30,7 @@ spec:
     # What buyers and payment providers need. The probes are of no interest outside; /metrics is not on this port at all.
     - matches:
         - path: { type: Exact, value: /v1/time }
-        - path: { type: Exact, value: /v1/login }
+        - path: { type: PathPrefix, value: /v1/login }
         - path: { type: PathPrefix, value: /v1/sales }
         - path: { type: PathPrefix, value: /v1/reservations }
         - path: { type: PathPrefix, value: /v1/me }

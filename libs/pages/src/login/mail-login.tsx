@@ -22,9 +22,10 @@ export function MailLogin({ logins, kind, hasFocus, children }: Props): JSX.Elem
   const [isByMail, setByMail] = useState(kind !== 'name' || steps.pending !== null);
   // A field takes the focus only after the buyer has done something here. Otherwise the page would scroll to it.
   const isUsed = useRef(false);
+  const noteUse = (): void => void (isUsed.current = true);
   const field = { steps, hasFocus: hasFocus || isUsed.current };
   return (
-    <div class="login" onFocusIn={() => (isUsed.current = true)} onClick={() => (isUsed.current = true)}>
+    <div class="login" style={{ display: 'contents' }} onFocusIn={noteUse} onClick={noteUse}>
       {!isByMail && children}
       {isByMail && (steps.pending ? <CodeStep {...field} email={steps.pending.email} /> : <EmailStep {...field} />)}
       {kind !== 'none' && !steps.pending && (
