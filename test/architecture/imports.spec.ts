@@ -9,7 +9,7 @@ import { files, findAll, isTest, withoutComments, type SourceFile } from './sour
 const layers: Record<string, string[][]> = {
   gateway: [
     ['warm-up'],
-    ['server'],
+    ['remind', 'server'],
     ['admin', 'order', 'pages', 'partner', 'pictures', 'reservation'],
     ['direct', 'sale', 'status'],
     ['entry'],
@@ -28,7 +28,7 @@ const layers: Record<string, string[][]> = {
     ['codes', 'fence'],
     ['challenge', 'stock'],
   ],
-  storefront: [['pages'], ['pay', 'sale'], ['look', 'pickup', 'recipient', 'unpaid'], ['login'], ['texts']],
+  storefront: [['pages'], ['pay', 'sale'], ['look', 'pickup', 'recipient', 'remind', 'unpaid'], ['login'], ['texts']],
 };
 
 const order = 'apps/order/src/';

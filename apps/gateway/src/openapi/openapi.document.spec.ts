@@ -50,10 +50,12 @@ describe('the OpenAPI document and the routes', () => {
       'getLogin',
       'getPrices',
       'getReadiness',
+      'getReminderOffer',
       'getSale',
       'getSaleDescription',
       'getSaleLine',
       'getSaleStock',
+      'getStopPage',
       'getTime',
       'issueForPartner',
       'listSales',
@@ -65,6 +67,7 @@ describe('the OpenAPI document and the routes', () => {
       'receivePaymentCallback',
       'refundForPartner',
       'requestLoginCode',
+      'stopReminder',
       'usePaymentPage',
     ]);
   });
