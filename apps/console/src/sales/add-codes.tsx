@@ -16,21 +16,11 @@ const rowsMax = 1_000_000;
 interface Props {
   saleId: string;
   item: Schemas['SaleItem'];
+  onClose: () => void;
 }
 
 /** Imports the codes of a voucher from a file. */
-export function AddCodes(props: Props): JSX.Element {
-  const t = useSalesTexts();
-  const [isOpen, setOpen] = useState(false);
-  return (
-    <>
-      <button onClick={() => setOpen(true)}>{t.addCodes}</button>
-      {isOpen && <CodesDialog {...props} onClose={() => setOpen(false)} />}
-    </>
-  );
-}
-
-function CodesDialog({ saleId, item, onClose }: Props & { onClose: () => void }): JSX.Element {
+export function AddCodes({ saleId, item, onClose }: Props): JSX.Element {
   const t = useSalesTexts();
   const { run, isBusy, fault } = useAction();
   const list = useList(codeLayout, rowsMax);

@@ -14,6 +14,7 @@ const rowsAtFirst = 50;
 export function SaleItems({ sale, mayAddCodes }: { sale: Schemas['Sale']; mayAddCodes: boolean }): JSX.Element {
   const t = useSalesTexts();
   const [count, setCount] = useState(rowsAtFirst);
+  const [voucher, setVoucher] = useState<Schemas['SaleItem'] | null>(null);
   const { items } = sale;
   const hasOldPrices = items.some(({ listPrice }) => listPrice);
   const hasLimits = items.some(({ perAccount }) => perAccount);
@@ -50,11 +51,12 @@ export function SaleItems({ sale, mayAddCodes }: { sale: Schemas['Sale']; mayAdd
           hasLimits && { title: t.perAccount, isNumber: true, show: ({ perAccount }) => perAccount },
           hasCodes && {
             title: t.codes,
-            show: (item) => item.kind === 'voucher' && <AddCodes saleId={sale.id} item={item} />,
+            show: (item) => item.kind === 'voucher' && <button onClick={() => setVoucher(item)}>{t.addCodes}</button>,
           },
         ]}
       />
       {count < items.length && <More onClick={() => setCount(count * 4)} />}
+      {voucher && <AddCodes saleId={sale.id} item={voucher} onClose={() => setVoucher(null)} />}
     </section>
   );
 }

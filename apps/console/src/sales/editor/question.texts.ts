@@ -7,7 +7,7 @@ export const useQuestionTexts = textsOf({
     currency: 'Which currency are the prices in?',
     severalCurrencies: (price: string) => `Prices such as “${price}” can be in more than one.`,
     noCurrency: (price: string) => `Prices such as “${price}” do not say it.`,
-    otherCurrency: 'Another one',
+    otherCurrency: 'Other',
     meaning: (cell: string, row: number) => `What does “${cell}” in row ${row} mean?`,
     forAll: (cells: number) => `Your answer counts for ${counted(cells, 'cell')} of this kind.`,
     units: (count: number) => counted(count, 'unit'),

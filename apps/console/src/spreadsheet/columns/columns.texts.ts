@@ -92,7 +92,7 @@ export const useColumnTexts = textsOf({
     choose: 'Choose a file',
     chooseAnother: 'Choose another file',
     reading: 'Reading the file…',
-    answerFirst: 'Answer the questions first',
+    import: 'Import',
     close: 'Close',
     /** Why a file cannot be read, and what to do. */
     faults: {
@@ -186,7 +186,7 @@ export const useColumnTexts = textsOf({
     choose: '选择文件',
     chooseAnother: '选择其他文件',
     reading: '正在读取文件…',
-    answerFirst: '请先回答问题',
+    import: '导入',
     close: '关闭',
     faults: {
       'too-large': '文件超过 20 MB。请删除其中的图片，或只保存列表所在的工作表。',

@@ -20,7 +20,16 @@ const spellings = [
 /** Headings that no rule lists, but in which people would see the field. */
 const unlisted: Record<string, string[]> = {
   price: ['Cost price', 'Member price', 'Deal', 'Einkaufspreis', '会员价', 'price_b2b', 'Prix TTC'],
-  quota: ['Sale qty', 'Units for the sale', 'Stock Berlin', 'Aktionsmenge', '可售库存', 'On hand'],
+  quota: [
+    'Sale qty',
+    'Units for the sale',
+    'Stock Berlin',
+    'Aktionsmenge',
+    '可售库存',
+    'On hand',
+    '特价数量',
+    'Discounted units',
+  ],
   code: ['Partner code', '核销码'],
   tracking: ['Return tracking number', '子运单号'],
   order: ['Shop order', '平台订单'],

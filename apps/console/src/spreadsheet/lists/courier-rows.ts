@@ -1,6 +1,7 @@
 import { isVoided } from '@floodgate/contracts/tables';
+import { isNamed } from '../columns/layout.js';
 import { sheetOf, type FieldRow, type OpenedFile } from '../columns/opened-file.js';
-import type { CourierField } from './list-layouts.js';
+import { courierLayout, type CourierField } from './list-layouts.js';
 
 type Row = FieldRow<CourierField>;
 
@@ -8,7 +9,7 @@ export interface CourierRows {
   parcels: Row[];
   /** Labels that the courier has cancelled. */
   voided: Row[];
-  /** The file has tracking numbers, but none for these orders. Perhaps they have not left. */
+  /** The file has a column for tracking numbers, but none for these orders. Perhaps they have not left. */
   untracked: Row[];
 }
 
@@ -21,7 +22,9 @@ export function courierRows(file: OpenedFile<CourierField>, rows: readonly Row[]
   const valid = rows.filter((row) => !voided.has(row));
   // An export has a row for each item of an order, and one of them with the number is enough.
   const tracked = new Set(valid.filter((row) => textIn(row, 'tracking') !== '').map((row) => textIn(row, 'order')));
-  const hasColumn = file.header.columns.tracking !== undefined;
+  const { columns, answers } = file.header;
+  const isEmptyColumn = !('tracking' in answers) && heads.some((head) => isNamed(courierLayout.rules.tracking, head));
+  const hasColumn = columns.tracking !== undefined || isEmptyColumn;
   const lacksNumber = (row: Row): boolean => hasColumn && textIn(row, 'tracking') === '' && textIn(row, 'order') !== '';
   return {
     parcels: valid.filter((row) => !lacksNumber(row)),

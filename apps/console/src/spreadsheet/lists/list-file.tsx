@@ -117,7 +117,7 @@ export function ListSubmit<Field extends ColumnName>({
       <button onClick={onClose}>{t.close}</button>
       {file && (
         <button class="primary" disabled={!rows?.length} aria-busy={isBusy} onClick={onSend}>
-          {rows ? action(rows.length) : t.answerFirst}
+          {rows ? action(rows.length) : t.import}
         </button>
       )}
     </div>

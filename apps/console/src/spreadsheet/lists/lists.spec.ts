@@ -50,6 +50,7 @@ describe('a file of a courier', () => {
   it.each([
     ['courier-gbk.csv', { shipped: ['SF1234567890123 顺丰速运'], voided: [], asked: [] }],
     ['courier-empty-tracking.csv', { shipped: ['1Z999AA10123456784'], voided: [], asked: [3] }],
+    ['Order,Tracking number\nA1,', { shipped: [], voided: [], asked: [2] }],
     ['courier-voided.csv', { shipped: ['1Z999AA10123456785'], voided: [2], asked: [] }],
     ['Order,AWB,Void indicator\nA1,1234567,Y\nA1,7654321,N\nA1,,N', { shipped: ['7654321'], voided: [2], asked: [] }],
   ])('%j', (source, rows) => {

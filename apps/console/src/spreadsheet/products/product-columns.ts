@@ -25,6 +25,7 @@ const unitWords =
 /** Columns with these words have the price or the units of the sale, if they have numbers. */
 const saleWords =
   /sale|deal|promo|offer|flash|special|discount|\bnow\b|\bnew\b|aktion|angebot|秒杀|活动|促销|抢购|优惠|セール/iu;
+const saleWithout = (other: RegExp): RegExp => new RegExp(`^(?!.*(?:${other.source})).*(?:${saleWords.source})`);
 const either = (...patterns: RegExp[]): RegExp => new RegExp(patterns.map(({ source }) => source).join('|'), 'iu');
 
 /** Headings as merchants write them. */
@@ -63,8 +64,8 @@ const rules: Readonly<Record<Field, FieldRule>> = {
       活动价 秒杀价 促销价 特价 优惠价 折后价 到手价 抢购价 sellingprice unitprice price verkaufspreis vk vkpreis vk-preis vkbrutto
       bruttopreis preisbrutto preis 售价 销售价 现价 单价 价格 价钱 prixpromo prix precio prezzo preço cena цена 価格 販売価格 가격
       retailprice 零售价 秒杀价格 活动价格 價格 售價`,
-    words: either(priceWords, saleWords, /cost|\b[ev]k\b|netto|brutto|成本/),
-    otherWords: either(unitWords, /%|percent|limit|限购/),
+    words: either(priceWords, saleWithout(unitWords), /cost|\b[ev]k\b|netto|brutto|成本/),
+    otherWords: /%|percent/i,
     doubts: /cost|purchase|wholesale|supplier|\bnet|excl|einkauf|\bek\b|成本|进货|批发|不含税/i,
     cells: number,
     signs: /\p{Sc}|元|円|\b(?:EUR|USD|CHF|GBP)\b/u,
@@ -84,8 +85,8 @@ const rules: Readonly<Record<Field, FieldRule>> = {
     headings: `quantity qty quota units pieces pcs stock instock available availability inventory menge anzahl stück
       stückzahl stk bestand lagerbestand verfügbar kontingent 数量 库存 活动库存 秒杀库存 库存数量 件数 quantité qté cantidad
       quantità ilość количество кол-во 数 在庫 수량 秒杀数量 活动数量 數量 庫存 在庫数 stockquantity stockqty`,
-    words: either(unitWords, saleWords, /amount|count\b/),
-    otherWords: either(priceWords, /%|percent|discount|weight|low.?stock|重量|容量|销量/),
+    words: either(unitWords, saleWithout(priceWords), /amount|\bcount\b/),
+    otherWords: /%|percent|weight|low.?stock|重量|容量|销量/i,
     doubts: /sold|reserved|ordered|min|已售/i,
     cells: /^[\d０-９][^%€$£¥元]{0,20}$/u,
     isCostly: true,
