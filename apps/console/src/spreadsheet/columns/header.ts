@@ -140,7 +140,8 @@ function guess<Field extends string>({ fields, rules }: Layout<Field>, all: read
     const [only = fallbackOf(rule, free)] = fitting;
     if (fitting.length > 1) ask(field, 'several', fitting);
     else if (!only) absent.push(field);
-    else if ((rule.isCostly && named.length === 0) || rule.doubts?.test(only.head)) ask(field, 'unsure', [only]);
+    else if ((rule.isCostly && named.length === 0 && all.length > 1) || rule.doubts?.test(only.head))
+      ask(field, 'unsure', [only]);
     else result.found[field] = only.at;
   }
   for (const field of absent) {

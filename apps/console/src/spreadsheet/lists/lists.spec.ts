@@ -76,6 +76,10 @@ it('a file of accounts gives each once, and names the rows that have none', () =
   });
 });
 
+it('a plain list of mail addresses needs no question', () => {
+  expect(valuesOf(accountLayout, open(accountLayout, 'ann@a.example\nb.o@b.example'))).toHaveLength(2);
+});
+
 it('the gateway gets only the chosen columns, and its lines lead back to the rows of the file', () => {
   const row = (number: number, code: string | number) => ({ number, cells: [], values: { code }, isShifted: false });
   const { csv, rowOf } = listTable([row(4, 'a"\nb'), row(9, 6_035_710_000_000_000)], ['code']);
