@@ -61,6 +61,16 @@ describe('products in the storefront', () => {
       }),
   );
 
+  it('on a phone, all sizes are in view with the button, whatever stands above the product', async () => {
+    const page = await open(productScenes['shoe-waiting']!());
+    await page.locator('.place').waitFor();
+    const { y: buttonTop } = (await page.locator('.buy').boundingBox())!;
+    for (const size of await page.locator('.option label').all()) {
+      const { y, height } = (await size.boundingBox())!;
+      expect(y + height).toBeLessThanOrEqual(buttonTop);
+    }
+  });
+
   it('a buyer picks colour and size by keyboard, and the pictures follow the colour', async () => {
     const made = shoeSale();
     const page = await open(made);

@@ -87,7 +87,8 @@ function Hint({ sale, view: { phase, toPay } }: Pick<Props, 'sale' | 'view'>): J
   const unpaid = sale.items.reduce((sum, item) => sum + (item.unpaid ?? 0), 0);
   return (
     <p class="notice" role="status">
-      <strong>{t.allTaken}</strong> {more ? t.moreHint(time(more)) : unpaid > 0 ? mayReturn(unpaid) : t.nothingReturns}
+      <strong>{more || unpaid > 0 ? t.allTaken : t.allSold}</strong>{' '}
+      {more ? t.moreHint(time(more)) : unpaid > 0 ? mayReturn(unpaid) : t.nothingReturns}
     </p>
   );
 }

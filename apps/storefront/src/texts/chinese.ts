@@ -53,6 +53,7 @@ export const chinese: TextTable = {
   endedToPay: '活动已结束。您的商品仍然保留，可以继续付款。',
   withdrawn: '商家取消了本场活动。已付款但尚未交付的订单将退款；已收到的商品仍归您所有，不予退款。',
   allTaken: '商品暂时已被抢完。',
+  allSold: '商品已全部售出。',
   mayReturn: (count) => `还有 ${count} 件尚未付款。如果超时未付，会重新在这里放出，先到先得。`,
   nothingReturns: '所有商品均已付款，不会再放出。',
   moreAt: (time) => `${time} 继续放出`,

@@ -60,6 +60,7 @@ export const english = {
   withdrawn:
     'The shop called this sale off. Paid orders that were not delivered yet are refunded. What you have received stays yours, without a refund.',
   allTaken: 'Everything is taken for now.',
+  allSold: 'Everything is sold.',
   mayReturn: (count: number) =>
     `${units(count)} ${count === 1 ? 'is' : 'are'} not paid yet. If the time to pay runs out, ${count === 1 ? 'it comes' : 'they come'} back here, first come, first served.`,
   nothingReturns: 'All of it is paid, so nothing will come back this time.',

@@ -217,7 +217,7 @@ export const storefront = {
   },
   opensIn: 'Beginnt in',
   endsIn: 'Endet in',
-  opensAt: (time: string) => `Beginn: ${time} Uhr`,
+  opensAt: (time: string) => `Ab ${time}`,
   endedAt: (time: string) => `Ende: ${time} Uhr`,
   days: 'Tage',
   hours: 'Std.',
@@ -234,6 +234,7 @@ export const storefront = {
   withdrawn:
     'Der Shop hat diese Aktion abgesagt. Bezahlte Bestellungen, die noch nicht geliefert sind, werden erstattet. Was Sie schon erhalten haben, behalten Sie ohne Erstattung.',
   allTaken: 'Im Moment ist alles vergeben.',
+  allSold: 'Alles ist verkauft.',
   mayReturn: (count: number) =>
     `${notPaid(count)}. Was nicht rechtzeitig bezahlt wird, ist hier wieder erhältlich, solange der Vorrat reicht.`,
   nothingReturns: 'Alles ist bezahlt. Diesmal wird nichts mehr frei.',
@@ -241,8 +242,8 @@ export const storefront = {
   moreHint: (time: string) => `Nachschub gibt es ab ${time} Uhr. Dann geht es hier automatisch weiter.`,
   mayGoToList: (count: number) => `${notPaid(count)}. Was nicht rechtzeitig bezahlt wird, geht an die Warteliste.`,
   oneSession: 'Sie können zu einem der Termine kaufen',
-  perAccount: (limit: number) => `Höchstens ${limit} pro Person`,
-  payWithin: (duration: string) => `Zahlungsfrist: ${duration}`,
+  perAccount: (limit: number) => `Max. ${limit} pro Person`,
+  payWithin: (duration: string) => `Zahlbar in ${duration}`,
 
   find: 'Artikel suchen',
   found: (items: number) => `${number(items)} Artikel`,
@@ -257,7 +258,7 @@ export const storefront = {
   discount: (percent: number) => `−${percent}\u00A0%`,
   pieces: (count: number) => `${count} Stk.`,
   select: 'Auswählen',
-  unpaid: (count: number) => `${number(count)} evtl. wieder frei`,
+  unpaid: (count: number) => `${number(count)} unbezahlt`,
   insteadOf: (price: string) => `statt ${price}`,
   quantity: (item: string) => `Menge für ${item}`,
   buy: 'Kaufen',
@@ -303,7 +304,7 @@ export const storefront = {
   wanted: (items: string) =>
     `Sobald Sie an der Reihe sind, reservieren wir für Sie: ${items}. Lassen Sie diese Seite geöffnet.`,
   stopWanting: 'Auswahl ändern',
-  sound: 'Ton abspielen, wenn ich an der Reihe bin',
+  sound: 'Ton bei meinem Aufruf',
   tabAhead: (count: number) => `${number(count)} vor Ihnen`,
   tabCalled: '● Sie sind an der Reihe',
 
@@ -431,7 +432,7 @@ export const recipient = {
     lines: 'Straße und Hausnummer',
     city: 'Ort',
     region: 'Region',
-    postalCode: 'Postleitzahl',
+    postalCode: 'PLZ',
     country: 'Land oder Region',
     linesWithDistrict: 'Straße, Hausnummer und Bezirk',
     zip: 'Postleitzahl (ZIP)',

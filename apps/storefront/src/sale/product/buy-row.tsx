@@ -43,7 +43,7 @@ export function BuyRow(props: Props): JSX.Element {
   const refusal = purchase.refusalOf(id) ?? (wishing?.refusal?.itemId === id ? wishing.refusal.why : null);
   return (
     <div class="row buy">
-      {/* On a phone, the button is in view before the options are. */}
+      {/* On a phone, the button is in view before the price is. */}
       {!hasOthers && item?.options?.[0] && (
         <p class="picked" dir="auto">
           {[...item.options.map(({ value }) => value), formatMoney(item.price, language)].join(' · ')}

@@ -51,8 +51,12 @@ export function ProductCard({ variants, pictureBase, isFirst, isPage, ...buying 
           </details>
         )}
       </div>
-      <Options variants={variants} shown={shown} />
-      {!isOver && <BuyRow {...buying} item={shown.item} hasOthers={!isPage} />}
+      <div class="picker">
+        <div class="options">
+          <Options variants={variants} shown={shown} />
+        </div>
+        {!isOver && <BuyRow {...buying} item={shown.item} hasOthers={!isPage} />}
+      </div>
       {isPage && about[0] && <div class="about">{about}</div>}
     </li>
   );
