@@ -18,8 +18,8 @@ export const useTermTexts = textsOf({
       perAccount: { label: 'Units for each buyer', placeholder: 'no limit' },
       paymentMinutes: { label: 'Minutes to pay' },
       unpaidReservations: {
-        label: 'Unpaid reservations allowed',
-        hint: 'A buyer with this many cannot reserve again. Stops hoarding.',
+        label: 'Unpaid reservations',
+        hint: 'The most for each buyer. Stops hoarding.',
         placeholder: 'no limit',
       },
       kind: { label: 'What do you sell?', options: { goods: 'Products', voucher: 'Codes or vouchers' } },
