@@ -1,6 +1,7 @@
 import { accept, refuseReminder, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { ContactStore } from '../tell-buyer/contact.store.js';
 import { stopPageOf } from './reminder.letter.js';
@@ -14,6 +15,7 @@ export class ReminderController {
     private readonly reminders: ReminderStore,
     private readonly contacts: ContactStore,
     private readonly mailer: ReminderMailer,
+    private readonly sales: SaleStore,
     private readonly settings: Settings,
   ) {}
 
@@ -48,6 +50,7 @@ export class ReminderController {
   async useLink({ token, stops }: Ask<'use-stop-link'>): Promise<Answer<'use-stop-link'>> {
     if (stops) await this.reminders.stopByToken(token);
     const reminder = await this.reminders.findByToken(token);
+    if (reminder) reminder.title ??= await this.sales.askForTitle(reminder.saleId);
     const chosen = reminder && (await this.contacts.settingsOf([reminder.accountId])).get(reminder.accountId);
     return accept(stopPageOf(reminder, (chosen ?? this.settings.reader).language));
   }

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
-import { accept, type Answer, type Ask, type StoredSaleState } from '@floodgate/contracts';
+import { accept, type Answer, type Ask, type SaleView, type StoredSaleState } from '@floodgate/contracts';
 import { Answers, Database, Jobs } from '@floodgate/platform';
 import { eventually, neverStopping, rowsRead, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module } from '@nestjs/common';
@@ -17,6 +17,11 @@ import { ReminderQueue } from './reminder.queue.js';
 
 @Controller()
 class FakePromotion {
+  @Answers('get-sale')
+  get(): Answer<'get-sale'> {
+    return accept({ title: 'Ten <phones>\r\nBcc: x' } as SaleView);
+  }
+
   @Answers('find-in-line')
   find({ accountIds }: Ask<'find-in-line'>): Answer<'find-in-line'> {
     return accept({ accountIds: accountIds.filter((accountId) => accountId.startsWith('in-line')) });
@@ -51,7 +56,7 @@ const query = <T>(sql: string, ...values: unknown[]) => service.get(Database).qu
 const run = () => service.get(ReminderJob).run(neverStopping);
 const week = 7 * 24 * 60;
 
-/** A sale that opens in so many minutes. */
+/** A sale that opens in so many minutes. It is not armed, so the service knows only its state and its times. */
 async function aSale(opensIn: number) {
   const saleId = `Sale${randomBytes(5).toString('hex')}`;
   let version = 0;
@@ -61,7 +66,6 @@ async function aSale(opensIn: number) {
     return service.get(SaleStore).noteChange({ saleId, version: ++version, state, ...times });
   };
   await change(opensIn);
-  await query('UPDATE digest_sale SET title = $2 WHERE sale_id = $1', saleId, 'Ten <phones>\r\nBcc: x');
   const ask = (accountId: string, mail: string | null = `${accountId}@buyers.example`) =>
     service.client.ask('set-reminder', { saleId, accountId, mail });
   const counts = async () => {

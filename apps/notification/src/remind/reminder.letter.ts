@@ -4,7 +4,7 @@ import { reminderTexts } from './reminder-texts.js';
 import type { ClaimedReminder } from './reminder.queue.js';
 import type { LinkedReminder } from './reminder.store.js';
 
-type News = Pick<ClaimedReminder, 'title' | 'isCalledOff' | 'opensAtMs' | 'toldOpensAtMs'>;
+type News = Pick<ClaimedReminder, 'isCalledOff' | 'opensAtMs' | 'toldOpensAtMs'>;
 
 export function kindOf({ isCalledOff, opensAtMs, toldOpensAtMs }: News): 'reminder' | 'moved' | 'called-off' {
   if (isCalledOff) return 'called-off';
@@ -12,7 +12,7 @@ export function kindOf({ isCalledOff, opensAtMs, toldOpensAtMs }: News): 'remind
 }
 
 export function reminderLetterOf(
-  news: News,
+  news: News & { title: string },
   reader: MessageSettingsView,
   links: { sale: string; stop: string },
 ): Letter {

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { mailboxFor, throwMailFault } from '../channels/mail.channel.js';
-import { MessageRefusedError } from '../channels/channel.js';
+import { ChannelAwayError, MessageRefusedError } from '../channels/channel.js';
 import { Mailer } from '../channels/mailer.js';
+import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { ContactStore } from '../tell-buyer/contact.store.js';
 import { html, plainText } from '../tell-buyer/letter.layout.js';
@@ -15,6 +16,7 @@ export class ReminderMailer {
   constructor(
     private readonly mailer: Mailer,
     private readonly contacts: ContactStore,
+    private readonly sales: SaleStore,
     private readonly settings: Settings,
   ) {}
 
@@ -37,12 +39,14 @@ export class ReminderMailer {
     const { reminders } = this.settings;
     const to = this.addressOf(reminder);
     if (!reminders || to === null) throw new MessageRefusedError('the buyer has no mail address');
+    const title = reminder.title ?? (await this.sales.askForTitle(saleId));
+    if (title === null) throw new ChannelAwayError(`the title of the sale ${saleId} is not known`);
     const links = {
       sale: reminders.saleLink.replaceAll('{saleId}', saleId),
       stop: `${reminders.gatewayUrl}/v1/reminders/${token}/stop`,
     };
     const reader = (await this.contacts.settingsOf([accountId])).get(accountId) ?? this.settings.reader;
-    const letter = reminderLetterOf(reminder, reader, links);
+    const letter = reminderLetterOf({ ...reminder, title }, reader, links);
     // Each attempt has the same id, so that mailboxes can recognise a repeated mail. Servers log ids, so it must not have the token.
     const id = `${createHash('sha256').update(token).digest('hex').slice(0, 32)}.${kindOf(reminder)}.${version}`;
     const content = { subject: letter.subject, text: plainText(letter), html: html(letter, reader.language) };

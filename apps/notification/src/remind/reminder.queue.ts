@@ -13,7 +13,8 @@ export interface ClaimedReminder extends ReminderKey {
   token: string;
   attempts: number;
   mail: string | null;
-  title: string;
+  /** Null until the sale is armed. */
+  title: string | null;
   version: number;
   isCalledOff: boolean;
   opensAtMs: number;
@@ -80,7 +81,7 @@ const msOf = (time: string): string => `(extract(epoch FROM ${time}) * 1000)::bi
 const isFree = 'NOT r.is_stopped AND r.claimed_until <= statement_timestamp()';
 const isWaiting = `r.state = 'waiting' AND ${isFree}`;
 const wasTold = `r.told_opens_at IS NOT NULL AND r.state IN ('waiting', 'sent') AND ${isFree}`;
-const isCurrent = 's.title IS NOT NULL AND s.closes_at > statement_timestamp()';
+const isCurrent = 's.closes_at > statement_timestamp()';
 const isPlanned = "s.state IN ('APPROVED', 'ARMED')";
 const isInTime = `${isPlanned} AND s.opens_at > ${after(reminderLeavesByMs)}`;
 const ofSale = (value: string, condition: string): string =>

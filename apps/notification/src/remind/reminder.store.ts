@@ -12,8 +12,8 @@ export interface ReminderKey {
 }
 
 /** The reminder that a link names. */
-export interface LinkedReminder {
-  accountId: string;
+export interface LinkedReminder extends ReminderKey {
+  /** Null until the sale is armed. */
   title: string | null;
   isStopped: boolean;
 }
@@ -55,7 +55,7 @@ export class ReminderStore {
 
   async findByToken(token: string): Promise<LinkedReminder | undefined> {
     const [row] = await this.database.query<LinkedReminder>(
-      `SELECT account_id AS "accountId", is_stopped AS "isStopped", (SELECT title FROM digest_sale s WHERE s.sale_id = r.sale_id) AS title
+      `SELECT sale_id AS "saleId", account_id AS "accountId", is_stopped AS "isStopped", (SELECT title FROM digest_sale s WHERE s.sale_id = r.sale_id) AS title
        FROM reminder r WHERE token = $1`,
       [token],
     );

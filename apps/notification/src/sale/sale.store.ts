@@ -1,6 +1,14 @@
-import { laterWaves, serviceActor, type MessageBody, type SaleDocument, type Wave } from '@floodgate/contracts';
+import {
+  laterWaves,
+  serviceActor,
+  type MessageBody,
+  type SaleDocument,
+  type SaleView,
+  type Wave,
+} from '@floodgate/contracts';
 import { Database, RequestClient, unlessSilent, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import QuickLRU from 'quick-lru';
 
 /** An item of a sale, as messages name it. */
 export interface Goods {
@@ -27,10 +35,13 @@ export interface SaleFacts {
 
 export const saleReader = serviceActor('notification');
 const askMs = 2_000;
+const titleKeptMs = 10_000;
 
 /** Copies of the sales, for messages about them. Changes may arrive twice and in any order. */
 @Injectable()
 export class SaleStore {
+  private readonly titles = new QuickLRU<string, string>({ maxSize: 1_000, maxAge: titleKeptMs });
+
   constructor(
     private readonly database: Database,
     private readonly client: RequestClient,
@@ -110,6 +121,15 @@ export class SaleStore {
     return new Map(rows.map((sale) => [sale.saleId, sale]));
   }
 
+  /** Asks promotion for a title, because the sale itself arrives only when it is armed. Null while promotion does not answer. */
+  async askForTitle(saleId: string): Promise<string | null> {
+    const known = this.titles.get(saleId);
+    if (known !== undefined) return known;
+    const title = (await this.askForSale(saleId))?.title ?? null;
+    if (title !== null) this.titles.set(saleId, title);
+    return title;
+  }
+
   /** Asks promotion for the items of a sale that an earlier release stored without them. Null while promotion does not answer. */
   private async fetchGoods(saleId: string): Promise<Goods[] | null> {
     const items = await this.askForItems(saleId);
@@ -122,9 +142,13 @@ export class SaleStore {
   }
 
   private async askForItems(saleId: string): Promise<Goods[] | null> {
+    return (await this.askForSale(saleId))?.items.map((item) => ({ ...item, itemId: item.id })) ?? null;
+  }
+
+  private async askForSale(saleId: string): Promise<SaleView | null> {
     const ask = { actor: saleReader, saleId, nowMs: Date.now() };
     const sale = await unlessSilent(this.client.ask('get-sale', ask, { timeoutMs: askMs }));
-    return sale?.ok ? sale.value.items.map((item) => ({ ...item, itemId: item.id })) : null;
+    return sale?.ok ? sale.value : null;
   }
 }
 
