@@ -66,6 +66,7 @@ describe("the languages of buyers' pages", () => {
     const { page } = await open(looks[0]);
     await page.goto(shopUrl);
     await shows(page, 'Stoneware mug, forest kaufen');
+    expect(await page.locator('floodgate-sale div[lang]').getAttribute('lang')).toBe('de');
   });
 
   it.each([
