@@ -3,8 +3,8 @@ import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { Confirm } from '../parts/confirm.js';
 import { Time, useLanguage } from '../parts/values.js';
-import { openWithdrawals, withTitles, type Order } from './order.js';
-import { itemsText } from './story.texts.js';
+import { openWithdrawals, type Order } from './order.js';
+import { unitsText } from './story.texts.js';
 import { useWithdrawalTexts } from './withdrawal.texts.js';
 
 /** The buyer's withdrawals from an order, and what staff can do about the open ones. */
@@ -17,7 +17,7 @@ export function BuyerWithdrawals({ order, me }: { order: Order; me: Me }): JSX.E
         <div key={number} class={`notice buyer-withdrawal ${state === 'open' ? 'is-open' : ''}`} role="note">
           <b>{t.titles[state]}</b>
           <p>
-            <span dir="auto">{itemsText(withTitles(order, items), language)}</span> · <Time iso={declaredAt} />
+            <span dir="auto">{unitsText(order, items, language)}</span> · <Time iso={declaredAt} />
           </p>
           {reason !== null && <p dir="auto">{t.reason(reason)}</p>}
           {state === 'open' && <p>{t.next}</p>}
@@ -43,5 +43,5 @@ export function WithdrawalWarning({ order }: { order: Order }): JSX.Element | nu
   const language = useLanguage();
   const items = openWithdrawals(order).flatMap((one) => one.items);
   if (items.length === 0) return null;
-  return <p class="withdrawal-warning">{t.doNotShip(itemsText(withTitles(order, items), language))}</p>;
+  return <p class="withdrawal-warning">{t.doNotShip(unitsText(order, items, language))}</p>;
 }

@@ -16,7 +16,7 @@ import { collectedMax } from './collect.js';
 import { emptied, FilterBar } from './filter-bar.js';
 import { filtersIn, remaining, type Filters, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
-import { StandingChip } from './standing.js';
+import { StandingChips } from './standing.js';
 import { itemsText } from './story.texts.js';
 import { UndoBar } from './undo-bar.js';
 import { useWithdrawalTexts } from './withdrawal.texts.js';
@@ -106,7 +106,7 @@ function useColumns(): Column<Order>[] {
       },
       { title: t.items, show: (order) => <span dir="auto">{itemsText(remaining(order), language)}</span> },
       { title: t.amount, show: ({ amount }) => <Amount value={amount} />, isNumber: true },
-      { title: t.state, show: (order) => <StandingChip order={order} /> },
+      { title: t.state, show: (order) => <StandingChips order={order} /> },
       { title: t.paidAt, show: ({ paidAt }) => paidAt && <Time iso={paidAt} /> },
     ],
     [t, language],

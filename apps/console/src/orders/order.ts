@@ -79,13 +79,6 @@ export function remaining(order: Order): Pick<Order, 'items'> {
 export const openWithdrawals = ({ buyerWithdrawals = [] }: Order): Schemas['BuyerWithdrawal'][] =>
   buyerWithdrawals.filter(({ state }) => state === 'open');
 
-/** Some units of an order, as items with titles. */
-export const withTitles = (order: Order, units: readonly Schemas['ReservationItem'][]): Pick<Order, 'items'> => ({
-  items: units.flatMap(({ itemId, quantity }) =>
-    order.items.filter((item) => item.itemId === itemId).map((item) => ({ ...item, quantity })),
-  ),
-});
-
 /** `12.50` or `12,5` in minor units; null if it is no amount of this currency. */
 export function minorUnits(text: string, currency: string): number | null {
   const decimals = currencyDecimals(currency);

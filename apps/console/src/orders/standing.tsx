@@ -3,15 +3,20 @@ import { openWithdrawals, standingOf, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { useWithdrawalTexts } from './withdrawal.texts.js';
 
-/** The state of an order as a coloured word, and a warning if its buyer has withdrawn. */
+/** The state of an order as a coloured word. */
 export function StandingChip({ order }: { order: Order }): JSX.Element {
   const t = useOrdersTexts();
   const standing = standingOf(order);
+  return <span class={`chip ${standing}`}>{t.standings[standing]}</span>;
+}
+
+/** For lists: the state, and a warning if the buyer has withdrawn. */
+export function StandingChips({ order }: { order: Order }): JSX.Element {
   const { withdrew } = useWithdrawalTexts();
   return (
-    <>
-      <span class={`chip ${standing}`}>{t.standings[standing]}</span>
+    <span class="standings">
+      <StandingChip order={order} />
       {openWithdrawals(order).length > 0 && <span class="chip withdrew">{withdrew}</span>}
-    </>
+    </span>
   );
 }

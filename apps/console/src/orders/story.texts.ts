@@ -1,5 +1,5 @@
-import { formatMoney, type Language, type Money } from '@floodgate/client';
-import { itemsOf, withTitles, type Order } from './order.js';
+import { formatMoney, type Language, type Money, type ReservationItem } from '@floodgate/client';
+import { itemsOf, type Order } from './order.js';
 
 export interface StoryEvent {
   at: string;
@@ -91,6 +91,12 @@ export const itemsText = ({ items }: Pick<Order, 'items'>, language: Language): 
     .map(({ quantity, title }) => (quantity === 1 ? title : `${quantity}${words[language].times}${title}`))
     .join(words[language].and);
 
+/** Some units of an order. A single one has its number too, because the order may have more. */
+export const unitsText = ({ items }: Order, units: readonly ReservationItem[], language: Language): string =>
+  units
+    .map(({ itemId, quantity }) => `${quantity} × ${items.find((item) => item.itemId === itemId)?.title ?? itemId}`)
+    .join(words[language].and);
+
 /** What happened to an order, oldest first. */
 export function storyOf(order: Order, language: Language): StoryEvent[] {
   const t = words[language];
@@ -112,7 +118,7 @@ export function storyOf(order: Order, language: Language): StoryEvent[] {
     [order.state === 'FULFILLED' && hasVouchers ? order.updatedAt : null, t.codes],
     [order.handedOverAt ?? null, t.handedOver],
     ...(order.buyerWithdrawals ?? []).flatMap(({ items, declaredAt, answeredAt }): [string | null, string][] => [
-      [declaredAt, t.withdrew(itemsText(withTitles(order, items), language))],
+      [declaredAt, t.withdrew(unitsText(order, items, language))],
       [answeredAt, t.answered],
     ]),
     ...order.refunds.flatMap(({ amount, reason, createdAt, madeAt }): [string | null, string][] => [

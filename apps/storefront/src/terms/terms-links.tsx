@@ -1,9 +1,10 @@
 import type { JSX } from 'preact';
+import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
 import type { TermsProps } from './terms-note.js';
+import css from './terms-links.css?inline';
 
-/** The element and the pages have different style sheets, and this is in both. */
-const style = { display: 'flex', flexWrap: 'wrap', gap: '0 1rem', width: '100%', lineHeight: '24px' };
+addStyles(css);
 
 /** The shop's legal pages. They open in a new tab, so that the buyer keeps the reservation in view. */
 export function TermsLinks({ shop, lead }: TermsProps): JSX.Element | null {
@@ -15,12 +16,12 @@ export function TermsLinks({ shop, lead }: TermsProps): JSX.Element | null {
     [t.returns, shop.returnsUrl],
   ] as const;
   return (
-    <small class="legal" style={style}>
-      {lead && <b style={{ width: '100%' }}>{lead}</b>}
+    <small class="legal">
+      {lead && <b>{lead}</b>}
       {links.map(
         ([words, url]) =>
           url && (
-            <a key={words} href={url} target="_blank" rel="noreferrer" style={{ color: 'inherit' }}>
+            <a key={words} href={url} target="_blank" rel="noreferrer">
               {words}
             </a>
           ),

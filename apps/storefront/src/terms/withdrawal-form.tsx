@@ -52,7 +52,7 @@ export function WithdrawalForm({ order, client, withdrawable, onSent, onKeep }: 
   };
   return (
     <form onSubmit={onSubmit}>
-      <h3 tabIndex={-1}>{t.title(orderNumber(order.id))}</h3>
+      <h3 tabIndex={-1}>{t.title(orderNumber(order.id).replaceAll('-', '\u2011'))}</h3>
       {account && <p class="when">{t.account(account)}</p>}
       <fieldset>
         <legend>{t.units}</legend>
