@@ -22,7 +22,7 @@ export const scenes: Scenes = {
     roles,
     at: `#/orders/${withdrawn.id}`,
     answers,
-    shows: '.order:has(.chip.withdrew) .buyer-withdrawal button',
+    shows: '.order .buyer-withdrawal button',
   },
   slips: { roles, at: '#/orders/slips', answers, shows: '.slip .withdrawal-warning' },
   'held-back': {
@@ -33,6 +33,6 @@ export const scenes: Scenes = {
       await page.locator('.list td.select input').first().click();
       await page.locator('.bulk .row button').nth(1).click();
     },
-    shows: '.results td.refused',
+    shows: 'body:has(.list .chip.withdrew) .results td.refused',
   },
 };
