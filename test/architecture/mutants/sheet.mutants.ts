@@ -13,7 +13,7 @@ export const sheetMutants: readonly Mutant[] = [
     file: 'apps/console/src/spreadsheet/columns/header.ts',
     find: 'fitting.length > 1',
     replace: 'fitting.length > 99',
-    test: { path: 'apps/console/src/spreadsheet/columns/header.spec.ts', name: 'the page asks: products' },
+    test: { path: 'apps/console/src/spreadsheet/columns/header.spec.ts', name: 'if two columns fit a field' },
   },
   {
     name: 'word-behind-number-dropped',
