@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo, Server } from 'node:net';
-import { text } from 'node:stream/consumers';
 
 import type { SMTPServer } from 'smtp-server';
 
@@ -34,10 +33,12 @@ export class Mailbox {
       closeTimeout: 1,
       onData: (stream, { envelope }, done) => {
         const to = envelope.rcptTo.map(({ address }) => address);
-        text(stream).then((raw) => {
-          this.keep(to, raw);
+        const chunks: Buffer[] = [];
+        stream.on('data', (chunk: Buffer) => chunks.push(chunk));
+        stream.on('end', () => {
+          this.keep(to, Buffer.concat(chunks).toString('utf8'));
           done();
-        }, done);
+        });
       },
     });
     // A service that is killed breaks its connections.
