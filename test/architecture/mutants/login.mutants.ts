@@ -3,7 +3,7 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 const store = 'apps/notification/src/login/login-code.store.ts';
 const rules = 'apps/notification/src/login/code-rules.ts';
 const turns = 'apps/notification/src/channels/mail-turns.ts';
-const gateway = 'apps/gateway/src/identity/mail-login';
+const gateway = 'apps/gateway/src/entry/mail-login';
 const ofCodes = (name: string) => ({ path: 'apps/notification/src/login/login-code.int-spec.ts', name });
 const ofGateway = (name: string) => ({ path: `${gateway}/mail-login.spec.ts`, name });
 const ofTurns = (name: string) => ({ path: 'apps/notification/src/channels/mail-turns.spec.ts', name });
@@ -101,7 +101,7 @@ export const loginMutants: readonly Mutant[] = [
   {
     name: 'login-token-unsigned',
     guard: 'the token of a login by mail must be signed',
-    file: `${gateway}/mail-login.tokens.ts`,
+    file: 'apps/gateway/src/identity/mail-login.tokens.ts',
     find: '!this.keys.hasSigned(keyId, `${header}.${payload}`, signature)',
     replace: 'false',
     test: ofGateway('cannot be changed, and its secret makes no token of staff'),

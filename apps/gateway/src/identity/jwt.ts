@@ -4,7 +4,7 @@ import { Logger } from '@nestjs/common';
 import QuickLRU from 'quick-lru';
 import { accountOfSubject, claimsReader, isRecord, mismatch, type TokenRules, type Verified } from './jwt-claims.js';
 import type { KeySet } from './key-set.js';
-import { mailLoginType, type MailLoginTokens } from './mail-login/mail-login.tokens.js';
+import { mailLoginType, type MailLoginTokens } from './mail-login.tokens.js';
 import { isSignedBy, readPart, sign, signingKey, writePart } from './signature.js';
 
 /** Clocks of issuer and gateway may differ by this much. */

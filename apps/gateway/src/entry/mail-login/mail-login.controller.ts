@@ -7,7 +7,7 @@ import { Operation, type Answer, type Call } from '../../openapi/operation.decor
 import { Services } from '../../services.js';
 import { LoginLimits } from './login-limits.js';
 import { LoginPuzzles } from './login-puzzles.js';
-import { MailLoginTokens } from './mail-login.tokens.js';
+import { MailLoginTokens } from '../../identity/mail-login.tokens.js';
 
 /** Buyers log in with a code that they get by mail. */
 @Controller()

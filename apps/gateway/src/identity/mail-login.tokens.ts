@@ -1,6 +1,6 @@
-import { isRecord, type Verified } from '../jwt-claims.js';
-import { Keyring } from '../keyring.js';
-import { readPart, writePart } from '../signature.js';
+import { isRecord, type Verified } from './jwt-claims.js';
+import { Keyring } from './keyring.js';
+import { readPart, writePart } from './signature.js';
 
 /** The `typ` in the header. It tells these tokens from those of a shop or an identity provider. */
 export const mailLoginType = 'floodgate-mail-login+jwt';

@@ -4,9 +4,9 @@ import { callOperation, faultsOf } from '../../testing/contract.js';
 import { FakeClient } from '../../testing/fake.client.js';
 import { startBuyersGateway, testConfig, type Gateway } from '../../testing/gateway.fixture.js';
 import { solve } from '../../testing/solve.js';
-import { issueJwt, JwtVerifier } from '../jwt.js';
-import { writePart } from '../signature.js';
-import { MailLoginTokens } from './mail-login.tokens.js';
+import { issueJwt, JwtVerifier } from '../../identity/jwt.js';
+import { writePart } from '../../identity/signature.js';
+import { MailLoginTokens } from '../../identity/mail-login.tokens.js';
 
 const secret = 'mail-login-secret-of-the-tests';
 const day = 86_400_000;

@@ -1,9 +1,9 @@
 import { refuse, type Refusal } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { PlatformClock } from '../../board/platform-clock.js';
-import { ChallengeDifficulty } from '../../entry/challenge/challenge-difficulty.js';
-import { Challenges } from '../../entry/challenge/challenge.js';
-import { SolutionCheck } from '../../entry/challenge/solution-check.js';
+import { ChallengeDifficulty } from '../challenge/challenge-difficulty.js';
+import { Challenges } from '../challenge/challenge.js';
+import { SolutionCheck } from '../challenge/solution-check.js';
 
 /** Stands in the place of a sale's id. No sale has it, so a puzzle for a login does not open a sale. */
 const scope = 'login';
