@@ -28,7 +28,13 @@ const layers: Record<string, string[][]> = {
     ['codes', 'fence'],
     ['challenge', 'stock'],
   ],
-  storefront: [['pages'], ['pay', 'sale'], ['look', 'pickup', 'recipient', 'remind', 'unpaid'], ['login'], ['texts']],
+  storefront: [
+    ['pages'],
+    ['pay', 'sale'],
+    ['look', 'pickup', 'recipient', 'remind', 'terms', 'unpaid'],
+    ['login'],
+    ['texts'],
+  ],
 };
 
 const order = 'apps/order/src/';

@@ -23,6 +23,12 @@ interface Props {
   children: ComponentChildren;
 }
 
+/** Nobody looks at each of many orders, so those whose buyers have withdrawn stay in the house. */
+function fateOf(order: Order, step: ParcelStep): 'moving' | 'staying' {
+  const hasLeft = step === 'delivered' && order.parcel !== undefined && order.parcel.state !== 'packed';
+  return !hasLeft && openWithdrawals(order).length > 0 ? 'staying' : 'moving';
+}
+
 const withdrawnRow = ({ id }: Order): ParcelRow => ({
   line: 0,
   orderId: id,
@@ -44,16 +50,17 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
     const found = filters ? await collect(filters, setCollected) : ({ ok: true, value: orders } as const);
     setCollected(null);
     if (!found.ok) return setReadFault(found);
-    // Nobody looks at each of many orders, so those whose buyers have withdrawn stay in the house.
-    const stays = (order: Order): boolean => step !== 'delivered' && openWithdrawals(order).length > 0;
-    const parcels = found.value
-      .filter((order) => !stays(order))
-      .map(({ id }) => ({ orderId: id, ...(carrier ? { carrier } : {}) }));
+    const { moving = [], staying = [] } = Object.groupBy(found.value, (order) => fateOf(order, step));
+    const parcels = moving.map(({ id }) => ({ orderId: id, ...(carrier ? { carrier } : {}) }));
     const { rows, failure } = await moveParcels(run, step, parcels);
-    const held = [...found.value.filter(stays).map(withdrawnRow), ...rows.filter(({ result }) => result === 'refused')];
+    const held = [...staying.map(withdrawnRow), ...rows.filter(({ result }) => result === 'refused')];
     setRefused(held);
     // The results are part of this bar, which goes away with the selection.
     if (!failure && held.length === 0) onClear();
+  };
+  const closeResults = (): void => {
+    setRefused([]);
+    if (!fault) onClear();
   };
   const print = (): void =>
     filters ? place.go(['slips']) : place.go(['slips'], { ids: orders.map(({ id }) => id).join(',') });
@@ -94,15 +101,7 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
           onClose={() => setShipping(false)}
         />
       )}
-      {refused.length > 0 && (
-        <Results
-          rows={refused}
-          onClose={() => {
-            setRefused([]);
-            if (!fault) onClear();
-          }}
-        />
-      )}
+      {refused.length > 0 && <Results rows={refused} onClose={closeResults} />}
     </>
   );
 }

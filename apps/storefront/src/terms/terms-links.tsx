@@ -1,10 +1,16 @@
+import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
-import type { TermsProps } from './terms-note.js';
 import css from './terms-links.css?inline';
 
 addStyles(css);
+
+export interface TermsProps {
+  shop: Pick<Schemas['Shop'], 'termsUrl' | 'privacyUrl' | 'returnsUrl'> | undefined;
+  /** What the button does besides ordering. */
+  lead?: string | undefined;
+}
 
 /** The shop's legal pages. They open in a new tab, so that the buyer keeps the reservation in view. */
 export function TermsLinks({ shop, lead }: TermsProps): JSX.Element | null {
