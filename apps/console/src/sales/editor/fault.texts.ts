@@ -1,6 +1,7 @@
 import { formatCount } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
-import type { CellFault, FaultKind } from '../../spreadsheet/products/check.js';
+import type { CellFault } from '../../spreadsheet/products/check.js';
+import type { FaultKind } from '../../spreadsheet/products/fault-kind.js';
 import type { FormFault } from '../terms/form-field.js';
 
 type Texts = {

@@ -1,28 +1,11 @@
 import { ColumnCheck, type DamageKind } from '@floodgate/contracts/tables';
 import { itemsMax } from '../sheet.js';
+import type { FaultKind, Tell } from './fault-kind.js';
 import { markOf, type DecimalMark } from './number-text.js';
 import { optionFields, type Field } from './product-columns.js';
 import { oneLine, textOf, type ProductRow } from './product-rows.js';
-import { decimalsOf, readCount, readPrice, type Doubt, type Rules } from './read-numbers.js';
+import { decimalsOf, readCount, readPrice, type Doubt, type NumberList, type Rules } from './read-numbers.js';
 import { optionsOf, VariantCheck, type VariantOption } from './variants.js';
-
-/** `asked`: the cell waits for the answer to a question about the whole list. */
-export type FaultKind =
-  | DamageKind
-  | 'missing'
-  | 'repeated'
-  | 'too-long'
-  | 'no-number'
-  | 'too-precise'
-  | 'free'
-  | 'shifted'
-  | 'asked'
-  | 'too-many-variants'
-  | 'many-pictures'
-  | 'other-currency'
-  | 'below-price'
-  | 'no-picture'
-  | 'refused';
 
 export interface CellFault {
   row: number;
@@ -118,20 +101,13 @@ function commonMark(rows: readonly ProductRow[], currency: string | null): Decim
 }
 
 /** What the reading of one row needs to know about the others. */
-export interface List {
-  rules: Rules;
-  /** The decimal mark that the numbers show. */
-  shownMark: DecimalMark | null;
+interface List extends NumberList {
   skus: ColumnCheck;
   variants: VariantCheck;
   /** The first row with each SKU. */
   firstWith: Map<string, number>;
   hasSkus: boolean;
-  hasQuotas: boolean;
-  doubts: Doubt[];
 }
-
-export type Tell = (field: Field, kind: FaultKind, detail?: string | number) => null;
 
 function readRow(row: ProductRow, list: List): { product: Product | null; faults: CellFault[] } {
   const faults: CellFault[] = [];

@@ -1,7 +1,7 @@
 import { currencyDecimals, readInteger } from '@floodgate/contracts/tables';
 import type { Cell } from '../sheet.js';
-import type { List, Tell } from './check.js';
 import { currenciesIn } from './currency.js';
+import type { Tell } from './fault-kind.js';
 import { readNumber, type DecimalMark, type ReadNumber } from './number-text.js';
 import { textOf, type ProductRow } from './product-rows.js';
 
@@ -33,6 +33,15 @@ export interface Doubt {
   word: string;
   /** The decimal mark of the list, if it is known. */
   mark: DecimalMark | null;
+}
+
+/** What the reading of a number needs to know about the whole list. */
+export interface NumberList {
+  rules: Rules;
+  /** The decimal mark that the numbers show. */
+  shownMark: DecimalMark | null;
+  hasQuotas: boolean;
+  doubts: Doubt[];
 }
 
 /** These words are numerals, so they have one meaning. */
@@ -79,7 +88,7 @@ export function readAs(
 export const factorOf = (word: string, { factors = {} }: Rules): number | undefined =>
   word === '' ? 1 : Object.hasOwn(factors, word) ? factors[word] : numerals.get(word);
 
-function readCell(row: ProductRow, field: NumberField, list: List, fault: Tell): number | null {
+function readCell(row: ProductRow, field: NumberField, list: NumberList, fault: Tell): number | null {
   const { rules, shownMark } = list;
   const cell = row.values[field] ?? '';
   const { word } = split(cell, field);
@@ -103,7 +112,7 @@ function readCell(row: ProductRow, field: NumberField, list: List, fault: Tell):
   return rules.isFree ? 0 : fault(field, rules.isFree === undefined ? 'asked' : 'free');
 }
 
-export function readPrice(row: ProductRow, field: 'price' | 'listPrice', list: List, fault: Tell): number | null {
+export function readPrice(row: ProductRow, field: 'price' | 'listPrice', list: NumberList, fault: Tell): number | null {
   const text = textOf(row.values[field]);
   const { currency } = list.rules;
   if (field === 'listPrice' && nothing.test(text)) return null;
@@ -116,7 +125,12 @@ export function readPrice(row: ProductRow, field: 'price' | 'listPrice', list: L
 }
 
 /** `12`, `12 pcs` or `1万`. */
-export function readCount(row: ProductRow, field: 'quota' | 'perAccount', list: List, fault: Tell): number | null {
+export function readCount(
+  row: ProductRow,
+  field: 'quota' | 'perAccount',
+  list: NumberList,
+  fault: Tell,
+): number | null {
   const text = textOf(row.values[field]);
   const { quota } = list.rules;
   if (field === 'perAccount' && nothing.test(text)) return null;

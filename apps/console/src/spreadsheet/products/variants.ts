@@ -1,4 +1,4 @@
-import type { Tell } from './check.js';
+import type { Tell } from './fault-kind.js';
 import { optionFields } from './product-columns.js';
 import { oneLine, textOf, type ProductRow } from './product-rows.js';
 

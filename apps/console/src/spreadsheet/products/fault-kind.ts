@@ -1,0 +1,23 @@
+import type { DamageKind } from '@floodgate/contracts/tables';
+import type { Field } from './product-columns.js';
+
+/** `asked`: the cell waits for the answer to a question about the whole list. */
+export type FaultKind =
+  | DamageKind
+  | 'missing'
+  | 'repeated'
+  | 'too-long'
+  | 'no-number'
+  | 'too-precise'
+  | 'free'
+  | 'shifted'
+  | 'asked'
+  | 'too-many-variants'
+  | 'many-pictures'
+  | 'other-currency'
+  | 'below-price'
+  | 'no-picture'
+  | 'refused';
+
+/** Notes a fault in the row that is being read. */
+export type Tell = (field: Field, kind: FaultKind, detail?: string | number) => null;
