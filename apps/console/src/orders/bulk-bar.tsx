@@ -24,9 +24,9 @@ interface Props {
 }
 
 /** Nobody looks at each of many orders, so those whose buyers have withdrawn stay in the house. */
-function fateOf(order: Order, step: ParcelStep): 'moving' | 'staying' {
+function stays(order: Order, step: ParcelStep): boolean {
   const hasLeft = step === 'delivered' && order.parcel !== undefined && order.parcel.state !== 'packed';
-  return !hasLeft && openWithdrawals(order).length > 0 ? 'staying' : 'moving';
+  return !hasLeft && openWithdrawals(order).length > 0;
 }
 
 const withdrawnRow = ({ id }: Order): ParcelRow => ({
@@ -50,7 +50,8 @@ export function BulkBar({ orders, filters, place, mayShip, onClear, children }: 
     const found = filters ? await collect(filters, setCollected) : ({ ok: true, value: orders } as const);
     setCollected(null);
     if (!found.ok) return setReadFault(found);
-    const { moving = [], staying = [] } = Object.groupBy(found.value, (order) => fateOf(order, step));
+    const staying = found.value.filter((order) => stays(order, step));
+    const moving = found.value.filter((order) => !stays(order, step));
     const parcels = moving.map(({ id }) => ({ orderId: id, ...(carrier ? { carrier } : {}) }));
     const { rows, failure } = await moveParcels(run, step, parcels);
     const held = [...staying.map(withdrawnRow), ...rows.filter(({ result }) => result === 'refused')];
