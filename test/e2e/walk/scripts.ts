@@ -96,6 +96,8 @@ export const scripts: readonly Script[] = [
       ['staff refund the shipping fee of %', /^the fee, 350 go back$/],
       ['staff refund the shipping fee of %', /refunded already/],
       buy('1 lamp, 1 ticket'),
+      ['staff refund one unit of %', /^lamp, 1000 go back$/],
+      buy('1 lamp, 1 ticket'),
       buy('1 lamp, 1 ticket'),
       ['the merchant ships %', /^shipped$/],
       ['an operator withdraws %', /^done$/],

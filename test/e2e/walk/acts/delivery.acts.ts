@@ -118,7 +118,9 @@ export function codesOf(order: Order): [Item, Code][] {
 }
 
 export async function ship(scene: Scene, order: Order, step: 'shipped' | 'delivered'): Promise<string> {
-  const hasNothing = order.items.every((item) => isVoucher(item) || item.refunded === item.quantity);
+  // The order service learns of an undo a moment later. Until then, a parcel with refunded goods can leave again.
+  const hasNothing =
+    !order.wasShipped && order.items.every((item) => isVoucher(item) || item.refunded === item.quantity);
   const mustNot = order.parcel !== 'shipped' && (order.end !== null || order.isHandedOver || hasNothing);
   const { result, message } = await moveParcel(scene, order, step);
   if (result === 'refused') return `refused (${message})`;

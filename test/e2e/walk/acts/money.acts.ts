@@ -2,7 +2,7 @@ import type { ProviderName } from '../../../support/payments/dashboards.js';
 import { addPayment, priceOf, sum, takesOwnMoney } from '../books.js';
 import type { Order, Payment } from '../books.js';
 import { isStanding, keptOf, payerOf } from '../fate.js';
-import { learnOutcome, outcomeOf, receiveSuccessor, type Scene } from '../purchase.js';
+import { asBuyer, learnOutcome, outcomeOf, receiveOrder, receiveSuccessor, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';
 import { yuan } from '../world.js';
 import { act, orders, pick } from './act.js';
@@ -120,11 +120,21 @@ async function takeMoney(scene: Scene, order: Order): Promise<string> {
     awaited(told.replacedBy !== undefined || isRefunded, 'late money buys the units again, or goes back', order.name);
     return told.replacedBy as string | undefined;
   });
-  if (replacedBy === undefined) return `${payment.taken}, too late`;
+  if (replacedBy === undefined) return `${payment.taken}, too late${await noteDearerOrder(scene, order)}`;
   const successor = await receiveSuccessor(scene, order, replacedBy);
   order.payments.splice(order.payments.indexOf(payment), 1);
   addPayment(successor, payment);
   return `${payment.taken}, late: it buys ${successor.name}, ${await learnOutcome(scene, successor)}`;
+}
+
+/** A lower price can cost a new order its free shipping. Then the late money goes back, and the new order waits for a payment. */
+async function noteDearerOrder(scene: Scene, late: Order): Promise<string> {
+  if (scene.features.shipping === 'none' || !isOwn(late)) return '';
+  const { items } = await scene.caller.read(asBuyer(late.buyer), 'listMyOrders');
+  const added = items.find(
+    ({ id, state }: any) => state === 'ORDERED' && !scene.books.orders.some((one) => one.id === id),
+  );
+  return added ? `, and too little for ${(await receiveOrder(scene, added.id, late.buyer)).name}` : '';
 }
 
 async function refundAtProvider(scene: Scene, order: Order, isWhole: boolean): Promise<string> {
