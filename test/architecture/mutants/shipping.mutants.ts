@@ -43,7 +43,7 @@ export const shippingMutants: readonly Mutant[] = [
     file: 'tools/verify.mjs',
     find: 'if (shipping !== fee)',
     replace: 'if (false)',
-    test: { path: orders, name: 'is rejected with a wrong fee' },
+    test: { path: orders, name: 'a wrong fee' },
   },
   {
     name: 'fee-in-another-currency',
