@@ -32,7 +32,7 @@ const layers: Record<string, string[][]> = {
     ['pages'],
     ['pay', 'sale'],
     ['look', 'pickup', 'recipient', 'remind', 'terms', 'unpaid'],
-    ['login'],
+    ['login', 'shipping'],
     ['texts'],
   ],
 };

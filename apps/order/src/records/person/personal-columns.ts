@@ -212,7 +212,8 @@ const stock: Declaration = {
 
 const sales: Declaration = {
   sale: {
-    plain: 'sale_id state title late_payment currency rid_secret after_decline returns versions activity_id shop_name',
+    plain:
+      'sale_id state title late_payment currency rid_secret after_decline returns versions activity_id shop_name shipping',
     staff: 'merchant_id',
   },
   sale_archive: { plain: 'sale_id redis' },
