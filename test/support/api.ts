@@ -15,12 +15,14 @@ export interface ApiAnswer<T = any> {
 
 export interface ItemInput {
   skuId: string;
-  title: string;
+  /** Undefined for a variant. */
+  title: string | undefined;
   kind: string;
   price: { amount: number; currency: string };
   quota: number;
   waves?: { at: string; units: number }[];
   perAccount?: number | null;
+  taxRate?: number;
 }
 
 const base64url = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString('base64url');

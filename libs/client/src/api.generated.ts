@@ -25,6 +25,8 @@ export interface components {
             productCount?: number;
             /** @description The lowest price. */
             priceFrom?: components["schemas"]["Money"];
+            /** @description True: each item has a tax rate above 0, which its price includes. */
+            inclTax?: boolean;
             /** @description Nothing can be reserved now. */
             soldOut?: boolean;
             /** @description Unpaid orders hold units, which may become free again. */
@@ -131,6 +133,8 @@ export interface components {
             kind: components["schemas"]["ItemKind"];
             price: components["schemas"]["Money"];
             listPrice: components["schemas"]["Money"] | null;
+            /** @description In percent, included in the price. Absent: nothing is said about tax. */
+            taxRate?: number;
             quota: number;
             perAccount: number | null;
         };
@@ -172,6 +176,8 @@ export interface components {
             kind: components["schemas"]["ItemKind"];
             price: components["schemas"]["Money"];
             listPrice: components["schemas"]["Money"] | null;
+            /** @description In percent, included in the price. Absent: nothing is said about tax. */
+            taxRate?: number;
             quota: number;
             perAccount: number | null;
             /** @description Units that can be reserved now. */
@@ -594,6 +600,8 @@ export interface components {
             title: string;
             quantity: number;
             price: components["schemas"]["Money"];
+            /** @description In percent, included in the price. Absent: nothing is said about tax. */
+            taxRate?: number;
             /** @description Those of the order's `codes` that belong to this item. */
             codes?: string[];
         };
@@ -646,6 +654,62 @@ export interface components {
             occurredAt: components["schemas"]["Timestamp"];
         };
         CallbackHandled: Record<string, never>;
+        Receipt: {
+            orderId: components["schemas"]["Id"];
+            /** @description The shop's own reference. */
+            reference: string | null;
+            saleId: components["schemas"]["Id"];
+            saleTitle: string;
+            paidAt: components["schemas"]["Timestamp"];
+            items: components["schemas"]["OrderItem"][];
+            /** @description The fee, as a part of `amount`. */
+            shipping?: components["schemas"]["Money"];
+            /** @description The price of the order. */
+            amount: components["schemas"]["Money"];
+            /** @description What the buyer paid. It can differ from `amount` in a shop's own checkout, and for a late payment. */
+            paid: components["schemas"]["Money"];
+            /** @description Oldest first. */
+            refunds: components["schemas"]["ReceiptRefund"][];
+            /** @description `paid` without the refunds. */
+            kept: components["schemas"]["Money"];
+            tax?: components["schemas"]["Tax"];
+        };
+        ReceiptRefund: {
+            amount: components["schemas"]["Money"];
+            /** @description The units for which the money goes back. Empty if the refund names none. */
+            items: {
+                itemId: components["schemas"]["Id"];
+                quantity: number;
+            }[];
+            /** @description The part of `amount` that returns the fee. */
+            shipping?: components["schemas"]["Money"];
+            /** @description When the money was sent. Null until then. */
+            madeAt: components["schemas"]["Timestamp"] | null;
+        };
+        /**
+         * @description Net, tax and gross by rate, the highest rate first. Absent if nothing was paid yet, or if no line has a rate.
+         *
+         *     1. What the buyer paid, at most the price, is divided among the rates in proportion to their prices.
+         *     2. A refund lowers the rates of the items and the fee that it names. A plain amount, and what these rates no longer have, lowers
+         *        all rates in proportion to what is left of them. Cents that are left in a division go to the largest remainders.
+         *     3. The tax in `charged` and in `kept` is gross × rate ÷ (100 + rate), rounded half up once for each order and rate. `refunded`
+         *        is their difference. A sale's report adds up its orders, and does not round again.
+         */
+        Tax: components["schemas"]["TaxRow"][];
+        TaxRow: {
+            /** @description In percent. Null: the lines without a rate, whose `tax` is 0. */
+            rate: number | null;
+            charged: components["schemas"]["TaxFigures"];
+            /** @description Also refunds that are not made yet. */
+            refunded: components["schemas"]["TaxFigures"];
+            kept: components["schemas"]["TaxFigures"];
+        };
+        /** @description In minor units of the order's currency. `net + tax = gross`. */
+        TaxFigures: {
+            net: number;
+            tax: number;
+            gross: number;
+        };
         /** @description The partner's own id of the order. */
         PartnerOrderId: string;
         /**
@@ -765,6 +829,12 @@ export interface components {
         };
         ShopInput: {
             name: string;
+            /** @description The seller on receipts. Absent: `name`. */
+            legalName?: string | null;
+            /** @description The lines of the seller's postal address, for receipts. They are public, as the whole profile is. */
+            address?: string[] | null;
+            /** @description For receipts, such as a VAT ID. */
+            taxNumber?: string | null;
             logoUrl?: components["schemas"]["PictureInput"] | null;
             /** @description Such as `#0a7d4f`. */
             accentColor?: string | null;
@@ -788,6 +858,9 @@ export interface components {
         /** @description How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent. */
         Shop: {
             name: string;
+            legalName?: string;
+            address?: string[];
+            taxNumber?: string;
             logoUrl?: string;
             accentColor?: string;
             backgroundColor?: string;
@@ -999,6 +1072,8 @@ export interface components {
             kind: components["schemas"]["ItemKind"];
             price: components["schemas"]["MoneyInput"];
             listPrice?: components["schemas"]["MoneyInput"] | null;
+            /** @description Absent: nothing is said about tax. It cannot change once the sale is being armed, so each order keeps its rates. */
+            taxRate?: components["schemas"]["TaxRate"] | null;
             /** @description The units that the sale offers. It can be left out if there are `waves`; otherwise it must be their sum. */
             quota?: number;
             /** @description Releases the units in parts. The first wave may come at the opening. Each must come at least 10 s after the one before it, and at least 10 s before the closing. If a change moves only the opening, the waves move with it. */
@@ -1101,6 +1176,8 @@ export interface components {
             kind: components["schemas"]["ItemKind"];
             price: components["schemas"]["Money"];
             listPrice?: components["schemas"]["Money"] | null;
+            /** @description In percent, included in the price. Absent: nothing is said about tax. */
+            taxRate?: number;
             quota: number;
             /** @description When the units are released. Absent: all at the opening. */
             waves?: components["schemas"]["Wave"][];
@@ -1657,6 +1734,7 @@ export interface components {
             /** @description Oldest first. */
             payments: components["schemas"]["OrderPayment"][];
             money: components["schemas"]["OrderMoney"];
+            tax?: components["schemas"]["Tax"];
             /** @description Oldest first. */
             refunds: components["schemas"]["OrderRefundEntry"][];
         };
@@ -1969,6 +2047,8 @@ export interface components {
                 returned: components["schemas"]["Money"];
                 waiting: components["schemas"]["Money"];
             };
+            /** @description The sums of `tax` of all orders that were ever paid. */
+            tax?: components["schemas"]["Tax"];
             percentiles?: Record<string, never>;
         };
         Withdrawal: {

@@ -27,6 +27,7 @@ export * from './shop.js';
 export * from './sku.js';
 export * from './sold-order.js';
 export * from './switches.js';
+export * from './tax.js';
 export type { ChangeRule, Effect, Term, Terms } from './terms/term.js';
 export * from './terms/sale-terms.js';
 export * from './terms/term-forms.js';

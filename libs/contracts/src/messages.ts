@@ -5,6 +5,7 @@ import { orderLineSchema } from './order-lines.js';
 import { releaseReasons, reservationStates, storedSaleStates } from './sale-state.js';
 import { saleFrame, shopTermsSchema } from './shop.js';
 import { switchStateSchema } from './switches.js';
+import { taxRowSchema } from './tax.js';
 import { itemTerms, saleTerms } from './terms/sale-terms.js';
 import { messageShape } from './terms/term-forms.js';
 import { releaseFields, waveFields } from './waves.js';
@@ -174,6 +175,8 @@ const orderNoticeSchema = z.object({
   /** Only if the order was paid. `linesVersion` rises with each move, also while `version` stays. */
   lines: z.array(orderLineSchema).optional(),
   linesVersion: z.int().min(0).optional(),
+  /** Only if the order was paid and has a tax rate, in the messages about its payment, its hand-over and its refunds. */
+  tax: z.array(taxRowSchema).optional(),
   /** In `order.changed`: only the lines have changed, because fulfilment has announced a parcel. */
   byParcel: z.boolean().optional(),
   /** In `order.changed`: the buyer has withdrawn from the purchase. */

@@ -3,6 +3,10 @@ import { z } from 'zod';
 /** How a merchant presents itself on the pages of its sales. Everything but the name is optional. */
 const shopSchema = z.object({
   name: z.string(),
+  /** Receipts name the seller with these three. `address` has the lines of the postal address. */
+  legalName: z.string().optional(),
+  address: z.array(z.string()).optional(),
+  taxNumber: z.string().optional(),
   logoUrl: z.string().optional(),
   /** Colours are `#rrggbb`. */
   accentColor: z.string().optional(),

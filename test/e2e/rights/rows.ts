@@ -106,7 +106,7 @@ const written: Record<string, Row> = {
   submitActivity: activity(),
 
   // Orders.
-  ...each(paid(), 'getReservation streamReservation explainReservation getOrder checkPayment'),
+  ...each(paid(), 'getReservation streamReservation explainReservation getOrder getReceipt checkPayment'),
   getRecipient: paid(undefined, { hasRecipients: true }),
   getStaffOrder: paid(undefined, { hasRecipients: true }),
   listSoldOrders: {

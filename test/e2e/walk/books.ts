@@ -7,6 +7,8 @@ export interface Product {
   readonly name: string;
   readonly skuId: string;
   readonly kind: 'goods' | 'voucher';
+  /** In percent. Null: the sale names none. */
+  readonly taxRate: number | null;
   /** The units that staff have put into all sessions, with waves. */
   units: number;
   /** The codes that the merchant has uploaded, without their PINs. */

@@ -20,6 +20,7 @@ import {
 import { freeOf, hasEnded, payerOf, usable } from './fate.js';
 import { compareAudit, compareProof } from './proofs.js';
 import { handOver, payOnline, reserve, type Scene } from './purchase.js';
+import { compareTax } from './tax.js';
 import { awaited, demand, Fault } from './waiting.js';
 import type { World } from './world.js';
 
@@ -35,6 +36,7 @@ export const closingPhases: readonly Phase[] = [
   compareCodes,
   compareLists,
   compareReport,
+  compareTax,
   compareFile,
   uploadCodesAgain,
   sellTheRest,

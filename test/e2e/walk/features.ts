@@ -28,6 +28,8 @@ const choices = {
   terms: [false, true, true],
   partner: [false, true, true],
   shipping: ['none', 'a fee', 'a fee below a threshold'],
+  /** The products have the rates of the catalogue. */
+  tax: [false, true, true],
   /** Where buyers pay. `in turn`: each order has the next provider. */
   provider: ['in turn', 'in turn', ...realProviders],
   unpaidReservations: [null, 1, 2],
@@ -38,12 +40,15 @@ export type ProductName = Features['products'][number];
 
 /** Prices are in fen, because Alipay and WeChat Pay take only yuan. */
 export const catalogue = {
-  lamp: { kind: 'goods', price: 1_000 },
-  mug: { kind: 'goods', price: 400 },
-  ticket: { kind: 'voucher', price: 600 },
-  'free ticket': { kind: 'voucher', price: 0 },
-  'free sticker': { kind: 'goods', price: 0 },
-} as const satisfies Record<ProductName, { kind: 'goods' | 'voucher'; price: number }>;
+  lamp: { kind: 'goods', price: 1_000, taxRate: 19 },
+  mug: { kind: 'goods', price: 400, taxRate: null },
+  ticket: { kind: 'voucher', price: 600, taxRate: 7.7 },
+  'free ticket': { kind: 'voucher', price: 0, taxRate: 0 },
+  'free sticker': { kind: 'goods', price: 0, taxRate: 19 },
+} as const satisfies Record<ProductName, { kind: 'goods' | 'voucher'; price: number; taxRate: number | null }>;
+
+/** It is the ticket's rate, so some orders have it twice, and others only for their fee. */
+export const shippingTaxRate = 7.7;
 
 /** A lamp with a ticket ships for free, until the prices are lowered. The fee has a tenth, for coupons. */
 export const shippingTerms = {

@@ -30,7 +30,7 @@ const onTwoDevices = (habit: string, die = 0): ScriptedAct[] => [
 /** Reaches each situation of situations.ts with one provider. */
 const moneyAt = (provider: RealProvider): Script => ({
   name: `money at ${provider}`,
-  features: { units: 5, provider },
+  features: { units: 5, provider, tax: true },
   acts: [
     ...onTwoDevices('pays the first code'),
     ['staff refund an amount of %', /100 go back$/],
@@ -58,7 +58,7 @@ const moneyAt = (provider: RealProvider): Script => ({
 export const scripts: readonly Script[] = [
   {
     name: 'refunds after units have left',
-    features: { products: ['lamp', 'ticket'], units: 5 },
+    features: { products: ['lamp', 'ticket'], units: 5, tax: true },
     acts: [
       buy('1 lamp, 2 ticket', 5),
       ['staff refund one unit of %', /^ticket, 600 go back$/, 1],
@@ -76,7 +76,7 @@ export const scripts: readonly Script[] = [
   },
   {
     name: 'a withdrawal with goods and vouchers',
-    features: { products: ['lamp', 'ticket'] },
+    features: { products: ['lamp', 'ticket'], tax: true },
     acts: [buy('1 lamp, 1 ticket'), buy('1 lamp', 1), ['an operator withdraws %', /^done$/]],
   },
   {
@@ -88,7 +88,7 @@ export const scripts: readonly Script[] = [
   },
   {
     name: 'shipping fees',
-    features: { products: ['lamp', 'ticket'], units: 5, shipping: 'a fee' },
+    features: { products: ['lamp', 'ticket'], units: 5, shipping: 'a fee', tax: true },
     acts: [
       buy('1 lamp', 1),
       ['the buyer wants % in a country that is not served', /does not ship to Switzerland/],

@@ -3,7 +3,7 @@ import { Dashboards } from '../../support/payments/dashboards.js';
 import type { StripeAccount } from '../../support/payments/stripe-account.js';
 import type { Books, Product, Session } from './books.js';
 import { Caller, type Actor, type Stage } from './caller.js';
-import { catalogue, shippingTerms, type Features } from './features.js';
+import { catalogue, shippingTaxRate, shippingTerms, type Features } from './features.js';
 import type { Reached } from './situations.js';
 import { awaited } from './waiting.js';
 
@@ -45,6 +45,7 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
   ) as Cast;
   const products = features.products.map((title, at): Product => ({
     ...{ name: title, skuId: `${name}-${at}`, kind: catalogue[title].kind },
+    taxRate: features.tax ? catalogue[title].taxRate : null,
     ...{ units: 0, codes: [], resellsCodes: false },
   }));
   const sessions: Session[] = [];
@@ -100,6 +101,7 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
   ];
   const items = features.products.map((title, at) => ({
     ...{ skuId: books.products[at]!.skuId, title, kind: catalogue[title].kind, price: yuan(catalogue[title].price) },
+    taxRate: books.products[at]!.taxRate,
     ...(waveUnits > 0 ? { waves } : { quota: units }),
   }));
   const terms = shippingTerms[features.shipping];
@@ -107,6 +109,7 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
     fee: yuan(terms.fee),
     freeFrom: terms.freeFrom && yuan(terms.freeFrom),
     countries: ['DE', 'AT'],
+    ...(features.tax && { taxRate: shippingTaxRate }),
   };
   const body = {
     ...{ title: 'Walk', merchantId: name, mode: 'race', limits: { unpaidReservations }, challenge: 'none', items },

@@ -14,6 +14,7 @@ import { auditReason, limitOption, repeatedLines } from '../command/options.js';
 import { pagedTable } from '../output/list.js';
 import { pairs } from '../output/table.js';
 import { storyLines } from '../persons/story.lines.js';
+import { taxPairs } from './tax-pairs.js';
 import { filterOptions, filtersIn } from './order-filters.js';
 import { buyerWithdrawalCommands, withdrawalPair } from './withdrawal.commands.js';
 
@@ -63,6 +64,7 @@ export const orderCommands: readonly Command[] = [
         ['amount', moneyText(order.amount)],
         ...(order.shipping ? [['of it for shipping', moneyText(order.shipping)] as const] : []),
         ...order.items.map(({ itemId, quantity, title }) => ['item', `${quantity} x ${title} (${itemId})`] as const),
+        ...taxPairs(order.tax, order.amount.currency),
         ...(order.lines ?? []).filter(({ out, dropped }) => out + dropped > 0).map(linePair),
         ['ordered', order.createdAt],
         ...(order.terms ? [['terms', [order.terms.url, order.terms.version].join(' ').trim()] as const] : []),

@@ -1,4 +1,11 @@
-import { moneyText, type AuditView, type ReportView, type SaleView } from '@floodgate/contracts';
+import {
+  amountText,
+  moneyText,
+  type AuditView,
+  type ReportView,
+  type SaleView,
+  type TaxRow,
+} from '@floodgate/contracts';
 import { bars, escapeHtml, lines, type Bar, type Line } from './charts.js';
 import { style } from './report-style.js';
 import type { BuyerAnswers } from './buyer-answers.js';
@@ -65,6 +72,7 @@ ${card(
     reasons.map(([label, value]) => ({ label, value, kind: 'd' })),
   ),
 )}
+${report.tax ? card('Tax', taxTable(report.tax, report.amount.currency)) : ''}
 ${card('Audit', auditTable(sale, audit))}
 <footer>As of ${clock(audit.asOf)} UTC. Attempts that were turned away leave no record; ${answers === null ? 'the gateway counts them by reason in its metrics' : 'what is said of them here was counted by who sent them'}.</footer></body></html>
 `;
@@ -118,6 +126,18 @@ function soldOut(sale: SaleView, report: ReportView): string {
     ? ''
     : `<details><summary>The ${Math.min(gone.length, itemsMax) - barsMax} after them</summary>${bars('Time to sell-out by item, the later ones', gone.slice(barsMax, itemsMax).map(row))}</details>`;
   return `${says}${few ? '' : lines('Items sold out so far', [curve], last)}${bars('Time to sell-out by item, the first ones', gone.slice(0, barsMax).map(row))}${rest}`;
+}
+
+function taxTable(tax: readonly TaxRow[], currency: string): string {
+  const heads = ['net', 'tax', 'gross'] as const;
+  const rows = tax.flatMap((row) =>
+    (['charged', 'refunded', 'kept'] as const).map((part) => {
+      const cells = heads.map((head) => `<td>${amountText({ amount: row[part][head], currency })}</td>`);
+      return `<tr><th>${row.rate === null ? 'no rate' : `${row.rate}%`}, ${part}</th>${cells.join('')}</tr>`;
+    }),
+  );
+  const head = `<tr><th>rate</th>${heads.map((name) => `<th>${name}</th>`).join('')}</tr>`;
+  return `<p>Of all orders that were paid, in ${escapeHtml(currency)}.</p><div class="scroll"><table>${head}${rows.join('')}</table></div>`;
 }
 
 function auditTable(sale: SaleView, audit: AuditView): string {

@@ -4,6 +4,7 @@ import { verdictEnding } from '../audit/audit.commands.js';
 import { command, type Command } from '../command/command.js';
 import { saleId } from '../command/options.js';
 import { fileFailure } from '../failure.js';
+import { taxPairs } from '../orders/tax-pairs.js';
 import { pairs } from '../output/table.js';
 import { reportPage, type ReportParts } from './report-page.js';
 import { readBuyerAnswers } from './buyer-answers.js';
@@ -50,6 +51,7 @@ const figureLines = ({ sale, report, audit, answers }: ReportParts): string[] =>
     ['taken', moneyText(report.amount)],
     ...(report.shipping ? [['of it for shipping', moneyText(report.shipping)] as const] : []),
     ...(report.refunded?.amount ? [['refunded in parts', moneyText(report.refunded)] as const] : []),
+    ...taxPairs(report.tax, report.amount.currency),
     ['sold out', report.soldOutAt],
     ...Object.entries(answers?.refused ?? {}).map(([code, count]) => [`refused ${code}`, count] as const),
     ...Object.entries(report.funnel),

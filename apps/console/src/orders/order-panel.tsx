@@ -13,6 +13,7 @@ import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/notice.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
 import { BuyerWithdrawals, WithdrawalWarning } from './buyer-withdrawals.js';
+import { TaxTable } from '../sales/tax-table.js';
 import { itemsOf, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { moveParcels, type ParcelInput, type ParcelRow, type ParcelStep } from './parcels.js';
@@ -176,6 +177,7 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
           </tr>
         </tfoot>
       </table>
+      {order.tax && <TaxTable rows={order.tax} currency={order.amount.currency} />}
       <dl class="order-facts">
         <dt>{t.recipient}</dt>
         <dd>{recipient ? <Address recipient={recipient} /> : t.noRecipient}</dd>

@@ -4,8 +4,10 @@ import { useState } from 'preact/hooks';
 import { List } from '../parts/list.js';
 import { More } from '../parts/more.js';
 import { Amount } from '../parts/values.js';
+import { taxRateText } from '../spreadsheet/tax-rate.js';
 import { AddCodes } from './add-codes.js';
 import { useSalesTexts } from './sales.texts.js';
+import { useTaxTexts } from './tax.texts.js';
 
 /** More rows appear when somebody asks for them, so that a sale with thousands of products opens quickly. */
 const rowsAtFirst = 50;
@@ -13,10 +15,12 @@ const rowsAtFirst = 50;
 /** The products of a sale. @param mayAddCodes whether this person may import codes for the vouchers now */
 export function SaleItems({ sale, mayAddCodes }: { sale: Schemas['Sale']; mayAddCodes: boolean }): JSX.Element {
   const t = useSalesTexts();
+  const { rate } = useTaxTexts();
   const [count, setCount] = useState(rowsAtFirst);
   const [voucher, setVoucher] = useState<Schemas['SaleItem'] | null>(null);
   const { items } = sale;
   const hasOldPrices = items.some(({ listPrice }) => listPrice);
+  const hasRates = items.some(({ taxRate }) => taxRate !== undefined);
   const hasLimits = items.some(({ perAccount }) => perAccount);
   const hasCodes = mayAddCodes && items.some(({ kind }) => kind === 'voucher');
   return (
@@ -47,6 +51,7 @@ export function SaleItems({ sale, mayAddCodes }: { sale: Schemas['Sale']; mayAdd
             isNumber: true,
             show: ({ listPrice }) => listPrice && <Amount value={listPrice} />,
           },
+          hasRates && { title: rate, isNumber: true, show: ({ taxRate }) => taxRateText(taxRate) },
           { title: t.units, isNumber: true, show: ({ quota }) => formatCount(quota) },
           hasLimits && { title: t.perAccount, isNumber: true, show: ({ perAccount }) => perAccount },
           hasCodes && {

@@ -12,6 +12,7 @@ import {
 } from '@floodgate/contracts';
 import { cellOf } from '../parcel/parcel-cell.js';
 import type { Cell } from './format/file-format.js';
+import { taxColumns } from './tax-columns.js';
 
 interface Row {
   order: OrderDocumentView;
@@ -74,6 +75,7 @@ const columns: Readonly<Record<string, (row: Row) => Cell>> = {
   'buyer withdrawal': (row) => withdrawalOf(row)?.state ?? null,
   'units withdrawn': (row) => (withdrawalOf(row) ? count(unitsWithdrawn(row)) : null),
   'withdrawn at (UTC)': (row) => timeOf(withdrawalOf(row)?.declaredAt ?? null),
+  ...taxColumns,
 };
 const valuesOf = Object.values(columns);
 

@@ -31,6 +31,7 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
     saleId: path.saleId,
     ...pageQuery(query),
   })),
+  getReceipt: ask('get-receipt', ({ actor, path }) => ({ rid: path.id, accountId: actor.accountId })),
   getMessageSettings: ask('get-message-settings', ({ actor }) => ({ accountId: actor.accountId })),
   setMessageSettings: ask('set-message-settings', ({ actor, body }) => ({ accountId: actor.accountId, ...body })),
   getUnpaidReservations: ask('count-unpaid', ({ actor, path }) => ({

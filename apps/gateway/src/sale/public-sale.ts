@@ -115,6 +115,7 @@ function newOffer({ items, imageUrls, merchantId, shop, currency }: SaleDocument
     itemCount: items.length,
     productCount: productCount < items.length ? productCount : undefined,
     priceFrom: { amount: items.reduce((least, { price }) => Math.min(least, price), Infinity), currency },
+    inclTax: items.every(({ taxRate }) => taxRate) || undefined,
   };
 }
 
@@ -165,7 +166,7 @@ export function stockOf(
 
 function describedItem(item: Item, currency: string) {
   const { itemId, skuId, title, imageUrl, kind, price, listPrice, quota, perAccount } = item;
-  const { product, options, description, moreImageUrls, deliveryNote } = item;
+  const { product, options, description, moreImageUrls, deliveryNote, taxRate } = item;
   return {
     id: itemId,
     skuId,
@@ -179,6 +180,7 @@ function describedItem(item: Item, currency: string) {
     kind,
     price: { amount: price, currency },
     listPrice: listPrice === null ? null : { amount: listPrice, currency },
+    taxRate,
     quota,
     perAccount,
   };

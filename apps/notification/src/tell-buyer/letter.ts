@@ -5,6 +5,7 @@ import { chinese } from './chinese.js';
 import { english } from './english.js';
 import type { LetterKind, OrderNews, SaleNews, Wording } from './letter-texts.js';
 import { factsOf } from './order-facts.js';
+import { taxDetails } from './tax-details.js';
 import QuickLRU from 'quick-lru';
 
 /** A message to a buyer in its parts, from which the mail's text and HTML are made. All of it is plain text. */
@@ -69,6 +70,10 @@ export function letterOf(
       ...(sale ? [[texts.names.sale, oneLine(sale.title)] as [string, string]] : []),
       ...shippingDetail(order, reader),
       ...(order.amount === 0 ? [] : [[texts.names.amount, amount] as [string, string]]),
+      ...taxDetails(kind, order.tax ?? [], reader.language, {
+        money: (minorUnits) => moneyFor(minorUnits, order.currency, reader.language),
+        percent: (rate) => percentFormat(reader.language, '').format(rate / 100),
+      }),
       ...(order.parcel?.to ? [[texts.names.to, oneLine(order.parcel.to)] as [string, string]] : []),
       [texts.names.order, order.reference ? `${oneLine(order.reference)} (${number})` : number],
       ...(kind === 'created' || kind === 'paid' ? termsDetail(order, reader) : []),
@@ -186,6 +191,10 @@ const moneyFormat = keptFormats((language, currency) => {
   const decimals = { minimumFractionDigits: digits, maximumFractionDigits: digits };
   return new Intl.NumberFormat(language, { style: 'currency', currency, ...decimals });
 });
+
+const percentFormat = keptFormats(
+  (language) => new Intl.NumberFormat(language, { style: 'percent', maximumFractionDigits: 3 }),
+);
 
 /** For example `Tuesday 22 December at 19:32 CET`. */
 export const timeFor = (ms: number, { language, timeZone }: Reader): string =>

@@ -34,6 +34,7 @@ import { AddShopTerms1775000066401 } from './add-shop-terms.migration.js';
 import { AddStockChanges1765000003001 } from './add-stock-changes.migration.js';
 import { AddSupportDay1769000046002 } from './add-support-day.migration.js';
 import { AddStripeTurns1767000020005 } from './add-stripe-turns.migration.js';
+import { AddTaxRates1775000066301 } from './add-tax-rates.migration.js';
 import { AddUnpaidLimit1775000066601 } from './add-unpaid-limit.migration.js';
 import { AddWalletTrades1770000047201 } from './add-wallet-trades.migration.js';
 import { AddWarehouseBlocks1765000003003 } from './add-warehouse-blocks.migration.js';
@@ -125,6 +126,7 @@ export const migrations = [
   AddPaymentDescriptions1772000060401,
   CreateProviderCheckTable1772000060402,
   AddShipping1775000066201,
+  AddTaxRates1775000066301,
   AddShopTerms1775000066401,
   AddUnpaidLimit1775000066601,
 ];

@@ -24,6 +24,9 @@ const countries = z
 
 const shopInputSchema = z.strictObject({
   name: textSchema(100),
+  legalName: textSchema(200).nullish(),
+  address: z.array(textSchema(200)).min(1).max(6).nullish(),
+  taxNumber: textSchema(50).nullish(),
   logoUrl: pictureSchema.nullish(),
   accentColor: color.nullish(),
   backgroundColor: color.nullish(),

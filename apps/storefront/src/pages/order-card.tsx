@@ -12,6 +12,7 @@ import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { whileVisible } from '../look/while-visible.js';
+import { InclTax } from '../sale/incl-tax.js';
 import { OrderState } from '../sale/order-state.js';
 import { lacksRecipient, lookAtOrdersMs } from '../sale/use-order-facts.js';
 import { useShipping } from '../shipping/use-shipping.js';
@@ -51,6 +52,10 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
     !!(order.withdrawable ?? order.buyerWithdrawals),
     () => import('../terms/buyer-withdrawal.js'),
   );
+  const receipt = useLater(
+    (isKept || status === 'refunded') && order.amount.amount > 0,
+    () => import('../receipt/receipt-button.js'),
+  );
   return (
     <li class={`card ${state.toLowerCase()}`}>
       <header>
@@ -65,6 +70,7 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
       <Items order={order} />
       <p class="total">
         <small>{total}</small>
+        <InclTax items={order.items} />
         <strong>{order.amount.amount === 0 ? t.free : formatMoney(order.amount, language)}</strong>
       </p>
       {isToPay && order.payBy && <p class="pay-until">{t.payBy(time(order.payBy))}</p>}
@@ -81,6 +87,7 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
       )}
       {pickup && status === 'to-collect' && <pickup.PickupCard orderId={id} />}
       {codes && hasCodes && <codes.Codes orderId={id} client={client} />}
+      {receipt && <receipt.ReceiptButton orderId={id} order={order} sale={sale} client={client} />}
       <a class={`button ${isToPay ? 'primary' : ''}`} href={linkTo.sale(order.saleId)}>
         {isToPay ? (order.terms ? t.orderAndPay : t.pay)(formatMoney(order.amount, language)) : t.toSale}
       </a>

@@ -41,6 +41,7 @@ export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
   // Older gateways do not send these fields.
   const offer = [
     sale.priceFrom && t.fromPrice(formatMoney(sale.priceFrom, language)),
+    sale.inclTax && t.inclTax,
     sale.itemCount !== undefined && t.found(sale.productCount ?? sale.itemCount),
   ].filter(Boolean);
   return (

@@ -8,6 +8,7 @@ import { isBinding } from '../terms/binding.js';
 import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { unitsOf } from './choice.js';
+import { InclTax } from './incl-tax.js';
 import { selection, type Purchase } from './use-purchase.js';
 
 addStyles(css);
@@ -43,7 +44,9 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
       ))}
       <div class="dock-row">
         <span role="status">
-          <b>{formatMoney({ amount, currency }, language)}</b>
+          <b>
+            {formatMoney({ amount, currency }, language)} <InclTax items={lines.map(({ item }) => item)} />
+          </b>
           <small dir="auto">{only ?? t.chosen(unitsOf(chosen))}</small>
           {shipping && fee !== null && <shipping.IncludedFee fee={{ amount: fee, currency }} />}
         </span>

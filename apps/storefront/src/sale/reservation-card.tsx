@@ -18,6 +18,7 @@ import { Picture } from '../look/picture.js';
 import { useShipping } from '../shipping/use-shipping.js';
 import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
+import { InclTax } from './incl-tax.js';
 import { OrderState } from './order-state.js';
 import { lacksRecipient, useOrderFacts } from './use-order-facts.js';
 import type { Purchase } from './use-purchase.js';
@@ -53,6 +54,8 @@ export function ReservationCard(props: Props): JSX.Element {
   const hasCodes =
     state === 'FULFILLED' && status !== 'refunded' && !!facts.lines?.some(({ kind }) => kind === 'voucher');
   const codes = useLater(hasCodes, () => import('./codes.js'));
+  const hasPaid = (state === 'PAID' || state === 'FULFILLED' || status === 'refunded') && !!reservation.amount?.amount;
+  const receipt = useLater(hasPaid, () => import('../receipt/receipt-button.js'));
   return (
     <li class={`reservation card ${isConfirming ? 'confirming' : state.toLowerCase()}`}>
       <OrderState facts={facts} status={status}>
@@ -76,6 +79,7 @@ export function ReservationCard(props: Props): JSX.Element {
         {reservation.amount && (
           <p class="total">
             <small>{reservation.orderId && t.order(orderNumber(reservation.orderId))}</small>
+            <InclTax items={sale.items.filter(({ id }) => reservation.items.some(({ itemId }) => itemId === id))} />
             <strong>{reservation.amount.amount === 0 ? t.free : formatMoney(reservation.amount, language)}</strong>
           </p>
         )}
@@ -90,6 +94,7 @@ export function ReservationCard(props: Props): JSX.Element {
         {pickup && status === 'to-collect' && <pickup.PickupCard orderId={reservation.id} />}
         {state === 'ORDERED' && !isConfirming && <ToPay {...props} />}
         {codes && hasCodes && <codes.Codes orderId={reservation.id} client={client} />}
+        {receipt && <receipt.ReceiptButton orderId={reservation.id} order={facts} sale={sale} client={client} />}
         {refusal && (
           <p class="fault" role="alert">
             {refusalText(refusal, language)}

@@ -23,6 +23,7 @@ export const chinese: TextTable = {
   noSales: '目前没有活动',
   noSalesHint: '新活动会自动显示在这里。',
   ended: '近期结束',
+  inclTax: '含税',
   free: '免费',
   fromPrice: (price) => `${price} 起`,
   phases: {

@@ -31,6 +31,7 @@ export const english = {
   noSalesHint: 'The next one will appear here by itself.',
   ended: 'Recently ended',
   /** Instead of a price of 0. */
+  inclTax: 'incl. VAT',
   free: 'Free',
   fromPrice: (price: string) => `from ${price}`,
   phases: {

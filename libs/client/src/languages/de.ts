@@ -206,6 +206,7 @@ export const storefront = {
   noSales: 'Zurzeit keine Aktion',
   noSalesHint: 'Die nächste erscheint hier automatisch.',
   ended: 'Kürzlich beendet',
+  inclTax: 'inkl. MwSt.',
   free: 'Kostenlos',
   fromPrice: (price: string) => `ab ${price}`,
   phases: {
@@ -399,6 +400,42 @@ export const loginMails = {
 };
 
 export const orderCard = { total: 'Gesamt', refunded: (count: number) => `${count} erstattet` };
+
+export const receipt = {
+  show: 'Beleg ansehen',
+  title: 'Beleg',
+  print: 'Drucken',
+  close: 'Schließen',
+  taxNumber: (number: string) => `Steuernummer: ${number}`,
+  order: 'Bestellnummer',
+  reference: 'Referenz',
+  sale: 'Aktion',
+  paidOn: 'Bezahlt am',
+  item: 'Artikel',
+  amount: 'Betrag',
+  shipping: 'Versand',
+  total: 'Gesamt',
+  paid: 'Bezahlt',
+  refund: (day: string) => `Erstattung am ${day}`,
+  refundWaits: 'Erstattung in Bearbeitung',
+  refunded: 'Erstattet',
+  kept: 'Bezahlt nach Erstattungen',
+  taxTitle: 'Enthaltene Mehrwertsteuer',
+  taxAt: (rate: string) => `MwSt. ${rate}`,
+  rate: 'Steuersatz',
+  noRate: 'Ohne Angabe',
+  net: 'Netto',
+  tax: 'MwSt.',
+  gross: 'Brutto',
+  noInvoice: 'Dieser Beleg ist keine Rechnung. Wenn Sie eine Rechnung benötigen, wenden Sie sich bitte an den Shop.',
+};
+
+export const taxMails = {
+  charged: (rate: string) => `Enthaltene MwSt. (${rate})`,
+  refunded: (rate: string) => `MwSt. (${rate}) in allen Erstattungen`,
+  kept: (rate: string) => `MwSt. (${rate}) nach Erstattungen`,
+  figures: (tax: string, net: string, gross: string) => `${tax} (netto ${net}, brutto ${gross})`,
+};
 
 export const recipient = {
   where: 'Wohin dürfen wir liefern?',

@@ -22,6 +22,8 @@ export interface Schemas {
         productCount?: number;
         /** @description The lowest price. */
         priceFrom?: Schemas["Money"];
+        /** @description True: each item has a tax rate above 0, which its price includes. */
+        inclTax?: boolean;
         /** @description Nothing can be reserved now. */
         soldOut?: boolean;
         /** @description Unpaid orders hold units, which may become free again. */
@@ -128,6 +130,8 @@ export interface Schemas {
         kind: Schemas["ItemKind"];
         price: Schemas["Money"];
         listPrice: Schemas["Money"] | null;
+        /** @description In percent, included in the price. Absent: nothing is said about tax. */
+        taxRate?: number;
         quota: number;
         perAccount: number | null;
     };
@@ -169,6 +173,8 @@ export interface Schemas {
         kind: Schemas["ItemKind"];
         price: Schemas["Money"];
         listPrice: Schemas["Money"] | null;
+        /** @description In percent, included in the price. Absent: nothing is said about tax. */
+        taxRate?: number;
         quota: number;
         perAccount: number | null;
         /** @description Units that can be reserved now. */
@@ -591,6 +597,8 @@ export interface Schemas {
         title: string;
         quantity: number;
         price: Schemas["Money"];
+        /** @description In percent, included in the price. Absent: nothing is said about tax. */
+        taxRate?: number;
         /** @description Those of the order's `codes` that belong to this item. */
         codes?: string[];
     };
@@ -643,6 +651,62 @@ export interface Schemas {
         occurredAt: Schemas["Timestamp"];
     };
     CallbackHandled: Record<string, unknown>;
+    Receipt: {
+        orderId: Schemas["Id"];
+        /** @description The shop's own reference. */
+        reference: string | null;
+        saleId: Schemas["Id"];
+        saleTitle: string;
+        paidAt: Schemas["Timestamp"];
+        items: Schemas["OrderItem"][];
+        /** @description The fee, as a part of `amount`. */
+        shipping?: Schemas["Money"];
+        /** @description The price of the order. */
+        amount: Schemas["Money"];
+        /** @description What the buyer paid. It can differ from `amount` in a shop's own checkout, and for a late payment. */
+        paid: Schemas["Money"];
+        /** @description Oldest first. */
+        refunds: Schemas["ReceiptRefund"][];
+        /** @description `paid` without the refunds. */
+        kept: Schemas["Money"];
+        tax?: Schemas["Tax"];
+    };
+    ReceiptRefund: {
+        amount: Schemas["Money"];
+        /** @description The units for which the money goes back. Empty if the refund names none. */
+        items: {
+            itemId: Schemas["Id"];
+            quantity: number;
+        }[];
+        /** @description The part of `amount` that returns the fee. */
+        shipping?: Schemas["Money"];
+        /** @description When the money was sent. Null until then. */
+        madeAt: Schemas["Timestamp"] | null;
+    };
+    /**
+     * @description Net, tax and gross by rate, the highest rate first. Absent if nothing was paid yet, or if no line has a rate.
+     *
+     *     1. What the buyer paid, at most the price, is divided among the rates in proportion to their prices.
+     *     2. A refund lowers the rates of the items and the fee that it names. A plain amount, and what these rates no longer have, lowers
+     *        all rates in proportion to what is left of them. Cents that are left in a division go to the largest remainders.
+     *     3. The tax in `charged` and in `kept` is gross × rate ÷ (100 + rate), rounded half up once for each order and rate. `refunded`
+     *        is their difference. A sale's report adds up its orders, and does not round again.
+     */
+    Tax: Schemas["TaxRow"][];
+    TaxRow: {
+        /** @description In percent. Null: the lines without a rate, whose `tax` is 0. */
+        rate: number | null;
+        charged: Schemas["TaxFigures"];
+        /** @description Also refunds that are not made yet. */
+        refunded: Schemas["TaxFigures"];
+        kept: Schemas["TaxFigures"];
+    };
+    /** @description In minor units of the order's currency. `net + tax = gross`. */
+    TaxFigures: {
+        net: number;
+        tax: number;
+        gross: number;
+    };
     /** @description The partner's own id of the order. */
     PartnerOrderId: string;
     /**
@@ -762,6 +826,12 @@ export interface Schemas {
     };
     ShopInput: {
         name: string;
+        /** @description The seller on receipts. Absent: `name`. */
+        legalName?: string | null;
+        /** @description The lines of the seller's postal address, for receipts. They are public, as the whole profile is. */
+        address?: string[] | null;
+        /** @description For receipts, such as a VAT ID. */
+        taxNumber?: string | null;
         logoUrl?: Schemas["PictureInput"] | null;
         /** @description Such as `#0a7d4f`. */
         accentColor?: string | null;
@@ -785,6 +855,9 @@ export interface Schemas {
     /** @description How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent. */
     Shop: {
         name: string;
+        legalName?: string;
+        address?: string[];
+        taxNumber?: string;
         logoUrl?: string;
         accentColor?: string;
         backgroundColor?: string;
@@ -996,6 +1069,8 @@ export interface Schemas {
         kind: Schemas["ItemKind"];
         price: Schemas["MoneyInput"];
         listPrice?: Schemas["MoneyInput"] | null;
+        /** @description Absent: nothing is said about tax. It cannot change once the sale is being armed, so each order keeps its rates. */
+        taxRate?: Schemas["TaxRate"] | null;
         /** @description The units that the sale offers. It can be left out if there are `waves`; otherwise it must be their sum. */
         quota?: number;
         /** @description Releases the units in parts. The first wave may come at the opening. Each must come at least 10 s after the one before it, and at least 10 s before the closing. If a change moves only the opening, the waves move with it. */
@@ -1098,6 +1173,8 @@ export interface Schemas {
         kind: Schemas["ItemKind"];
         price: Schemas["Money"];
         listPrice?: Schemas["Money"] | null;
+        /** @description In percent, included in the price. Absent: nothing is said about tax. */
+        taxRate?: number;
         quota: number;
         /** @description When the units are released. Absent: all at the opening. */
         waves?: Schemas["Wave"][];
@@ -1654,6 +1731,7 @@ export interface Schemas {
         /** @description Oldest first. */
         payments: Schemas["OrderPayment"][];
         money: Schemas["OrderMoney"];
+        tax?: Schemas["Tax"];
         /** @description Oldest first. */
         refunds: Schemas["OrderRefundEntry"][];
     };
@@ -1966,6 +2044,8 @@ export interface Schemas {
             returned: Schemas["Money"];
             waiting: Schemas["Money"];
         };
+        /** @description The sums of `tax` of all orders that were ever paid. */
+        tax?: Schemas["Tax"];
         percentiles?: Record<string, unknown>;
     };
     Withdrawal: {
@@ -3109,6 +3189,16 @@ export interface Operations {
         answer: Schemas["CallbackHandled"];
         /** @constant */
         answerName: "CallbackHandled";
+    };
+    getReceipt: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Receipt"];
+        /** @constant */
+        answerName: "Receipt";
     };
     preOrderForPartner: {
         input: {

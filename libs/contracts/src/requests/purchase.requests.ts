@@ -16,6 +16,7 @@ export const purchaseRequests = {
   }>(),
   'list-reservations': toOrder({ accountId, saleId: saleId.nullable() }).page<View.ReservationView>(),
   'get-order': toOrder({ rid, accountId }).outcome<View.OrderView>(),
+  'get-receipt': toOrder({ rid, accountId }).outcome<View.Schema<'Receipt'>>(),
   'list-orders': toOrder({ accountId }).page<View.OrderView>(),
   'explain-reservation': toOrder({ rid, accountId }).outcome<View.ExplanationView>(),
   /**

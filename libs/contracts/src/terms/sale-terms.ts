@@ -84,6 +84,8 @@ export const itemTerms = {
   deliveryNote: itemTerm(kind.optionalText(500), always, kept),
   price: itemTerm(kind.price, consented, kept),
   listPrice: itemTerm(kind.optionalPrice, consented, kept),
+  /** In percent, included in the price. Absent: the sale says nothing about the tax of this item. */
+  taxRate: itemTerm(kind.taxRate, beforeArming, kept),
   perAccount: itemTerm(kind.limit, beforeArming, kept),
   /** The units that this sale offers. */
   quota: itemTerm(kind.quota, beforeArming, kept),

@@ -106,6 +106,7 @@ export const taxRateSchema = z
   .min(0)
   .max(100)
   .refine((rate) => Number(rate.toFixed(3)) === rate, 'must have at most three decimals');
+export const taxRate = readAs(taxRateSchema.nullish(), z.number().optional(), (given) => given ?? undefined);
 
 const givenShipping = z.strictObject({
   fee: money,

@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import type { Schemas } from '@floodgate/client';
+import { taxOf } from '@floodgate/contracts';
 import { inMinutes, refused, type Scene, type Scenes } from '../scene.js';
 
 type Order = Schemas['OrderDocument'];
@@ -55,6 +56,13 @@ const shipped = orderOf(2, { parcels: [shippedParcel(1), shippedParcel(2)], parc
 const line = { out: 0, dropped: 0 };
 /** One of three mugs is refunded, and one of two vouchers is used. */
 const mixed = orderOf(9, {
+  tax: taxOf({
+    lines: [
+      { itemId: 'S1-1', quantity: 3, price: 1660, taxRate: 19 },
+      { itemId: 'S1-2', quantity: 2, price: 2500, taxRate: 7 },
+    ],
+    ...{ taken: 9980, surplus: 0, refunds: [{ amount: 1660, lines: [{ itemId: 'S1-1', quantity: 1 }] }] },
+  }),
   state: 'FULFILLED',
   items: [
     { itemId: 'S1-1', skuId: 'MUG-1', title: 'Mug', quantity: 3, price: eur(1660) },

@@ -8,6 +8,7 @@ import { productRows, type ProductRow } from '../../spreadsheet/products/product
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
 import { fromShop } from '../../spreadsheet/products/shop-exports.js';
 import type { Cell, Workbook } from '../../spreadsheet/sheet.js';
+import { taxRateText } from '../../spreadsheet/tax-rate.js';
 
 export type SaleItem = Schemas['SaleItem'];
 export type ProductFile = OpenedFile<Field>;
@@ -42,7 +43,15 @@ export function withFile(assortment: Assortment, file: ProductFile): Assortment 
   if (isSame('price') && isSame('quota')) return base;
   const [first = null, ...others] = currenciesOf(file);
   const currency = isSame('price') ? rules.currency : others.length === 0 ? first : null;
-  return { ...base, rules: { ...noRules, currency, quota: base.rules.quota } };
+  return {
+    ...base,
+    rules: {
+      ...noRules,
+      currency,
+      quota: base.rules.quota,
+      ...(base.rules.taxRate && { taxRate: base.rules.taxRate }),
+    },
+  };
 }
 
 /** The cells of the column with the prices. */
@@ -106,14 +115,20 @@ export function withNewRow(assortment: Assortment): Assortment {
   return { ...assortment, rows: [...rows, { ...emptyRow(number), ...(optionNames && { optionNames }) }] };
 }
 
+/** The tax rate that all these items have, or an empty text. */
+export const commonTaxRate = (items: readonly SaleItem[]): string =>
+  new Set(items.map(({ taxRate }) => taxRate)).size === 1 ? taxRateText(items[0]?.taxRate) : '';
+
 /** The items of a sale as rows, so that they can be changed like those of a file. */
 export function rowsOfItems(items: readonly SaleItem[]): ProductRow[] {
+  const hasOneRate = commonTaxRate(items) !== '';
   return items.map((item, at) => ({
     number: at + 1,
     values: {
       ...{ skuId: item.skuId, title: item.title, quota: item.quota },
       price: Number(amountText(item.price)),
       listPrice: item.listPrice ? Number(amountText(item.listPrice)) : '',
+      taxRate: hasOneRate ? '' : taxRateText(item.taxRate),
       perAccount: item.perAccount ?? '',
       imageUrl: item.imageUrl ?? '',
       description: item.description ?? '',
@@ -130,7 +145,7 @@ export function itemsFrom(
   const known = new Map(present.map((item) => [item.skuId, item]));
   return products.map((product) => {
     const { id: _id, stockVersion: _version, waves, ...item } = known.get(product.skuId) ?? { kind };
-    const changed = { ...item, description: null, ...product };
+    const changed = { ...item, description: null, taxRate: null, ...product };
     // The sum of the waves is the quota, so another quota needs no waves.
     const hasWaves = waves && waves.reduce((sum, { units }) => sum + units, 0) === product.quota;
     return hasWaves ? { ...changed, waves } : changed;

@@ -9,6 +9,7 @@ import { CellQuestions } from './cell-questions.js';
 import { useEditorTexts } from './editor.texts.js';
 import { ProductTable } from './product-table.js';
 import { useQuestionTexts } from './question.texts.js';
+import { TaxField } from './tax-field.js';
 import type { CheckedRows } from './use-checked.js';
 
 interface Props extends CheckedRows {
@@ -39,6 +40,7 @@ export function CheckStep({ assortment, rows, checked, onChange, isForm = false 
         onChange={(rules) => onChange({ ...assortment, rules })}
       />
       {!isForm && checked.leftOut.length > 0 && <p class="notice">{t.leftOut(rowList(checked.leftOut))}</p>}
+      <TaxField {...{ assortment, onChange }} />
       <ProductTable {...{ assortment, rows, onChange, isForm }} checked={shown} />
     </>
   );

@@ -10,7 +10,7 @@ import { Submit } from '../../parts/form.js';
 import { say } from '../../parts/notice.js';
 import { blocks } from '../../spreadsheet/products/check.js';
 import { useTermTexts, wordFor } from '../terms/terms.texts.js';
-import { noAssortment, rowsOfItems, type AssortmentChange } from './assortment.js';
+import { commonTaxRate, noAssortment, rowsOfItems, type AssortmentChange } from './assortment.js';
 import { CheckStep } from './check-step.js';
 import { useEditorTexts } from './editor.texts.js';
 import { changedFields, formFaults, formOf } from '../terms/sale-form.js';
@@ -31,6 +31,7 @@ const unchanged = (sale: Sale): SaleEdit => ({
     rules: {
       ...noAssortment.rules,
       currency: sale.items[0]!.price.currency,
+      taxRate: commonTaxRate(sale.items),
       ...(sale.items.some(({ price }) => price.amount === 0) && { isFree: true }),
     },
   },

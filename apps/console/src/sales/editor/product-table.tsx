@@ -9,6 +9,7 @@ import { blocks, type CellFault, type Checked, type Product } from '../../spread
 import { fields, type Field } from '../../spreadsheet/products/product-columns.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { shownText } from '../../spreadsheet/sheet.js';
+import { taxRateText } from '../../spreadsheet/tax-rate.js';
 import { withEdit, withNewRow, type Assortment, type AssortmentChange } from './assortment.js';
 import { useEditorTexts } from './editor.texts.js';
 import { useFaultTexts } from './fault.texts.js';
@@ -122,7 +123,12 @@ function useShownRows({ assortment, rows, checked, isForm = false }: Props) {
   return {
     ...{ faulty, onlyFaults, openRows, first, setPage, count: listed.length },
     shown: listed.slice(first, first + rowsPerPage),
-    columns: fields.filter((field) => always.includes(field) || own.some(({ values }) => values[field])),
+    columns: fields.filter(
+      (field) =>
+        always.includes(field) ||
+        (field === 'taxRate' && assortment.rules.taxRate) ||
+        own.some(({ values }) => values[field]),
+    ),
     open: (row: number) => setOpenRows((last) => new Set([...last, row])),
     toggleFaults: () => setOnlyFaults(!onlyFaults),
     /** Goes to the page that has this row. */
@@ -236,6 +242,7 @@ function ProductLine({
       return product[field] ? formatMoney(product[field], language) : '';
     if (product && (field === 'quota' || field === 'perAccount'))
       return product[field] === null ? '' : formatCount(product[field]);
+    if (product && field === 'taxRate') return taxRateText(product.taxRate);
     if (product?.imageUrl && field === 'imageUrl') return t.pictures(1 + (product.moreImageUrls?.length ?? 0));
     return shownText(row.values[field] ?? '');
   };

@@ -1,6 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import type { Product } from '../../spreadsheet/products/check.js';
-import { itemsFrom, type Assortment, type SaleItem } from './assortment.js';
+import { commonTaxRate, itemsFrom, type Assortment, type SaleItem } from './assortment.js';
 import { mergeItems } from './merge-items.js';
 import { changedFields, formOf } from '../terms/sale-form.js';
 import type { FormValues } from '../terms/terms.js';
@@ -23,8 +23,11 @@ export interface Conflict {
   both: string[];
 }
 
-export const isItemsChanged = ({ opened, assortment: { edits, removed, rows } }: SaleEdit): boolean =>
-  Object.keys(edits).length > 0 || removed.length > 0 || rows.length > opened.items.length;
+export const isItemsChanged = ({ opened, assortment: { edits, removed, rows, rules } }: SaleEdit): boolean =>
+  Object.keys(edits).length > 0 ||
+  removed.length > 0 ||
+  rows.length > opened.items.length ||
+  (rules.taxRate ?? '') !== commonTaxRate(opened.items);
 
 const inputsOf = (items: readonly SaleItem[]): Schemas['SaleItemInput'][] =>
   items.map(({ id: _id, stockVersion: _version, ...item }) => item);

@@ -1,5 +1,6 @@
 import { ColumnCheck, type DamageKind } from '@floodgate/contracts/tables';
 import { itemsMax } from '../sheet.js';
+import { readTaxRate } from '../tax-rate.js';
 import type { FaultKind, Tell } from './fault-kind.js';
 import { markOf, type DecimalMark } from './number-text.js';
 import { optionFields, type Field } from './product-columns.js';
@@ -25,6 +26,7 @@ export interface Product {
   imageUrl: string | null;
   moreImageUrls?: string[];
   description?: string;
+  taxRate?: number;
   /** Only variants have these two. */
   product?: string;
   options?: VariantOption[];
@@ -124,6 +126,8 @@ function readRow(row: ProductRow, list: List): { product: Product | null; faults
   const names = readNames(row, list, fault);
   const pictures = readPictures(row, fault);
   const description = readText(row, 'description', charactersMax.description, fault);
+  const taxRate = readTaxRate(row.values.taxRate) ?? readTaxRate(list.rules.taxRate);
+  if (taxRate === 'no-rate') fault('taxRate', taxRate);
   if (faults.some(blocks) || price === null || quota === null || currency === null) return { product: null, faults };
   return {
     faults,
@@ -131,6 +135,7 @@ function readRow(row: ProductRow, list: List): { product: Product | null; faults
       ...{ ...names, ...pictures, quota, perAccount, price: { amount: price, currency } },
       listPrice: listPrice === null ? null : { amount: listPrice, currency },
       ...(description ? { description } : {}),
+      ...(typeof taxRate === 'number' ? { taxRate } : {}),
     },
   };
 }

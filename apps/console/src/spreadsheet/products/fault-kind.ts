@@ -8,6 +8,7 @@ export type FaultKind =
   | 'repeated'
   | 'too-long'
   | 'no-number'
+  | 'no-rate'
   | 'too-precise'
   | 'free'
   | 'shifted'

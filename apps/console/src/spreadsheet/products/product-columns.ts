@@ -10,6 +10,7 @@ export const fields = [
   ...optionFields,
   'price',
   'listPrice',
+  'taxRate',
   'quota',
   'perAccount',
   'imageUrl',
@@ -81,6 +82,7 @@ const rules: Readonly<Record<Field, FieldRule>> = {
     // Beside `Sale price`, this is the usual price.
     fallbacks: 'price preis 价格 售价 销售价',
   },
+  taxRate: { headings: 'taxrate vatrate mwstsatz ustsatz steuersatz mehrwertsteuersatz 税率 增值税率 tauxtva' },
   quota: {
     headings: `quantity qty quota units pieces pcs stock instock available availability inventory menge anzahl stück
       stückzahl stk bestand lagerbestand verfügbar kontingent 数量 库存 活动库存 秒杀库存 库存数量 件数 quantité qté cantidad

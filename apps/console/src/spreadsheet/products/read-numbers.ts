@@ -19,6 +19,8 @@ export interface Rules {
   isRounded?: boolean;
   /** Whether the price 0 is meant. */
   isFree?: boolean;
+  /** The tax rate of the products without their own, as the merchant has typed it. */
+  taxRate?: string;
 }
 
 type NumberField = 'price' | 'listPrice' | 'quota' | 'perAccount';

@@ -37,7 +37,13 @@ const shopify: Shop = {
     ['Option1 Value', 'Variant SKU', 'URL handle'],
   ],
   headings: {
-    ...{ skuId: ['Variant SKU', 'SKU'], title: ['Title'], price: ['Variant Price', 'Price'], perAccount: [] },
+    ...{
+      skuId: ['Variant SKU', 'SKU'],
+      title: ['Title'],
+      price: ['Variant Price', 'Price'],
+      perAccount: [],
+      taxRate: [],
+    },
     ...{ option1: ['Option1 Value'], option2: ['Option2 Value'], option3: ['Option3 Value'] },
     listPrice: ['Variant Compare At Price', 'Compare-at price'],
     quota: ['Variant Inventory Qty', 'Inventory quantity'],
@@ -90,7 +96,7 @@ const wooCommerce: Shop = {
   headings: {
     ...{ skuId: ['SKU'], title: ['Name'], price: ['Sale price'], listPrice: ['Regular price'], quota: ['Stock'] },
     ...{ option1: ['Attribute 1 value(s)'], option2: ['Attribute 2 value(s)'], option3: ['Attribute 3 value(s)'] },
-    ...{ perAccount: [], imageUrl: ['Images'], description: ['Description', 'Short description'] },
+    ...{ perAccount: [], taxRate: [], imageUrl: ['Images'], description: ['Description', 'Short description'] },
   },
   used: /^(?:id|type|parent|attribute\d+(?:name|value\(s\)))$/,
   items: wooCommerceItems,

@@ -213,6 +213,7 @@ components:
         productCount:
           { type: integer, description: Counts the variants of a product as one. Absent if that is `itemCount`. }
         priceFrom: { $ref: 'common.yaml#/components/schemas/Money', description: The lowest price. }
+        inclTax: { type: boolean, description: 'True: each item has a tax rate above 0, which its price includes.' }
         soldOut: { type: boolean, description: Nothing can be reserved now. }
         mayReturn: { type: boolean, description: 'Unpaid orders hold units, which may become free again.' }
         nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }
@@ -323,6 +324,7 @@ components:
         kind: { $ref: 'sales.yaml#/components/schemas/ItemKind' }
         price: { $ref: 'common.yaml#/components/schemas/Money' }
         listPrice: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }] }
+        taxRate: { type: number, description: 'In percent, included in the price. Absent: nothing is said about tax.' }
         quota: { type: integer }
         perAccount: { type: [integer, 'null'] }
     SaleStock:
@@ -373,6 +375,7 @@ components:
         kind: { $ref: 'sales.yaml#/components/schemas/ItemKind' }
         price: { $ref: 'common.yaml#/components/schemas/Money' }
         listPrice: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }] }
+        taxRate: { type: number, description: 'In percent, included in the price. Absent: nothing is said about tax.' }
         quota: { type: integer }
         perAccount: { type: [integer, 'null'] }
         remaining: { type: integer, minimum: 0, description: Units that can be reserved now. }

@@ -284,6 +284,7 @@ components:
         title: { type: string }
         quantity: { type: integer }
         price: { $ref: 'common.yaml#/components/schemas/Money' }
+        taxRate: { type: number, description: 'In percent, included in the price. Absent: nothing is said about tax.' }
         codes:
           type: array
           items: { type: string }

@@ -326,6 +326,11 @@ components:
             taken: { $ref: 'common.yaml#/components/schemas/Money' }
             returned: { $ref: 'common.yaml#/components/schemas/Money' }
             waiting: { $ref: 'common.yaml#/components/schemas/Money' }
+        tax:
+          {
+            $ref: 'tax.yaml#/components/schemas/Tax',
+            description: The sums of `tax` of all orders that were ever paid.,
+          }
         percentiles: { type: object }
       description: Funnel, sell-out time, amount and percentiles.
       x-open: true

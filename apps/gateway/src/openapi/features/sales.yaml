@@ -410,6 +410,9 @@ components:
         kind: { $ref: '#/components/schemas/ItemKind' }
         price: { $ref: 'common.yaml#/components/schemas/MoneyInput' }
         listPrice: { oneOf: [{ $ref: 'common.yaml#/components/schemas/MoneyInput' }, { type: 'null' }] }
+        taxRate:
+          oneOf: [{ $ref: 'shipping.yaml#/components/schemas/TaxRate' }, { type: 'null' }]
+          description: 'Absent: nothing is said about tax. It cannot change once the sale is being armed, so each order keeps its rates.'
         quota:
           type: integer
           minimum: 0
@@ -551,6 +554,7 @@ components:
         kind: { $ref: '#/components/schemas/ItemKind' }
         price: { $ref: 'common.yaml#/components/schemas/Money' }
         listPrice: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }] }
+        taxRate: { type: number, description: 'In percent, included in the price. Absent: nothing is said about tax.' }
         quota: { type: integer }
         waves:
           type: array

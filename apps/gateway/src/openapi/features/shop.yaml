@@ -34,6 +34,14 @@ components:
       required: [name]
       properties:
         name: { type: string, minLength: 1 }
+        legalName: { type: [string, 'null'], maxLength: 200, description: 'The seller on receipts. Absent: `name`.' }
+        address:
+          type: [array, 'null']
+          minItems: 1
+          maxItems: 6
+          items: { type: string, minLength: 1, maxLength: 200 }
+          description: The lines of the seller's postal address, for receipts. They are public, as the whole profile is.
+        taxNumber: { type: [string, 'null'], maxLength: 50, description: 'For receipts, such as a VAT ID.' }
         logoUrl: { oneOf: [{ $ref: 'common.yaml#/components/schemas/PictureInput' }, { type: 'null' }] }
         accentColor: { type: [string, 'null'], description: 'Such as `#0a7d4f`.' }
         backgroundColor: { type: [string, 'null'] }
@@ -62,6 +70,9 @@ components:
       required: [name]
       properties:
         name: { type: string }
+        legalName: { type: string }
+        address: { type: array, items: { type: string } }
+        taxNumber: { type: string }
         logoUrl: { type: string }
         accentColor: { type: string }
         backgroundColor: { type: string }

@@ -211,6 +211,7 @@ components:
               description: 'Who gets the order, and where. Null: not given yet. Absent while it cannot be read.'
             payments: { type: array, items: { $ref: '#/components/schemas/OrderPayment' }, description: Oldest first. }
             money: { $ref: '#/components/schemas/OrderMoney' }
+            tax: { $ref: 'tax.yaml#/components/schemas/Tax' }
             refunds:
               { type: array, items: { $ref: '#/components/schemas/OrderRefundEntry' }, description: Oldest first. }
     OrderMoney:

@@ -20,8 +20,15 @@ paths:
     put:
       operationId: saveWebhook
       summary: Send the events to a server
-      description: >-
+      description: |-
         Creates or changes a webhook. A new one gets the events from now on, and its `secret` is only in this answer. In production, the URL must have a public address. This is checked again for each message. `docs/build/shops.md` describes the messages.
+
+        To check the signature of a message by hand:
+
+        1. Take the raw body, and the headers `webhook-id`, `webhook-timestamp` and `webhook-signature`.
+        2. Decode the secret after `whsec_` from Base64. This is the key.
+        3. Compute HMAC-SHA256 of `id.timestamp.body`, in Base64. One of the header's space-separated signatures must be `v1,` and this text.
+        4. Refuse a timestamp (in seconds) that is more than five minutes old.
       x-roles: [merchant, operator]
       parameters:
         [{ $ref: '#/components/parameters/WebhookName' }, { $ref: 'common.yaml#/components/parameters/OfMerchant' }]

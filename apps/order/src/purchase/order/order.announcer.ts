@@ -13,6 +13,7 @@ import { Injectable } from '@nestjs/common';
 import { chunks } from '../../common/chunks.js';
 import { VoucherItems } from '../../stock/codes/pool/voucher-items.js';
 import { moneyOfOrders } from '../money/order-money.js';
+import { taxOfOrders } from '../money/order-tax.js';
 import type { PaymentMoney } from '../money/payment-money.js';
 import { isAbandoned, type CountedOrder } from './abandoned.js';
 import { linesOf } from './lines.js';
@@ -116,6 +117,7 @@ export class OrderAnnouncer {
     const announced = orders.filter(({ state }) => Object.hasOwn(events, state));
     if (announced.length > 0) tx.afterCommit(() => countOrders(announced));
     const money = await moneyOfOrders(tx, orders.filter(isRefunded));
+    const tax = await this.taxOf(tx, announced);
     for (const [state, event] of Object.entries(events)) {
       const inState = orders.filter((order) => order.state === state);
       if (inState.length === 0) continue;
@@ -123,6 +125,7 @@ export class OrderAnnouncer {
       const bodies = bodiesOf(inState, (order) => ({
         ...notice(order, money.get(order.rid)),
         ...lines.get(order.rid),
+        ...tax.get(order.rid),
         ...more,
       }));
       await this.outbox.add(tx, event, bodies);
@@ -177,8 +180,10 @@ export class OrderAnnouncer {
     returned: number,
   ): Promise<void> {
     const noticeOf = await withLines(tx, [order]);
+    const tax = await this.taxOf(tx, [order]);
     const orders = parts.map(({ amount, items, shipping, ...key }) => ({
       ...noticeOf(order),
+      ...tax.get(order.rid),
       part: { id: refundIdOf(key), amount, items, ...(shipping === null ? {} : { shipping }) },
       returned,
       returnedAtMs: Date.now(),
@@ -208,6 +213,17 @@ export class OrderAnnouncer {
       ...lines.get(order.rid),
     });
     await this.outbox.add(tx, 'payment.returned', bodiesOfSale(saleId, orders, noticeOf));
+  }
+
+  /** The tax of those orders that were paid, by id. An order without a rate or a shipping fee costs no statement. */
+  private async taxOf(tx: Transaction, orders: readonly OrderRow[]): Promise<Map<string, Pick<OrderNotice, 'tax'>>> {
+    const wanted: OrderRow[] = [];
+    for (const order of orders) {
+      if (order.paidAt === null) continue;
+      const taxed = await this.vouchers.withTaxRate(order.saleId, tx);
+      if (order.shipping || order.items.some(({ itemId }) => taxed.has(itemId))) wanted.push(order);
+    }
+    return new Map([...(await taxOfOrders(tx, wanted))].map(([rid, tax]) => [rid, { tax }]));
   }
 
   /** An order that has just been paid has no moves, so its lines cost no statement. */

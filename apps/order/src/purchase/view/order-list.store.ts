@@ -113,7 +113,7 @@ export class OrderListStore {
   ): Promise<Map<string, ItemFacts>> {
     const wanted = new Map(orders.flatMap((order) => order.items.map((item) => [item.itemId, order.saleId])));
     const rows = await from.query<ItemFacts & { itemId: string }>(
-      `SELECT i.item_id AS "itemId", i.sku_id AS "skuId", i.title, i.kind = 'voucher' AS "isVoucher", i.price::float8 AS price, s.versions, s.state = 'WITHDRAWN' AS "isWithdrawn", s.collect_by_ms IS NOT NULL AS "isPickup" FROM unnest($1::text[], $2::text[]) AS w (sale_id, item_id)
+      `SELECT i.item_id AS "itemId", i.sku_id AS "skuId", i.title, i.kind = 'voucher' AS "isVoucher", i.price::float8 AS price, i.tax_rate AS "taxRate", s.versions, s.state = 'WITHDRAWN' AS "isWithdrawn", s.collect_by_ms IS NOT NULL AS "isPickup" FROM unnest($1::text[], $2::text[]) AS w (sale_id, item_id)
        JOIN LATERAL (SELECT * FROM sale_item WHERE sale_id = w.sale_id AND item_id = w.item_id OFFSET 0) AS i ON true JOIN sale s ON s.sale_id = w.sale_id`,
       [[...wanted.values()], [...wanted.keys()]],
     );

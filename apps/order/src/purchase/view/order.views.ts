@@ -13,6 +13,7 @@ export interface ItemFacts {
   /** The newest price. `versions` has the earlier ones. */
   price: number;
   versions: SaleVersion[] | null;
+  taxRate: number | null;
   /** Whether the sale of the item was withdrawn. */
   isWithdrawn: boolean;
   /** Whether buyers pay when they collect the goods. */
@@ -90,9 +91,20 @@ export function orderView(
     reservationId: order.rid,
     saleId: order.saleId,
     items: order.items.map(({ itemId, quantity }) => {
-      const { skuId, title, price, versions } = facts.get(itemId) ?? { ...unknownItem, skuId: itemId, title: itemId };
+      const { skuId, title, price, versions, taxRate } = facts.get(itemId) ?? {
+        ...unknownItem,
+        skuId: itemId,
+        title: itemId,
+      };
       const amount = priceFor(versions, itemId, timesOf(order)) ?? price;
-      return { itemId, skuId, title, quantity, price: { amount, currency: order.currency } };
+      return {
+        itemId,
+        skuId,
+        title,
+        quantity,
+        price: { amount, currency: order.currency },
+        ...(taxRate !== null && { taxRate }),
+      };
     }),
     ...shippingOf(order),
     amount: amountOf(order),
@@ -110,7 +122,7 @@ export function orderView(
   };
 }
 
-const unknownItem = { price: 0, versions: null };
+const unknownItem = { price: 0, versions: null, taxRate: null };
 const timesOf = ({ reservedAt, createdAt }: OrderRow) => ({
   reservedAtMs: reservedAt.getTime(),
   createdAtMs: createdAt.getTime(),

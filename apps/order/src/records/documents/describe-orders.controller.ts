@@ -1,11 +1,21 @@
-import { maySeeSale, saleOfReservation, type Answer, type Ask, type OrderDocumentView } from '@floodgate/contracts';
+import {
+  accept,
+  maySeeSale,
+  refuse,
+  saleOfReservation,
+  type Answer,
+  type Ask,
+  type OrderDocumentView,
+} from '@floodgate/contracts';
 import { Answers, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
+import { noSuchOrder, type OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { Standby } from '../standby/standby.js';
 import { OrderDocumentStore, type SaleOfOrder } from './order-document.store.js';
+import { receiptOf } from './receipt.js';
 
 /** The stores of one server. */
 interface Stores {
@@ -14,7 +24,7 @@ interface Stores {
   documents: OrderDocumentStore;
 }
 
-/** Returns orders as staff, exports and other systems see them. */
+/** Returns orders as staff, exports and other systems see them, and their receipts. */
 @Controller()
 export class DescribeOrdersController {
   constructor(
@@ -36,6 +46,15 @@ export class DescribeOrdersController {
       }),
     );
   }
+
+  @Answers('get-receipt')
+  async receipt({ rid, accountId }: Ask<'get-receipt'>): Promise<Answer<'get-receipt'>> {
+    const [order] = (await this.describe({ rids: [rid], actor: null })).orders;
+    if (order?.accountId !== accountId) return noSuchOrder();
+    const receipt = receiptOf(order);
+    if (receipt) return accept(receipt);
+    return refuse('INVALID_TRANSITION', 'This order was not paid, so it has no receipt.', { state: order.state });
+  }
 }
 
 async function describe({ rids, actor }: Ask<'describe-orders'>, stores: Stores): Promise<Answer<'describe-orders'>> {
@@ -52,6 +71,9 @@ async function describe({ rids, actor }: Ask<'describe-orders'>, stores: Stores)
     stores.documents.payments(orders),
     stores.documents.refunds(orders),
   ]);
+  const mayHaveTax = (order: OrderRow, at: number): boolean =>
+    !!order.shipping || views[at]!.items.some(({ taxRate }) => taxRate !== undefined);
+  const tax = await stores.documents.tax(orders.filter(mayHaveTax));
   return {
     orders: orders.map((order, at): OrderDocumentView => ({
       ...views[at]!,
@@ -65,6 +87,7 @@ async function describe({ rids, actor }: Ask<'describe-orders'>, stores: Stores)
       refunding: order.state === 'REFUNDING',
       ...payments.get(order.rid)!,
       refunds: refunds.get(order.rid) ?? [],
+      ...(tax.has(order.rid) && { tax: tax.get(order.rid)! }),
     })),
     purged,
   };

@@ -1,6 +1,7 @@
-import type { Money, OrderDocumentView, OrderPaymentView, OrderRefundDocumentView } from '@floodgate/contracts';
+import type { Money, OrderDocumentView, OrderPaymentView, OrderRefundDocumentView, TaxRow } from '@floodgate/contracts';
 import { Database, isoTime, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { taxOfOrders } from '../../purchase/money/order-tax.js';
 import {
   moneyColumns,
   moneyLeft,
@@ -87,6 +88,11 @@ export class OrderDocumentStore {
       createdAt: isoTime(createdAt.getTime()),
       madeAt: madeAt && isoTime(madeAt.getTime()),
     }));
+  }
+
+  /** By order. Those without a rate are absent. */
+  async tax(orders: readonly OrderRow[]): Promise<Map<string, TaxRow[]>> {
+    return taxOfOrders(this.database, orders);
   }
 
   /** Those of the sales whose records were deleted. */

@@ -1,6 +1,7 @@
 import type { OrderCounts, ReportView } from '@floodgate/contracts';
 import { Database, isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { taxOfSale } from '../../purchase/money/order-tax.js';
 import { moneySql, payingPaymentSql, refundedSql } from '../../purchase/money/payment-money.js';
 
 /** The report covers this many seconds. After them, a flash sale has only payments that time out. */
@@ -23,6 +24,7 @@ export class ReportStore {
       this.percentiles(saleId),
       this.perSecond(saleId),
     ]);
+    const tax = await taxOfSale(this.database, saleId);
     const { amount, asOfMs: _, ...funnel } = counts;
     return {
       saleId,
@@ -36,6 +38,7 @@ export class ReportStore {
         returned: { amount: money.returned, currency },
         waiting: { amount: money.waiting, currency },
       },
+      ...(tax.length > 0 && { tax }),
       percentiles,
       items,
       ...seconds,

@@ -132,8 +132,8 @@ export class SaleStore {
       return { ...item, later: later.length > 0 ? JSON.stringify(later) : null, laterUnits: unitsOfWaves(later) };
     });
     await tx.query(
-      `INSERT INTO sale_item (sale_id, item_id, item_no, sku_id, title, image_url, kind, price, list_price, quota, per_account, later_waves, later_units)
-       SELECT $1, i.* FROM unnest($2::text[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bigint[], $9::bigint[], $10::int[], $11::int[], $12::jsonb[], $13::int[]) AS i`,
+      `INSERT INTO sale_item (sale_id, item_id, item_no, sku_id, title, image_url, kind, price, list_price, quota, per_account, later_waves, later_units, tax_rate)
+       SELECT $1, i.* FROM unnest($2::text[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bigint[], $9::bigint[], $10::int[], $11::int[], $12::jsonb[], $13::int[], $14::float8[]) AS i`,
       [
         sale.saleId,
         items.map((i) => i.itemId),
@@ -148,6 +148,7 @@ export class SaleStore {
         items.map((i) => i.perAccount),
         items.map((i) => i.later),
         items.map((i) => i.laterUnits),
+        items.map((i) => i.taxRate ?? null),
       ],
     );
     await tx.query('INSERT INTO lane (sale_id, lane) SELECT $1, generate_series(0, $2 - 1)', [sale.saleId, sale.lanes]);

@@ -1,6 +1,7 @@
 import { formatMoney, type SaleItem } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useWords } from '../../texts/words.js';
+import { InclTax } from '../incl-tax.js';
 import { discountOf } from './products.js';
 
 /** If so few units are left, their number is highlighted. */
@@ -20,6 +21,7 @@ export function Price({ item }: { item: SaleItem }): JSX.Element {
         <s aria-label={t.insteadOf(formatMoney(listPrice, language))}>{formatMoney(listPrice, language)}</s>
       )}
       {discount > 0 && <b class="discount">{t.discount(discount)}</b>}
+      {price.amount > 0 && <InclTax items={[item]} />}
     </p>
   );
 }

@@ -4,26 +4,40 @@ import { Injectable } from '@nestjs/common';
 /** Sales are copied once and their items never change, so a cached result stays valid. The limit only bounds memory. */
 const salesKeptMax = 1_000;
 
-/** Which items are vouchers, so that their orders need codes. Cached, because every payment asks for it. */
+interface Items {
+  vouchers: ReadonlySet<string>;
+  taxed: ReadonlySet<string>;
+}
+
+/** Which items are vouchers, so that their orders need codes, and which have a tax rate. Cached, because every payment asks for it. */
 @Injectable()
 export class VoucherItems {
-  private readonly known = new Map<string, ReadonlySet<string>>();
+  private readonly known = new Map<string, Items>();
 
   constructor(private readonly database: Database) {}
 
   async ofSale(saleId: string, from: Transaction | Database = this.database): Promise<ReadonlySet<string>> {
-    const known = this.known.get(saleId);
-    if (known) return known;
-    const rows = await from.query<{ itemId: string; kind: string }>({
+    return (this.known.get(saleId) ?? (await this.read(saleId, from))).vouchers;
+  }
+
+  async withTaxRate(saleId: string, from: Transaction): Promise<ReadonlySet<string>> {
+    return (this.known.get(saleId) ?? (await this.read(saleId, from))).taxed;
+  }
+
+  private async read(saleId: string, from: Transaction | Database): Promise<Items> {
+    const rows = await from.query<{ itemId: string; kind: string; isTaxed: boolean }>({
       name: 'voucher-items',
-      text: 'SELECT item_id AS "itemId", kind FROM sale_item WHERE sale_id = $1',
+      text: 'SELECT item_id AS "itemId", kind, tax_rate IS NOT NULL AS "isTaxed" FROM sale_item WHERE sale_id = $1',
       values: [saleId],
     });
-    const vouchers = new Set(rows.filter(({ kind }) => kind === 'voucher').map(({ itemId }) => itemId));
+    const items = {
+      vouchers: new Set(rows.filter(({ kind }) => kind === 'voucher').map(({ itemId }) => itemId)),
+      taxed: new Set(rows.filter(({ isTaxed }) => isTaxed).map(({ itemId }) => itemId)),
+    };
     // No items: the sale has not been copied yet.
-    if (rows.length === 0) return vouchers;
+    if (rows.length === 0) return items;
     if (this.known.size >= salesKeptMax) this.known.clear();
-    this.known.set(saleId, vouchers);
-    return vouchers;
+    this.known.set(saleId, items);
+    return items;
   }
 }

@@ -1,0 +1,87 @@
+openapi: 3.1.0
+info: { title: Tax and receipts, version: 1.0.0 }
+tags: [{ name: Buyer }]
+
+paths:
+  /v1/orders/{id}/receipt:
+    get:
+      operationId: getReceipt
+      summary: The receipt of a paid order
+      description: |-
+        It is no invoice: it has no sequential number, and it changes with each refund. The seller's data is in the sale's `shop`.
+        409 with the `state` if the order was never paid.
+      x-roles: [buyer]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/OrderId' }]
+      responses:
+        '200':
+          description: The receipt.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Receipt' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+components:
+  schemas:
+    Receipt:
+      type: object
+      required: [orderId, reference, saleId, saleTitle, paidAt, items, amount, paid, refunds, kept]
+      properties:
+        orderId: { $ref: 'common.yaml#/components/schemas/Id' }
+        reference: { type: [string, 'null'], description: The shop's own reference. }
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        saleTitle: { type: string }
+        paidAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        items: { type: array, items: { $ref: 'orders.yaml#/components/schemas/OrderItem' } }
+        shipping: { $ref: 'common.yaml#/components/schemas/Money', description: 'The fee, as a part of `amount`.' }
+        amount: { $ref: 'common.yaml#/components/schemas/Money', description: The price of the order. }
+        paid:
+          $ref: 'common.yaml#/components/schemas/Money'
+          description: What the buyer paid. It can differ from `amount` in a shop's own checkout, and for a late payment.
+        refunds: { type: array, items: { $ref: '#/components/schemas/ReceiptRefund' }, description: Oldest first. }
+        kept: { $ref: 'common.yaml#/components/schemas/Money', description: '`paid` without the refunds.' }
+        tax: { $ref: '#/components/schemas/Tax' }
+    ReceiptRefund:
+      type: object
+      required: [amount, items, madeAt]
+      properties:
+        amount: { $ref: 'common.yaml#/components/schemas/Money' }
+        items:
+          type: array
+          description: The units for which the money goes back. Empty if the refund names none.
+          items:
+            type: object
+            required: [itemId, quantity]
+            properties:
+              itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+              quantity: { type: integer }
+        shipping:
+          { $ref: 'common.yaml#/components/schemas/Money', description: The part of `amount` that returns the fee. }
+        madeAt:
+          description: When the money was sent. Null until then.
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
+    Tax:
+      type: array
+      items: { $ref: '#/components/schemas/TaxRow' }
+      description: |-
+        Net, tax and gross by rate, the highest rate first. Absent if nothing was paid yet, or if no line has a rate.
+
+        1. What the buyer paid, at most the price, is divided among the rates in proportion to their prices.
+        2. A refund lowers the rates of the items and the fee that it names. A plain amount, and what these rates no longer have, lowers
+           all rates in proportion to what is left of them. Cents that are left in a division go to the largest remainders.
+        3. The tax in `charged` and in `kept` is gross × rate ÷ (100 + rate), rounded half up once for each order and rate. `refunded`
+           is their difference. A sale's report adds up its orders, and does not round again.
+    TaxRow:
+      type: object
+      required: [rate, charged, refunded, kept]
+      properties:
+        rate: { type: [number, 'null'], description: 'In percent. Null: the lines without a rate, whose `tax` is 0.' }
+        charged: { $ref: '#/components/schemas/TaxFigures' }
+        refunded: { $ref: '#/components/schemas/TaxFigures', description: Also refunds that are not made yet. }
+        kept: { $ref: '#/components/schemas/TaxFigures' }
+    TaxFigures:
+      type: object
+      required: [net, tax, gross]
+      description: In minor units of the order's currency. `net + tax = gross`.
+      properties:
+        net: { type: integer, minimum: 0 }
+        tax: { type: integer, minimum: 0 }
+        gross: { type: integer, minimum: 0 }

@@ -1,0 +1,20 @@
+import type { OrderDocumentView, View } from '@floodgate/contracts';
+
+/** What the buyer of an order may print. It leaves out what staff have written about refunds. Null: the order was never paid. */
+export function receiptOf(order: OrderDocumentView): View.Schema<'Receipt'> | null {
+  const { id, reference = null, sale, paidAt, items, shipping, amount, money, tax } = order;
+  if (paidAt === null) return null;
+  const paymentId = order.payments.find(({ pays }) => pays)?.id;
+  const refunds = order.refunds
+    .filter((refund) => refund.paymentId === paymentId && refund.amount.amount > 0)
+    .map((refund) => ({
+      ...{ amount: refund.amount, items: refund.items ?? [], madeAt: refund.madeAt },
+      ...(refund.shipping && { shipping: refund.shipping }),
+    }));
+  return {
+    ...{ orderId: id, reference, saleId: sale.id, saleTitle: sale.title, paidAt, items, amount },
+    ...{ paid: money.taken, refunds, kept: money.left },
+    ...(shipping && { shipping }),
+    ...(tax && { tax }),
+  };
+}

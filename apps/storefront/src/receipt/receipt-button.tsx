@@ -1,0 +1,49 @@
+import { getReceipt, refusalText, type Client, type Order, type Refusal, type Schemas } from '@floodgate/client';
+import { useLater } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { useWords } from '../texts/words.js';
+import type { SheetProps } from './receipt-sheet.js';
+import { useReceiptTexts } from './receipt-texts.js';
+
+interface Props {
+  orderId: string;
+  order: Pick<Order, 'state'> & { lines?: readonly Partial<Schemas['OrderLine']>[] | undefined };
+  sale: SheetProps['sale'];
+  client: Client;
+}
+
+/** Opens the receipt of an order that was paid. */
+export function ReceiptButton({ orderId, order, sale, client }: Props): JSX.Element | null {
+  const t = useReceiptTexts();
+  const { language } = useWords();
+  const [receipt, setReceipt] = useState<Schemas['Receipt'] | null>(null);
+  const [refusal, setRefusal] = useState<Refusal | null>(null);
+  const dialog = useLater(receipt !== null, () => import('./receipt-dialog.js'));
+  useEffect(
+    () => (receipt && dialog ? dialog.showReceipt({ receipt, sale }, language, () => setReceipt(null)) : undefined),
+    [receipt, dialog, sale?.shop?.name, language],
+  );
+  const open = async (): Promise<void> => {
+    const answer = await getReceipt(client, orderId);
+    setReceipt(answer.ok ? answer.value : null);
+    setRefusal(answer.ok ? null : answer);
+  };
+  if (!wasPaid(order)) return null;
+  return (
+    <>
+      <button class="receipt" onClick={() => void open()}>
+        {t.show}
+      </button>
+      {refusal && (
+        <p class="fault" role="alert">
+          {refusalText(refusal, language)}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Money that came too late is refunded too. But only in an order that was paid, all units have left or are dropped at its end. */
+const wasPaid = ({ state, lines }: Props['order']): boolean =>
+  state !== 'RELEASED' || !!lines?.every(({ ordered, out = 0, dropped = 0 }) => out + dropped === ordered);

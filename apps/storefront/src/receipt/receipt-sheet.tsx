@@ -1,0 +1,196 @@
+import { formatMoney, orderNumber, type Money, type Schemas } from '@floodgate/client';
+import type { ComponentChildren, JSX } from 'preact';
+import { useWords } from '../texts/words.js';
+import { useReceiptTexts } from './receipt-texts.js';
+
+export interface SheetProps {
+  receipt: Schemas['Receipt'];
+  sale: Pick<Schemas['SaleDescription'], 'shop' | 'shipping'> | undefined;
+}
+
+/** As the buyer's region writes it. */
+const dayText = (time: string, language: string): string =>
+  new Date(time).toLocaleDateString(navigator.languages.find((one) => one.startsWith(language)) ?? language, {
+    dateStyle: 'long',
+  });
+const rateText = (rate: number, language: string): string =>
+  (rate / 100).toLocaleString(language, { style: 'percent', maximumFractionDigits: 3 });
+
+/** What is printed. */
+export function ReceiptSheet({ receipt, sale }: SheetProps): JSX.Element {
+  const t = useReceiptTexts();
+  const { language } = useWords();
+  const facts = [
+    [t.order, orderNumber(receipt.orderId)],
+    [t.reference, receipt.reference],
+    [t.paidOn, dayText(receipt.paidAt, language)],
+    [t.sale, receipt.saleTitle],
+  ];
+  return (
+    <article>
+      <h2 id="title">{t.title}</h2>
+      <div class="parties">
+        {sale?.shop && <Seller shop={sale.shop} />}
+        <dl>
+          {facts.map(
+            ([name, value]) =>
+              value && (
+                <div key={name}>
+                  <dt>{name}</dt>
+                  <dd>
+                    <bdi>{value}</bdi>
+                  </dd>
+                </div>
+              ),
+          )}
+        </dl>
+      </div>
+      <Lines receipt={receipt} sale={sale} />
+      {receipt.tax && <TaxTable rows={receipt.tax} currency={receipt.amount.currency} />}
+      <p class="note">{t.noInvoice}</p>
+    </article>
+  );
+}
+
+function Seller({ shop: { name, legalName = name, address = [], taxNumber } }: { shop: Schemas['Shop'] }): JSX.Element {
+  const t = useReceiptTexts();
+  const lines = [
+    ...(legalName === name ? [] : [legalName]),
+    ...address,
+    ...(taxNumber ? [t.taxNumber(taxNumber)] : []),
+  ];
+  return (
+    <address>
+      <b>
+        <bdi>{name}</bdi>
+      </b>
+      {lines.map((line, at) => (
+        <span key={at}>
+          <bdi>{line}</bdi>
+        </span>
+      ))}
+    </address>
+  );
+}
+
+function Lines({ receipt, sale }: SheetProps): JSX.Element {
+  const { items, shipping, amount, paid, refunds, kept } = receipt;
+  const t = useReceiptTexts();
+  const { language } = useWords();
+  const taxText = (rate: number | undefined) => rate !== undefined && t.taxAt(rateText(rate, language));
+  const unitsText = ({ itemId, quantity }: { itemId: string; quantity: number }): string =>
+    `${quantity} × ${items.find((item) => item.itemId === itemId)?.title ?? itemId}`;
+  return (
+    <table>
+      <thead>
+        <tr>
+          <th scope="col">{t.item}</th>
+          <th scope="col">{t.amount}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {items.map(({ itemId, title, quantity, price, taxRate }) => (
+          <Line
+            key={itemId}
+            amount={{ ...price, amount: price.amount * quantity }}
+            notes={[`${quantity} × ${formatMoney(price, language)}`, taxText(taxRate)]}
+          >
+            <bdi>{title}</bdi>
+          </Line>
+        ))}
+        {shipping && (
+          <Line amount={shipping} notes={[taxText(sale?.shipping?.taxRate)]}>
+            {t.shipping}
+          </Line>
+        )}
+        <Line amount={amount} isSum>
+          {t.total}
+        </Line>
+        {paid.amount !== amount.amount && <Line amount={paid}>{t.paid}</Line>}
+        {refunds.map((refund, at) => (
+          <Line
+            key={at}
+            amount={refund.amount}
+            sign="−"
+            notes={[...refund.items.map(unitsText), refund.shipping !== undefined && t.shipping]}
+          >
+            {refund.madeAt ? t.refund(dayText(refund.madeAt, language)) : t.refundWaits}
+          </Line>
+        ))}
+        {refunds.length > 0 && (
+          <Line amount={kept} isSum>
+            {t.kept}
+          </Line>
+        )}
+      </tbody>
+    </table>
+  );
+}
+
+interface LineProps {
+  amount: Money;
+  sign?: string;
+  notes?: readonly (string | false)[];
+  isSum?: boolean;
+  children: ComponentChildren;
+}
+
+function Line({ amount, sign = '', notes = [], isSum = false, children }: LineProps): JSX.Element {
+  const note = notes.filter(Boolean).join(' · ');
+  return (
+    <tr class={isSum ? 'sum' : undefined}>
+      <th scope="row">
+        {children}
+        {note && <small>{note}</small>}
+      </th>
+      <td>{sign + formatMoney(amount, useWords().language)}</td>
+    </tr>
+  );
+}
+
+function TaxTable({ rows, currency }: { rows: Schemas['Tax']; currency: string }): JSX.Element {
+  const t = useReceiptTexts();
+  const { language } = useWords();
+  const hasRefunds = rows.some(({ refunded }) => refunded.gross > 0);
+  const parts = hasRefunds ? (['charged', 'refunded', 'kept'] as const) : (['charged'] as const);
+  const names = ['net', 'tax', 'gross'] as const;
+  return (
+    <table class="tax">
+      <caption>{t.taxTitle}</caption>
+      <thead>
+        <tr>
+          {(['rate', ...names] as const).map((name) => (
+            <th key={name} scope="col">
+              {t[name]}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      {parts.map((part) => (
+        <tbody key={part}>
+          {hasRefunds && (
+            <tr class="group">
+              <th scope="rowgroup" colSpan={4}>
+                {part === 'charged' ? t.paid : t[part]}
+              </th>
+            </tr>
+          )}
+          {rows
+            .filter((row) => part !== 'refunded' || row.refunded.gross > 0)
+            .map((row) => (
+              <tr key={row.rate}>
+                <th scope="row">{row.rate === null ? t.noRate : rateText(row.rate, language)}</th>
+                {names.map((name) => (
+                  <td key={name}>
+                    {row.rate === null && name !== 'gross'
+                      ? '–'
+                      : formatMoney({ amount: row[part][name], currency }, language)}
+                  </td>
+                ))}
+              </tr>
+            ))}
+        </tbody>
+      ))}
+    </table>
+  );
+}

@@ -1,0 +1,133 @@
+import { describe, expect, it } from '@jest/globals';
+import fc from 'fast-check';
+import { addTax, taxOf, type TaxedOrder, type TaxRow } from './tax.js';
+
+const line = (itemId: string, price: number, taxRate: number | null, quantity = 1) => ({
+  ...{ itemId, price, taxRate, quantity },
+});
+const [shoe, book] = [line('shoe', 11_900, 19), line('book', 1_070, 7, 2)];
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
+const priceOf = (lines: TaxedOrder['lines']): number => sum(lines.map(({ price, quantity }) => price * quantity));
+const orderOf = (lines: TaxedOrder['lines'], more: Partial<TaxedOrder> = {}): TaxedOrder => ({
+  ...{ lines, taken: priceOf(lines), surplus: 0, refunds: [], ...more },
+});
+const plain = (amount: number) => ({ amount, lines: [] });
+const named = (amount: number, itemId: string) => ({ amount, lines: [{ itemId, quantity: 1 }] });
+/** Rate, net, tax and gross of each row. */
+const shown = (rows: readonly TaxRow[], part: 'charged' | 'refunded' | 'kept'): string =>
+  rows.map((row) => `${row.rate}: ${row[part].net} + ${row[part].tax} = ${row[part].gross}`).join(', ');
+
+describe('the tax of an order', () => {
+  it.each<[string, TaxedOrder, string]>([
+    [
+      'has a row for each rate, the highest first',
+      orderOf([book, shoe]),
+      '19: 10000 + 1900 = 11900, 7: 2000 + 140 = 2140',
+    ],
+    ['is rounded once for a rate, not for each line', orderOf([line('a', 3, 19), line('b', 3, 19)]), '19: 5 + 1 = 6'],
+    ['is rounded half up', orderOf([line('a', 3, 20)]), '20: 2 + 1 = 3'],
+    ['is exact for a rate with decimals', orderOf([line('a', 10_770, 7.7)]), '7.7: 10000 + 770 = 10770'],
+    ['tells a rate of 0 from none', orderOf([line('a', 5, null), line('b', 7, 0)]), '0: 7 + 0 = 7, null: 5 + 0 = 5'],
+    ['is absent without any rate', orderOf([line('a', 5, null)]), ''],
+    ['shrinks with a discount', orderOf([book, shoe], { taken: 7_020 }), '19: 5000 + 950 = 5950, 7: 1000 + 70 = 1070'],
+    ['ignores what a shop took beyond the price', orderOf([shoe], { taken: 12_500 }), '19: 10000 + 1900 = 11900'],
+  ])('%s', (_, order, charged) => {
+    expect(shown(taxOf(order), 'charged')).toBe(charged);
+  });
+
+  it.each<[string, Partial<TaxedOrder>, string]>([
+    ['an item lowers only its rate', { refunds: [named(1_070, 'book')] }, '19: 0 + 0 = 0, 7: 1000 + 70 = 1070'],
+    ['a plain amount lowers all rates', { refunds: [plain(1_404)] }, '19: 1000 + 190 = 1190, 7: 200 + 14 = 214'],
+    [
+      'a plain amount spares a rate that is used up',
+      { refunds: [named(11_900, 'shoe'), plain(107)] },
+      '19: 10000 + 1900 = 11900, 7: 100 + 7 = 107',
+    ],
+    [
+      'an item takes from other rates what its own no longer has',
+      { refunds: [plain(1_404), named(11_900, 'shoe')] },
+      '19: 10000 + 1900 = 11900, 7: 1312 + 92 = 1404',
+    ],
+    [
+      'a late surplus lowers nothing',
+      { taken: 14_540, surplus: 500, refunds: [plain(500), named(1_070, 'book')] },
+      '19: 0 + 0 = 0, 7: 1000 + 70 = 1070',
+    ],
+  ])('after a refund: %s', (_, more, refunded) => {
+    expect(shown(taxOf(orderOf([shoe, book], more)), 'refunded')).toBe(refunded);
+  });
+
+  it('is added over orders without rounding again', () => {
+    const [small] = taxOf(orderOf([line('a', 3, 20)]));
+    const rows = addTax([{ ...small!, times: 3 }, ...taxOf(orderOf([book])), small!]);
+    expect(shown(rows, 'kept')).toBe('20: 8 + 4 = 12, 7: 2000 + 140 = 2140');
+  });
+});
+
+const anyPrice = fc.oneof(fc.nat(9), fc.nat(100_000), fc.integer({ min: 0, max: 1e12 }));
+const anyRate = fc.oneof(
+  fc.constantFrom(null, 0, 7, 7.7, 19, 100),
+  fc.nat(100_000).map((steps) => steps / 1_000),
+);
+const anyShare = fc.nat(1_000).map((share) => share / 1_000);
+
+/** A basket that is paid with or without a discount, and refunds that together return at most what was paid. */
+const anyOrder = fc
+  .record({
+    first: fc.tuple(anyPrice, fc.constantFrom(0, 7, 19), fc.integer({ min: 1, max: 100 })),
+    others: fc.array(fc.tuple(anyPrice, anyRate, fc.integer({ min: 1, max: 100 })), { maxLength: 20 }),
+    paidShare: fc.oneof(fc.constant(1), anyShare),
+    wishes: fc.array(fc.oneof(anyShare, fc.uniqueArray(fc.nat(20), { minLength: 1 })), { maxLength: 8 }),
+  })
+  .map(({ first, others, paidShare, wishes }): TaxedOrder => {
+    const lines = [first, ...others].map((one, at) => line(`item-${at}`, ...one));
+    const taken = Math.floor(priceOf(lines) * paidShare);
+    let left = taken;
+    const refunds = wishes.map((wish) => {
+      const units = Array.isArray(wish)
+        ? lines.filter((_, at) => wish.includes(at)).map((one) => ({ ...one, quantity: 1 }))
+        : [];
+      const amount = Math.min(left, Math.floor(Array.isArray(wish) ? priceOf(units) * paidShare : left * wish));
+      left -= amount;
+      return { amount, lines: units };
+    });
+    return { lines, taken, surplus: 0, refunds };
+  });
+
+function faultsOf(rows: readonly TaxRow[], before: readonly TaxRow[]): string[] {
+  return rows.flatMap(({ rate, charged, refunded, kept }, at) => {
+    const [figures, names] = [[charged, refunded, kept], ['net', 'tax', 'gross'] as const];
+    const exactTax = (gross: number): number => (gross * (rate ?? 0)) / (100 + (rate ?? 0));
+    const rules = {
+      'net and tax add up': figures.every(({ net, tax, gross }) => net + tax === gross),
+      'all are whole and not negative': figures
+        .flatMap(Object.values)
+        .every((one) => Number.isSafeInteger(one) && one >= 0),
+      'refunded and kept add up': names.every((name) => refunded[name] + kept[name] === charged[name]),
+      'a refund takes no earlier one back': names.every((name) => refunded[name] >= (before[at]?.refunded[name] ?? 0)),
+      // `exactTax` is a float, so it has an error of its own.
+      'the tax is the nearest cent': [charged, kept].every(
+        ({ tax, gross }) => Math.abs(tax - exactTax(gross)) <= 0.5 + gross * 1e-15,
+      ),
+    };
+    return Object.entries(rules).flatMap(([rule, holds]) => (holds ? [] : `${rate}: ${rule}`));
+  });
+}
+
+it('promise: for any basket and any partial refunds, net and tax add up to the cent, and a complete refund leaves zero', () => {
+  const holds = fc.property(anyOrder, (order) => {
+    const refunds = [...order.refunds, plain(order.taken - sum(order.refunds.map(({ amount }) => amount)))];
+    let rows: TaxRow[] = [];
+    for (let count = 0; count <= refunds.length; count++) {
+      const [before, made] = [rows, refunds.slice(0, count)];
+      rows = taxOf({ ...order, refunds: made });
+      expect({
+        faults: faultsOf(rows, before),
+        charged: sum(rows.map(({ charged }) => charged.gross)),
+        refunded: sum(rows.map(({ refunded }) => refunded.gross)),
+      }).toEqual({ faults: [], charged: order.taken, refunded: sum(made.map(({ amount }) => amount)) });
+    }
+    expect(sum(rows.map(({ kept }) => kept.net + kept.tax + kept.gross))).toBe(0);
+  });
+  fc.assert(holds, { seed: 19, numRuns: 500 });
+});
