@@ -13,11 +13,13 @@ const linesOf = (text: string): number => text.split('\n').length - 1;
 
 /** Each rule returns its violations. `broken` is an example that the rule must find, to prove that it can fail. */
 const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => string[] }> = {
-  // The verifier is exempt: auditors copy it as one file.
+  // Exempt are the verifier, which auditors copy as one file, and a language, which a translator gets as one file.
   'no file is longer than 400 lines': {
     broken: { path: 'apps/a/src/long.ts', text: '\n'.repeat(401) },
     check: (file) =>
-      linesOf(file.text) > 400 && file.path !== 'tools/verify.mjs' ? [`${file.path}: ${linesOf(file.text)} lines`] : [],
+      linesOf(file.text) > 400 && !/^(?:tools\/verify\.mjs$|libs\/client\/src\/languages\/)/.test(file.path)
+        ? [`${file.path}: ${linesOf(file.text)} lines`]
+        : [],
   },
   // Migrations are exempt: splitting a long sequence of SQL would not make it clearer.
   'no function is longer than 70 lines': {
