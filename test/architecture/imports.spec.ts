@@ -31,7 +31,7 @@ const layers: Record<string, string[][]> = {
   storefront: [
     ['pages'],
     ['pay', 'sale'],
-    ['look', 'pickup', 'recipient', 'remind', 'terms', 'unpaid'],
+    ['look', 'pickup', 'receipt', 'recipient', 'remind', 'terms', 'unpaid'],
     ['login', 'shipping'],
     ['texts'],
   ],

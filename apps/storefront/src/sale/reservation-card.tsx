@@ -76,13 +76,7 @@ export function ReservationCard(props: Props): JSX.Element {
         />
       )}
       <div class="due">
-        {reservation.amount && (
-          <p class="total">
-            <small>{reservation.orderId && t.order(orderNumber(reservation.orderId))}</small>
-            <InclTax items={sale.items.filter(({ id }) => reservation.items.some(({ itemId }) => itemId === id))} />
-            <strong>{reservation.amount.amount === 0 ? t.free : formatMoney(reservation.amount, language)}</strong>
-          </p>
-        )}
+        <Total {...props} />
         {state === 'QUEUED' && reservation.ahead !== null && reservation.ahead > 0 && (
           <p>{t.ahead(reservation.ahead)}</p>
         )}
@@ -102,6 +96,18 @@ export function ReservationCard(props: Props): JSX.Element {
         )}
       </div>
     </li>
+  );
+}
+
+function Total({ reservation, sale }: Props): JSX.Element | null {
+  const { t, language } = useWords();
+  if (!reservation.amount) return null;
+  return (
+    <p class="total">
+      <small>{reservation.orderId && t.order(orderNumber(reservation.orderId))}</small>
+      <InclTax items={sale.items.filter(({ id }) => reservation.items.some(({ itemId }) => itemId === id))} />
+      <strong>{reservation.amount.amount === 0 ? t.free : formatMoney(reservation.amount, language)}</strong>
+    </p>
   );
 }
 

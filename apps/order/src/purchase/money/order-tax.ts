@@ -1,12 +1,18 @@
 import { addTax, taxOf, type ItemQuantity, type TaxRow } from '@floodgate/contracts';
 import { texts, type Database, type Transaction } from '@floodgate/platform';
 import { priceFor, type SaleVersion } from '../../stock/sale/sale-versions.js';
-import type { OrderRow } from '../order/order.row.js';
 import { moneySql, payingPaymentSql, refundedSql } from './payment-money.js';
 
 /* The tax of paid orders is not stored. It follows from the rates of their sale, which never change, and from their money. */
 
 type From = Database | Transaction;
+
+interface Order {
+  saleId: string;
+  rid: string;
+  items: readonly ItemQuantity[];
+  paidAt: Date | null;
+}
 
 /** What the tax of an order follows from, besides its sale. Amounts are in minor units. */
 interface Facts {
@@ -31,7 +37,7 @@ const feeId = 'shipping';
 const pageSize = 50_000;
 
 /** The tax of these orders, by order. Orders that were never paid, or have no rate, are absent. */
-export async function taxOfOrders(from: From, orders: readonly OrderRow[]): Promise<Map<string, TaxRow[]>> {
+export async function taxOfOrders(from: From, orders: readonly Order[]): Promise<Map<string, TaxRow[]>> {
   const found = new Map<string, TaxRow[]>();
   const paid = orders.filter(({ paidAt }) => paidAt !== null);
   for (const [saleId, own] of Map.groupBy(paid, (order) => order.saleId))
@@ -39,7 +45,7 @@ export async function taxOfOrders(from: From, orders: readonly OrderRow[]): Prom
   return found;
 }
 
-async function taxInSale(from: From, saleId: string, paid: readonly OrderRow[]): Promise<[string, TaxRow[]][]> {
+async function taxInSale(from: From, saleId: string, paid: readonly Order[]): Promise<[string, TaxRow[]][]> {
   const sale = await ratesOf(from, saleId, [
     ...new Set(paid.flatMap(({ items }) => items.map(({ itemId }) => itemId))),
   ]);
