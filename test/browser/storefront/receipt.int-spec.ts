@@ -1,9 +1,9 @@
-import { writeFileSync } from 'node:fs';
 import type { Schemas } from '@floodgate/client';
 import { taxOf } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { eventually } from '../../support/eventually.js';
+import { takePicture } from '../../support/picture.js';
 import { gatewayUrl, layoutFaults, looks, SceneTabs, type FakeGateway } from '../scene-tabs.js';
 import { fake, shopUrl } from './fake.js';
 import { reservation, scene, type Scene } from './scenes.js';
@@ -140,7 +140,7 @@ describe('tax and receipts in the storefront', () => {
       true,
     ]);
     const pdf = await page.pdf({ format: 'A4' });
-    if (process.env['PICTURES']) writeFileSync('.floodgate/pages/receipt.pdf', pdf);
+    await takePicture(page, 'receipt-print');
     expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
 
     await page.keyboard.press('Escape');
