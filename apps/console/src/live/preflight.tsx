@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { addressOf } from '../frame/place.js';
 import { useAnswer } from '../parts/answer.js';
+import { CheckList } from '../sales/check-list.js';
 import { useLiveTexts } from './live.texts.js';
 
 /** The checks of a sale that has not opened: what would prevent the opening, and warnings, otherwise one line. */
@@ -16,15 +17,7 @@ export function Preflight({ saleId }: { saleId: string }): JSX.Element | null {
       {failed.length > 0 && <h2 class="fault">{t.notReady(failed.length)}</h2>}
       {failed.length === 0 && warned.length > 0 && <h2 class="warned">{t.readyWith(warned.length)}</h2>}
       {shown.length === 0 && <h2 class="fine">{t.ready(value.rows.length)}</h2>}
-      {shown.length > 0 && (
-        <ul>
-          {shown.map(({ check, detail, warning }) => (
-            <li key={check}>
-              <b>{check}</b> <span lang="en">{warning ?? detail}</span>
-            </li>
-          ))}
-        </ul>
-      )}
+      {shown.length > 0 && <CheckList rows={shown} />}
       {failed.length > 0 && (
         <p class="terms">
           {t.notAgain} <a href={addressOf('sales', [saleId])}>{t.toSale}</a>

@@ -5,12 +5,14 @@ import type { Place } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { Fault } from '../parts/fault.js';
 import { Input } from '../parts/field.js';
+import { PlatformText } from '../parts/platform-text.js';
 import { Question, rowList } from '../spreadsheet/columns/question.js';
 import { courierRows, type CourierRows } from '../spreadsheet/lists/courier-rows.js';
 import { ListFile, useList } from '../spreadsheet/lists/list-file.js';
 import { courierLayout } from '../spreadsheet/lists/list-layouts.js';
 import { bodyOf, listTable, type ListTable } from '../spreadsheet/lists/list-table.js';
 import { useCourierTexts } from './courier.texts.js';
+import { parcelPhrases } from './parcel.texts.js';
 import { noteDone, type ParcelRow } from './parcels.js';
 import { ResultTable } from './results.js';
 import { UndoBar } from './undo-bar.js';
@@ -147,9 +149,9 @@ function Outcome({ moved, onShip }: { moved: Outcomes; onShip: () => void }): JS
           .join(' ')}
       </p>
       {moved.warnings?.map((warning) => (
-        <p key={warning} class="notice">
-          {warning}
-        </p>
+        <div key={warning} class="notice">
+          <PlatformText text={warning} phrases={parcelPhrases} />
+        </div>
       ))}
       <ResultTable rows={moved.rows} withLines isPreview={moved.isPreview} />
     </section>

@@ -18,7 +18,7 @@ export default function OrdersPage({ me, place }: PageProps): JSX.Element {
   const isNarrow = useBrowserValue(() => narrow.matches, narrow, 'change');
   if (first === 'file') return <CourierFile place={place} />;
   if (first === 'exports') return <Exports place={place} />;
-  if (first === 'slips') return <Slips place={place} />;
+  if (first === 'slips') return <Slips me={me} place={place} />;
   // On a phone, the order takes the place of the list.
   if (first && isNarrow) return <OrderPanel key={first} id={first} me={me} place={place} />;
   return (

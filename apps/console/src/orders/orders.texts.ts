@@ -142,6 +142,8 @@ export const useOrdersTexts = textsOf({
     slip: 'Packing slip',
     printSlips: (count: number) => `Print ${formatCount(count)} ${count === 1 ? 'page' : 'pages'}`,
     noSlips: (count: number) => `No slip for ${orders(count)} with nothing to pack.`,
+    sender: 'From',
+    noSender: 'Some slips have no return address. Add a postal address to the shop’s profile to print it.',
     orderNumber: 'Order',
     shortNumber: 'Short number',
     phone: 'Phone',
@@ -279,6 +281,8 @@ export const useOrdersTexts = textsOf({
     slip: '装箱单',
     printSlips: (count) => `打印 ${formatCount(count)} 页`,
     noSlips: (count) => `${zhOrders(count)}没有需要打包的商品，不打印装箱单。`,
+    sender: '寄件人',
+    noSender: '部分装箱单没有寄件地址。请在店铺资料中填写地址。',
     orderNumber: '订单',
     shortNumber: '订单短号',
     phone: '电话',
@@ -287,26 +291,3 @@ export const useOrdersTexts = textsOf({
     keys: { ship: '发货', refund: '退款', print: '打印装箱单', close: '关闭', packed: '标记为已打包' },
   },
 });
-
-/** Why an order was refused, as the end of a sentence that the gateway writes in English. */
-const refusals: readonly [RegExp, string][] = [
-  [/is no paid order of yours$/, '不是您的已付款订单'],
-  [/fits several orders/, '对应多个订单，请改用订单 ID'],
-  [/^is being refunded$/, '正在退款'],
-  [/^was refunded or cancelled$/, '已退款或取消'],
-  [/^belongs to a sale that was withdrawn/, '所属活动已撤回，正在退款'],
-  [/^was handed over/, '买家已取货'],
-  [/^has no goods left/, '商品已退款，无需发货'],
-  [/^has no address yet$/, '尚无收货地址'],
-  [/^has an open withdrawal/, '买家已撤销购买，请打开订单处理'],
-  [/^is not paid$/, '未付款'],
-  [/^is delivered already$/, '已送达'],
-  [/^is shipped already$/, '已发货'],
-  [/^is not packed/, '未打包，无可撤销'],
-  [/more than five minutes/, '已超过五分钟，买家已收到通知'],
-  [/other tracking numbers/, '已有多个包裹，请指明是哪一个'],
-  [/which is the most$/, '包裹数量已达上限'],
-];
-
-export const refusalText = (message: string, language: string): string =>
-  (language === 'en' ? undefined : refusals.find(([pattern]) => pattern.test(message))?.[1]) ?? message;

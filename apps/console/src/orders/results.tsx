@@ -2,8 +2,9 @@ import { orderNumber } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Dialog } from '../parts/confirm.js';
 import { Submit } from '../parts/form.js';
-import { useLanguage } from '../parts/values.js';
-import { refusalText, useOrdersTexts } from './orders.texts.js';
+import { PlatformText } from '../parts/platform-text.js';
+import { useOrdersTexts } from './orders.texts.js';
+import { parcelPhrases } from './parcel.texts.js';
 import type { ParcelRow } from './parcels.js';
 
 /** More rows would only make the page slow. Refused ones come first. */
@@ -21,7 +22,6 @@ export function ResultTable({
   isPreview?: boolean;
 }): JSX.Element {
   const t = useOrdersTexts();
-  const language = useLanguage();
   const sorted = rows.toSorted((a, b) => ranks[a.result] - ranks[b.result] || a.line - b.line);
   return (
     <div class="results" tabIndex={0} role="region" aria-label={t.results}>
@@ -41,12 +41,15 @@ export function ResultTable({
               <td title={orderId}>{orderId && orderNumber(orderId)}</td>
               {withLines && <td>{trackingNumber}</td>}
               <td class={result}>
-                {result === 'refused'
-                  ? refusalText(message ?? '', language)
-                  : isPreview && result === 'moved'
-                    ? t.canShip
-                    : t[result]}
-                {warning && ` · ${refusalText(warning, language)}`}
+                {result === 'refused' ? (
+                  <PlatformText text={message ?? ''} phrases={parcelPhrases} />
+                ) : isPreview && result === 'moved' ? (
+                  t.canShip
+                ) : (
+                  t[result]
+                )}
+                {warning && ' · '}
+                {warning && <PlatformText text={warning} phrases={parcelPhrases} />}
               </td>
             </tr>
           ))}

@@ -1,8 +1,8 @@
-import { orderNumber, type Refusal } from '@floodgate/client';
+import { orderNumber, type Refusal, type Schemas } from '@floodgate/client';
 import { addressLines } from '@floodgate/contracts/address';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Place } from '../frame/place.js';
+import type { PageProps } from '../frame/page.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
@@ -11,15 +11,17 @@ import { WithdrawalWarning } from './buyer-withdrawals.js';
 import { collect, ordersOf } from './collect.js';
 import { filtersIn, openWithdrawals, toPack, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
+import { sendersOf, type Senders } from './senders.js';
 import { useWithdrawalTexts } from './withdrawal.texts.js';
 
 /** More pages would keep the browser busy for minutes. */
 const slipsMax = 1_000;
 
 /** Packing slips, one page each: of the selected orders, or of all that match the filters. */
-export function Slips({ place }: { place: Place }): JSX.Element {
+export function Slips({ me, place }: PageProps): JSX.Element {
   const t = useOrdersTexts();
   const [orders, setOrders] = useState<Order[] | null>(null);
+  const [senders, setSenders] = useState<Senders>(new Map());
   const [fault, setFault] = useState<Refusal | null>(null);
   const [count, setCount] = useState(0);
   const [leftOut, setLeftOut] = useState(0);
@@ -33,6 +35,9 @@ export function Slips({ place }: { place: Place }): JSX.Element {
     const found = await (ids ? ordersOf(ids) : collect(filtersIn(place.query), setCount, slipsMax));
     if (!found.ok) return setFault(found);
     const withGoods = found.value.filter((order) => toPack(order).length > 0);
+    const shops = await sendersOf(withGoods, me);
+    if (!shops.ok) return setFault(shops);
+    setSenders(shops.value);
     setOrders(withGoods);
     setLeftOut(found.value.length - withGoods.length);
     // Enter prints.
@@ -57,18 +62,21 @@ export function Slips({ place }: { place: Place }): JSX.Element {
       {orders === null && !fault && <p role="status">{t.collecting(count)}</p>}
       {leftOut > 0 && <p class="notice no-print">{t.noSlips(leftOut)}</p>}
       {marked > 0 && <p class="notice no-print">{withdrawn(marked)}</p>}
+      {orders?.some(({ sale }) => !senders.get(sale.merchantId)?.address) && (
+        <p class="notice no-print">{t.noSender}</p>
+      )}
       {orders?.length === 0 && leftOut === 0 && <Empty>{t.none}</Empty>}
       <div class="slips">
         {orders?.map((order) => (
-          <Slip key={order.id} order={order} />
+          <Slip key={order.id} order={order} sender={senders.get(order.sale.merchantId)} />
         ))}
       </div>
     </>
   );
 }
 
-/** What the packer needs: where it goes, and what belongs into it. No prices, because it may be a present. */
-function Slip({ order }: { order: Order }): JSX.Element {
+/** What the packer needs: who sends it, where it goes, and what belongs into it. No prices, because it may be a present. */
+function Slip({ order, sender }: { order: Order; sender: Schemas['Shop'] | undefined }): JSX.Element {
   const t = useOrdersTexts();
   const { recipient, reference, paidAt, sale, id } = order;
   const language = useLanguage();
@@ -80,6 +88,12 @@ function Slip({ order }: { order: Order }): JSX.Element {
         <span>{t.slip}</span>
       </header>
       <WithdrawalWarning order={order} />
+      {sender && (
+        <p class="sender">
+          <span>{t.sender}</span> <b dir="auto">{sender.name}</b>
+          {sender.address && <span dir="auto">{sender.address.join(' · ')}</span>}
+        </p>
+      )}
       <address dir="auto">
         {lines.map((line, at) => (
           <span key={at} class={line === recipient?.name ? 'name' : undefined}>

@@ -1,5 +1,7 @@
 import { formatMoney, type Language, type Money, type ReservationItem } from '@floodgate/client';
+import { reworded } from '../parts/words.js';
 import { itemsOf, type Order } from './order.js';
+import { refundReasons } from './refund-reasons.texts.js';
 
 export interface StoryEvent {
   at: string;
@@ -122,7 +124,7 @@ export function storyOf(order: Order, language: Language): StoryEvent[] {
       [answeredAt, t.answered],
     ]),
     ...order.refunds.flatMap(({ amount, reason, createdAt, madeAt }): [string | null, string][] => [
-      [createdAt, t.refunding(money(amount), reason)],
+      [createdAt, t.refunding(money(amount), reworded(refundReasons, reason, language) ?? reason)],
       [madeAt, t.refunded(money(amount))],
     ]),
     [

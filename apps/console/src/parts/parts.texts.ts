@@ -19,7 +19,10 @@ export const usePartsTexts = textsOf({
     filterName: 'Name',
     filterHint: 'Only you see it, in this browser.',
     save: 'Save',
-    other: 'This did not work.',
+    other: 'Something went wrong. Try again.',
+    details: 'Details',
+    checkThis: 'Check this entry.',
+    inField: (field: string, sentence: string) => `${field}: ${sentence}`,
     /** When something was only read. */
     noRead: 'There is no connection to the platform. This page tries again by itself.',
   },
@@ -41,11 +44,14 @@ export const usePartsTexts = textsOf({
     filterHint: '仅在此浏览器中可见。',
     save: '保存',
     other: '操作未成功。',
+    details: '详情',
+    checkThis: '请检查此项。',
+    inField: (field, sentence) => `${field}：${sentence}`,
     noRead: '与平台的连接已断开，此页面会自动重试。',
   },
 });
 
-/** Refusals in general words. Under them stands what the gateway says about the case. */
+/** Refusals in general words. What the gateway says about the case stands behind "Details". */
 export const faultTexts: Record<Language, Partial<Record<RefusalCode, string>>> = {
   en: {
     NO_ANSWER: 'No answer came, so nobody knows yet whether this worked. Try again: nothing happens twice.',
@@ -64,7 +70,10 @@ export const faultTexts: Record<Language, Partial<Record<RefusalCode, string>>> 
     INVALID_TRANSITION:
       'This has changed in the meantime, so it is not possible any more. The page shows its present state.',
     INSUFFICIENT_STOCK: 'There are not enough units.',
-    PAYLOAD_TOO_LARGE: 'This is too large.',
+    PAYLOAD_TOO_LARGE: 'This is too large. Try a smaller file, or fewer entries.',
+    UNSUPPORTED_MEDIA_TYPE: 'This file type is not supported.',
+    SALE_ENDED: 'This sale has ended.',
+    SALE_PAUSED: 'This sale is paused.',
   },
   'zh-CN': {
     NO_ANSWER: '没有收到答复，还不知道是否成功。请重试：不会重复执行。',
@@ -82,6 +91,9 @@ export const faultTexts: Record<Language, Partial<Record<RefusalCode, string>>> 
     INVALID_REQUEST: '有内容缺失或无效。',
     INVALID_TRANSITION: '内容已被更改，此操作不再可行。页面显示的是当前状态。',
     INSUFFICIENT_STOCK: '库存不足。',
-    PAYLOAD_TOO_LARGE: '内容过大。',
+    PAYLOAD_TOO_LARGE: '内容过大，请缩小文件或减少条目。',
+    UNSUPPORTED_MEDIA_TYPE: '不支持此文件类型。',
+    SALE_ENDED: '此活动已结束。',
+    SALE_PAUSED: '此活动已暂停。',
   },
 };

@@ -34,11 +34,12 @@ export function timeText(iso: string, language: Language, { withSeconds = false 
   return format.format(date);
 }
 
-/** A time with its zone. The exact time in UTC appears under the pointer. */
+/** A time with its zone. Its seconds appear under the pointer. */
 export function Time({ iso, withSeconds = false }: { iso: string; withSeconds?: boolean }): JSX.Element {
+  const language = useLanguage();
   return (
-    <time dateTime={iso} title={iso}>
-      {timeText(iso, useLanguage(), { withSeconds })}
+    <time dateTime={iso} title={timeText(iso, language, { withSeconds: true })}>
+      {timeText(iso, language, { withSeconds })}
     </time>
   );
 }

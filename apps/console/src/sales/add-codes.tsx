@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
+import { PlatformText } from '../parts/platform-text.js';
 import { ListFile, ListSubmit, useList } from '../spreadsheet/lists/list-file.js';
 import { codeLayout } from '../spreadsheet/lists/list-layouts.js';
 import { bodyOf, listTable } from '../spreadsheet/lists/list-table.js';
@@ -59,12 +60,12 @@ function Imported({ result }: { result: Schemas['CodeImport'] }): JSX.Element {
       <ul>
         {result.errors.slice(0, shownMax).map(({ line, message }) => (
           <li key={line}>
-            {t.line(line)} <span lang="en">{message}</span>
+            {t.line(line)} <PlatformText text={message} />
           </li>
         ))}
         {result.warnings?.map((warning) => (
-          <li key={warning} lang="en">
-            {warning}
+          <li key={warning}>
+            <PlatformText text={warning} />
           </li>
         ))}
       </ul>

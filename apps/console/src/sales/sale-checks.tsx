@@ -1,15 +1,10 @@
-import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useAnswer } from '../parts/answer.js';
 import { Fault } from '../parts/fault.js';
 import { timeText, useLanguage } from '../parts/values.js';
-import { useCheckTexts } from './checks.texts.js';
+import { CheckList, stateOf } from './check-list.js';
 import { useSalesTexts } from './sales.texts.js';
 import { ChangeTable } from './terms/change-table.js';
-
-type Row = Schemas['Preflight']['rows'][number];
-
-const stateOf = ({ ok, warning }: Row): 'good' | 'warned' | 'bad' => (ok ? (warning ? 'warned' : 'good') : 'bad');
 
 /** The checks before a sale can open: first what somebody must do, then the others, which are folded up. */
 export function SaleChecks({ saleId }: { saleId: string }): JSX.Element | null {
@@ -33,24 +28,6 @@ export function SaleChecks({ saleId }: { saleId: string }): JSX.Element | null {
         <CheckList rows={fine} />
       </details>
     </section>
-  );
-}
-
-function CheckList({ rows }: { rows: readonly Row[] }): JSX.Element {
-  const checks = useCheckTexts();
-  return (
-    <ul class="check-list">
-      {rows.map((row) => (
-        <li key={row.check} class={`is-${stateOf(row)}`}>
-          <span aria-hidden="true">{stateOf(row) === 'good' ? '✓' : '!'}</span>
-          <div>
-            <b>{checks[row.check]?.[row.ok ? 0 : 1] ?? row.check}</b>
-            {/* The platform writes these sentences, with names and numbers. */}
-            <small lang="en">{row.warning ?? row.detail}</small>
-          </div>
-        </li>
-      ))}
-    </ul>
   );
 }
 

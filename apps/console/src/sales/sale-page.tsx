@@ -8,6 +8,7 @@ import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { Facts, type FactRow } from '../parts/facts.js';
+import { NotReady } from './check-list.js';
 import { CopySale } from './copy-sale.js';
 import { SaleChanges, SaleChecks } from './sale-checks.js';
 import { Approval, Proposal, unitsOf } from './sale-decisions.js';
@@ -45,11 +46,7 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
           <b>{t.rejectedBecause}</b> {sale.rejectionReason}
         </blockquote>
       )}
-      {sale.armError && (
-        <p class="notice fault">
-          <b>{t.notReady}</b> <span lang="en">{sale.armError}</span>
-        </p>
-      )}
+      {sale.armError && <NotReady error={sale.armError} />}
       <Actions {...{ sale, me, place, isOwn }} />
       {isApprover && <Approval {...{ sale, me }} />}
       <Proposal {...{ sale, me }} />

@@ -50,7 +50,6 @@ export const useSalesTexts = textsOf({
       WITHDRAWN: 'It was withdrawn, and buyers get their money back.',
     },
     rejectedBecause: 'Rejected, because:',
-    notReady: 'It cannot get ready yet:',
     submit: 'Submit for approval',
     submitTitle: (title: string) => `Submit ${title}?`,
     submitHint: (products: number, units: number) =>
@@ -161,7 +160,6 @@ export const useSalesTexts = textsOf({
       WITHDRAWN: '活动已撤回，买家将收到退款。',
     },
     rejectedBecause: '未通过，原因：',
-    notReady: '尚未准备就绪：',
     submit: '提交审批',
     submitTitle: (title) => `提交 ${title}？`,
     submitHint: (products, units) =>

@@ -218,8 +218,8 @@ export const scenes: Scenes = {
   slips: {
     ...merchant,
     at: `#/orders/slips?ids=${mixed.id},${shipped.id},${some[4]!.id}`,
-    answers,
-    shows: '.slip table',
+    answers: { ...answers, 'GET /v1/admin/shop': { name: 'Ann’s Kitchen', address: ['Hafenweg 3', '20457 Hamburg'] } },
+    shows: '.slip .sender >> text=Hafenweg 3',
   },
   exports: {
     ...merchant,

@@ -8,6 +8,7 @@ import { Dialog } from '../../parts/confirm.js';
 import { Fault } from '../../parts/fault.js';
 import { Submit } from '../../parts/form.js';
 import { say } from '../../parts/notice.js';
+import { PlatformText } from '../../parts/platform-text.js';
 import { blocks } from '../../spreadsheet/products/check.js';
 import { useTermTexts, wordFor } from '../terms/terms.texts.js';
 import { commonTaxRate, noAssortment, rowsOfItems, type AssortmentChange } from './assortment.js';
@@ -131,9 +132,9 @@ function Losses({
   return (
     <Dialog title={t.loses} onClose={forget}>
       {losses.map((loss) => (
-        <p key={loss} lang="en">
-          {loss}
-        </p>
+        <div key={loss}>
+          <PlatformText text={loss} otherwise={t.loses} />
+        </div>
       ))}
       <Submit action={t.saveAnyway} isDangerous onClick={onAgree} />
     </Dialog>
