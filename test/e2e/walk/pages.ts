@@ -39,6 +39,14 @@ export async function openPage(
   });
 }
 
+/** Waits until the platform has heard of a decline. Until then, a new start answers with the declined payment. */
+export function awaitEnd({ caller }: Scene, paymentId: string): Promise<void> {
+  return caller.until(async () => {
+    const { state } = (await caller.send(null, 'usePaymentPage', { at: [paymentId], body: {} })).body;
+    awaited(state !== 'open', 'a declined payment ends', paymentId);
+  });
+}
+
 /** The buyer scans Alipay's code, and does not pay yet. */
 export async function scan({ caller }: Scene, { url }: Page): Promise<void> {
   await caller.until(() => exchange(url, {}));

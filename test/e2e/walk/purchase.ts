@@ -4,7 +4,7 @@ import { addPayment, isVoucher, priceOf, withoutPin } from './books.js';
 import type { Item, Order, Product, Session } from './books.js';
 import type { Actor, Answer, Caller } from './caller.js';
 import { feeOf, hasEnded } from './fate.js';
-import { hasTaken, openPage, press, type Button } from './pages.js';
+import { awaitEnd, hasTaken, openPage, press, type Button } from './pages.js';
 import { awaited, demand } from './waiting.js';
 import type { World } from './world.js';
 
@@ -143,6 +143,7 @@ export async function payOnline(scene: Scene, order: Order, button: Button): Pro
   }
   // Alipay and WeChat Pay report a declined payment as closed, so the order goes on.
   const isDeclined = state === 'declined' && !isWallet;
+  if (isDeclined && features.afterDecline === 'retry') await awaitEnd(scene, paymentId);
   const isDecided = hasTaken(pressed) || (isDeclined && features.afterDecline === 'release');
   return `${state} at ${provider}${isDecided ? `, ${await learnOutcome(scene, order)}` : ''}`;
 }
