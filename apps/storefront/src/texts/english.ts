@@ -30,8 +30,8 @@ export const english = {
   noSales: 'No sale at the moment',
   noSalesHint: 'The next one will appear here by itself.',
   ended: 'Recently ended',
-  /** Instead of a price of 0. */
   inclTax: 'incl. VAT',
+  /** Instead of a price of 0. */
   free: 'Free',
   fromPrice: (price: string) => `from ${price}`,
   phases: {
