@@ -40,6 +40,7 @@ const secondsOf = {
   'sessions.drill': 100,
   'kills.drill': 90,
   'refunds.drill': 90,
+  'real-shop.drill': 400,
   'changed-sale.drill': 75,
   'forgetful-redis.drill': 70,
   'shop.drill': 70,
