@@ -23,8 +23,9 @@ const secondsOf = {
   'operators.e2e': 45,
   'console.e2e': 40,
   'line-pages.e2e': 30,
-  // The next five mostly wait, so they are good neighbours for the first one, which builds images.
+  // The next six mostly wait, so they are good neighbours for the first one, which builds images.
   'containers.drill': 500,
+  'real-shop.drill': 400,
   'outages.drill': 240,
   'without-broker.drill': 240,
   'alerts.drill': 190,
@@ -40,7 +41,6 @@ const secondsOf = {
   'sessions.drill': 100,
   'kills.drill': 90,
   'refunds.drill': 90,
-  'real-shop.drill': 400,
   'changed-sale.drill': 75,
   'forgetful-redis.drill': 70,
   'shop.drill': 70,
