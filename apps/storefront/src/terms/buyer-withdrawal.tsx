@@ -49,11 +49,12 @@ function Received({ withdrawal, order }: { withdrawal: BuyerWithdrawal; order: O
   const t = useWithdrawalTexts();
   const { language } = useWords();
   const { items, reason, state, declaredAt } = withdrawal;
+  const locale = navigator.languages.find((one) => one.startsWith(language)) ?? language;
   return (
     <div class="notice" tabIndex={-1}>
       <h3>{t.received}</h3>
       <time class="when" dateTime={declaredAt}>
-        {new Date(declaredAt).toLocaleString(language, { dateStyle: 'long', timeStyle: 'short' })}
+        {new Date(declaredAt).toLocaleString(locale, { dateStyle: 'long', timeStyle: 'short' })}
       </time>
       {items.map(({ itemId, quantity }) => (
         <p key={itemId} dir="auto">

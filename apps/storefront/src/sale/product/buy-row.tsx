@@ -1,6 +1,7 @@
 import { formatMoney, refusalText, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { InclTax } from '../incl-tax.js';
 import { allowanceOf } from '../limits.js';
 import type { Purchase } from '../use-purchase.js';
 import type { Wishing } from '../use-wish.js';
@@ -46,7 +47,8 @@ export function BuyRow(props: Props): JSX.Element {
       {/* On a phone, the button is in view before the price is. */}
       {!hasOthers && item?.options?.[0] && (
         <p class="picked" dir="auto">
-          {[...item.options.map(({ value }) => value), formatMoney(item.price, language)].join(' · ')}
+          {[...item.options.map(({ value }) => value), formatMoney(item.price, language)].join(' · ')}{' '}
+          <InclTax items={[item]} />
         </p>
       )}
       {main.reserves && hasOthers && !purchase.later && (
