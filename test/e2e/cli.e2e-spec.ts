@@ -164,6 +164,11 @@ const cases: Record<string, () => Promise<void>> = {
     expect(readFileSync(file, 'utf8')).toMatch(/data-figure="refused">4</);
     expect((await ended(2, `report another-sale --told ${told}`)).err).toContain(`is of the sale ${id}`);
     expect((await ended(2, `report ${id} --told ${file}`)).err).toContain('is no report');
+    // The gateway stores its count some seconds after the attempt.
+    await eventually(async () => {
+      const { out } = await ended(0, `report ${id}`);
+      expect(out).toMatch(/^kept +2\.50 GBP\nattempts to buy +[1-9]/m);
+    }, patiently);
   },
   tail: async () => {
     const { id } = await stories.soldSale();

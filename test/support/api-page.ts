@@ -47,7 +47,8 @@ const features: Readonly<Record<string, RegExp>> = {
   'Events, webhooks and keys': /^\/v1\/admin\/(events|webhooks|keys)/,
   'Sales partners': /\/partners/,
   'Block list and personal data': /^\/v1\/admin\/(block-list|persons)/,
-  'Audits and reports': /^\/v1\/admin\/(audit-log|settlements|sales\/.*\/(audit|reconciliation|export|purge|report))/,
+  'Audits and reports':
+    /^\/v1\/admin\/(audit-log|settlements|sale-totals|sales\/.*\/(audit|reconciliation|export|purge|report|result))/,
   'Queues and dead letters': /^\/v1\/admin\/(queues|dead-letter|sagas)/,
   'Settings and health': /^\/v1\/admin\/(switches|channels|payment-providers)|^\/(livez|readyz)/,
 };

@@ -2,6 +2,7 @@ import { Module, type Type } from '@nestjs/common';
 import { Readiness, Shutdown } from '@floodgate/platform';
 import { AudienceAdminController } from './admin/audience/audience-admin.controller.js';
 import { AttemptCounts } from './figures/attempt-counts.js';
+import { AttemptTallies } from './figures/attempt-tallies.js';
 import { LiveController } from './admin/live/live.controller.js';
 import { LiveFigures } from './figures/live-figures.js';
 import { LiveSales } from './admin/live/live-sales.js';
@@ -218,6 +219,7 @@ const providers = [
   RushListener,
   SeckillClient,
   AttemptCounts,
+  AttemptTallies,
   SaleCourses,
   OrderTotals,
   LiveFigures,

@@ -13,6 +13,7 @@ const timeoutsMs: Partial<Record<RequestName, number>> = {
   'find-account': 15_000,
   'erase-account': 15_000,
   'get-sale-report': 15_000,
+  'get-sale-result': 60_000,
   'check-provider': 45_000,
   'compare-settlement': 15_000,
   'get-settlement': 10_000,

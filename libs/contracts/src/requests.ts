@@ -9,6 +9,7 @@ import { eventRequests } from './requests/event.requests.js';
 import { laneRequests } from './requests/lane.requests.js';
 import { loginRequests } from './requests/login.requests.js';
 import { operatorRequests } from './requests/operator.requests.js';
+import { resultRequests } from './requests/result.requests.js';
 import { orderExportRequests } from './requests/order-export.requests.js';
 import { parcelRequests } from './requests/parcel.requests.js';
 import { partnerRequests } from './requests/partner.requests.js';
@@ -60,6 +61,7 @@ export const requests = {
   ...partnerRequests,
   /** order: operators change stock, read reports and help stuck orders. */
   ...operatorRequests,
+  ...resultRequests,
   /** order: operators look at queues, and replay dead letters with the same cause. */
   ...queueRequests,
   /** order and fulfilment: staff find paid orders. */

@@ -77,6 +77,8 @@ const written: Record<string, Row> = {
   getSaleChanges: draft(),
   getActivity: activity(),
   getSaleReport: sale(),
+  getSaleResult: sale(),
+  listSaleTotals: { aim: ({ sale }) => ({ query: { saleIds: sale.id } }), strangers: 200 },
   getSaleReminders: sale(),
   getWithdrawal: sale(),
   auditSale: sale(),

@@ -2,8 +2,8 @@ import { readFile } from '../command/read-file.js';
 import { usageFailure } from '../failure.js';
 
 /**
- * The final answers to a scenario's buyers, counted by idempotency key. The platform keeps no record of refused
- * attempts, so only the client has them.
+ * The final answers to a scenario's buyers, counted by idempotency key. The platform counts a repeated request
+ * again, so only the client has these numbers.
  */
 export interface BuyerAnswers {
   readonly sale: string;

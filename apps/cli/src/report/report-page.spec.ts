@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import type { AuditView, ReportView, SaleView } from '@floodgate/contracts';
+import type { AuditView, ReportView, SaleView, View } from '@floodgate/contracts';
 import { bars, lines } from './charts.js';
 import { reportPage } from './report-page.js';
 
@@ -31,6 +31,17 @@ const report: ReportView = {
     { second: 3, reserved: 3, ordered: 6, paid: 5, released: 4 },
   ],
 };
+const pounds = (amount: number) => ({ amount, currency: 'GBP' });
+const result: View.Schema<'SaleResult'> = {
+  saleId: 's1',
+  money: { taken: pounds(1_500), returned: pounds(200), waiting: pounds(50), kept: pounds(1_250) },
+  orders: { reserved: 9, paid: 5, expired: 3, open: 0 },
+  waited: 0,
+  attempts: null,
+  items: [{ itemId: 's1-2', units: 10, sold: 10, left: 0, soldOutAfterMs: 3_500, missed: 310 }],
+  curve: [],
+  advice: [{ kind: 'item-sold-out', itemId: 's1-2', afterMs: 3_500, count: 310 }],
+};
 const item = (itemId: string, sold: number) => ({
   itemId,
   quota: 10,
@@ -60,7 +71,13 @@ const figuresOf = (page: string): Record<string, string> =>
   Object.fromEntries([...page.matchAll(/data-figure="([^"]+)">([^<]*)</g)].map((match) => [match[1]!, match[2]!]));
 
 describe('the page of a report', () => {
-  const page = reportPage({ sale, report, audit });
+  const page = reportPage({ result, sale, report, audit });
+
+  it('shows the result, and says what is not known', () => {
+    expect(page).toContain('Lamp sold out in 4 s, with 310 more attempts to buy it.');
+    expect(page).toContain('<th>refunded</th><td>2.50 GBP</td>');
+    expect(page).toContain('<th>attempts to buy</th><td>not recorded when this sale ran</td>');
+  });
 
   it('shows the figures of the audit and the report', () => {
     expect(figuresOf(page)).toMatchObject({
@@ -88,6 +105,7 @@ describe('the page of a report', () => {
 
   it('shows changed figures', () => {
     const other = reportPage({
+      result,
       sale,
       report,
       audit: { ...audit, verdict: 'broken', oversold: 2, findings: ['2 units <beyond> the quota'] },
@@ -111,6 +129,7 @@ describe('the page of a report', () => {
   it('shows the reasons of refusals, most frequent first, if a scenario counted them', () => {
     expect(page).not.toContain('Refused, by reason');
     const withAnswers = reportPage({
+      result,
       sale,
       report,
       audit,
@@ -128,6 +147,7 @@ describe('the page of a report', () => {
       soldOutAt: at(40 - number),
     }));
     const long = reportPage({
+      result,
       sale,
       report: { ...report, items: many },
       audit: { ...audit, items: many.map(({ itemId }, number) => item(itemId, number)) },
@@ -144,6 +164,7 @@ describe('the page of a report', () => {
 
   it('works for a sale without reservations', () => {
     const empty = reportPage({
+      result,
       sale,
       report: { ...report, funnel: { reserved: 0 }, percentiles: {}, items: [], startedAt: null, perSecond: [] },
       audit,

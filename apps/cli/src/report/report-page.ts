@@ -4,16 +4,19 @@ import {
   type AuditView,
   type ReportView,
   type SaleView,
+  type View,
   type TaxRow,
 } from '@floodgate/contracts';
 import { bars, escapeHtml, lines, type Bar, type Line } from './charts.js';
 import { style } from './report-style.js';
+import { adviceLines, itemHeads, itemRows, resultRows } from './result-text.js';
 import type { BuyerAnswers } from './buyer-answers.js';
 
 /** The gateway's answers that the report shows. */
 export interface ReportParts {
   readonly sale: SaleView;
   readonly report: ReportView;
+  readonly result: View.Schema<'SaleResult'>;
   readonly audit: AuditView;
   /** The answers to the buyers, if the scenario saved them. */
   readonly answers?: BuyerAnswers | null;
@@ -33,7 +36,7 @@ const barsMax = 12;
 const notStages = new Set<string>(stages);
 
 /** One HTML file without scripts, fonts or other files. */
-export function reportPage({ sale, report, audit, answers = null }: ReportParts): string {
+export function reportPage({ sale, report, result, audit, answers = null }: ReportParts): string {
   const count = (name: string): number => report.funnel[name] ?? 0;
   const reasons = Object.entries(report.funnel)
     .filter(([name]) => !notStages.has(name))
@@ -43,6 +46,7 @@ export function reportPage({ sale, report, audit, answers = null }: ReportParts)
 <header><h1>${escapeHtml(sale.title)}</h1><p>${escapeHtml(sale.id)} · ${escapeHtml(sale.state)} · ${clock(sale.opensAt)} to ${clock(sale.closesAt)} UTC</p></header>
 <section class="tiles"><div class="tile verdict ${audit.verdict}"><b data-figure="verdict">${audit.verdict}</b><span>audit</span></div>
 ${tile('sold', sum(audit, 'sold'), 'units sold')}${tile('available', sum(audit, 'available'), 'units left')}${tile('paid', count('paid'), 'orders paid')}<div class="tile"><b data-figure="amount">${escapeHtml(moneyText(report.amount))}</b><span>taken${report.refunded?.amount ? `, ${escapeHtml(moneyText(report.refunded))} refunded` : ''}</span></div></section>
+${resultCards(sale, result)}
 ${card(
   'Funnel',
   `<p>Reservations, from the first yes to the money.</p>${bars(
@@ -74,8 +78,25 @@ ${card(
 )}
 ${report.tax ? card('Tax', taxTable(report.tax, report.amount.currency)) : ''}
 ${card('Audit', auditTable(sale, audit))}
-<footer>As of ${clock(audit.asOf)} UTC. Attempts that were turned away leave no record; ${answers === null ? 'the gateway counts them by reason in its metrics' : 'what is said of them here was counted by who sent them'}.</footer></body></html>
+<footer>As of ${clock(audit.asOf)} UTC. One buyer can make several attempts.${answers === null ? '' : ' The refusals by reason were counted by who sent them.'}</footer></body></html>
 `;
+}
+
+function resultCards(sale: SaleView, result: ReportParts['result']): string {
+  const cells = (tag: 'th' | 'td', texts: readonly (string | number)[]): string =>
+    texts.map((text) => `<${tag}>${escapeHtml(String(text))}</${tag}>`).join('');
+  const table = (rows: readonly (readonly (string | number)[])[], head = ''): string =>
+    `<div class="scroll"><table>${head}${rows.map((row) => `<tr>${cells('th', row.slice(0, 1))}${cells('td', row.slice(1))}</tr>`).join('')}</table></div>`;
+  const advice = adviceLines(sale, result).map((line) => `<p>${escapeHtml(line)}</p>`);
+  const [head, items] = [`<tr>${cells('th', itemHeads)}</tr>`, itemRows(sale, result, itemsMax)];
+  const later = items.slice(barsMax);
+  const rest =
+    later.length > 0 ? `<details><summary>The ${later.length} after them</summary>${table(later, head)}</details>` : '';
+  return [
+    advice.length > 0 ? card('For next time', advice.join('')) : '',
+    card('Money and demand', table(resultRows(result))),
+    card('Sales by item', table(items.slice(0, barsMax), head) + rest),
+  ].join('');
 }
 
 function refused({ accepted, refused: codes }: BuyerAnswers): string {

@@ -5,15 +5,20 @@ import { command, type Command } from '../command/command.js';
 import { saleId } from '../command/options.js';
 import { fileFailure } from '../failure.js';
 import { taxPairs } from '../orders/tax-pairs.js';
-import { pairs } from '../output/table.js';
+import { pairs, table } from '../output/table.js';
 import { reportPage, type ReportParts } from './report-page.js';
+import { adviceLines, itemHeads, itemRows, resultRows } from './result-text.js';
 import { readBuyerAnswers } from './buyer-answers.js';
+
+/** The page and `--json` have more. */
+const itemsShown = 20;
 
 export const reportCommands: readonly Command[] = [
   command({
     name: 'report',
     about: 'how a sale went; with --out as a page for a browser, with plots',
     details: [
+      'Shows money, demand, the 20 best-selling items, and after the end what to do next time, as the console does.',
       'The page has the first 600 seconds, the time to sell out for each item, latencies, releases by reason, and the audit. The exit codes are those of `floodgate audit`.',
     ],
     role: 'auditor',
@@ -29,21 +34,25 @@ export const reportCommands: readonly Command[] = [
     async run({ gateway, args: [id], options: { out, told } }) {
       const answers = told === undefined ? null : readBuyerAnswers(told, id);
       const input = { path: { id } };
-      const [sale, figures, audit] = await Promise.all([
+      const [sale, figures, result, audit] = await Promise.all([
         gateway.call('getAdminSale', input),
         gateway.call('getSaleReport', input),
+        gateway.call('getSaleResult', input),
         gateway.call('auditSale', input),
       ]);
-      const parts: ReportParts = { sale, report: figures, audit, answers };
+      const parts: ReportParts = { sale, report: figures, result, audit, answers };
       if (out !== undefined) write(out, reportPage(parts));
-      const lines = out === undefined ? figureLines(parts) : [`${out} is written; the audit says ${audit.verdict}`];
-      const value = { sale, report: figures, audit, told: answers ?? undefined, out };
+      const lines =
+        out === undefined
+          ? [...figureLines(parts), '', ...itemLines(parts)]
+          : [`${out} is written; the audit says ${audit.verdict}`];
+      const value = { sale, report: figures, result, audit, told: answers ?? undefined, out };
       return { value, lines, ending: verdictEnding(audit.verdict) };
     },
   }),
 ];
 
-const figureLines = ({ sale, report, audit, answers }: ReportParts): string[] =>
+const figureLines = ({ sale, report, result, audit, answers }: ReportParts): string[] =>
   pairs([
     ['sale', sale.id],
     ['title', sale.title],
@@ -52,12 +61,20 @@ const figureLines = ({ sale, report, audit, answers }: ReportParts): string[] =>
     ...(report.shipping ? [['of it for shipping', moneyText(report.shipping)] as const] : []),
     ...(report.refunded?.amount ? [['refunded in parts', moneyText(report.refunded)] as const] : []),
     ...taxPairs(report.tax, report.amount.currency),
+    ...resultRows(result),
     ['sold out', report.soldOutAt],
     ...Object.entries(answers?.refused ?? {}).map(([code, count]) => [`refused ${code}`, count] as const),
     ...Object.entries(report.funnel),
     ...Object.entries(report.percentiles),
     ['audit', audit.verdict],
+    ...adviceLines(sale, result).map((line) => ['next time', line] as const),
   ]);
+
+function itemLines({ sale, result }: ReportParts): string[] {
+  const columns = itemHeads.map((head, at) => ({ head, cell: (row: readonly (string | number)[]) => row[at] }));
+  const more = result.items.length - itemsShown;
+  return [...table(columns, itemRows(sale, result, itemsShown)), ...(more > 0 ? [`and ${more} more: see --json`] : [])];
+}
 
 function write(file: string, text: string): void {
   try {

@@ -11,6 +11,7 @@ import { Options } from '../parts/field.js';
 import { List } from '../parts/list.js';
 import { More } from '../parts/more.js';
 import { Time } from '../parts/values.js';
+import { useTotalColumns } from '../result/total-columns.js';
 import { SaleCalendar } from './sale-calendar.js';
 import { useSalesTexts } from './sales.texts.js';
 import { StateChip } from './state-chip.js';
@@ -47,6 +48,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
   const t = useSalesTexts();
   const { state } = queryIn<QueryOf<'listAdminSales'>>(place.query, ['state']);
   const { items, more, fault, reload } = usePages('listAdminSales', { brief: true, limit: 50, state });
+  const totals = useTotalColumns(me, items);
   const all = <a href={place.link({ state: null })}>{t.allSales}</a>;
   const seesAll = me.operations['listAdminSales'] === 'all';
   return (
@@ -72,6 +74,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
           { title: t.opens, show: ({ opensAt }) => <Time iso={opensAt} /> },
           { title: t.products, isNumber: true, show: ({ itemCount = 0 }) => formatCount(itemCount) },
           { title: t.units, isNumber: true, show: ({ units = 0 }) => formatCount(units) },
+          ...totals,
         ]}
       />
       {more && <More onClick={more} />}

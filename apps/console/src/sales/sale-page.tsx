@@ -9,6 +9,7 @@ import { Fault } from '../parts/fault.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { Facts, type FactRow } from '../parts/facts.js';
 import { NotReady } from './check-list.js';
+import { SaleResult } from '../result/sale-result.js';
 import { CopySale } from './copy-sale.js';
 import { SaleChanges, SaleChecks } from './sale-checks.js';
 import { Approval, Proposal, unitsOf } from './sale-decisions.js';
@@ -50,6 +51,7 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       <Actions {...{ sale, me, place, isOwn }} />
       {isApprover && <Approval {...{ sale, me }} />}
       <Proposal {...{ sale, me }} />
+      <SaleResult {...{ sale, me }} />
       <Terms sale={sale} />
       {may(me, 'getSaleReminders', sale) && !isOneOf(['DRAFT', 'SUBMITTED', 'REJECTED'], state) && (
         <SaleReminders saleId={sale.id} isUpcoming={isOneOf(beforeOpening, state)} />

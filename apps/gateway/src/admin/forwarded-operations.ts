@@ -85,6 +85,8 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
     ...(query.unfinished === 'abandon' ? ({ unfinished: 'abandon' } as const) : {}),
   })),
   getSaleReport: ask('get-sale-report', ({ actor, path }) => ({ actor, saleId: path.id })),
+  getSaleResult: ask('get-sale-result', ({ actor, path }) => ({ actor, saleId: path.id })),
+  listSaleTotals: ask('list-sale-totals', ({ actor, query }) => ({ actor, saleIds: query.saleIds })),
   listSaleOrders: ask('list-sale-orders', ({ actor, path, query }) => ({
     actor,
     saleId: path.id,

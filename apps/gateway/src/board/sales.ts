@@ -131,6 +131,9 @@ function knowsAllAdmitted(document: SaleDocument, lane: LaneSnapshot, { code }: 
   return lane.state === 'ENDED' || lane.state === 'WITHDRAWN' || lane.atMs >= document.closesAtMs;
 }
 
+/** Tells the refusal of {@link allSoldOut} from those that name an item which the buyer asked for. */
+export const nothingLeft = 'Nothing is left.';
+
 /**
  * The refusal if all items are sold out. The refusal names the first item, because the body with the requested items
  * has not been read yet.
@@ -139,7 +142,7 @@ function allSoldOut(document: SaleDocument, lanes: readonly LaneSnapshot[], nowM
   const itemId = document.items[0]?.itemId;
   const isEmpty = lanes.every((lane) => lane.itemsLeft === 0 && lane.items.size >= document.items.length);
   if (!isEmpty || itemId === undefined) return null;
-  return soldOut('Nothing is left.', {
+  return soldOut(nothingLeft, {
     itemId,
     remaining: 0,
     mayReturn: lanes.some((lane) => lane.unsettledUnits > 0),

@@ -2,13 +2,17 @@ import { beforeEach, describe, expect, it } from '@jest/globals';
 import { refuse } from '@floodgate/contracts';
 import type { SaleCatalogue } from '../board/sale-catalogue.js';
 import { AttemptCounts } from './attempt-counts.js';
+import type { AttemptTallies } from './attempt-tallies.js';
 
 let counts: AttemptCounts;
 let nowMs: number;
 
 beforeEach(() => {
   const catalogue = { get: (saleId: string) => (saleId.startsWith('S') ? {} : undefined) };
-  counts = new AttemptCounts(catalogue as unknown as SaleCatalogue);
+  counts = new AttemptCounts(
+    catalogue as unknown as SaleCatalogue,
+    { count: () => undefined } as unknown as AttemptTallies,
+  );
   nowMs = 1_000_000;
   counts.now = () => nowMs;
 });

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Refusal, SaleAttempts } from '@floodgate/contracts';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { AttemptTallies } from './attempt-tallies.js';
 
 /** Attempts are counted in short periods, so that the sums are recent. */
 const periodMs = 250;
@@ -38,7 +39,10 @@ export class AttemptCounts {
   private isNew = false;
   private reportedMs = -Infinity;
 
-  constructor(private readonly catalogue: SaleCatalogue) {}
+  constructor(
+    private readonly catalogue: SaleCatalogue,
+    private readonly tallies: AttemptTallies,
+  ) {}
 
   /** Counts an answered attempt. @param refusal null if the buyer got a reservation */
   count(saleId: string, refusal: Refusal | null): void {
@@ -53,11 +57,9 @@ export class AttemptCounts {
     if (period?.number !== number) periods.push((period = { number, attempts: 0, refused: new Map() }));
     period.attempts++;
     this.isNew = true;
-    if (!refusal) return;
-    const { code, extra } = refusal;
-    const scope = extra?.['scope'];
-    const reason = typeof scope === 'string' ? `${code} ${scope}` : code;
-    period.refused.set(reason, (period.refused.get(reason) ?? 0) + 1);
+    const reason = refusal ? reasonOf(refusal) : '';
+    this.tallies.count(saleId, refusal, reason);
+    if (refusal) period.refused.set(reason, (period.refused.get(reason) ?? 0) + 1);
   }
 
   /** The attempts at all gateways, if the sale is watched and seckill answers; otherwise those at this gateway. */
@@ -108,4 +110,9 @@ export class AttemptCounts {
     }
     return sum;
   }
+}
+
+function reasonOf({ code, extra }: Refusal): string {
+  const scope = extra?.['scope'];
+  return typeof scope === 'string' ? `${code} ${scope}` : code;
 }

@@ -30,6 +30,9 @@ import { SaleMessages } from './reconcile/sale-messages.js';
 import { SyncRowStore } from './reconcile/sync-row.store.js';
 import { ReportController } from './report/report.controller.js';
 import { ReportStore } from './report/report.store.js';
+import { AttemptTallyStore } from './result/attempt-tally.store.js';
+import { ResultController } from './result/result.controller.js';
+import { SaleTotals } from './result/sale-totals.js';
 import { SessionBuyersController } from './sessions/session-buyers.controller.js';
 import { Standby, standbyUrlToken } from './standby/standby.js';
 import { StoryController } from './story/story.controller.js';
@@ -49,6 +52,7 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     PurgeSale,
     ReconcileController,
     ReportController,
+    ResultController,
     SessionBuyersController,
     StoryController,
     WaitingLineConsumer,
@@ -76,6 +80,8 @@ export type RecordsConfig = Partial<Pick<Config, 'ARCHIVE_AFTER_HOURS' | 'DATABA
     SaleMessages,
     SyncRowStore,
     ReportStore,
+    AttemptTallyStore,
+    SaleTotals,
     Standby,
     StoryStore,
     WaitingLineStore,

@@ -32,6 +32,8 @@ const moreRows = [
   `INSERT INTO code_import_chunk (import_id, chunk, pool_id, actor) SELECT gen_random_uuid(), 1, pool_id, 'm-1' FROM code_pool WHERE sale_id = $1`,
   `INSERT INTO code_event (event, actor, owner) VALUES ('redeemed', 'm-1', $1 || '.used')`,
   `INSERT INTO code_claim (sale_id, rid, items, state) SELECT sale_id, rid, '[]', 'ISSUED' FROM orders WHERE sale_id = $1 LIMIT 1`,
+  `INSERT INTO attempt_tally VALUES ($1, gen_random_uuid(), 1, '{}', '{}')`,
+  `INSERT INTO sale_total VALUES ($1, 0, now(), '1 second')`,
   `INSERT INTO sale_draw (sale_id, joined, digest) VALUES ($1, 1, '${joinedDigest([pseudonym])}')`,
   `INSERT INTO line_place (sale_id, pseudonym, in_draw) VALUES ($1, '${pseudonym}', true)`,
   `INSERT INTO old_move (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'PAID'`,

@@ -2084,6 +2084,91 @@ export interface Schemas {
         items: Schemas["StuckSaga"][];
         nextCursor: Schemas["NextCursor"];
     };
+    SaleResult: {
+        saleId: Schemas["Id"];
+        /** @description The `money` of the report, and `kept`, which is `taken - returned - waiting`. */
+        money: {
+            taken: Schemas["Money"];
+            returned: Schemas["Money"];
+            waiting: Schemas["Money"];
+            kept: Schemas["Money"];
+            /** @description The tax in `kept`, if the sale has tax rates. */
+            tax?: Schemas["Money"];
+        };
+        orders: {
+            reserved: number;
+            /** @description Without orders that were refunded completely. */
+            paid: number;
+            /** @description Not paid in time. */
+            expired: number;
+            /** @description Can still be paid. */
+            open: number;
+        };
+        /** @description The accounts in the waiting line. The number is complete some moments after the end of the sale. */
+        waited: number;
+        /** @description Null if the sale opened before the platform stored attempts, and none came later. */
+        attempts: Schemas["ResultAttempts"] | null;
+        items: Schemas["ResultItem"][];
+        /** @description The 600 seconds from the first reservation, without empty ones. */
+        curve: {
+            second: number;
+            reserved: number;
+            paid: number;
+        }[];
+        /** @description What to do next time, the most important first. */
+        advice: Schemas["ResultAdvice"][];
+    };
+    /**
+     * @description Requests to reserve before the end of the sale, at all gateways. One buyer can make many, or none if the page shows that nothing is
+     *     left. Gateways store their counts every 5 seconds and when they stop, so a crash loses the last seconds.
+     */
+    ResultAttempts: {
+        total: number;
+        refused: number;
+        /** @description The most frequent first. */
+        reasons: {
+            /** @enum {string} */
+            reason: "sold-out" | "limit" | "not-invited" | "too-early" | "too-fast" | "paused" | "busy" | "other";
+            count: number;
+        }[];
+        /** @description False if the sale opened before the platform stored attempts. */
+        sinceOpening: boolean;
+    };
+    ResultItem: {
+        itemId: Schemas["Id"];
+        /** @description All units that were offered. */
+        units: number;
+        sold: number;
+        /** @description Units that are not sold, reserved, written off or passed to another session. */
+        left: number;
+        /** @description From the opening until no unit was free for the first time. */
+        soldOutAfterMs: number | null;
+        /** @description Attempts that found no unit of this item. Once several items are all sold out, most attempts are refused unread, and count for no item. */
+        missed: number;
+    };
+    ResultAdvice: {
+        /**
+         * @description `count` is reservations for `unpaid`, units for `unsold`, and otherwise refused attempts.
+         * @enum {string}
+         */
+        kind: "all-sold-out" | "item-sold-out" | "unpaid" | "unsold" | "limit" | "not-invited" | "busy";
+        count: number;
+        /** @description The item that sold out, or of which most is left. */
+        itemId?: Schemas["Id"];
+        /** @description From the opening until it sold out. */
+        afterMs?: number;
+    };
+    SaleTotals: {
+        items: {
+            saleId: Schemas["Id"];
+            /** @description Units. */
+            sold: number;
+            /** @description As in the result. Null until the first count has ended. */
+            kept: Schemas["Money"] | null;
+            /** @description `kept` is missing or over a minute old, and a count is under way. Ask again. */
+            isCounting: boolean;
+        }[];
+    };
     InventoryInput: {
         units: number;
     };
@@ -4155,6 +4240,26 @@ export interface Operations {
         answerName: "StuckSagaPage";
         /** @enum {unknown} */
         defaulted: "state" | "limit";
+    };
+    getSaleResult: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["SaleResult"];
+        /** @constant */
+        answerName: "SaleResult";
+    };
+    listSaleTotals: {
+        input: {
+            query: {
+                saleIds: Schemas["Id"][];
+            };
+        };
+        answer: Schemas["SaleTotals"];
+        /** @constant */
+        answerName: "SaleTotals";
     };
     getInventory: {
         input: {

@@ -65,6 +65,12 @@ const sales = {
     items: all.filter(({ state }) => [null, state].includes(query.get('state'))),
     nextCursor: null,
   }),
+  'GET /v1/admin/sale-totals': {
+    items: [
+      { saleId: 'now', sold: 892, kept: null, isCounting: true },
+      { saleId: 'last', sold: 1_180, kept: price(5_838_300), isCounting: false },
+    ],
+  },
   'GET /v1/sales/now/stock': { items: [{ itemId: 'now-1', remaining: 312 }] },
 };
 const preflight = {
@@ -131,7 +137,7 @@ const next = (page: Page): Promise<void> => page.locator('.next .primary').click
 const good = 'SKU;Title;Price;Units\na;Kettle;49,90 €;5\nb;Cup;1.000,00 €;12\n';
 
 export const scenes: Scenes = {
-  list: { roles: ['merchant'], at: '#/sales', answers: sales, shows: '.list tbody tr:nth-child(5)' },
+  list: { roles: ['merchant'], at: '#/sales', answers: sales, shows: '.list tbody tr:nth-child(4) .amount' },
   calendar: { roles: ['approver'], at: '#/sales?view=calendar', answers: sales, shows: '.event >> nth=1' },
   draft: { roles: ['merchant'], at: '#/sales/autumn', answers: ofSale(), shows: '.check-list .is-bad' },
   rejected: {

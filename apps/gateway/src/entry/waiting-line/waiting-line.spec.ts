@@ -2,6 +2,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it, jest } from '@je
 import { drawnNumber, type AttemptResult, type WaitingLine, type SaleDocument } from '@floodgate/contracts';
 import { Shutdown, type RequestClient } from '@floodgate/platform';
 import { AttemptCounts } from '../../figures/attempt-counts.js';
+import type { AttemptTallies } from '../../figures/attempt-tallies.js';
 import { BoardKeeper } from '../../board/board-keeper.js';
 import { Services } from '../../services.js';
 import { aLane, aSale, bearer, hour, startGateway } from '../../testing/gateway.fixture.js';
@@ -290,7 +291,9 @@ describe('the load of a gateway', () => {
     const load = { judged, waitedMs: 5, waiting: 0, away: 0, calling: true, pace: 0 };
     client.on('report-line', () => ({ ok: true, value: null }));
     const services = new Services(client as unknown as RequestClient);
-    const attempts = new AttemptCounts(fixture.gateway.catalogue);
+    const attempts = new AttemptCounts(fixture.gateway.catalogue, {
+      count: () => undefined,
+    } as unknown as AttemptTallies);
     if (attempted) attempts.count(sale.saleId, null);
     await new WaitingLineReporter(services, new Shutdown(), waitingLines, turns, {
       attempts,

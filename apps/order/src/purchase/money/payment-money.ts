@@ -42,7 +42,7 @@ export const refundedSql = `greatest(0, m.returned + m.waiting - greatest(0, lea
 export const returnedInBookSql = `CASE WHEN p.provider = 'outside' AND p.state = 'REFUNDED' THEN p.amount ELSE m.returned - m."byStaff" END`;
 
 /** What can still be refunded. */
-export const moneyLeft = ({ taken, returned, waiting }: PaymentMoney): number =>
+export const moneyLeft = ({ taken, returned, waiting }: Pick<PaymentMoney, 'taken' | 'returned' | 'waiting'>): number =>
   Math.max(0, taken - returned - waiting);
 
 /** What the buyer paid for units that cost `price` in an order of `orderAmount`. A shop's discount is spread over all units. */

@@ -216,6 +216,8 @@ const sales: Declaration = {
       'sale_id state title late_payment currency rid_secret after_decline returns versions activity_id shop_name shipping',
     staff: 'merchant_id',
   },
+  attempt_tally: { plain: 'sale_id refused missed' },
+  sale_total: { plain: 'sale_id' },
   sale_archive: { plain: 'sale_id redis' },
   sale_draw: { plain: 'sale_id digest beacon' },
   sale_export: { plain: 'export_id sale_id certificate' },

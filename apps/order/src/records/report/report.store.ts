@@ -57,7 +57,7 @@ export class ReportStore {
   }
 
   /** The money of all orders that were ever paid. `refunded`: the partial refunds of those that are still paid, and `shipping` their fees. */
-  private async money(saleId: string): Promise<SaleMoney> {
+  async money(saleId: string): Promise<SaleMoney> {
     const rows = await this.database.query<SaleMoney>(
       `SELECT coalesce(sum(m.taken), 0)::bigint AS taken, coalesce(sum(m.returned), 0)::bigint AS returned, coalesce(sum(m.waiting), 0)::bigint AS waiting,
          coalesce(sum(${refundedSql}) FILTER (WHERE o.state IN ('PAID', 'FULFILLED')), 0)::bigint AS refunded,
@@ -68,7 +68,7 @@ export class ReportStore {
     return rows[0]!;
   }
 
-  private async reasons(saleId: string): Promise<Record<string, number>> {
+  async reasons(saleId: string): Promise<Record<string, number>> {
     const rows = await this.database.query<{ reason: string; count: number }>(
       `SELECT reason, count(*) AS count FROM orders WHERE sale_id = $1 AND state = 'CLOSED' GROUP BY reason`,
       [saleId],
@@ -89,7 +89,7 @@ export class ReportStore {
     return rows.map(({ itemId, at }) => ({ itemId, soldOutAt: at ? isoTime(at.getTime()) : null }));
   }
 
-  private async perSecond(saleId: string): Promise<Pick<ReportView, 'startedAt' | 'perSecond'>> {
+  async perSecond(saleId: string): Promise<Pick<ReportView, 'startedAt' | 'perSecond'>> {
     const rows = await this.database.query<ReportView['perSecond'][number] & { startedAt: Date }>(
       `WITH mine AS (SELECT * FROM orders WHERE sale_id = $1), start AS (SELECT date_trunc('second', min(reserved_at)) AS at FROM mine),
          happened AS (

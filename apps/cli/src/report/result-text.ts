@@ -1,0 +1,67 @@
+import { moneyText, type SaleView, type View } from '@floodgate/contracts';
+
+type Result = View.Schema<'SaleResult'>;
+type Advice = View.Schema<'ResultAdvice'>;
+
+const seconds = (ms: number): string => `${Math.max(1, Math.ceil(ms / 1_000))} s`;
+const some = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
+
+const sentences: Record<Advice['kind'], (count: number, item: string, time: string) => string> = {
+  'all-sold-out': (count, _, time) =>
+    `Everything sold out in ${time}${count > 0 ? `, and ${some(count, 'attempt')} to buy found too few units` : ''}. Offer more units, or try a smaller discount.`,
+  'item-sold-out': (count, item, time) =>
+    `${item} sold out in ${time}${count > 0 ? `, with ${some(count, 'more attempt')} to buy it` : ''}. Offer more of it.`,
+  unpaid: (count) =>
+    `${some(count, 'reservation')} expired without payment. Check the time to pay, or limit unpaid reservations for each buyer.`,
+  unsold: (count, item) =>
+    `${some(count, 'unit')} did not sell.${item && ` ${item} has the most left.`} Offer fewer units, lower the price, or share the link earlier.`,
+  limit: (count) => `${some(count, 'attempt')} hit a purchase limit. A higher limit could sell the remaining units.`,
+  'not-invited': (count) =>
+    `${some(count, 'attempt')} came without an invitation. Invite more buyers, or open the sale to everyone.`,
+  busy: (count) =>
+    `${some(count, 'attempt')} came while the platform was busy or unavailable. Tell the platform's team how many buyers you expect.`,
+};
+
+/** The name of each item by its id, with the SKU, which tells variants apart. */
+const namesOf = ({ items }: SaleView): Map<string, string> =>
+  new Map(items.map(({ id, title, skuId }) => [id, skuId && skuId !== title ? `${title} (${skuId})` : title]));
+
+/** What to do next time. Empty unless the sale has ended. */
+export function adviceLines(sale: SaleView, { advice }: Result): string[] {
+  if (sale.state !== 'ENDED') return [];
+  const names = namesOf(sale);
+  return advice.map(({ kind, count, itemId = '', afterMs = 0 }) =>
+    sentences[kind](count, names.get(itemId) ?? itemId, seconds(afterMs)),
+  );
+}
+
+/** Money and demand, as names and values. */
+export function resultRows({ money, attempts, waited }: Result): [string, string][] {
+  const note = attempts?.sinceOpening === false ? ' (recording began after the opening)' : '';
+  const rows: [string, string | number | undefined][] = [
+    ['payments', moneyText(money.taken)],
+    ['refunded', moneyText({ ...money.returned, amount: money.returned.amount + money.waiting.amount })],
+    ['of it on its way', money.waiting.amount > 0 ? moneyText(money.waiting) : undefined],
+    ['kept', moneyText(money.kept)],
+    ['of it tax', money.tax && moneyText(money.tax)],
+    ['attempts to buy', attempts ? `${attempts.total}${note}` : 'not recorded when this sale ran'],
+    ['buyers in the waiting line', waited],
+    ['attempts turned away', attempts?.refused],
+    ...(attempts?.reasons ?? []).map(({ reason, count }): [string, number] => [`turned away: ${reason}`, count]),
+  ];
+  return rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]]));
+}
+
+export const itemHeads = ['item', 'sold', 'units', 'left', 'sold out after', 'missed attempts'] as const;
+
+/** The cells under {@link itemHeads}, for the items of which most was sold. */
+export function itemRows(sale: SaleView, { items, attempts }: Result, rowsMax: number): (string | number)[][] {
+  const names = namesOf(sale);
+  return items
+    .toSorted((a, b) => b.sold - a.sold)
+    .slice(0, rowsMax)
+    .map(({ itemId, sold, units, left, soldOutAfterMs: ms, missed }) => [
+      ...[names.get(itemId) ?? itemId, sold, units, left],
+      ...[ms === null ? '-' : seconds(ms), attempts ? missed : '-'],
+    ]);
+}

@@ -1,0 +1,183 @@
+import { formatCount as n, type Schemas } from '@floodgate/client';
+import { textsOf } from '@floodgate/pages';
+
+type Reason = Schemas['ResultAttempts']['reasons'][number]['reason'];
+
+/** The values in a piece of advice. `item` is empty if it names none. */
+interface Facts {
+  count: number;
+  item: string;
+  time: string;
+}
+/** What happened, and what to do next time. */
+type AdviceTexts = Record<Schemas['ResultAdvice']['kind'], (facts: Facts) => [string, string]>;
+
+const some = (count: number, thing: string): string => `${n(count)} ${thing}${count === 1 ? '' : 's'}`;
+
+const adviceEnglish: AdviceTexts = {
+  'all-sold-out': ({ time, count }) => [
+    `Everything sold out in ${time}${count > 0 ? `, and ${some(count, 'attempt')} to buy found too few units` : ''}.`,
+    'Offer more units, or try a smaller discount.',
+  ],
+  'item-sold-out': ({ item, time, count }) => [
+    `${item} sold out in ${time}${count > 0 ? `, with ${some(count, 'more attempt')} to buy it` : ''}.`,
+    'Offer more of it.',
+  ],
+  unpaid: ({ count }) => [
+    `${some(count, 'reservation')} expired without payment.`,
+    'Check the time to pay, or limit unpaid reservations for each buyer.',
+  ],
+  unsold: ({ count, item }) => [
+    `${some(count, 'unit')} did not sell.${item && ` ${item} has the most left.`}`,
+    'Offer fewer units, lower the price, or share the link earlier.',
+  ],
+  limit: ({ count }) => [
+    `${some(count, 'attempt')} hit a purchase limit.`,
+    'A higher limit could sell the remaining units.',
+  ],
+  'not-invited': ({ count }) => [
+    `${some(count, 'attempt')} came without an invitation.`,
+    'Invite more buyers, or open the sale to everyone.',
+  ],
+  busy: ({ count }) => [
+    `${some(count, 'attempt')} came while the platform was busy or unavailable.`,
+    'Tell the platform’s team how many buyers you expect.',
+  ],
+};
+const adviceChinese: AdviceTexts = {
+  'all-sold-out': ({ time, count }) => [
+    `全部商品在 ${time}内售罄${count > 0 ? `，另有 ${n(count)} 次抢购因库存不足未成功` : ''}。`,
+    '可以增加库存，或缩小折扣力度。',
+  ],
+  'item-sold-out': ({ item, time, count }) => [
+    `“${item}”在 ${time}内售罄${count > 0 ? `，之后还有 ${n(count)} 次抢购` : ''}。`,
+    '建议增加该商品的库存。',
+  ],
+  unpaid: ({ count }) => [`${n(count)} 笔订单超时未付款。`, '请检查付款时限，或限制每位买家的未付款订单数。'],
+  unsold: ({ count, item }) => [
+    `${n(count)} 件商品未售出${item && `，其中“${item}”剩余最多`}。`,
+    '可以减少库存、降低价格，或提前分享链接。',
+  ],
+  limit: ({ count }) => [`${n(count)} 次抢购因限购未成功。`, '放宽限购有助于售出剩余库存。'],
+  'not-invited': ({ count }) => [`${n(count)} 次抢购来自未受邀的买家。`, '可以邀请更多买家，或向所有人开放。'],
+  busy: ({ count }) => [`${n(count)} 次抢购遇到平台繁忙或不可用。`, '请提前把预计人数告知平台团队。'],
+};
+
+const reasonsEnglish: Record<Reason, string> = {
+  'sold-out': 'Sold out',
+  limit: 'Purchase limit reached',
+  'not-invited': 'Not invited',
+  'too-early': 'Before the opening or their turn',
+  'too-fast': 'Too many attempts',
+  paused: 'Sale paused',
+  busy: 'Platform busy or unavailable',
+  other: 'Other reasons',
+};
+const reasonsChinese: Record<Reason, string> = {
+  'sold-out': '已售罄',
+  limit: '已达限购',
+  'not-invited': '未受邀',
+  'too-early': '尚未开售或未轮到',
+  'too-fast': '操作过于频繁',
+  paused: '活动已暂停',
+  busy: '平台繁忙或不可用',
+  other: '其他原因',
+};
+
+/** A duration in the largest unit of which it has at least two. It is rounded up, so that "sold out in 4 s" is true. */
+const durationIn =
+  ([seconds, minutes, hours, days]: readonly [string, string, string, string]) =>
+  (ms: number): string => {
+    const units = [
+      [86_400_000, days],
+      [3_600_000, hours],
+      [60_000, minutes],
+    ] as const;
+    const [size, name] = units.find(([unitMs]) => ms >= 2 * unitMs) ?? [1_000, seconds];
+    return `${Math.max(1, Math.ceil(ms / size))}\u00a0${name}`;
+  };
+
+export const useResultTexts = textsOf({
+  en: {
+    title: 'Result',
+    loading: 'Adding up the orders…',
+    purged: 'The orders of this sale were deleted. Its result is only in the export.',
+    taken: 'Payments',
+    returned: 'Refunded',
+    refunding: (amount: string) => `${amount} of it is on its way`,
+    kept: 'Kept',
+    tax: (amount: string) => `includes ${amount} tax`,
+    sold: 'Sold',
+    unitsSold: 'Units sold',
+    ofUnits: (units: number) => `of ${n(units)}`,
+    open: (count: number) => `${some(count, 'order')} can still be paid, so these figures may change.`,
+    nextTime: 'For next time',
+    advice: adviceEnglish,
+    duration: durationIn(['s', 'min', 'h', 'days']),
+    demand: 'Demand',
+    attempts: 'Attempts to buy',
+    waited: 'Buyers in the waiting line',
+    reserved: 'Reservations',
+    paid: 'Paid orders',
+    refused: 'Attempts turned away',
+    reasons: reasonsEnglish,
+    attemptsHint: 'One buyer can make several attempts, or none if the page shows “Sold out”.',
+    notCounted: 'Attempts to buy were not recorded when this sale ran.',
+    partlyCounted: 'Recording of attempts began after this sale opened, so some are missing.',
+    curve: 'The first minutes',
+    curveText: (reserved: number, paid: number, time: string) =>
+      `${some(reserved, 'reservation')} and ${some(paid, 'paid order')} within ${time} of the first reservation.`,
+    firstReservation: 'First reservation',
+    byProduct: 'Sales by product',
+    product: 'Product',
+    find: 'Find a product',
+    noProduct: 'No product matches your search.',
+    sortBy: 'Sort by',
+    sorts: { sold: 'Most sold', missed: 'Most missed attempts', soldOut: 'First sold out', left: 'Most left' },
+    left: 'Left',
+    soldOutAfter: 'Sold out after',
+    missed: 'Missed attempts',
+    counting: 'Updating…',
+  },
+  'zh-CN': {
+    title: '活动结果',
+    loading: '正在汇总订单…',
+    purged: '该活动的订单已删除，结果仅保存在导出文件中。',
+    taken: '收款',
+    returned: '退款',
+    refunding: (amount: string) => `其中 ${amount} 正在退回`,
+    kept: '实收',
+    tax: (amount: string) => `含税 ${amount}`,
+    sold: '已售',
+    unitsSold: '售出件数',
+    ofUnits: (units: number) => `共 ${n(units)} 件`,
+    open: (count: number) => `还有 ${n(count)} 笔订单可以付款，数据可能会变化。`,
+    nextTime: '下次活动建议',
+    advice: adviceChinese,
+    duration: durationIn(['秒', '分钟', '小时', '天']),
+    demand: '抢购情况',
+    attempts: '抢购次数',
+    waited: '排队人数',
+    reserved: '下单数',
+    paid: '已付款订单',
+    refused: '未成功的抢购',
+    reasons: reasonsChinese,
+    attemptsHint: '一位买家可能抢购多次；看到“已售罄”后未点击的买家不计入。',
+    notCounted: '该活动进行时尚未记录抢购次数。',
+    partlyCounted: '该活动开售后才开始记录抢购次数，因此数据不完整。',
+    curve: '最初几分钟',
+    curveText: (reserved: number, paid: number, time: string) =>
+      `首单后 ${time}内，共下单 ${n(reserved)} 笔，付款 ${n(paid)} 笔。`,
+    firstReservation: '首单',
+    byProduct: '各商品销量',
+    product: '商品',
+    find: '查找商品',
+    noProduct: '没有符合条件的商品。',
+    sortBy: '排序',
+    sorts: { sold: '销量最高', missed: '售罄后抢购最多', soldOut: '最先售罄', left: '剩余最多' },
+    left: '剩余',
+    soldOutAfter: '售罄用时',
+    missed: '售罄后抢购次数',
+    counting: '更新中…',
+  },
+});

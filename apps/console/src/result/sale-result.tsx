@@ -1,0 +1,94 @@
+import './result.css';
+import { formatCount, formatMoney, type Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { may } from '../frame/may.js';
+import type { PageProps } from '../frame/page.js';
+import { useAnswer } from '../parts/answer.js';
+import { Fault } from '../parts/fault.js';
+import { useLanguage } from '../parts/values.js';
+import { Demand } from './demand.js';
+import { FirstMinutes } from './first-minutes.js';
+import { namesOf, type Names } from './item-names.js';
+import { ResultItems } from './result-items.js';
+import { useResultTexts } from './result.texts.js';
+
+type Sale = Schemas['Sale'];
+type Result = Schemas['SaleResult'];
+
+/** How a sale went, once it is over. */
+export function SaleResult({ sale, me }: { sale: Sale; me: PageProps['me'] }): JSX.Element | null {
+  const t = useResultTexts();
+  if ((sale.state !== 'ENDED' && sale.state !== 'WITHDRAWN') || !may(me, 'getSaleResult', sale)) return null;
+  return sale.purgedAt ? <p class="notice">{t.purged}</p> : <LoadedResult sale={sale} />;
+}
+
+function LoadedResult({ sale }: { sale: Sale }): JSX.Element | null {
+  const t = useResultTexts();
+  const { value: result, fault, reload } = useAnswer('getSaleResult', { path: { id: sale.id } });
+  const names = useMemo(() => namesOf(sale.items), [sale.items]);
+  const isWithdrawn = sale.state === 'WITHDRAWN';
+  // A sale that was withdrawn before its first order has no result.
+  if (fault?.status === 404 || (isWithdrawn && result?.orders.reserved === 0)) return null;
+  if (!result) return fault ? <Fault fault={fault} onRetry={reload} /> : <p role="status">{t.loading}</p>;
+  return (
+    <section class="result" aria-label={t.title}>
+      <Money result={result} />
+      {result.orders.open > 0 && <p class="notice">{t.open(result.orders.open)}</p>}
+      {!isWithdrawn && result.advice.length > 0 && <NextTime advice={result.advice} names={names} />}
+      <div class="result-pair">
+        <Demand result={result} />
+        {result.curve.length > 0 && <FirstMinutes curve={result.curve} />}
+      </div>
+      <ResultItems result={result} names={names} />
+    </section>
+  );
+}
+
+function Money({ result: { money, items } }: { result: Result }): JSX.Element {
+  const t = useResultTexts();
+  const language = useLanguage();
+  const text = (amount: number): string => formatMoney({ amount, currency: money.kept.currency }, language);
+  const sum = (name: 'sold' | 'units'): number => items.reduce((all, item) => all + item[name], 0);
+  const waiting = money.waiting.amount;
+  const figures = [
+    [t.taken, text(money.taken.amount), ''],
+    [t.returned, text(money.returned.amount + waiting), waiting > 0 ? t.refunding(text(waiting)) : ''],
+    [t.kept, text(money.kept.amount), money.tax ? t.tax(text(money.tax.amount)) : ''],
+    [t.unitsSold, formatCount(sum('sold')), t.ofUnits(sum('units'))],
+  ] as const;
+  return (
+    <dl class="result-figures">
+      {figures.map(([name, value, more]) => (
+        <div key={name} class="card">
+          <dt>{name}</dt>
+          <dd>
+            <b>{value}</b>
+            {more && <small>{more}</small>}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function NextTime({ advice, names }: { advice: Result['advice']; names: Names }): JSX.Element {
+  const t = useResultTexts();
+  return (
+    <section class="card result-advice">
+      <h2>{t.nextTime}</h2>
+      <ul>
+        {advice.map(({ kind, count, itemId = '', afterMs = 0 }) => {
+          const item = names.get(itemId)?.name ?? itemId;
+          const [happened, next] = t.advice[kind]({ count, item, time: t.duration(afterMs) });
+          return (
+            <li key={`${kind} ${itemId}`}>
+              <b>{happened}</b>
+              <span>{next}</span>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,158 @@
+openapi: 3.1.0
+info: { title: Results of sales, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/sales/{id}/result:
+    get:
+      operationId: getSaleResult
+      summary: The result of a sale
+      description: Money, units and demand, and what to do next time. It is available from the approval until the sale is purged.
+      x-roles: [merchant, approver, operator, auditor]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The result so far.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SaleResult' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/sale-totals:
+    get:
+      operationId: listSaleTotals
+      summary: The sold units and the kept money of several sales
+      description: |-
+        Answers quickly, however many orders the sales have. `kept` is a stored sum. A request starts a new count once the sum is a
+        hundred times as old as its count took, and waits at most half a second for it.
+      x-roles: [merchant, approver, operator, auditor]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: '#/components/parameters/TotalSaleIds' }]
+      responses:
+        '200':
+          description: The totals. Sales that were never approved, were purged, or belong to another merchant are left out.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SaleTotals' } } }
+
+components:
+  parameters:
+    TotalSaleIds:
+      name: saleIds
+      in: query
+      required: true
+      description: Up to 100 sales, comma-separated.
+      style: form
+      explode: false
+      schema: { type: array, minItems: 1, maxItems: 100, items: { $ref: 'common.yaml#/components/schemas/Id' } }
+  schemas:
+    SaleResult:
+      type: object
+      required: [saleId, money, orders, waited, attempts, items, curve, advice]
+      properties:
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        money:
+          type: object
+          description: The `money` of the report, and `kept`, which is `taken - returned - waiting`.
+          required: [taken, returned, waiting, kept]
+          properties:
+            taken: { $ref: 'common.yaml#/components/schemas/Money' }
+            returned: { $ref: 'common.yaml#/components/schemas/Money' }
+            waiting: { $ref: 'common.yaml#/components/schemas/Money' }
+            kept: { $ref: 'common.yaml#/components/schemas/Money' }
+            tax:
+              {
+                $ref: 'common.yaml#/components/schemas/Money',
+                description: 'The tax in `kept`, if the sale has tax rates.',
+              }
+        orders:
+          type: object
+          required: [reserved, paid, expired, open]
+          properties:
+            reserved: { type: integer }
+            paid: { type: integer, description: Without orders that were refunded completely. }
+            expired: { type: integer, description: Not paid in time. }
+            open: { type: integer, description: Can still be paid. }
+        waited:
+          type: integer
+          description: The accounts in the waiting line. The number is complete some moments after the end of the sale.
+        attempts:
+          oneOf: [{ $ref: '#/components/schemas/ResultAttempts' }, { type: 'null' }]
+          description: Null if the sale opened before the platform stored attempts, and none came later.
+        items: { type: array, items: { $ref: '#/components/schemas/ResultItem' } }
+        curve:
+          type: array
+          description: The 600 seconds from the first reservation, without empty ones.
+          items:
+            type: object
+            required: [second, reserved, paid]
+            properties: { second: { type: integer }, reserved: { type: integer }, paid: { type: integer } }
+        advice:
+          type: array
+          description: What to do next time, the most important first.
+          items: { $ref: '#/components/schemas/ResultAdvice' }
+    ResultAttempts:
+      type: object
+      description: |-
+        Requests to reserve before the end of the sale, at all gateways. One buyer can make many, or none if the page shows that nothing is
+        left. Gateways store their counts every 5 seconds and when they stop, so a crash loses the last seconds.
+      required: [total, refused, reasons, sinceOpening]
+      properties:
+        total: { type: integer }
+        refused: { type: integer }
+        reasons:
+          type: array
+          description: The most frequent first.
+          items:
+            type: object
+            required: [reason, count]
+            properties:
+              reason: { type: string, enum: [sold-out, limit, not-invited, too-early, too-fast, paused, busy, other] }
+              count: { type: integer }
+        sinceOpening: { type: boolean, description: False if the sale opened before the platform stored attempts. }
+    ResultItem:
+      type: object
+      required: [itemId, units, sold, left, soldOutAfterMs, missed]
+      properties:
+        itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+        units: { type: integer, description: All units that were offered. }
+        sold: { type: integer }
+        left:
+          { type: integer, description: 'Units that are not sold, reserved, written off or passed to another session.' }
+        soldOutAfterMs:
+          { type: [integer, 'null'], description: From the opening until no unit was free for the first time. }
+        missed:
+          type: integer
+          description: Attempts that found no unit of this item. Once several items are all sold out, most attempts are refused unread, and count for no item.
+    ResultAdvice:
+      type: object
+      required: [kind, count]
+      properties:
+        kind:
+          type: string
+          enum: [all-sold-out, item-sold-out, unpaid, unsold, limit, not-invited, busy]
+          description: '`count` is reservations for `unpaid`, units for `unsold`, and otherwise refused attempts.'
+        count: { type: integer }
+        itemId:
+          {
+            $ref: 'common.yaml#/components/schemas/Id',
+            description: 'The item that sold out, or of which most is left.',
+          }
+        afterMs: { type: integer, description: From the opening until it sold out. }
+    SaleTotals:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            required: [saleId, sold, kept, isCounting]
+            properties:
+              saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+              sold: { type: integer, description: Units. }
+              kept:
+                oneOf: [{ $ref: 'common.yaml#/components/schemas/Money' }, { type: 'null' }]
+                description: As in the result. Null until the first count has ended.
+              isCounting:
+                {
+                  type: boolean,
+                  description: '`kept` is missing or over a minute old, and a count is under way. Ask again.',
+                }

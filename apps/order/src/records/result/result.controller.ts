@@ -1,0 +1,41 @@
+import { accept, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { noSuchSale, SaleStore } from '../../stock/sale/sale.store.js';
+import { AttemptTallyStore } from './attempt-tally.store.js';
+import { readResult } from './read-result.js';
+import { SaleTotals } from './sale-totals.js';
+
+@Controller()
+export class ResultController {
+  constructor(
+    private readonly sales: SaleStore,
+    private readonly tallies: AttemptTallyStore,
+    private readonly totals: SaleTotals,
+  ) {}
+
+  @Answers('record-attempts')
+  async record(tally: Ask<'record-attempts'>): Promise<Answer<'record-attempts'>> {
+    await this.tallies.record(tally);
+    return accept(null);
+  }
+
+  /** Also stores the kept money, so that the list of sales never shows an older sum than this result. */
+  @Answers('get-sale-result')
+  async result({ actor, saleId }: Ask<'get-sale-result'>): Promise<Answer<'get-sale-result'>> {
+    const sale = await this.sales.find(saleId, actor);
+    if (!sale) return noSuchSale();
+    return accept(
+      await this.totals.keep(
+        saleId,
+        (from) => readResult(from, sale),
+        ({ money }) => money.kept.amount,
+      ),
+    );
+  }
+
+  @Answers('list-sale-totals')
+  async list({ actor, saleIds }: Ask<'list-sale-totals'>): Promise<Answer<'list-sale-totals'>> {
+    return accept({ items: await this.totals.of(actor, saleIds) });
+  }
+}

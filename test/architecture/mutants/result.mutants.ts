@@ -1,0 +1,40 @@
+import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
+
+const tallies = 'apps/gateway/src/figures/attempt-tallies';
+const result = 'apps/order/src/records/result';
+
+/** Mutants of the result of a sale. */
+export const resultMutants: readonly Mutant[] = [
+  {
+    name: 'result-blames-first-item',
+    guard: 'an attempt that is refused unread counts for no item',
+    file: `${tallies}.ts`,
+    find: ' || detail === nothingLeft',
+    replace: '',
+    test: { path: `${tallies}.spec.ts`, name: 'only the attempts that asked for it' },
+  },
+  {
+    name: 'result-grows-after-end',
+    guard: 'attempts after the end do not change the result',
+    file: `${tallies}.ts`,
+    find: "refusal?.code === 'SALE_ENDED'",
+    replace: 'false',
+    test: { path: `${tallies}.spec.ts`, name: 'does not change after the end' },
+  },
+  {
+    name: 'result-takes-older-tally',
+    guard: 'an overtaken tally changes nothing',
+    file: `${result}/attempt-tally.store.ts`,
+    find: 'WHERE excluded.attempts > t.attempts',
+    replace: '',
+    test: { path: `${result}/result.int-spec.ts`, name: 'adds the tallies of all gateways' },
+  },
+  {
+    name: 'result-totals-for-strangers',
+    guard: 'merchants see only the totals of their own sales',
+    file: `${result}/sale-totals.ts`,
+    find: 'maySeeSale(actor, row)',
+    replace: 'true',
+    test: { path: `${result}/result.int-spec.ts`, name: 'is hidden from other merchants' },
+  },
+];

@@ -1,0 +1,74 @@
+import { inMinutes, type Scenes } from '../scene.js';
+
+const euros = (amount: number) => ({ amount, currency: 'EUR' });
+const items = Array.from({ length: 5_000 }, (_, n) => ({
+  ...{ id: `drop-${n}`, skuId: `RUN-${n}`, title: n < 4 ? 'Trail runner' : `Running sock no. ${n}`, kind: 'goods' },
+  ...{ price: euros(8_900), quota: n < 4 ? 200 : 2, options: n < 4 ? [{ name: 'Size', value: `${41 + n}` }] : [] },
+}));
+const sale = {
+  ...{ id: 'drop', state: 'ENDED', version: 5, title: 'Winter drop', merchantId: 'ann', mode: 'race' },
+  ...{ opensAt: inMinutes(-180), closesAt: inMinutes(-60), paymentWindowSeconds: 600, latePayment: 'refund' },
+  ...{ afterDecline: 'retry', returns: 'line', recipient: 'address', limits: { perAccount: 2 }, challenge: 'none' },
+  ...{ codes: null, audience: null, items },
+};
+const reasons = [
+  { reason: 'sold-out', count: 4_310 },
+  { reason: 'limit', count: 820 },
+  { reason: 'too-early', count: 96 },
+];
+const result = {
+  saleId: 'drop',
+  money: {
+    taken: euros(51_264_000),
+    returned: euros(178_000),
+    waiting: euros(8_900),
+    kept: euros(51_077_100),
+    tax: euros(8_155_167),
+  },
+  orders: { reserved: 1_840, paid: 1_512, expired: 304, open: 3 },
+  waited: 3_204,
+  attempts: { total: 7_066, refused: 5_226, reasons, sinceOpening: true },
+  items: items.map(({ id, quota }, n) => {
+    const sold = [200, 200, 164, 31][n] ?? 1;
+    return {
+      itemId: id,
+      units: quota,
+      sold,
+      left: quota - sold,
+      soldOutAfterMs: [151_000, 3_400][n] ?? null,
+      missed: [42, 310][n] ?? 0,
+    };
+  }),
+  curve: Array.from({ length: 290 }, (_, second) => ({
+    second,
+    reserved: Math.round(90 * Math.exp(-second / 18)),
+    paid: second < 12 ? 0 : Math.round(20 * Math.exp(-second / 80)),
+  })),
+  advice: [
+    { kind: 'item-sold-out', itemId: 'drop-1', afterMs: 3_400, count: 310 },
+    { kind: 'unpaid', count: 304 },
+    { kind: 'unsold', itemId: 'drop-3', count: 5_201 },
+  ],
+};
+const answers = (count: number, change: object = {}) => ({
+  'GET /v1/admin/sales/drop': { ...sale, items: items.slice(0, count) },
+  'GET /v1/admin/sales/drop/reminders': { available: true, waiting: 0, sent: 0, dropped: 0, failed: 0, stopped: 0 },
+  'GET /v1/admin/sales/drop/result': { ...result, items: result.items.slice(0, count), ...change },
+});
+
+export const scenes: Scenes = {
+  ended: {
+    roles: ['merchant'],
+    at: '#/sales/drop',
+    answers: answers(5_000),
+    act: (page) => page.locator('.result-filters input').fill('trail'),
+    shows:
+      '.result:has(.result-advice li:has-text("Trail runner (42)")) .result-items tbody tr:nth-child(4):last-child',
+  },
+  'before-attempts-were-stored': {
+    roles: ['merchant'],
+    at: '#/sales/drop',
+    answers: answers(3, { attempts: null, waited: 0, advice: [{ ...result.advice[0], count: 0 }] }),
+    shows: '.result-demand dl > div:nth-child(2):last-child',
+  },
+};
