@@ -151,7 +151,12 @@ describe('promise: order, mail, receipt, events, export and report have the same
     await buyer.pay(second);
     await refund(second, { units: 'sell' });
     expect(await mailOf(second, 'closed')).toContain('VAT at 19% in all refunds: €10.45 (net €55.00, gross €65.45)');
-    expect((await read(`/sales/${sale.id}/report`)).tax).toEqual([
+    const { money, tax } = await read(`/sales/${sale.id}/report`);
+    const kept = eur(money.taken.amount - money.returned.amount - money.waiting.amount);
+    const keptTax = eur(tax[0].kept.tax + tax[1].kept.tax);
+    expect((await read(`/sales/${sale.id}/result`)).money).toMatchObject({ taken: money.taken, kept, tax: keptTax });
+    expect((await read(`/sale-totals?saleIds=${sale.id},unknown`)).items).toMatchObject([{ saleId: sale.id, kept }]);
+    expect(tax).toEqual([
       { ...afterRefund[0], charged: figures(16_000, 3_040), refunded: figures(6_000, 1_140) },
       afterRefund[1],
     ]);

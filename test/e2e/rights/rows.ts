@@ -78,7 +78,7 @@ const written: Record<string, Row> = {
   getActivity: activity(),
   getSaleReport: sale(),
   getSaleResult: sale(),
-  listSaleTotals: { aim: ({ sale }) => ({ query: { saleIds: sale.id } }), strangers: 200 },
+  listSaleTotals: { aim: ({ sale }) => ({ query: { saleIds: sale.id } }), strangers: 200, success: '"sold"' },
   getSaleReminders: sale(),
   getWithdrawal: sale(),
   auditSale: sale(),

@@ -145,7 +145,7 @@ export const useResultTexts = textsOf({
     purged: '该活动的订单已删除，结果仅保存在导出文件中。',
     taken: '收款',
     returned: '退款',
-    refunding: (amount: string) => `其中 ${amount} 正在退回`,
+    refunding: (amount: string) => `${amount} 退款中`,
     kept: '实收',
     tax: (amount: string) => `含税 ${amount}`,
     sold: '已售',

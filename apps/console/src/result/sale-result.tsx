@@ -32,7 +32,7 @@ function LoadedResult({ sale }: { sale: Sale }): JSX.Element | null {
   if (fault?.status === 404 || (isWithdrawn && result?.orders.reserved === 0)) return null;
   if (!result) return fault ? <Fault fault={fault} onRetry={reload} /> : <p role="status">{t.loading}</p>;
   return (
-    <section class="result" aria-label={t.title}>
+    <section class="sale-result" aria-label={t.title}>
       <Money result={result} />
       {result.orders.open > 0 && <p class="notice">{t.open(result.orders.open)}</p>}
       {!isWithdrawn && result.advice.length > 0 && <NextTime advice={result.advice} names={names} />}

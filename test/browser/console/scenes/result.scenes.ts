@@ -51,6 +51,7 @@ const result = {
   ],
 };
 const answers = (count: number, change: object = {}) => ({
+  'GET /v1/admin/sales': { items: [], nextCursor: null },
   'GET /v1/admin/sales/drop': { ...sale, items: items.slice(0, count) },
   'GET /v1/admin/sales/drop/reminders': { available: true, waiting: 0, sent: 0, dropped: 0, failed: 0, stopped: 0 },
   'GET /v1/admin/sales/drop/result': { ...result, items: result.items.slice(0, count), ...change },
@@ -63,7 +64,7 @@ export const scenes: Scenes = {
     answers: answers(5_000),
     act: (page) => page.locator('.result-filters input').fill('trail'),
     shows:
-      '.result:has(.result-advice li:has-text("Trail runner (42)")) .result-items tbody tr:nth-child(4):last-child',
+      '.sale-result:has(.result-advice li:has-text("Trail runner (42)")) .result-items tbody tr:nth-child(4):last-child',
   },
   'before-attempts-were-stored': {
     roles: ['merchant'],
