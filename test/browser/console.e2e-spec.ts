@@ -56,7 +56,7 @@ describe('promise: people run a sale in the browser, and see only what is theirs
     const other = areas.find((area) => !own.includes(area));
     if (!other) return;
     await stage.as(role, `#/${other.path}`);
-    await page.getByText('This page belongs to other roles').waitFor();
+    await page.getByText('You do not have access to this page').waitFor();
     expect(faults).toEqual([]);
   });
 

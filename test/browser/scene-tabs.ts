@@ -79,13 +79,22 @@ export class SceneTabs {
   }
 }
 
-/** What axe finds wrong on a page, and whether the page is too wide for a phone or a desktop. @param name of its pictures */
-export async function layoutFaults(page: Page, name: string): Promise<string[]> {
+/**
+ * What axe finds wrong on a page, and whether the page is too wide for a phone or a desktop.
+ * @param name of its pictures
+ * @param alsoCheck finds more faults, at both widths
+ */
+export async function layoutFaults(
+  page: Page,
+  name: string,
+  alsoCheck?: (page: Page) => Promise<string[]>,
+): Promise<string[]> {
   const faults = await accessibilityFaults(page);
   for (const viewport of [phone, desktop]) {
     await page.setViewportSize(viewport);
     const width = await page.evaluate(() => (globalThis as any).document.documentElement.scrollWidth);
     if (width !== viewport.width) faults.push(`the page is ${width} pixels wide, not ${viewport.width}`);
+    faults.push(...((await alsoCheck?.(page)) ?? []));
     await takePicture(page, `${name}-${viewport.width}`);
   }
   return faults;

@@ -17,7 +17,8 @@ const types: Record<string, string> = {
 };
 
 /** Answers a browser with the built console, under the gateway's content security policy, and with the data of a scene. */
-export function fakeGateway({ roles, answers = {} }: Scene): FakeGateway {
+export function fakeGateway({ roles, answers = {} }: Scene): FakeGateway & { sent: unknown[] } {
+  const sent: unknown[] = [];
   const caller = { accountId: 'ann', roles: [...(roles ?? [])], merchantId: 'ann' };
   const me = { ...caller, operations: scopesOf(caller, operations.values()) };
   const login = roles && { token: tokenOf('ann'), name: 'Ann', expiresAtMs: Date.now() + 3.6e6 };
@@ -37,6 +38,7 @@ export function fakeGateway({ roles, answers = {} }: Scene): FakeGateway {
     const answer = typeof found === 'function' ? found({ method, query, body: bodyOf(request) }) : found;
     if (answer === noAnswer) return route.abort('internetdisconnected');
     const stream = (answer as { [streamed]?: object[] } | undefined)?.[streamed];
+    sent.push(stream ?? answer);
     if (stream)
       return route.fulfill({
         contentType: 'text/event-stream; charset=utf-8',
@@ -45,7 +47,7 @@ export function fakeGateway({ roles, answers = {} }: Scene): FakeGateway {
     const json = answer ?? { [refusalStatus]: 404, code: 'NOT_FOUND', type: 'urn', detail: `no ${method} ${pathname}` };
     await route.fulfill({ status: (json as { [refusalStatus]?: number })[refusalStatus] ?? 200, json });
   };
-  return { stored: { 'floodgate console login ': JSON.stringify(login) }, answer: respond };
+  return { stored: { 'floodgate console login ': JSON.stringify(login) }, answer: respond, sent };
 }
 
 function bodyOf(request: { postData(): string | null; postDataJSON(): unknown }): unknown {

@@ -6,7 +6,8 @@ import type { LiveSale } from './live-sale.js';
 export const shortTime = (ms: number): string =>
   ms < 50 ? '0 s' : ms < 10_000 ? `${(ms / 1_000).toFixed(ms < 9_950 ? 1 : 0)} s` : about(ms / 1_000);
 
-export const peopleWait = (count: number): string => (count === 1 ? '1 person waits' : `${n(count)} people wait`);
+export const peopleWait = (count: number): string =>
+  count === 1 ? '1 person is waiting' : `${n(count)} people are waiting`;
 
 /** A duration as a whole number of the unit that suits it. */
 const inUnits =
@@ -25,21 +26,23 @@ const refusalsEnglish: Partial<Record<string, string>> = {
   SOLD_OUT: 'sold out',
   'RATE_LIMITED sale': 'not their turn yet',
   'RATE_LIMITED account': 'too fast',
-  'RATE_LIMITED ip': 'too many from one address',
-  'LIMIT_REACHED sale': 'have their limit',
-  'LIMIT_REACHED item': 'have their limit of an item',
-  'LIMIT_REACHED ip': 'limit of one address',
+  'RATE_LIMITED ip': 'too many from one IP address',
+  'LIMIT_REACHED sale': 'purchase limit reached',
+  'LIMIT_REACHED item': 'item limit reached',
+  'LIMIT_REACHED ip': 'IP address limit reached',
   ENTRY_TOKEN_INVALID: 'no valid ticket',
   BUYER_BLOCKED: 'blocked',
   NOT_ELIGIBLE: 'not invited',
-  OVERLOADED: 'platform is full',
-  UNAVAILABLE: 'platform is away',
+  OVERLOADED: 'platform busy',
+  UNAVAILABLE: 'platform unavailable',
   SALE_NOT_OPEN: 'too early',
   SALE_PAUSED: 'paused',
   SALE_ENDED: 'too late',
   UNAUTHENTICATED: 'not logged in',
-  INVALID_REQUEST: 'faulty requests',
+  INVALID_REQUEST: 'invalid requests',
   OUTCOME_UNKNOWN: 'outcome unknown',
+  CHALLENGE_FAILED: 'failed the bot check',
+  other: 'other reasons',
 };
 const refusalsChinese: typeof refusalsEnglish = {
   SOLD_OUT: '已售罄',
@@ -60,12 +63,14 @@ const refusalsChinese: typeof refusalsEnglish = {
   UNAUTHENTICATED: '未登录',
   INVALID_REQUEST: '请求有误',
   OUTCOME_UNKNOWN: '结果未知',
+  CHALLENGE_FAILED: '未通过人机验证',
+  other: '其他原因',
 };
 
 const reasonIn =
   (table: typeof refusalsEnglish) =>
   ({ code, scope }: { code: Refusal['code']; scope: string | null }): string =>
-    table[`${code} ${scope}`] ?? table[code] ?? code;
+    table[`${code} ${scope}`] ?? table[code] ?? table['other']!;
 
 export const useLiveTexts = textsOf({
   en: {
@@ -74,34 +79,34 @@ export const useLiveTexts = textsOf({
     sales: 'Sales',
     openFor: (time: string) => `open for ${time}`,
     wall: 'Wall view',
-    leave: 'Escape leaves the wall view.',
+    leave: 'Press Esc to exit the wall view.',
     connecting: 'Connecting…',
     lost: 'No connection',
-    old: (ms: number) => `These numbers are ${about(ms / 1_000)} old. This page connects again by itself.`,
+    old: (ms: number) => `These numbers are ${about(ms / 1_000)} old. Reconnecting…`,
     left: 'units left',
     of: (quota: number) => `of ${n(quota)}`,
-    orders: 'orders a second',
+    orders: 'orders per second',
     reservations: (count: number) => `${n(count)} reservations`,
     paid: 'orders paid',
     ofOrders: (count: number) => `of ${n(count)}`,
-    undecided: 'wait for the order',
-    oldest: 'the longest now',
-    course: 'Each second',
+    undecided: 'awaiting an order',
+    oldest: 'longest wait',
+    course: 'Per second',
     kinds: { reservations: 'reservations', orders: 'orders', payments: 'payments', releases: 'releases' },
     ago: (seconds: number) => `${about(seconds)} ago`,
     now: 'now',
     refused: 'Refused in the last 10 s',
-    attempts: (count: number) => `${n(count)} attempts a second`,
-    noneRefused: 'No attempt was refused.',
+    attempts: (count: number) => `${n(count)} attempts per second`,
+    noneRefused: 'No attempts were refused.',
     line: 'Waiting line',
     waiting: (count: number) => peopleWait(count),
-    calls: (count: string) => `calls ${count} a second`,
+    calls: (count: string) => `admits ${count} per second`,
     stopped: 'stopped',
     limits: {
-      demand: 'nothing limits the pace',
-      gateways: 'limited by the gateways',
-      postgres: 'limited by Postgres',
-      operator: 'the pace is set by hand',
+      demand: 'running at full speed',
+      gateways: 'limited by web traffic',
+      postgres: 'limited by order processing',
+      operator: 'pace set manually',
     },
     items: 'Items',
     item: 'Item',
@@ -115,17 +120,17 @@ export const useLiveTexts = textsOf({
     pauseSays: ({ line, orders }: LiveSale) =>
       `${line ? `${n(line.waiting)} people in the line keep their places. ` : ''}${orders ? `${n(orders.open)} buyers can still pay. ` : ''}Nobody can reserve until you resume.`,
     resume: 'Resume',
-    resumed: (title: string) => `${title} sells again.`,
+    resumed: (title: string) => `${title} has resumed.`,
     end: 'End',
-    endAsk: (title: string) => `End ${title} for good?`,
+    endAsk: (title: string) => `End ${title}?`,
     endSays: ({ units, line, orders }: LiveSale) =>
       `${n(units.left)} units stay unsold. ${line ? `${n(line.waiting)} people in the line get nothing. ` : ''}${orders ? `${n(orders.open)} buyers can still pay. ` : ''}An ended sale cannot be opened again.`,
     addUnits: '+ units',
     addTo: (title: string) => `Add units: ${title}`,
     count: 'How many',
-    countHint: 'A minus takes unsold units back.',
+    countHint: 'Enter a negative number to remove unsold units.',
     reason: 'Why',
-    reasonHint: 'For the log of changes.',
+    reasonHint: 'Saved in the audit log.',
     result: (left: number, quota: number) => `Then ${n(left)} are left of ${n(quota)}.`,
     stock: 'Stock',
     changed: (title: string, quota: number) => `${title} has ${n(quota)} units now.`,
@@ -140,13 +145,13 @@ export const useLiveTexts = textsOf({
     paceSays: (pace: string) =>
       `All lines of the platform share the pace. It is ${pace} now. 0 lets the platform measure it.`,
     paceField: 'Reservations a second',
-    noSale: 'No sale is open, and none is planned.',
+    noSale: 'No open or upcoming sales.',
     noSaleNext: 'A sale appears here when it is approved.',
-    ready: (count: number) => `All ${count} checks have passed`,
-    readyWith: (count: number) => `The checks have passed, with ${count} ${count === 1 ? 'warning' : 'warnings'}`,
-    notReady: (count: number) => `${count} ${count === 1 ? 'check has' : 'checks have'} failed`,
-    toSale: 'Open the sale',
-    notAgain: 'The sale cannot open like this. The platform repeats the checks before it loads the sale.',
+    ready: (count: number) => `All ${count} checks passed`,
+    readyWith: (count: number) => `Checks passed with ${count} ${count === 1 ? 'warning' : 'warnings'}`,
+    notReady: (count: number) => `${count} ${count === 1 ? 'check' : 'checks'} failed`,
+    toSale: 'View sale',
+    notAgain: 'The sale cannot open until these checks pass. They run again automatically.',
   },
   'zh-CN': {
     refusal: reasonIn(refusalsChinese),
@@ -179,8 +184,8 @@ export const useLiveTexts = textsOf({
     stopped: '已停止',
     limits: {
       demand: '速度不受限制',
-      gateways: '受网关限制',
-      postgres: '受 Postgres 限制',
+      gateways: '受访问量限制',
+      postgres: '受订单处理速度限制',
       operator: '速度由人工设定',
     },
     items: '商品',
@@ -225,6 +230,6 @@ export const useLiveTexts = textsOf({
     readyWith: (count) => `检查已通过，但有 ${count} 项警告`,
     notReady: (count) => `${count} 项检查未通过`,
     toSale: '打开活动',
-    notAgain: '这样无法开售。平台加载活动之前会再次检查。',
+    notAgain: '检查通过后才能开售，平台会自动重新检查。',
   },
 });

@@ -10,71 +10,68 @@ const stillMs = ({ line, atMs }: LiveSale): number => (line?.stillSince ? atMs -
 type Sentence = (sale: LiveSale) => [what: string, why: string];
 
 const english = {
-  selling: () => ['Selling normally', 'Everything works as it should.'],
+  selling: () => ['Selling normally', 'Orders are being processed without delays.'],
   'selling late-orders': ({ undecidedMs }) => [
-    'Selling, but orders come late',
+    'Selling, but orders are delayed',
     `The oldest reservation has waited ${about(undecidedMs / 1_000)} for its order.`,
   ],
   'selling crowded': () => [
-    'Selling at the limit',
-    'More buyers come than the platform can decide. Some are told to try again in a moment.',
+    'Selling at full capacity',
+    'Demand is very high. Some buyers are asked to try again in a moment.',
   ],
-  'selling quiet': () => [
-    'Open, but nobody comes',
-    'No attempt to buy has reached the platform in the last ten seconds.',
-  ],
+  'selling quiet': () => ['Open, but no buyers right now', 'No one has tried to buy in the last ten seconds.'],
   'waiting opening': ({ units, atMs, opensAt }) => [
     `Opens in ${formatDuration(Date.parse(opensAt) - atMs, 'en')}`,
     `${n(units.left)} units of ${n(units.items)} ${units.items === 1 ? 'item' : 'items'} are ready.`,
   ],
   'waiting paused': (sale) => [
     'Paused',
-    `Nobody can reserve until somebody resumes the sale. ${n(openIn(sale))} orders can still be paid.`,
+    `No one can reserve until the sale is resumed. ${n(openIn(sale))} orders can still be paid.`,
   ],
   'waiting line-stopped': (sale) => [
     'The line is stopped',
-    `${peopleWait(waitingIn(sale))}, and no number is called until somebody starts the line again.`,
+    `${peopleWait(waitingIn(sale))}, and no one is admitted until the line is restarted.`,
   ],
   'waiting sold-out': ({ units }) => [
-    'Sold out for the moment',
+    'Sold out for now',
     units.unpaid > 0
       ? `${n(units.unpaid)} units are in unpaid orders, and may come back.`
       : 'More units will be released later.',
   ],
   'still switched-off': () => [
-    'Standing still: reservations are switched off',
-    'An operator has set the switch reservations.enabled to off, for all sales.',
+    'Stalled: reservations are switched off',
+    'Your platform team has switched off reservations for all sales.',
   ],
   'still not-armed': () => [
-    'Standing still: the sale is not loaded',
-    'It should be open, but its stock is not in Redis. The checks of the sale say why.',
+    'Stalled: the sale has not opened',
+    'It should be open, but its stock is not ready. See the sale’s checks.',
   ],
   'still no-news': () => [
-    'Standing still: no news from the stock',
-    'The service seckill has sent nothing for three seconds. The figures below may be old.',
+    'Stalled: no stock updates',
+    'There has been no update for three seconds. The figures below may be old.',
   ],
   'still redis': () => [
-    'Standing still: the stock is being loaded',
-    'Redis is away, or has lost data. The sale continues by itself when the stock is loaded again.',
+    'Stalled: stock is being restored',
+    'Reservations are interrupted. The sale continues automatically once its stock is restored.',
   ],
   'still postgres': ({ undecidedMs }) => [
-    'Standing still: orders are not decided',
-    `Reservations have waited ${about(undecidedMs / 1_000)} for Postgres. New ones are refused until it has caught up.`,
+    'Stalled: orders are not being processed',
+    `Reservations have waited ${about(undecidedMs / 1_000)} for their orders. New ones are refused until the backlog clears.`,
   ],
   'still line': (sale) => [
-    'Standing still: nobody is called',
+    'Stalled: the line is not moving',
     `${peopleWait(waitingIn(sale))}, and the line has not moved for ${about(stillMs(sale) / 1_000)}.`,
   ],
   'still refused': () => [
-    'Standing still: nobody gets through',
+    'Stalled: no one can buy',
     'All attempts of the last ten seconds were refused. The reasons are below.',
   ],
   'over ended': (sale) => [
     'The sale has ended',
-    openIn(sale) > 0 ? `${n(openIn(sale))} orders can still be paid.` : 'No order is open any more.',
+    openIn(sale) > 0 ? `${n(openIn(sale))} orders can still be paid.` : 'No unpaid orders remain.',
   ],
-  'over withdrawn': () => ['The sale was withdrawn', 'Its orders end, and paid ones are refunded.'],
-  'over sold-out': () => ['Everything is sold', 'Each unit is paid.'],
+  'over withdrawn': () => ['The sale was withdrawn', 'Its orders are cancelled, and paid ones are refunded.'],
+  'over sold-out': () => ['Everything is sold', 'All units are paid for.'],
 } satisfies Record<string, Sentence>;
 
 export type ConditionName = keyof typeof english;
@@ -97,13 +94,13 @@ const chinese: Record<ConditionName, Sentence> = {
     '暂时售罄',
     units.unpaid > 0 ? `${n(units.unpaid)} 件在未付款订单中，可能会退回。` : '稍后将放出更多库存。',
   ],
-  'still switched-off': () => ['销售停滞：预订已关闭', '操作员关闭了所有活动的开关 reservations.enabled。'],
-  'still not-armed': () => ['销售停滞：活动未加载', '活动本应开售，但库存不在 Redis 中。原因见活动检查。'],
-  'still no-news': () => ['销售停滞：没有库存消息', 'seckill 服务已三秒没有消息，以下数字可能已过时。'],
-  'still redis': () => ['销售停滞：正在加载库存', 'Redis 不可用或丢失了数据。库存重新加载后会自动继续销售。'],
+  'still switched-off': () => ['销售停滞：预订已关闭', '平台团队已关闭所有活动的预订。'],
+  'still not-armed': () => ['销售停滞：活动未能开售', '活动本应开售，但库存尚未备好。原因见活动检查。'],
+  'still no-news': () => ['销售停滞：没有库存消息', '已有三秒未收到更新，以下数字可能已过时。'],
+  'still redis': () => ['销售停滞：正在加载库存', '预订暂时中断。库存恢复后会自动继续销售。'],
   'still postgres': ({ undecidedMs }) => [
     '销售停滞：订单未处理',
-    `预订已等待 Postgres ${about(undecidedMs / 1_000)}。处理完之前会拒绝新的预订。`,
+    `预订已等待${about(undecidedMs / 1_000)}。处理完之前会拒绝新的预订。`,
   ],
   'still line': (sale) => [
     '销售停滞：没有叫号',

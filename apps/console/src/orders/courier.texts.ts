@@ -7,16 +7,15 @@ const orders = (count: number): string => counted(count, 'parcel');
 export const useCourierTexts = textsOf({
   en: {
     title: 'Ship with a courier’s file',
-    back: 'Back to the orders',
+    back: 'Back to orders',
     fileHint:
       'A CSV or Excel file that names each order by its number, its id or your shop’s reference. You see what will happen before anything is shipped.',
     carrier: 'Carrier',
-    carrierHint: 'For rows that name none',
-    further:
-      'Orders that have a parcel already get another one. Otherwise, a new tracking number corrects the old one.',
+    carrierHint: 'Used for rows without a carrier',
+    further: 'Add a parcel to orders that already have one, instead of replacing the tracking number.',
     reading: 'Checking the orders…',
     voided: (rows: string, count: number) =>
-      `Left out, because the label was voided: ${count === 1 ? 'row' : 'rows'} ${rows}`,
+      `Skipped, because the label was voided: ${count === 1 ? 'row' : 'rows'} ${rows}`,
     untracked: (count: number) => `Ship ${counted(count, 'order')} without a tracking number?`,
     untrackedHint: (rows: string, count: number) => `The number is missing in ${count === 1 ? 'row' : 'rows'} ${rows}.`,
     leaveOut: 'No, not shipped yet',
@@ -24,9 +23,9 @@ export const useCourierTexts = textsOf({
     preview: (count: number) => `${orders(count)} can be shipped`,
     shipped: (count: number) => `${orders(count)} shipped`,
     ship: (count: number) => `Ship ${orders(count)}`,
-    before: (count: number) => `${orders(count)} ${count === 1 ? 'was' : 'were'} shipped before.`,
+    before: (count: number) => `${orders(count)} ${count === 1 ? 'was' : 'were'} already shipped.`,
     refused: (count: number) =>
-      `${formatCount(count)} ${count === 1 ? 'row is' : 'rows are'} left out, with the reason beside it.`,
+      `${formatCount(count)} ${count === 1 ? 'row is' : 'rows are'} skipped. See the reasons below.`,
   },
   'zh-CN': {
     title: '按快递文件发货',

@@ -26,14 +26,21 @@ it('the history of an order is told in words, oldest first', () => {
   expect(storyOf(order, 'en').map(({ text }) => text)).toEqual([
     'Reserved 2 × Kettle, Cup',
     'Order of €49.90',
-    'Began to pay with stripe',
+    'Started payment with stripe',
     'The payment was declined',
-    'Began to pay with stripe',
+    'Started payment with stripe',
     'Paid €49.90',
     'Shipped with DHL T1',
-    'Refund of €49.90 began: broken',
-    '€49.90 went back to the buyer',
+    'Refund of €49.90 started: broken',
+    '€49.90 refunded to the buyer',
     'Ended, because staff refunded it',
   ]);
   expect(storyOf(order, 'zh-CN')).toHaveLength(10);
+});
+
+it('a refund by the platform has its reason in words', () => {
+  const refunds = [{ ...order.refunds[0]!, reason: 'out-of-inventory' }];
+  expect(storyOf({ ...order, refunds }, 'en').map(({ text }) => text)).toContain(
+    'Refund of €49.90 started: out of stock',
+  );
 });

@@ -1,7 +1,8 @@
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
-import { Time } from '../parts/values.js';
+import { Time, useLanguage } from '../parts/values.js';
 import { ListSection } from '../sections/list-section.js';
+import { actionText } from './actions.texts.js';
 import { useRecordsTexts } from './records.texts.js';
 
 type Values = Record<string, unknown> | null;
@@ -9,6 +10,7 @@ type Values = Record<string, unknown> | null;
 /** Who did what, newest first. */
 export function AuditLog({ place }: PageProps): JSX.Element {
   const t = useRecordsTexts();
+  const language = useLanguage();
   return (
     <ListSection
       title={t.log}
@@ -26,7 +28,7 @@ export function AuditLog({ place }: PageProps): JSX.Element {
           title: t.action,
           show: ({ action, intact }) => (
             <>
-              <b>{action.replaceAll('-', ' ')}</b>
+              <b title={action}>{actionText(action, language)}</b>
               {!intact && (
                 <>
                   {' '}

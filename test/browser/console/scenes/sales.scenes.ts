@@ -78,7 +78,9 @@ const preflight = {
   rows: [
     { check: 'window', ok: true, detail: 'Opens at 2026-11-27T10:00:00.000Z.' },
     { check: 'prices', ok: true, detail: 'From 0.99 EUR to 49.90 EUR, none above its list price.' },
-    { check: 'codes', ok: false, detail: 'Gift card (row 4) is without a code.' },
+    { check: 'codes', ok: false, detail: '45 codes are missing: FS-0004 (row 4: 5 for 50 units).' },
+    { check: 'redis', ok: false, detail: 'Redis: appendonly is off.' },
+    { check: 'arming', ok: true, detail: 'Will be armed at once when approved.' },
     {
       check: 'alerts',
       ok: true,
@@ -213,6 +215,26 @@ export const scenes: Scenes = {
     shows: '.field .fault >> nth=2',
   },
   typed: { roles: ['merchant'], at: '#/sales/new/typed', answers: sales, shows: '.products [data-cell="3 price"]' },
+  invalid: {
+    roles: ['merchant'],
+    at: '#/sales/autumn/edit',
+    answers: {
+      ...ofSale(),
+      'PATCH /v1/admin/sales/autumn': refused(400, 'INVALID_REQUEST', {
+        errors: [
+          { path: '/closesAt', message: 'must be after opensAt' },
+          { path: '/items/1/waves/0/at', message: 'wave 1 of FS-0002 is not in the window' },
+        ],
+      }),
+    },
+    act: async (page) => {
+      await page.locator('input[name=title]').fill('My title');
+      await next(page);
+      await page.locator('.fault .technical summary').click();
+    },
+    shows: '.fault .detail li >> nth=1',
+    expectedErrors: /400/,
+  },
   conflict: {
     roles: ['merchant'],
     at: '#/sales/autumn/edit',

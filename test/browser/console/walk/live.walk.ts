@@ -7,7 +7,7 @@ import type { Stage } from './stage.js';
 export async function steerSale(stage: Stage): Promise<void> {
   const page = await stage.as('operator', `#/live/${stage.sale.id}`);
   const sentence = page.locator('.live-sentence strong');
-  const isSelling = sentence.getByText(/^Selling normally|^Open, but nobody comes/);
+  const isSelling = sentence.getByText(/^Selling normally|^Open, but no buyers/);
   await isSelling.waitFor();
 
   const before = await unitsOf(stage);

@@ -45,7 +45,7 @@ export async function salesWalk(stage: Stage, products: number): Promise<void> {
   await merchant.reload();
   await merchant.getByRole('button', { name: 'Submit for approval' }).click();
   await merchant.getByRole('dialog').getByRole('button', { name: 'Submit for approval' }).click();
-  await merchant.getByText('Waits for approval').waitFor();
+  await merchant.getByText('Pending approval').waitFor();
 
   const approver = await stage.as('approver', `#/sales/${id}`);
   await approver.getByRole('button', { name: 'Approve', exact: true }).click();

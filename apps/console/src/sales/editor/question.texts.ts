@@ -6,10 +6,10 @@ export const useQuestionTexts = textsOf({
   en: {
     currency: 'Which currency are the prices in?',
     severalCurrencies: (price: string) => `Prices such as “${price}” can be in more than one.`,
-    noCurrency: (price: string) => `Prices such as “${price}” do not say it.`,
+    noCurrency: (price: string) => `Prices such as “${price}” do not name a currency.`,
     otherCurrency: 'Other',
     meaning: (cell: string, row: number) => `What does “${cell}” in row ${row} mean?`,
-    forAll: (cells: number) => `Your answer counts for ${counted(cells, 'cell')} of this kind.`,
+    forAll: (cells: number) => `Your answer applies to ${counted(cells, 'cell')}.`,
     units: (count: number) => counted(count, 'unit'),
     factor: (word: string) => `1 ${word} =`,
     factorOf: (word: string) => `How much is 1 ${word}?`,

@@ -5,12 +5,12 @@ import { counted } from '../../parts/words.js';
 export const useAudienceTexts = textsOf({
   en: {
     accounts: (count: number) => `Accounts (${formatCount(count)})`,
-    hint: 'One in each line, as your login names them. Invitation codes and lists sent to the API count too, and are not shown here.',
+    hint: 'One per line, as buyers log in with them. Invitation codes and lists sent to the API count too, and are not shown here.',
     import: 'Import a file',
     title: 'Import accounts',
     fileHint: 'A file with one account in each row. CSV, Excel and plain text work.',
     refused: (rows: string, count: number) =>
-      `Left out, because it is no account: ${count === 1 ? 'row' : 'rows'} ${rows}`,
+      `Skipped, because the account is invalid: ${count === 1 ? 'row' : 'rows'} ${rows}`,
     add: (count: number) => `Add ${counted(count, 'account')}`,
   },
   'zh-CN': {
