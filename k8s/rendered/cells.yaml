@@ -1,4 +1,4 @@
-# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered c8d2f9b5415a8bba66c7efb4ad59b9089a2315c374bcb60add978940cf8b795d, Kustomize v5.5.0
+# sources cb9389b48b6c761f2d30ad6f0449e517c579578477c88629fd1c0f0ccc0ad44b, rendered 24c4855717e7e8ade2625611361c02738bcabb5ef226b7e04abb3f8ab72ade15, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2930,6 +2930,9 @@ spec:
         type: PathPrefix
         value: /v1/payments
     - path:
+        type: PathPrefix
+        value: /v1/reminders
+    - path:
         type: Exact
         value: /openapi.json
     - path:
@@ -3089,6 +3092,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/payments
+    - path:
+        type: PathPrefix
+        value: /v1/reminders
     - path:
         type: Exact
         value: /openapi.json

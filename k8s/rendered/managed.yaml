@@ -1,4 +1,4 @@
-# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered 3f2eb355838207148be7679a7a8f3ed716ad18320e1c2ab5f4cc3f89159f1d22, Kustomize v5.5.0
+# sources cb9389b48b6c761f2d30ad6f0449e517c579578477c88629fd1c0f0ccc0ad44b, rendered 67deafce12e58759e84d35acc16041ab505404705d41c19a1853e181186c399e, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -1796,6 +1796,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/payments
+    - path:
+        type: PathPrefix
+        value: /v1/reminders
     - path:
         type: Exact
         value: /openapi.json

@@ -1,4 +1,4 @@
-# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered 321e55fb54ee1f5bd838b29c837b4ba508a4a182eacdc0f144b33e9b2063b039, Kustomize v5.5.0
+# sources cb9389b48b6c761f2d30ad6f0449e517c579578477c88629fd1c0f0ccc0ad44b, rendered 56390d17bd3c4311b2cfdadc15988bf9845770169919b2d3a4f22caa72f11cbf, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -5736,6 +5736,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/payments
+    - path:
+        type: PathPrefix
+        value: /v1/reminders
     - path:
         type: Exact
         value: /openapi.json

@@ -1,4 +1,4 @@
-# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered de8c09e5048208e2580627ba6e9e6d24303e9cb901a525251239c89636ddae3b, Kustomize v5.5.0
+# sources cb9389b48b6c761f2d30ad6f0449e517c579578477c88629fd1c0f0ccc0ad44b, rendered 2c122f7962888e520e7cb2ab09b7b2586e930329b0b6ed32a46e9745e7b8f566, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2211,6 +2211,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/payments
+    - path:
+        type: PathPrefix
+        value: /v1/reminders
     - path:
         type: Exact
         value: /openapi.json

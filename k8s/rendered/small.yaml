@@ -1,4 +1,4 @@
-# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered 801468359998fcd539f524a83cdae42eaf3856073a733953faecab80143ee56b, Kustomize v5.5.0
+# sources cb9389b48b6c761f2d30ad6f0449e517c579578477c88629fd1c0f0ccc0ad44b, rendered 801468359998fcd539f524a83cdae42eaf3856073a733953faecab80143ee56b, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# sources 42b69cfb2a870d6afb8e5845fde96cdf8b5bfa138d72ec3d4fbb211b45e8a5f6, rendered 8bbfaa82f2e34649182cbcd6284dd570e135cee63f6b2a0455d48e90f039598c, Kustomize v5.5.0
+# sources cb9389b48b6c761f2d30ad6f0449e517c579578477c88629fd1c0f0ccc0ad44b, rendered d08b5582ab8b8f0915a5f65168940b582fa07db6ff11106d1d6770b917be2c97, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2211,6 +2211,9 @@ spec:
     - path:
         type: PathPrefix
         value: /v1/payments
+    - path:
+        type: PathPrefix
+        value: /v1/reminders
     - path:
         type: Exact
         value: /openapi.json

@@ -36,6 +36,7 @@ spec:
         - path: { type: PathPrefix, value: /v1/me }
         - path: { type: PathPrefix, value: /v1/orders }
         - path: { type: PathPrefix, value: /v1/payments }
+        - path: { type: PathPrefix, value: /v1/reminders }
         - path: { type: Exact, value: /openapi.json }
         - path: { type: PathPrefix, value: /docs }
       backendRefs: [{ name: gateway, port: 80 }]
