@@ -31,7 +31,8 @@ const layers: Record<string, string[][]> = {
   storefront: [
     ['pages'],
     ['pay', 'sale'],
-    ['look', 'pickup', 'receipt', 'recipient', 'remind', 'terms', 'unpaid'],
+    ['pickup', 'receipt', 'recipient', 'remind', 'terms', 'unpaid'],
+    ['look'],
     ['login', 'shipping'],
     ['texts'],
   ],

@@ -11,7 +11,6 @@ const shown = (where: string): string => `the page shows the same from another o
 
 /** Operations for staff that the console does not offer, with the reason. */
 const elsewhere: Record<string, string> = {
-  getShop: 'a shop sets its profile once, with the API (docs/reference/api.md)',
   saveShop: 'a shop sets its profile once, with the API (docs/reference/api.md)',
   uploadPicture: 'the command line uploads pictures (docs/build/storefront.md)',
   listPictures: 'the command line lists pictures (docs/build/storefront.md)',

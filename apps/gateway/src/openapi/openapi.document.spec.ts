@@ -97,6 +97,7 @@ describe('the OpenAPI document and the routes', () => {
   it('let the support read sales and orders, explain them, and refund and cancel single orders', () => {
     const served = [...operations.values()].filter(({ roles }) => roles.includes('support'));
     expect(served.map(({ id }) => id).sort()).toEqual([
+      'answerBuyerWithdrawal',
       'cancelBuyersOrder',
       'countSoldItems',
       'explainReservation',

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
 import { problem, scriptedClient, type Sent } from '../testing/scripted-client.js';
-import { saleText } from '../texts/state-texts.js';
+import { saleText } from '../texts/built-in.js';
 import { openSale } from './sale-session.js';
 
 const lost = (): never => {
