@@ -1,6 +1,7 @@
 import { defineConfig, mergeConfig } from 'vite';
 import { pagesConfig } from '../../libs/pages/vite.pages.mjs';
 import { languages } from './vite.languages.mjs';
+import { preview } from './vite.preview.mjs';
 import { regions } from './vite.regions.mjs';
 
 /** Vite's code for loading a script later also loads its styles. Ours have none, and each page would load this code first. */
@@ -13,10 +14,10 @@ const plainImports = {
 
 export default defineConfig(({ mode }) =>
   mergeConfig(pagesConfig('storefront', mode), {
-    plugins: [languages, regions, plainImports],
+    plugins: [languages, regions, plainImports, preview],
     build: {
       rolldownOptions: {
-        input: { index: 'index.html', 'floodgate-sale': 'src/floodgate-sale.ts' },
+        input: { index: 'index.html', 'floodgate-sale': 'src/floodgate-sale.ts', preview: 'src/preview/preview.ts' },
         preserveEntrySignatures: 'allow-extension',
         output: {
           // Shops write the element's name into their pages, so it has no hash. The file is small and only imports another one, whose name

@@ -29,7 +29,7 @@ const layers: Record<string, string[][]> = {
     ['challenge', 'stock'],
   ],
   storefront: [
-    ['pages'],
+    ['pages', 'preview'],
     ['pay', 'sale'],
     ['pickup', 'receipt', 'recipient', 'remind', 'terms', 'unpaid'],
     ['look'],

@@ -8,3 +8,4 @@ export { useLater } from './look/use-later.js';
 export { languageKey, useLanguageChoice } from './texts/language-choice.js';
 export { buyerTextsOf, LanguageContext, textsOf } from './texts/texts-of.js';
 export { homePath, homeUrl } from './home.js';
+export type { Preview, PreviewNotice } from './preview.js';

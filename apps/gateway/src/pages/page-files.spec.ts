@@ -9,6 +9,7 @@ import { startGateway, testConfig, type Gateway } from '../testing/gateway.fixtu
 const script = 'export const word = "flood";';
 const files = {
   'index.html': '<!doctype html><script>start()</script>',
+  'preview.html': '<!doctype html><title>Preview</title>',
   'floodgate-sale.js': 'import "./assets/sale-1a2b.js";',
 };
 const consolePage = '<!doctype html><title>Console</title>';
@@ -58,6 +59,24 @@ describe('the files of storefront and console', () => {
     for (const url of ['/', '/floodgate-sale.js']) expect(await cached(url)).toMatch(/^public, max-age=30,/);
     const { headers } = await get('/');
     expect((await get('/', { 'if-none-match': `W/${headers['etag']}` })).statusCode).toBe(304);
+  });
+
+  it('include a preview that only the console can frame, and that can send no request', async () => {
+    const { body, headers } = await get('/console/preview/');
+    expect([body, headers['x-frame-options']]).toEqual([files['preview.html'], 'SAMEORIGIN']);
+    expect(headers['content-security-policy']).toMatch(/connect-src 'none'.*frame-ancestors 'self'$/);
+    expect((await get('/console/preview/assets/sale-1a2b.js')).body).toBe(script);
+    expect((await get('/preview.html')).statusCode).toBe(404);
+    for (const url of ['/', '/console/'])
+      expect((await get(url)).headers['content-security-policy']).toContain("frame-ancestors 'none'");
+  });
+
+  it("tell the console the buyers' address", async () => {
+    const config = testConfig({ CONSOLE_DIR: path.join(folder, 'console'), PUBLIC_URL: 'https://shop.example/' });
+    const other = await startGateway(undefined, config);
+    const { body } = await other.app.inject({ url: '/console/' });
+    await other.close();
+    expect(body).toContain('<meta name="floodgate-shop" content="https://shop.example">');
   });
 
   it('are in a folder of their own for the console, with the same rules', async () => {

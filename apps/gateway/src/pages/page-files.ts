@@ -8,9 +8,10 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { codingsOf } from '../http/codings.js';
-import { hasPreview, withPreview } from './link-preview.js';
+import { escaped, hasPreview, withPreview } from './link-preview.js';
 
 const htmlType = 'text/html; charset=utf-8';
+const previewFile = 'preview.html';
 const types: Record<string, string> = {
   '.html': htmlType,
   '.js': 'text/javascript; charset=utf-8',
@@ -44,18 +45,21 @@ export class PageFiles {
 
   /** Registers a route for each file; none of pages that are not built. */
   serve(server: FastifyInstance): void {
-    const { STOREFRONT_DIR, CONSOLE_DIR } = this.config;
+    const { STOREFRONT_DIR, CONSOLE_DIR, PUBLIC_URL } = this.config;
     if (isBuilt(STOREFRONT_DIR)) {
       serveFolder(server, STOREFRONT_DIR, '/');
       this.serveStorefront(server);
     }
     if (!isBuilt(CONSOLE_DIR)) return;
     serveFolder(server, CONSOLE_DIR, '/console/');
-    const html = htmlIn(CONSOLE_DIR);
-    const page = pageOf(html, pagePolicy(html, this.config.LOGIN_ISSUER));
+    // The links that merchants share lead to the buyers' host, which may not be the console's.
+    const shop = PUBLIC_URL ? `<meta name="floodgate-shop" content="${escaped(new URL(PUBLIC_URL).origin)}">` : '';
+    const html = htmlIn(CONSOLE_DIR).replace('<title>', () => `${shop}<title>`);
+    const page = pageOf(html, consolePolicy(html, this.config.LOGIN_ISSUER));
     const options = { config: { outside: '/console/*' } };
     server.get('/console/', options, (request, reply) => send(page, request, reply));
     server.get('/console', options, (_request, reply) => reply.redirect('/console/', 308));
+    if (isBuilt(STOREFRONT_DIR, previewFile)) servePreview(server, STOREFRONT_DIR);
   }
 
   private serveStorefront(server: FastifyInstance): void {
@@ -80,14 +84,23 @@ export class PageFiles {
   }
 }
 
-const isBuilt = (folder: string): boolean => existsSync(path.join(folder, 'index.html'));
-const htmlIn = (folder: string): string => readFileSync(path.join(folder, 'index.html'), 'utf8');
+const isBuilt = (folder: string, page = 'index.html'): boolean => existsSync(path.join(folder, page));
+const htmlIn = (folder: string, page = 'index.html'): string => readFileSync(path.join(folder, page), 'utf8');
 
-/** Serves all files of a folder but its page. */
+/** Serves the storefront for the console's frame. Its files are below `/console`, because a host for staff may have no others. */
+function servePreview(server: FastifyInstance, folder: string): void {
+  serveFolder(server, folder, '/console/preview/');
+  const page = pageOf(htmlIn(folder, previewFile), previewPolicy);
+  page.headers['x-frame-options'] = 'SAMEORIGIN';
+  const options = { config: { outside: '/console/*' } };
+  server.get('/console/preview/', options, (request, reply) => send(page, request, reply));
+}
+
+/** Serves all files of a folder but its pages. */
 function serveFolder(server: FastifyInstance, folder: string, base: string): void {
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     const type = types[path.extname(name)];
-    if (type === undefined || name === 'index.html') continue;
+    if (type === undefined || name === 'index.html' || name === previewFile) continue;
     const url = base + name.split(path.sep).join('/');
     const headers = { 'content-type': type, 'cache-control': url.includes('/assets/') ? cacheForever : cacheShortly };
     const file = storedFile(headers, builtBodies(path.join(folder, name)));
@@ -147,6 +160,14 @@ export function pagePolicy(html: string, issuer?: string): string {
     "frame-ancestors 'none'",
   ].join('; ');
 }
+
+/** The console shows the preview of a sale in a frame. */
+export const consolePolicy = (html: string, issuer?: string): string => `${pagePolicy(html, issuer)}; frame-src 'self'`;
+
+/** The preview can send no request, and only pages of its own host can show it. */
+export const previewPolicy = pagePolicy('')
+  .replace("connect-src 'self'", "connect-src 'none'")
+  .replace("frame-ancestors 'none'", "frame-ancestors 'self'");
 
 function send({ headers, bodies }: StoredFile, request: FastifyRequest, reply: FastifyReply): void {
   const accepted = codingsOf(request.headers['accept-encoding']);
