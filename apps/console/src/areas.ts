@@ -28,6 +28,12 @@ export const areas: readonly Area[] = [
     load: () => import('./orders/orders.page.js'),
   },
   {
+    path: 'shop',
+    needs: 'saveShop',
+    title: { en: 'Shop', 'zh-CN': '店铺' },
+    load: () => import('./shop/shop.page.js'),
+  },
+  {
     path: 'keys',
     needs: 'createApiKey',
     title: { en: 'API keys', 'zh-CN': 'API 密钥' },

@@ -3,12 +3,12 @@ import path from 'node:path';
 import type { Route } from 'playwright-core';
 import { scopesOf } from '@floodgate/contracts';
 import { operations } from '../../../apps/gateway/src/openapi/openapi.document.js';
-import { pagePolicy } from '../../../apps/gateway/src/pages/page-files.js';
+import { consolePolicy, previewPolicy } from '../../../apps/gateway/src/pages/page-files.js';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { FakeGateway } from '../scene-tabs.js';
 import { noAnswer, refusalStatus, streamed, type Scene } from './scene.js';
 
-const files = path.join(repositoryRoot(), 'dist/console');
+const files = path.join(repositoryRoot(), 'dist');
 const types: Record<string, string> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript',
@@ -26,6 +26,7 @@ export function fakeGateway({ roles, answers = {} }: Scene): FakeGateway & { sen
     'GET /v1/time': () => ({ now: new Date().toISOString() }),
     'GET /v1/login': { kind: 'name' },
     'GET /v1/me': me,
+    'GET /v1/admin/shop': { name: 'Ann’s kitchen' },
     'POST /v1/dev/login': () => ({ token: tokenOf('ann'), expiresAt: new Date(Date.now() + 3.6e6).toISOString() }),
     ...answers,
   } as Readonly<Record<string, NonNullable<Scene['answers']>[string]>>;
@@ -59,12 +60,13 @@ function bodyOf(request: { postData(): string | null; postDataJSON(): unknown })
 }
 
 function serveFile(route: Route, pathname: string): Promise<void> {
-  const name = pathname.replace(/^\/console\//, '') || 'index.html';
-  const file = path.join(files, name);
+  const isPreview = pathname.startsWith('/console/preview/');
+  const name = pathname.replace(/^\/console\/(?:preview\/)?/, '') || (isPreview ? 'preview.html' : 'index.html');
+  const file = path.join(files, isPreview ? 'storefront' : 'console', name);
   if (!pathname.startsWith('/console/') || !existsSync(file)) return route.fulfill({ status: 404 });
   const body = readFileSync(file, 'utf8');
   const headers: Record<string, string> = { 'content-type': types[path.extname(name)] ?? 'text/plain' };
-  if (name === 'index.html') headers['content-security-policy'] = pagePolicy(body);
+  if (name.endsWith('.html')) headers['content-security-policy'] = isPreview ? previewPolicy : consolePolicy(body);
   return route.fulfill({ headers, body });
 }
 

@@ -11,8 +11,6 @@ const shown = (where: string): string => `the page shows the same from another o
 
 /** Operations for staff that the console does not offer, with the reason. */
 const elsewhere: Record<string, string> = {
-  saveShop: 'a shop sets its profile once, with the API (docs/reference/api.md)',
-  uploadPicture: 'the command line uploads pictures (docs/build/storefront.md)',
   listPictures: 'the command line lists pictures (docs/build/storefront.md)',
   createActivity: activities,
   getActivity: activities,
@@ -59,7 +57,7 @@ const elsewhere: Record<string, string> = {
 
 /** The operations that source code calls. Asking whether somebody may call one does not count. */
 const calledIn = (sources: readonly SourceFile[]): string[] =>
-  findAll(sources, /(?:\b(?:call|run|open|useAnswer|usePages|useProgress)\(\s*'|\boperation=")(\w+)/g).map(
+  findAll(sources, /(?:\b(?:call|run|open|requestOf|useAnswer|usePages|useProgress)\(\s*'|\boperation=")(\w+)/g).map(
     ({ found }) => found,
   );
 

@@ -11,6 +11,8 @@ import { Facts, type FactRow } from '../parts/facts.js';
 import { NotReady } from './check-list.js';
 import { SaleResult } from '../result/sale-result.js';
 import { CopySale } from './copy-sale.js';
+import { PreviewLink } from './publish/preview-page.js';
+import { isShareable, ShareSale } from './publish/share-sale.js';
 import { SaleChanges, SaleChecks } from './sale-checks.js';
 import { Approval, Proposal, unitsOf } from './sale-decisions.js';
 import { SaleItems } from './sale-items.js';
@@ -52,6 +54,7 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       {isApprover && <Approval {...{ sale, me }} />}
       <Proposal {...{ sale, me }} />
       <SaleResult {...{ sale, me }} />
+      {isShareable(sale) && <ShareSale {...{ sale, me }} />}
       <Terms sale={sale} />
       {may(me, 'getSaleReminders', sale) && !isOneOf(['DRAFT', 'SUBMITTED', 'REJECTED'], state) && (
         <SaleReminders saleId={sale.id} isUpcoming={isOneOf(beforeOpening, state)} />
@@ -115,6 +118,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           {t.edit}
         </a>
       )}
+      {isOneOf(beforeOpening, state) && <PreviewLink saleId={sale.id} />}
       {isOwn && <CopySale {...{ sale, place }} />}
       {may(me, 'streamLiveSale', sale) && isOneOf(['ARMED', 'OPEN', 'PAUSED'], state) && (
         <a class="button" href={addressOf('live', [sale.id])}>

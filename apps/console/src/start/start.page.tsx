@@ -1,11 +1,13 @@
 import type { JSX } from 'preact';
 import { addressOf } from '../frame/place.js';
 import { call } from '../frame/api.js';
+import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { useLoaded } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { timeText, useLanguage } from '../parts/values.js';
+import { FirstSteps } from './first-steps.js';
 import './start.css';
 import { useStartTexts } from './start.texts.js';
 import { readWork, type Task } from './tasks.js';
@@ -23,6 +25,7 @@ export default function StartPage({ me }: PageProps): JSX.Element {
   return (
     <>
       <h1>{t.title}</h1>
+      {may(me, 'createSale') && <FirstSteps me={me} />}
       <Fault fault={work?.fault ?? null} onRetry={reload} />
       {work?.tasks.length === 0 && !work.fault && <Empty next={opening}>{t.nothing}</Empty>}
       {work && work.tasks.length > 0 && (

@@ -56,7 +56,13 @@ export const scenes: Scenes = {
     shows: '#login-hint.fault',
   },
   start: { roles: everybody, at: '#/start', answers, shows: '.tasks li:nth-child(5)' },
-  'nothing-to-do': { roles: ['merchant'], at: '#/start', answers: calm, shows: '.empty' },
+  'nothing-to-do': {
+    roles: ['merchant'],
+    at: '#/start',
+    answers: calm,
+    act: (page) => page.locator('.first-steps header button').click(),
+    shows: '.empty',
+  },
   'part-unknown': {
     roles: ['merchant'],
     at: '#/start',

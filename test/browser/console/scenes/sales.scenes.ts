@@ -214,7 +214,7 @@ export const scenes: Scenes = {
     },
     shows: '.field .fault >> nth=2',
   },
-  typed: { roles: ['merchant'], at: '#/sales/new/typed', answers: sales, shows: '.products [data-cell="3 price"]' },
+  typed: { roles: ['merchant'], at: '#/sales/new/typed', answers: sales, shows: '.product-card' },
   invalid: {
     roles: ['merchant'],
     at: '#/sales/autumn/edit',

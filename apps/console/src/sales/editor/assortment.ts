@@ -3,8 +3,8 @@ import { amountText } from '@floodgate/contracts/tables';
 import { openBook, sheetOf, type OpenedFile } from '../../spreadsheet/columns/opened-file.js';
 import type { Product } from '../../spreadsheet/products/check.js';
 import { possibleCurrencies } from '../../spreadsheet/products/currency.js';
-import { productLayout, type Field } from '../../spreadsheet/products/product-columns.js';
-import { productRows, type ProductRow } from '../../spreadsheet/products/product-rows.js';
+import { optionFields, productLayout, type Field } from '../../spreadsheet/products/product-columns.js';
+import { productRows, textOf, type ProductRow } from '../../spreadsheet/products/product-rows.js';
 import type { Rules } from '../../spreadsheet/products/read-numbers.js';
 import { fromShop } from '../../spreadsheet/products/shop-exports.js';
 import type { Cell, Workbook } from '../../spreadsheet/sheet.js';
@@ -71,12 +71,29 @@ export function currenciesOf(file: ProductFile): string[] {
 }
 
 /** All rows with what was typed, without the removed ones. */
-export function rowsOf({ file, rows, edits, removed }: Assortment): ProductRow[] {
+export function typedRows({ file, rows, edits, removed }: Assortment): ProductRow[] {
   const gone = new Set(removed);
   return [...(file ? productRows(file) : []), ...rows]
     .filter(({ number }) => !gone.has(number))
     .map((row) => (edits[row.number] ? { ...row, values: { ...row.values, ...edits[row.number] } } : row));
 }
+
+/** The rows that are checked. A typed product without a SKU gets one from its name, such as `trail-runner-42`. */
+export const rowsOf = (assortment: Assortment): ProductRow[] =>
+  typedRows(assortment).map((row) => {
+    const { card, values } = row;
+    if (card === undefined || textOf(values.skuId) !== '' || textOf(values.title) === '') return row;
+    const [title = '', ...options] = [values.title, ...optionFields.map((field) => values[field])].map(slugOf);
+    const skuId = [title.replace(/(?<=^.{30}).*/u, '') || `product-${card}`, ...options].filter(Boolean).join('-');
+    return { ...row, values: { ...values, skuId } };
+  });
+
+const slugOf = (cell: Cell | undefined): string =>
+  (
+    textOf(cell)
+      .toLowerCase()
+      .match(/[\p{L}\p{M}\p{N}+]+/gu) ?? []
+  ).join('-');
 
 export interface SaleResult {
   /** The variants of a product count as one. */
@@ -122,15 +139,19 @@ export const commonTaxRate = (items: readonly SaleItem[]): string =>
 /** The items of a sale as rows, so that they can be changed like those of a file. */
 export function rowsOfItems(items: readonly SaleItem[]): ProductRow[] {
   const hasOneRate = commonTaxRate(items) !== '';
+  const cards = new Map(items.map((item, at) => [item.product ?? item, at + 1]));
   return items.map((item, at) => ({
     number: at + 1,
+    card: cards.get(item.product ?? item)!,
+    optionNames: item.options?.map(({ name }) => name) ?? [],
     values: {
-      ...{ skuId: item.skuId, title: item.title, quota: item.quota },
+      ...{ skuId: item.skuId, title: item.product ?? item.title, quota: item.quota },
+      ...Object.fromEntries(item.options?.map(({ value }, option) => [optionFields[option], value]) ?? []),
       price: Number(amountText(item.price)),
       listPrice: item.listPrice ? Number(amountText(item.listPrice)) : '',
       taxRate: hasOneRate ? '' : taxRateText(item.taxRate),
       perAccount: item.perAccount ?? '',
-      imageUrl: item.imageUrl ?? '',
+      imageUrl: [item.imageUrl ?? [], item.moreImageUrls ?? []].flat().join(' '),
       description: item.description ?? '',
     },
   }));
@@ -144,10 +165,23 @@ export function itemsFrom(
 ): Schemas['SaleItemInput'][] {
   const known = new Map(present.map((item) => [item.skuId, item]));
   return products.map((product) => {
-    const { id: _id, stockVersion: _version, waves, ...item } = known.get(product.skuId) ?? { kind };
-    const changed = { ...item, description: null, taxRate: null, ...product };
+    const before = known.get(product.skuId);
+    const { id: _id, stockVersion: _version, waves, ...item } = before ?? { kind };
+    const changed = {
+      ...{ ...item, description: null, taxRate: null },
+      ...(before?.product && { product: null, options: null }),
+      ...(before?.moreImageUrls && { moreImageUrls: null }),
+      ...product,
+      // A variant may have a title of its own, which the rows do not show.
+      ...(before?.product && isSameVariant(before, product) && { title: before.title }),
+    };
     // The sum of the waves is the quota, so another quota needs no waves.
     const hasWaves = waves && waves.reduce((sum, { units }) => sum + units, 0) === product.quota;
     return hasWaves ? { ...changed, waves } : changed;
   });
 }
+
+const isSameVariant = (item: SaleItem, { product, options = [] }: Product): boolean =>
+  item.product === product &&
+  item.options?.length === options.length &&
+  item.options.every(({ value }, at) => value === options[at]?.value);

@@ -15,11 +15,10 @@ import type { CheckedRows } from './use-checked.js';
 interface Props extends CheckedRows {
   assortment: Assortment;
   onChange: (change: AssortmentChange) => void;
-  isForm?: boolean;
 }
 
 /** The products, what is unclear or wrong in them, and what was left out. */
-export function CheckStep({ assortment, rows, checked, onChange, isForm = false }: Props): JSX.Element {
+export function CheckStep({ assortment, rows, checked, onChange }: Props): JSX.Element {
   const t = useEditorTexts();
   // A cell that waits for an answer is not wrong.
   const shown = useMemo(
@@ -28,7 +27,7 @@ export function CheckStep({ assortment, rows, checked, onChange, isForm = false 
   );
   return (
     <>
-      {!(isForm && checked.products.size === 0) && <Result checked={checked} />}
+      <Result checked={checked} />
       {checked.isTooLong && (
         <p class="notice fault" role="alert">
           {t.tooLong}
@@ -39,9 +38,9 @@ export function CheckStep({ assortment, rows, checked, onChange, isForm = false 
         rules={assortment.rules}
         onChange={(rules) => onChange({ ...assortment, rules })}
       />
-      {!isForm && checked.leftOut.length > 0 && <p class="notice">{t.leftOut(rowList(checked.leftOut))}</p>}
+      {checked.leftOut.length > 0 && <p class="notice">{t.leftOut(rowList(checked.leftOut))}</p>}
       <TaxField {...{ assortment, onChange }} />
-      <ProductTable {...{ assortment, rows, onChange, isForm }} checked={shown} />
+      <ProductTable {...{ assortment, rows, onChange }} checked={shown} />
     </>
   );
 }

@@ -9,7 +9,11 @@ import { Fault } from '../../parts/fault.js';
 import { Submit } from '../../parts/form.js';
 import { say } from '../../parts/notice.js';
 import { PlatformText } from '../../parts/platform-text.js';
+import { useIsUploading } from '../../pictures/use-upload.js';
 import { blocks } from '../../spreadsheet/products/check.js';
+import { cardsAtOnce, ProductCards } from '../products/product-cards.js';
+import { useProductTexts } from '../products/products.texts.js';
+import { productsOf } from '../products/variant-rows.js';
 import { useTermTexts, wordFor } from '../terms/terms.texts.js';
 import { commonTaxRate, noAssortment, rowsOfItems, type AssortmentChange } from './assortment.js';
 import { CheckStep } from './check-step.js';
@@ -41,7 +45,7 @@ const unchanged = (sale: Sale): SaleEdit => ({
 /** Changes a sale. What was typed survives a reload, and also a change of the same sale by somebody else. */
 export function EditSalePage({ id, ...props }: PageProps & { id: string }): JSX.Element {
   const { value, fault, reload, isLoading } = useAnswer('getAdminSale', { path: { id } });
-  const [edit, setEdit] = useStoredState<SaleEdit | null>(`console edit sale ${props.me.accountId} ${id}`, null);
+  const [edit, setEdit] = useStoredState<SaleEdit | null>(`console sale edit ${props.me.accountId} ${id}`, null);
   if (!edit && (!value || isLoading)) return <Fault fault={fault} onRetry={reload} />;
   // A form that an earlier release has kept lacks the newer fields.
   const kept = edit && { ...edit, form: { ...formOf(edit.opened), ...edit.form } };
@@ -101,14 +105,13 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
         isNew={false}
         onChange={(next) => onChange({ ...edit, form: next })}
       />
-      <h2>{t.products}</h2>
-      <CheckStep {...{ assortment, rows, checked }} onChange={change} />
+      <Products {...{ assortment, rows, checked, wasTried }} onChange={change} />
       <Fault fault={saving.fault} />
       {wasTried && !isReady && <p class="fault">{t.notReady}</p>}
       <div class="row next">
         <button
           class="primary"
-          disabled={!isChanged && isReady}
+          disabled={useIsUploading() || (!isChanged && isReady)}
           aria-busy={saving.isBusy}
           onClick={() => void save(opened)}
         >
@@ -117,6 +120,24 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
         {!isChanged && isReady && <small>{t.nothingChanged}</small>}
       </div>
       <Losses {...saving} onAgree={() => void save(opened, true)} />
+    </>
+  );
+}
+
+/** A few products are cards, and many are a table. */
+function Products({ wasTried, ...list }: Parameters<typeof ProductCards>[0]): JSX.Element {
+  const t = useEditorTexts();
+  const words = useProductTexts();
+  const [isTable, setTable] = useState(() => productsOf(list.rows).size > cardsAtOnce);
+  return (
+    <>
+      <div class="head">
+        <h2>{t.products}</h2>
+        <button class="link" onClick={() => setTable(!isTable)}>
+          {isTable ? words.asCards : words.asTable}
+        </button>
+      </div>
+      {isTable ? <CheckStep {...list} /> : <ProductCards {...list} wasTried={wasTried} />}
     </>
   );
 }

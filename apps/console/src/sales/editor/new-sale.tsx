@@ -3,6 +3,7 @@ import { useRef } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { Fault } from '../../parts/fault.js';
 import { say } from '../../parts/notice.js';
+import { useIsUploading } from '../../pictures/use-upload.js';
 import { isSettled } from '../../spreadsheet/columns/opened-file.js';
 import { openFile } from '../../spreadsheet/open-file.js';
 import { productLayout } from '../../spreadsheet/products/product-columns.js';
@@ -125,7 +126,12 @@ function Next({ step, go, creation, assortment }: NextProps): JSX.Element {
       {step === 'sale' && <Fault fault={creation.fault} />}
       {step === 'sale' && Object.keys(creation.formFaults).length > 0 && <p class="fault">{t.notReady}</p>}
       <div class="row next">
-        <button class="primary" disabled={!isReady} aria-busy={creation.isBusy} onClick={() => void next()}>
+        <button
+          class="primary"
+          disabled={useIsUploading() || !isReady}
+          aria-busy={creation.isBusy}
+          onClick={() => void next()}
+        >
           {step === 'sale' ? t.create : t.next}
         </button>
         {!isReady && <small>{isAsking ? t.answerFirst : t.correctFirst}</small>}

@@ -23,13 +23,11 @@ interface Props {
   rows: readonly ProductRow[];
   checked: Checked;
   onChange: (change: AssortmentChange) => void;
-  /** Shows all fields of every row, for lists that are typed. */
-  isForm?: boolean;
 }
 
 /** The products with their faults. A cell with a fault is a field; the others become fields when somebody opens their row. */
 export function ProductTable(props: Props): JSX.Element {
-  const { assortment, checked, onChange, isForm = false } = props;
+  const { assortment, checked, onChange } = props;
   const t = useEditorTexts();
   const list = useShownRows(props);
   const { faulty, columns, openRows, open } = list;
@@ -55,7 +53,7 @@ export function ProductTable(props: Props): JSX.Element {
             {t.nextFault} <kbd>n</kbd>
           </button>
         )}
-        {!isForm && (checked.faults.length > 0 || list.onlyFaults) && (
+        {(checked.faults.length > 0 || list.onlyFaults) && (
           <label class="check">
             <input type="checkbox" checked={list.onlyFaults} onChange={list.toggleFaults} /> {t.onlyFaults}
           </label>
@@ -72,7 +70,7 @@ export function ProductTable(props: Props): JSX.Element {
               product={checked.products.get(row.number)}
               faults={faulty.get(row.number) ?? none}
               edited={assortment.edits[row.number]}
-              isOpen={isForm || openRows.has(row.number)}
+              isOpen={openRows.has(row.number)}
               onOpen={() => open(row.number)}
               onEdit={(number, field, text) => onChange(withEdit(assortment, number, field, text))}
               onEnter={goNext}
@@ -107,16 +105,16 @@ function Heads({ columns }: { columns: readonly Field[] }): JSX.Element {
 }
 
 /** The rows of the present page of the table. */
-function useShownRows({ assortment, rows, checked, isForm = false }: Props) {
+function useShownRows({ assortment, rows, checked }: Props) {
   const { faults, leftOut } = checked;
   const faulty = useMemo(() => groupByRow(faults), [faults]);
-  const [onlyFaults, setOnlyFaults] = useState(faults.length > 0 && !isForm);
+  const [onlyFaults, setOnlyFaults] = useState(faults.length > 0);
   const [openRows, setOpenRows] = useState<ReadonlySet<number>>(new Set());
   const [page, setPage] = useState(0);
   const own = useMemo(() => {
-    const left = new Set(isForm ? [] : leftOut);
+    const left = new Set(leftOut);
     return rows.filter(({ number }) => !left.has(number));
-  }, [rows, leftOut, isForm]);
+  }, [rows, leftOut]);
   // Rows that were corrected here stay, so that nothing disappears under somebody's hands.
   const listed = onlyFaults ? own.filter(({ number }) => faulty.has(number) || assortment.edits[number]) : own;
   const first = Math.min(page, Math.max(0, Math.ceil(listed.length / rowsPerPage) - 1)) * rowsPerPage;

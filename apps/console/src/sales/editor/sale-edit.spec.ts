@@ -53,7 +53,7 @@ describe('a change of a sale', () => {
     });
   });
 
-  it('keeps the product and the options of a variant, which the table does not show', () => {
+  it('keeps the product and the options of a variant', () => {
     const variant = { product: 'Runner', options: [{ name: 'Size', value: '42' }] };
     const edit = editOf(sale({ items: [item('a', variant)] }));
     const mine = { ...edit, assortment: withEdit(edit.assortment, 1, 'price', '4,50') };

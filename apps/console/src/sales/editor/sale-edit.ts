@@ -1,6 +1,6 @@
 import type { Schemas } from '@floodgate/client';
 import type { Product } from '../../spreadsheet/products/check.js';
-import { commonTaxRate, itemsFrom, type Assortment, type SaleItem } from './assortment.js';
+import { commonTaxRate, itemsFrom, rowsOfItems, type Assortment, type SaleItem } from './assortment.js';
 import { mergeItems } from './merge-items.js';
 import { changedFields, formOf } from '../terms/sale-form.js';
 import type { FormValues } from '../terms/terms.js';
@@ -26,7 +26,7 @@ export interface Conflict {
 export const isItemsChanged = ({ opened, assortment: { edits, removed, rows, rules } }: SaleEdit): boolean =>
   Object.keys(edits).length > 0 ||
   removed.length > 0 ||
-  rows.length > opened.items.length ||
+  JSON.stringify(rows) !== JSON.stringify(rowsOfItems(opened.items)) ||
   (rules.taxRate ?? '') !== commonTaxRate(opened.items);
 
 const inputsOf = (items: readonly SaleItem[]): Schemas['SaleItemInput'][] =>

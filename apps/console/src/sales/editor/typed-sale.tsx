@@ -1,23 +1,23 @@
 import type { JSX } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { Fault } from '../../parts/fault.js';
 import { Field } from '../../parts/field.js';
+import { useIsUploading } from '../../pictures/use-upload.js';
+import { ProductCards } from '../products/product-cards.js';
+import { useProductTexts } from '../products/products.texts.js';
 import { emptyRow, noAssortment } from './assortment.js';
-import { CheckStep } from './check-step.js';
 import { CurrencySelect } from './columns-step.js';
 import { useEditorTexts } from './editor.texts.js';
 import { emptyForm } from '../terms/sale-form.js';
 import { SaleFields } from '../terms/sale-fields.js';
 import { lastCurrency, useCreation, useNewSale, type NewSale } from './use-creation.js';
 
-const rowsAtFirst = 3;
-
 const nothing = (): NewSale => ({
   form: emptyForm,
   assortment: {
     ...noAssortment,
-    rows: Array.from({ length: rowsAtFirst }, (_, at) => emptyRow(at + 1)),
+    rows: [{ ...emptyRow(1), card: 1 }],
     rules: { ...noAssortment.rules, currency: lastCurrency() },
   },
 });
@@ -28,27 +28,39 @@ export function TypedSalePage(props: PageProps): JSX.Element {
   const [sale, setSale, change] = useNewSale(`console typed sale ${props.me.accountId}`, nothing());
   const { assortment, form } = sale;
   const creation = useCreation(sale, props, () => setSale(nothing()));
-  const [wanted, setWanted] = useState<string | null>(null);
+  const [tries, setTries] = useState(0);
+  // The page is long, so the first field with a fault comes into view.
+  useLayoutEffect(() => document.querySelector<HTMLElement>('main [aria-invalid]')?.focus(), [tries]);
+  const isIncomplete = tries > 0 && (!creation.areProductsReady || Object.keys(creation.formFaults).length > 0);
   const { rules } = assortment;
   return (
     <>
-      <h1>{t.newSale}</h1>
-      <SaleFields values={form} faults={creation.formFaults} onChange={(next) => setSale({ ...sale, form: next })} />
+      <div class="head">
+        <h1>{t.newSale}</h1>
+        <a class="link" href={props.place.link(['new'])}>
+          {useProductTexts().fromFile}
+        </a>
+      </div>
       <h2>{t.products}</h2>
-      <Field label={t.currency} fault={wanted && rules.currency === null ? t.noCurrency : null}>
-        <CurrencySelect
-          value={rules.currency}
-          onChoose={(currency) => change({ ...assortment, rules: { ...rules, currency } })}
-        />
-      </Field>
-      <CheckStep isForm assortment={assortment} {...creation.list} onChange={change} />
+      <div class="currency-field">
+        <Field label={t.currency} fault={tries > 0 && rules.currency === null ? t.noCurrency : null}>
+          <CurrencySelect
+            value={rules.currency}
+            onChoose={(currency) => change({ ...assortment, rules: { ...rules, currency } })}
+          />
+        </Field>
+      </div>
+      <ProductCards assortment={assortment} {...creation.list} wasTried={tries > 0} onChange={change} />
+      <h2>{t.steps.sale}</h2>
+      <SaleFields values={form} faults={creation.formFaults} onChange={(next) => setSale({ ...sale, form: next })} />
       <Fault fault={creation.fault} />
-      {wanted && <p class="fault">{t.notReady}</p>}
+      {isIncomplete && <p class="fault">{t.notReady}</p>}
       <div class="row next">
         <button
           class="primary"
+          disabled={useIsUploading()}
           aria-busy={creation.isBusy}
-          onClick={() => void creation.create().then((missing) => setWanted(missing === 'refused' ? null : missing))}
+          onClick={() => void creation.create().then((missing) => missing && setTries(tries + 1))}
         >
           {t.create}
         </button>

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { Field, Input } from '../../parts/field.js';
 import { localTime } from '../../parts/local-time.js';
 import { useLanguage } from '../../parts/values.js';
+import { PictureField } from '../../pictures/picture-field.js';
 import { useFaultTexts } from '../editor/fault.texts.js';
 import { AudienceField } from './audience-field.js';
 import { fieldNames, type FormFaults } from './sale-form.js';
@@ -86,6 +87,11 @@ function SaleField({ name, values, faults, onChange }: Props & { name: FieldName
   if (name === 'audience') {
     const fault = faults[name] && words.fields[faults[name]];
     return <AudienceField {...{ label, fault }} value={values[name] ?? null} onChange={set} />;
+  }
+  if (name === 'pictures') {
+    const fault = faults[name] && words.fields[faults[name]];
+    const urls = values[name].split('\n').filter(Boolean);
+    return <PictureField {...{ label, hint, fault, urls }} countMax={10} onChange={(next) => set(next.join('\n'))} />;
   }
   const value = values[name];
   if (typeof value === 'object')

@@ -51,8 +51,15 @@ export function ShippingFields({ label, value, wasTried, onChange }: Props): JSX
 const europeanUnion = 'AT BE BG CY CZ DE DK EE ES FI FR GR HR HU IE IT LT LU LV MT NL PL PT RO SE SI SK'.split(' ');
 const matchesMax = 8;
 
+interface CountriesProps {
+  label?: string;
+  hint?: string;
+  chosen: string[];
+  onChoose: (codes: string[]) => void;
+}
+
 /** A checkbox for each chosen country, and for those that match the search. */
-function Countries({ chosen, onChoose }: { chosen: string[]; onChoose: (codes: string[]) => void }): JSX.Element {
+export function Countries({ label, hint, chosen, onChoose }: CountriesProps): JSX.Element {
   const language = useLanguage();
   const t = shippingTexts[language];
   const [search, setSearch] = useState('');
@@ -74,13 +81,13 @@ function Countries({ chosen, onChoose }: { chosen: string[]; onChoose: (codes: s
   };
   const hasEurope = europeanUnion.every((code) => chosen.includes(code));
   return (
-    <div role="group" aria-label={t.countries}>
+    <div role="group" aria-label={label ?? t.countries}>
       <Input
         type="search"
         autocomplete="off"
-        label={t.countries}
+        label={label ?? t.countries}
         placeholder={t.find}
-        hint={text !== '' && matches.length === 0 ? t.notFound : t.findHint}
+        hint={text !== '' && matches.length === 0 ? t.notFound : (hint ?? t.findHint)}
         value={search}
         onText={setSearch}
       />

@@ -61,7 +61,6 @@ const rows = {
   }),
   pictures: field<string>({
     input: 'lines',
-    attributes: { class: 'addresses', spellcheck: false },
     empty: '',
     read: ({ imageUrls = [] }) => imageUrls.join('\n'),
     send: (text) => ({ imageUrls: linesOf(text) }),

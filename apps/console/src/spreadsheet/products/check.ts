@@ -45,7 +45,7 @@ export interface Checked {
 }
 
 const charactersMax = { skuId: 100, title: 500, product: 200, option: 80, description: 5_000, imageUrl: 2_048 };
-const picturesMax = 10;
+export const picturesMax = 10;
 /** Damages that cannot be meant in a title. `Total` or `“Best”` can. */
 const neverInTitle = new Set<DamageKind>(['error', 'tooNarrow', 'encoding', 'misread', 'escaped', 'markup', 'program']);
 /** Titles without these characters have none of those damages. */
@@ -82,7 +82,7 @@ function isProduct(row: ProductRow, skus: ColumnCheck): boolean {
   const names = [textOf(values.skuId), textOf(values.title)].filter(Boolean);
   const filled = Object.values(values).filter((cell) => textOf(cell) !== '').length;
   const isWide = Object.keys(values).length > 2;
-  if (row.isShifted) return true;
+  if (row.isShifted || row.card !== undefined) return true;
   if (isWide && filled === 1) return false;
   if (names.length === 0) return optionsOf(row).length > 0;
   return names.length === 2 ? /[\p{L}\d]/u.test(names[0]!) : !besideTable.has(skus.faultOf(names[0]!));
@@ -150,8 +150,11 @@ function readText({ values }: ProductRow, field: Field, most: number, fault: Tel
 }
 
 /** A cell can list several addresses. An address itself can have commas. */
-function readPictures({ values }: ProductRow, fault: Tell): Pick<Product, 'imageUrl' | 'moreImageUrls'> {
-  const all = [...new Set(textOf(values.imageUrl).split(/[\s,;|，；]+(?=https?:\/\/)/i))].filter(Boolean);
+export const picturesIn = ({ values }: ProductRow): string[] =>
+  [...new Set(textOf(values.imageUrl).split(/[\s,;|，；]+(?=https?:\/\/)|\s+(?=\/)/i))].filter(Boolean);
+
+function readPictures(row: ProductRow, fault: Tell): Pick<Product, 'imageUrl' | 'moreImageUrls'> {
+  const all = picturesIn(row);
   const isShown = (url: string): boolean => /^(?:https:\/\/\S|\/)/i.test(url);
   if (all.some(({ length }) => length > charactersMax.imageUrl)) fault('imageUrl', 'too-long', charactersMax.imageUrl);
   else if (!all.every(isShown)) fault('imageUrl', 'no-picture');

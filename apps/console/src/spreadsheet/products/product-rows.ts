@@ -10,6 +10,8 @@ export interface ProductRow {
   values: Readonly<Partial<Record<Field, Cell>>>;
   /** Such as `Size`, for each field of an option. */
   optionNames?: readonly string[];
+  /** Rows that are typed as one product have the same number here. Such a row is never a heading or a note. */
+  card?: number;
   /** Its cells have moved, so the merchant must type price and units. */
   isShifted?: boolean;
 }

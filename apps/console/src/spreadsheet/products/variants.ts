@@ -7,7 +7,7 @@ export interface VariantOption {
   value: string;
 }
 
-const variantsMax = 250;
+export const variantsMax = 250;
 const nameMax = 80;
 
 const valuesOf = ({ values }: ProductRow): string[] =>

@@ -1,0 +1,72 @@
+import type { JSX } from 'preact';
+import { Field, Input } from '../../parts/field.js';
+import { PictureField } from '../../pictures/picture-field.js';
+import { picturesIn, picturesMax } from '../../spreadsheet/products/check.js';
+import type { Field as Column } from '../../spreadsheet/products/product-columns.js';
+import { OptionFields } from './option-fields.js';
+import { useProductTexts } from './products.texts.js';
+import { VariantList, type ProductProps } from './variant-list.js';
+import { optionNamesOf, typedIn, valuesOf, withText } from './variant-rows.js';
+
+interface Props extends ProductProps {
+  /** Whether the sale has a tax rate, from which this product may differ. */
+  hasTax: boolean;
+  onRemove: () => void;
+}
+
+/** One product. What is typed here counts for all its variants. */
+export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element {
+  const { variants, currency, skus, faultOf, onChange } = props;
+  const t = useProductTexts();
+  const first = variants[0]!;
+  const hasVariants = optionNamesOf(variants).some((_, option) => valuesOf(variants, option).length > 0);
+  const title = typedIn(first, 'title');
+  const field = (name: Column, placeholder = '') => {
+    const isSame = variants.every((row) => typedIn(row, name) === typedIn(first, name));
+    return {
+      ...{ name: `product ${name}`, autocomplete: 'off', fault: isSame ? faultOf(variants, [name]) : null },
+      ...(isSame ? { value: typedIn(first, name), placeholder } : { value: '', placeholder: t.varies }),
+      onText: (text: string) => onChange(variants.map((row) => withText(row, name, text))),
+    };
+  };
+  /** Variants with their own pictures or description keep them. */
+  const setShared = (name: Column, text: string): void =>
+    onChange(variants.map((row) => (typedIn(row, name) === typedIn(first, name) ? withText(row, name, text) : row)));
+  return (
+    <div class="card product-card" role="group" aria-label={title || t.newProduct}>
+      <Input {...field('title')} label={t.name} />
+      <PictureField
+        label={t.pictures}
+        fault={faultOf([first], ['imageUrl'])}
+        urls={picturesIn(first)}
+        countMax={picturesMax}
+        onChange={(urls) => setShared('imageUrl', urls.join(' '))}
+      />
+      <Field label={t.description} fault={faultOf([first], ['description'])}>
+        <textarea
+          name="product description"
+          value={typedIn(first, 'description')}
+          onInput={({ currentTarget }) => setShared('description', currentTarget.value)}
+        />
+      </Field>
+      <div class="numbers">
+        <Input {...field('price')} label={t.price(currency)} inputMode="decimal" />
+        <Input {...field('listPrice', t.optional)} label={t.oldPrice} hint={t.oldPriceHint} inputMode="decimal" />
+        {!hasVariants && <Input {...field('quota')} label={t.units} inputMode="numeric" />}
+        <Input
+          {...field('perAccount', t.noLimit)}
+          label={t.limit}
+          hint={hasVariants && t.limitHint}
+          inputMode="numeric"
+        />
+        {!hasVariants && <Input {...field('skuId', skus.get(first.number) || t.optional)} label={t.sku} />}
+        {hasTax && <Input {...field('taxRate', t.optional)} label={t.taxRate} />}
+      </div>
+      <OptionFields {...{ variants, onChange }} />
+      {hasVariants && <VariantList {...props} />}
+      <button class="link remove-product" onClick={onRemove}>
+        {t.remove}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,94 @@
+import './products.css';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { say } from '../../parts/notice.js';
+import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
+import { typedRows, type Assortment, type AssortmentChange } from '../editor/assortment.js';
+import { CellQuestions } from '../editor/cell-questions.js';
+import { Result } from '../editor/check-step.js';
+import { useFaultTexts } from '../editor/fault.texts.js';
+import { TaxField } from '../editor/tax-field.js';
+import type { CheckedRows } from '../editor/use-checked.js';
+import { ProductCard } from './product-card.js';
+import { useProductTexts } from './products.texts.js';
+import type { FaultOf } from './variant-list.js';
+import { cardOf, productsOf, withProduct, type Variants } from './variant-rows.js';
+
+/** So many products are shown at first. A sale with more opens as a table. */
+export const cardsAtOnce = 20;
+
+interface Props extends CheckedRows {
+  assortment: Assortment;
+  /** Whether somebody wanted to save, so that empty fields are faults. */
+  wasTried: boolean;
+  onChange: (change: AssortmentChange) => void;
+}
+
+const changed = (assortment: Assortment, card: number, variants: Variants): Assortment => ({
+  ...assortment,
+  ...{ rows: withProduct(typedRows(assortment), card, variants), edits: {}, removed: [] },
+});
+
+const newCard = ({ rows }: Assortment): number => Math.max(0, ...rows.flatMap((row) => [row.number, cardOf(row)])) + 1;
+
+/** The products of a sale that has no file, each with its pictures and variants. */
+export function ProductCards({ assortment, rows, checked, wasTried, onChange }: Props): JSX.Element {
+  const t = useProductTexts();
+  const words = useFaultTexts();
+  const [shown, setShown] = useState(cardsAtOnce);
+  const products = [...productsOf(typedRows(assortment))];
+  const skus = new Map(rows.map(({ number, values }) => [number, String(values.skuId ?? '')]));
+  const faultOf: FaultOf = (variants, fields) => {
+    const found = checked.faults.find(
+      ({ row, field, kind }) =>
+        fields.includes(field) &&
+        variants.some(({ number }) => number === row) &&
+        (kind !== 'missing' || (wasTried && field !== 'skuId')),
+    );
+    return found && (t.faults[found.kind] ?? words.cells[found.kind](found.detail ?? ''));
+  };
+  const hasTax = Boolean(assortment.rules.taxRate) || rows.some(({ values }) => values.taxRate);
+  const faulty = new Set(wasTried ? checked.faults.map(({ row }) => row) : []);
+  const listed = products.filter(([, variants], at) => at < shown || variants.some(({ number }) => faulty.has(number)));
+  const add = (variants: readonly Omit<ProductRow, 'number'>[]) => (newest: Assortment) =>
+    changed(
+      newest,
+      newCard(newest),
+      variants.map((row) => ({ ...row, number: 0 })),
+    );
+  return (
+    <div class="product-cards">
+      {listed.map(([card, variants]) => (
+        <ProductCard
+          key={card}
+          {...{ variants, faultOf, skus, hasTax }}
+          currency={assortment.rules.currency}
+          onChange={(next) => onChange(changed(assortment, card, next))}
+          onRemove={() => {
+            onChange(changed(assortment, card, []));
+            say(t.removed, { undo: () => onChange(add(variants)) });
+          }}
+        />
+      ))}
+      <div class="row">
+        {listed.length < products.length && <button onClick={() => setShown(shown + cardsAtOnce)}>{t.more}</button>}
+        <button
+          onClick={() => {
+            setShown(Math.max(shown, products.length + 1));
+            onChange(add([{ values: {} }])(assortment));
+          }}
+        >
+          {t.add}
+        </button>
+      </div>
+      <TaxField {...{ assortment, onChange }} />
+      {/* Below the fields, so that nothing moves while somebody types. */}
+      <CellQuestions
+        doubts={checked.doubts}
+        rules={assortment.rules}
+        onChange={(rules) => onChange({ ...assortment, rules })}
+      />
+      {checked.products.size > 0 && checked.faults.length === 0 && <Result checked={checked} />}
+    </div>
+  );
+}

@@ -1,0 +1,90 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { Input } from '../../parts/field.js';
+import { PictureField } from '../../pictures/picture-field.js';
+import { picturesIn, picturesMax } from '../../spreadsheet/products/check.js';
+import { optionFields, type Field } from '../../spreadsheet/products/product-columns.js';
+import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
+import { optionsOf } from '../../spreadsheet/products/variants.js';
+import { useProductTexts } from './products.texts.js';
+import { typedIn, withText, type Variants } from './variant-rows.js';
+
+/** What is wrong in one of these fields of these rows. */
+export type FaultOf = (variants: Variants, fields: readonly Field[]) => string | undefined;
+
+export interface ProductProps {
+  variants: Variants;
+  currency: string | null;
+  /** The SKU of each row, also if it is made from the name. */
+  skus: ReadonlyMap<number, string>;
+  faultOf: FaultOf;
+  onChange: (variants: Variants) => void;
+}
+
+/** The units of each variant, and what else it has of its own. */
+export function VariantList(props: ProductProps): JSX.Element {
+  const t = useProductTexts();
+  return (
+    <ul class="variant-list" aria-label={t.variants}>
+      {props.variants.map((row) => (
+        <Variant key={row.number} row={row} {...props} />
+      ))}
+    </ul>
+  );
+}
+
+function Variant({
+  row,
+  variants,
+  currency,
+  skus,
+  faultOf,
+  onChange,
+}: ProductProps & { row: ProductRow }): JSX.Element {
+  const t = useProductTexts();
+  const [isWanted, setWanted] = useState(false);
+  const isOpen = isWanted || faultOf([row], ['skuId', 'listPrice', 'perAccount']) !== undefined;
+  const name = optionsOf(row)
+    .map(({ value }) => value)
+    .join(' / ');
+  const set = (field: Field, text: string): void =>
+    onChange(variants.map((one) => (one === row ? withText(row, field, text) : one)));
+  const input = (field: Field) => ({
+    ...{ name: `variant ${field}`, autocomplete: 'off', value: typedIn(row, field), fault: faultOf([row], [field]) },
+    onText: (text: string) => set(field, text),
+  });
+  return (
+    <li>
+      <div role="group" aria-label={name}>
+        <div class="variant-name">
+          <b dir="auto">{name}</b> <small class="fault">{faultOf([row], optionFields)}</small>
+        </div>
+        <Input {...input('quota')} label={t.units} inputMode="numeric" />
+        <Input {...input('price')} label={t.price(currency)} inputMode="decimal" />
+        <button class="link" aria-expanded={isOpen} onClick={() => setWanted(!isOpen)}>
+          {isOpen ? t.less : t.details}
+        </button>
+        {isOpen && (
+          <div class="variant-details">
+            <div class="numbers">
+              <Input {...input('listPrice')} label={t.oldPrice} inputMode="decimal" />
+              <Input {...input('perAccount')} label={t.limit} placeholder={t.noLimit} inputMode="numeric" />
+              <Input {...input('skuId')} label={t.sku} placeholder={skus.get(row.number)} />
+            </div>
+            <PictureField
+              label={t.ownPictures}
+              urls={picturesIn(row)}
+              countMax={picturesMax}
+              onChange={(urls) => set('imageUrl', urls.join(' '))}
+            />
+            {variants.length > 1 && (
+              <button class="link" onClick={() => onChange(variants.filter((one) => one !== row))}>
+                {t.removeVariant}
+              </button>
+            )}
+          </div>
+        )}
+      </div>
+    </li>
+  );
+}

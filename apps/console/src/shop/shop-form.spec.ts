@@ -1,0 +1,28 @@
+import { expect, it } from '@jest/globals';
+import { formOfShop, shopFaults, shopOf, type ShopForm } from './shop-form.js';
+
+it('a profile that is saved unchanged keeps all its fields', () => {
+  const shop = {
+    ...{ name: 'Ember', legalName: 'Ember GmbH', address: ['Hauptstr. 1', 'Berlin'], taxNumber: 'DE1' },
+    ...{ logoUrl: '/pictures/a.jpg', accentColor: '#0a7d4f', backgroundColor: '#ffffff', countries: ['DE'] },
+    ...{ imprintUrl: 'https://e.example/i', returnsUrl: 'https://e.example/r', privacyUrl: 'https://e.example/p' },
+    ...{ termsUrl: 'https://e.example/t', termsVersion: '2026-11' },
+  };
+  expect(shopOf(formOfShop(shop))).toEqual(shop);
+  expect(shopFaults(shop)).toEqual({});
+});
+
+it('empty fields are left out, and a link may lack its beginning', () => {
+  const form = { name: ' Ember ', taxNumber: ' ', address: '\n', countries: [], termsUrl: 'e.example/terms' };
+  expect(shopOf(form)).toEqual({ name: 'Ember', termsUrl: 'https://e.example/terms' });
+});
+
+it.each<[ShopForm, object]>([
+  [{ name: ' ' }, { name: 'missing' }],
+  [{ privacyUrl: 'http://e.example' }, { privacyUrl: 'no-link' }],
+  [{ accentColor: 'red' }, { accentColor: 'no-colour' }],
+  [{ termsVersion: '2' }, { termsUrl: 'needs-terms' }],
+  [{ address: 'a\n'.repeat(7) }, { address: 'long-address' }],
+])('what the platform would refuse is named at its field: %j', (form, faults) => {
+  expect(shopFaults(shopOf({ name: 'Ember', ...form }))).toEqual(faults);
+});

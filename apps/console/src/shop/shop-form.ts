@@ -1,0 +1,44 @@
+import type { Schemas } from '@floodgate/client';
+
+export const linkNames = ['imprintUrl', 'privacyUrl', 'returnsUrl', 'termsUrl'] as const;
+export const colourNames = ['accentColor', 'backgroundColor'] as const;
+const textNames = ['name', 'logoUrl', 'legalName', 'taxNumber', 'termsVersion', ...colourNames, ...linkNames] as const;
+
+export type TextName = (typeof textNames)[number] | 'address';
+/** A shop's profile as people type it. */
+export type ShopForm = Partial<Record<TextName, string>> & { countries?: string[] };
+export type ShopFault = 'missing' | 'no-link' | 'no-colour' | 'needs-terms' | 'long-address';
+
+export const formOfShop = ({ address = [], ...shop }: Schemas['Shop']): ShopForm => ({
+  ...shop,
+  address: address.join('\n'),
+});
+
+/** The profile that the API gets. It has no empty fields, and `shop.example/terms` becomes a link. */
+export function shopOf(form: ShopForm): Schemas['Shop'] {
+  const shop: Schemas['Shop'] = { name: '' };
+  for (const name of textNames) {
+    const text = form[name]?.trim();
+    if (text) shop[name] = text;
+  }
+  for (const name of linkNames)
+    if (/^[\w-]+(?:\.[\w-]+)+(?:\/|$)/.test(shop[name] ?? '')) shop[name] = `https://${shop[name]}`;
+  const address = (form.address ?? '').split('\n').flatMap((line) => line.trim() || []);
+  if (address.length > 0) shop.address = address;
+  if (form.countries?.length) shop.countries = form.countries;
+  return shop;
+}
+
+export function shopFaults(shop: Schemas['Shop']): Partial<Record<TextName, ShopFault>> {
+  const faults: Partial<Record<TextName, ShopFault>> = {};
+  const { address = [] } = shop;
+  if (shop.name === '') faults.name = 'missing';
+  for (const name of linkNames) if (!isLink(shop[name])) faults[name] = 'no-link';
+  for (const name of colourNames) if (shop[name] && !isColour(shop[name])) faults[name] = 'no-colour';
+  if (shop.termsVersion && !shop.termsUrl) faults.termsUrl = 'needs-terms';
+  if (address.length > 6 || address.some(({ length }) => length > 200)) faults.address = 'long-address';
+  return faults;
+}
+
+export const isColour = (text: string): boolean => /^#[\da-f]{6}$/i.test(text);
+const isLink = (text: string | undefined): boolean => !text || (/^https:\/\//i.test(text) && URL.canParse(text));

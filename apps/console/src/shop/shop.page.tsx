@@ -1,0 +1,134 @@
+import './shop.css';
+import { useStoredState } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import type { PageProps } from '../frame/page.js';
+import { addressOf } from '../frame/place.js';
+import { useAction } from '../parts/action.js';
+import { Fault } from '../parts/fault.js';
+import { Field, Input } from '../parts/field.js';
+import { Form } from '../parts/form.js';
+import { say } from '../parts/notice.js';
+import { PictureField } from '../pictures/picture-field.js';
+import { useIsUploading } from '../pictures/use-upload.js';
+import { Countries } from '../sales/terms/shipping-fields.js';
+import { colourNames, formOfShop, isColour, linkNames, shopFaults, shopOf } from './shop-form.js';
+import type { ShopForm, TextName } from './shop-form.js';
+import { useShopTexts } from './shop.texts.js';
+import { useShop } from './use-shop.js';
+
+/** How the shop appears to its buyers. What was typed survives a reload. */
+export default function ShopPage({ me }: PageProps): JSX.Element {
+  const t = useShopTexts();
+  const { value, fault, reload } = useShop(me);
+  const saving = useAction();
+  const isUploading = useIsUploading();
+  const [typed, setTyped] = useStoredState<ShopForm | null>(`console shop ${me.accountId}`, null);
+  const [saved, setSaved] = useState<ShopForm | null>(null);
+  const [tries, setTries] = useState(0);
+  useLayoutEffect(() => document.querySelector<HTMLElement>('.shop-form [aria-invalid]')?.focus(), [tries]);
+  const form = typed ?? saved ?? (value?.shop ? formOfShop(value.shop) : {});
+  const faults = shopFaults(shopOf(form));
+  const save = async (): Promise<void> => {
+    if (Object.keys(faults).length > 0) return setTries(tries + 1);
+    const answer = await saving.run('saveShop', { body: shopOf(form) });
+    if (!answer.ok) return;
+    setSaved(formOfShop(answer.value));
+    setTyped(null);
+    say(t.saved);
+    // A new merchant goes on with the next of the first steps.
+    if (!value?.shop) location.hash = addressOf('start');
+  };
+  return (
+    <>
+      <h1>{t.title}</h1>
+      <Fault fault={fault} onRetry={reload} />
+      {value && (
+        <Form class="shop-form" noValidate onSend={save}>
+          <Sections form={form} faults={tries > 0 ? faults : {}} onChange={setTyped} />
+          <Fault fault={saving.fault} />
+          <div class="row save-shop">
+            <button class="primary" disabled={isUploading} aria-busy={saving.isBusy}>
+              {t.save}
+            </button>
+          </div>
+        </Form>
+      )}
+    </>
+  );
+}
+
+interface SectionsProps {
+  form: ShopForm;
+  faults: ReturnType<typeof shopFaults>;
+  onChange: (form: ShopForm) => void;
+}
+
+/** The colours of a storefront without its own. */
+const usualColours = { accentColor: '#b8330b', backgroundColor: '#f6f5f3' };
+
+function Sections({ form, faults, onChange }: SectionsProps): JSX.Element {
+  const t = useShopTexts();
+  const set = (name: TextName, text: string): void => onChange({ ...form, [name]: text });
+  const labels = (name: TextName) => ({ ...t.fields[name], fault: faults[name] && t.faults[faults[name]] });
+  const text = (name: TextName) => ({
+    ...{ ...labels(name), name, value: form[name] ?? '' },
+    onText: (next: string) => set(name, next),
+  });
+  return (
+    <>
+      <section class="card">
+        <h2>{t.look}</h2>
+        <Input {...text('name')} maxLength={100} required />
+        <PictureField
+          {...t.fields.logoUrl}
+          urls={form.logoUrl ? [form.logoUrl] : []}
+          countMax={1}
+          onChange={([url = '']) => set('logoUrl', url)}
+        />
+        <div class="colours">
+          {colourNames.map((name) => (
+            <div key={name}>
+              <Input {...text(name)} placeholder={t.usual} spellcheck={false} />
+              <input
+                type="color"
+                aria-label={t.pick(t.fields[name].label)}
+                value={isColour(form[name] ?? '') ? form[name] : usualColours[name]}
+                onInput={({ currentTarget }) => set(name, currentTarget.value)}
+              />
+            </div>
+          ))}
+        </div>
+      </section>
+      <section class="card">
+        <h2>{t.legal}</h2>
+        <p>{t.legalHint}</p>
+        {linkNames.map((name) => (
+          <Input key={name} {...text(name)} inputMode="url" placeholder="https://" maxLength={2_000} />
+        ))}
+        <Input {...text('termsVersion')} maxLength={100} />
+      </section>
+      <section class="card">
+        <h2>{t.seller}</h2>
+        <p>{t.sellerHint}</p>
+        <Input {...text('legalName')} maxLength={200} placeholder={form.name} />
+        <Field {...labels('address')}>
+          <textarea
+            name="address"
+            value={form.address}
+            onInput={(event) => set('address', event.currentTarget.value)}
+          />
+        </Field>
+        <Input {...text('taxNumber')} maxLength={50} />
+      </section>
+      <section class="card">
+        <h2>{t.delivery}</h2>
+        <Countries
+          {...t.countries}
+          chosen={form.countries ?? []}
+          onChoose={(countries) => onChange({ ...form, countries })}
+        />
+      </section>
+    </>
+  );
+}
