@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { provideShellTools } from '../drills/on-call/terminal.js';
+import { Api } from '../support/api.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
 /** A code block of a page: commands (`sh`), or lines that the commands before it print (`text`). */
@@ -26,14 +27,14 @@ const endOfBlock = '--- end of block ---';
 
 /**
  * The platform runs already, so `npm` only prints its arguments. `npx` starts the command directly, to save CPU time. A script is
- * faster than a reader, so the two commands that may come too early are repeated, as the page advises.
+ * faster than a reader, so the audit, which may come too early, is repeated, as the page advises.
  */
 const prelude = `
 npm() { echo "npm $*"; }
 npx() {
   local program=tools/$1.mjs; shift
   case "$1 $2" in
-    'orders ship' | 'audit '*) for _ in {1..40}; do node "$program" "$@" && return; sleep 1; done; return 1 ;;
+    'audit '*) for _ in {1..40}; do node "$program" "$@" && return; sleep 1; done; return 1 ;;
     *) node "$program" "$@" ;;
   esac
 }
@@ -54,7 +55,10 @@ afterAll(async () => {
 });
 
 it('the commands of the tutorial work, and print what the page shows', async () => {
-  const outputs = await runCommands();
+  // The sale that the reader makes in the console. test/drills/new-merchant.drill-spec.ts takes those steps.
+  const mug = { title: 'Mug', quota: 3, perAccount: 2, price: { amount: 1_250, currency: 'EUR' } };
+  const sale = await new Api(platform.run).armedSale([mug], { merchantId: 'my-shop', recipient: 'address' });
+  const outputs = await runCommands(sale.id);
 
   let at = -1;
   for (const { language, text } of blocks) {
@@ -72,10 +76,11 @@ it('the Chinese tutorial has the same commands and outputs', () => {
 });
 
 /** Runs the commands in one shell, and returns the output of each block. @throws if a command fails */
-async function runCommands(): Promise<string[]> {
+async function runCommands(saleId: string): Promise<string[]> {
   const script = commands
     .map(({ text }) => `${text}echo '${endOfBlock}'\n`)
     .join('')
+    .replace('SALE_ID', saleId)
     .replace('http://127.0.0.1:8080', platform.run.gatewayUrl);
   const { stdout } = await promisify(execFile)('bash', ['-euo', 'pipefail', '-c', prelude + script], {
     cwd: repositoryRoot(),
