@@ -45,7 +45,7 @@ export function Frame({ me, onLanguage }: { me: Me; onLanguage: () => void }): J
         {t.skip}
       </button>
       <Navigation areas={own} current={address.area} me={me} onLanguage={onLanguage} onDialog={setDialog} />
-      <main ref={main} tabIndex={-1}>
+      <main aria-label="Floodgate" ref={main} tabIndex={-1}>
         {isOffline && (
           <p class="notice" role="status">
             {t.offline}

@@ -31,7 +31,7 @@ export function Navigation({ areas, current, me, onLanguage, onDialog }: Props):
   const beside = areas.length > besideMax + 1 ? areas.slice(0, besideMax) : areas;
   const behind = areas.slice(beside.length);
   return (
-    <header class="side">
+    <header class="side" aria-label="Floodgate">
       <a class="brand" href="#/">
         <img src="./favicon.svg" alt="" width="26" height="26" />
         <span>Floodgate</span>
