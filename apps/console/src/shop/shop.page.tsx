@@ -1,12 +1,13 @@
 import './shop.css';
 import { useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { PageProps } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { Fault } from '../parts/fault.js';
 import { Field, Input } from '../parts/field.js';
+import { useFirstFault } from '../parts/first-fault.js';
 import { Form } from '../parts/form.js';
 import { say } from '../parts/notice.js';
 import { PictureField } from '../pictures/picture-field.js';
@@ -26,7 +27,7 @@ export default function ShopPage({ me }: PageProps): JSX.Element {
   const [typed, setTyped] = useStoredState<ShopForm | null>(`console shop ${me.accountId}`, null);
   const [saved, setSaved] = useState<ShopForm | null>(null);
   const [tries, setTries] = useState(0);
-  useLayoutEffect(() => document.querySelector<HTMLElement>('.shop-form [aria-invalid]')?.focus(), [tries]);
+  useFirstFault(tries);
   const form = typed ?? saved ?? (value?.shop ? formOfShop(value.shop) : {});
   const faults = shopFaults(shopOf(form));
   const save = async (): Promise<void> => {

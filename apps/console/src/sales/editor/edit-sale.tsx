@@ -6,6 +6,7 @@ import type { PageProps } from '../../frame/page.js';
 import { useAnswer } from '../../parts/answer.js';
 import { Dialog } from '../../parts/confirm.js';
 import { Fault } from '../../parts/fault.js';
+import { useFirstFault } from '../../parts/first-fault.js';
 import { Submit } from '../../parts/form.js';
 import { say } from '../../parts/notice.js';
 import { PlatformText } from '../../parts/platform-text.js';
@@ -64,7 +65,9 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
   const { opened, form, assortment } = edit;
   const { rows, checked } = useChecked(assortment);
   const saving = useSaving(edit, [...checked.products.values()]);
-  const [wasTried, setTried] = useState(false);
+  const [tries, setTries] = useState(0);
+  useFirstFault(tries);
+  const wasTried = tries > 0;
   const faults = formFaults(form, Date.now(), Date.parse(opened.opensAt) < Date.now());
   const isReady = Object.keys(faults).length === 0 && !checked.faults.some(blocks) && checked.products.size > 0;
   const isChanged = isItemsChanged(edit) || (isReady && Object.keys(changedFields(formOf(opened), form)).length > 0);
@@ -79,7 +82,7 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
     place.go([opened.id]);
   };
   const save = async (newest: Sale, isSure = false): Promise<void> => {
-    setTried(true);
+    setTries(tries + 1);
     if (!isReady) return;
     const saved = await saving.save(newest, isSure);
     if (!saved) return;

@@ -1,8 +1,9 @@
 import type { JSX } from 'preact';
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { PageProps } from '../../frame/page.js';
 import { Fault } from '../../parts/fault.js';
 import { Field } from '../../parts/field.js';
+import { useFirstFault } from '../../parts/first-fault.js';
 import { useIsUploading } from '../../pictures/use-upload.js';
 import { ProductCards } from '../products/product-cards.js';
 import { useProductTexts } from '../products/products.texts.js';
@@ -29,8 +30,7 @@ export function TypedSalePage(props: PageProps): JSX.Element {
   const { assortment, form } = sale;
   const creation = useCreation(sale, props, () => setSale(nothing()));
   const [tries, setTries] = useState(0);
-  // The page is long, so the first field with a fault comes into view.
-  useLayoutEffect(() => document.querySelector<HTMLElement>('main [aria-invalid]')?.focus(), [tries]);
+  useFirstFault(tries);
   const isIncomplete = tries > 0 && (!creation.areProductsReady || Object.keys(creation.formFaults).length > 0);
   const { rules } = assortment;
   return (
