@@ -18,10 +18,14 @@ const given = new Promise<Preview & { sinceMs: number }>((resolve) =>
 const refusal = (status: number, code: string): Response =>
   Response.json({ type: `urn:floodgate:problem:${code}`, title: code, status, code }, { status });
 
+let refusedAtMs = -Infinity;
+
 async function answer(url: string, method: string): Promise<Response> {
   const { description, stock, login, nowMs, sinceMs } = await given;
   if (method !== 'GET' && method !== 'HEAD') {
-    tell('refused');
+    // One press can cause several requests.
+    if (performance.now() - refusedAtMs > 3_000) tell('refused');
+    refusedAtMs = performance.now();
     return refusal(403, 'FORBIDDEN');
   }
   const answers: Record<string, object> = {

@@ -34,7 +34,7 @@ export function PreviewPage({ me, place, id }: PageProps & { id: string }): JSX.
   return (
     <>
       <div class="head">
-        <h1>{t.previewOf(sale.title)}</h1>
+        <h1>{t.preview}</h1>
         <a class="button primary" href={addressOf('sales', [id])}>
           {t.back}
         </a>
@@ -45,7 +45,7 @@ export function PreviewPage({ me, place, id }: PageProps & { id: string }): JSX.
           {choice(t.open, { moment: null }, moment === 'open')}
           {choice(t.before, { moment: 'before' }, moment === 'before')}
         </div>
-        <div class="filters only-desktop">
+        <div class="filters screens">
           {choice(t.desktop, { screen: null }, !isPhone)}
           {choice(t.phone, { screen: 'phone' }, isPhone)}
         </div>

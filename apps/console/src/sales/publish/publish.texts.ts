@@ -3,7 +3,6 @@ import { textsOf } from '@floodgate/pages';
 export const usePublishTexts = textsOf({
   en: {
     preview: 'Preview',
-    previewOf: (title: string) => `Preview of ${title}`,
     previewHint: 'This is what buyers will see. Nobody can buy here.',
     onlyPreview: 'This is a preview, so you cannot log in or buy.',
     back: 'Back to the sale',
@@ -25,7 +24,6 @@ export const usePublishTexts = textsOf({
   },
   'zh-CN': {
     preview: '预览',
-    previewOf: (title) => `预览：${title}`,
     previewHint: '这是买家将看到的页面，此处无法购买。',
     onlyPreview: '预览中无法登录或购买。',
     back: '返回活动',
