@@ -40,6 +40,12 @@ export const areas: readonly Area[] = [
     load: () => import('./api-keys/api-keys.page.js'),
   },
   {
+    path: 'connections',
+    needs: 'listWebhooks',
+    title: { en: 'Connections', 'zh-CN': '对接' },
+    load: () => import('./connections/connections.page.js'),
+  },
+  {
     path: 'support',
     needs: 'tellPerson',
     title: { en: 'Support', 'zh-CN': '客服' },

@@ -2192,6 +2192,14 @@ export interface components {
             /** @description Units that a new sale can offer. */
             free?: number;
         };
+        AudienceSize: {
+            /** @description All accounts that may buy: listed, uploaded, or joined with a code. */
+            accounts: number;
+            /** @description Also those that are used up. */
+            codes: number;
+            /** @description The accounts that have joined with a code. */
+            joined: number;
+        };
         AudienceImport: {
             accounts: components["schemas"]["Account"][];
         };

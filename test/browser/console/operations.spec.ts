@@ -3,20 +3,12 @@ import { operations } from '../../../apps/gateway/src/openapi/openapi.document.j
 import { files, findAll, type SourceFile } from '../../architecture/source.js';
 
 const byProgram = 'for programs of shops, not for people (docs/build/shops.md)';
-const byDevelopers = 'developers connect a sales partner once, with the API (docs/build/partners.md)';
 const byTerminal = 'seldom, and with care: the command line explains each step (docs/reference/cli.md)';
-const byFile = 'sent by the program that makes the file (docs/build/sales.md)';
-const activities = 'sales with several sessions are planned by a program (docs/build/sales.md)';
 const shown = (where: string): string => `the page shows the same from another operation: ${where}`;
 
 /** Operations for staff that the console does not offer, with the reason. */
 const elsewhere: Record<string, string> = {
   listPictures: 'the command line lists pictures (docs/build/storefront.md)',
-  createActivity: activities,
-  getActivity: activities,
-  submitActivity: activities,
-  approveActivity: activities,
-  rejectActivity: activities,
   startRehearsal: 'virtual buyers need a machine: the page shows the command for it',
   endRehearsal: 'virtual buyers need a machine: the page shows the command for it',
   checkPaymentProvider: 'operators run it after they have changed settings: the checks before a sale show the command',
@@ -33,21 +25,8 @@ const elsewhere: Record<string, string> = {
   redeemCodes: 'for the program at the entrance or the cash desk',
   redeemAtTill: 'for the program at the entrance or the cash desk',
   handOverOrder: 'for the program at the counter, which scans the code',
-  importAudience: byFile,
-  addAudienceCodes: byFile,
   listEvents: byProgram,
-  listWebhooks: byProgram,
-  saveWebhook: byProgram,
-  removeWebhook: byProgram,
-  testWebhook: byProgram,
-  changeWebhookSecret: byProgram,
-  listWebhookFailures: byProgram,
-  sendEventsAgain: byProgram,
   reportMoney: byProgram,
-  listPartners: byDevelopers,
-  savePartner: byDevelopers,
-  removePartner: byDevelopers,
-  changePartnerSecret: byDevelopers,
   getSwitch: shown('listSwitches'),
   getOrderExport: shown('listOrderExports'),
   listSaleOrders: shown('listSoldOrders'),

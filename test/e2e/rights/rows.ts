@@ -75,6 +75,7 @@ const written: Record<string, Row> = {
   getAdminSale: draft(),
   getPreflight: draft(),
   getSaleChanges: draft(),
+  getAudience: draft(),
   getActivity: activity(),
   getSaleReport: sale(),
   getSaleResult: sale(),

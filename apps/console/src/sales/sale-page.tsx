@@ -1,5 +1,6 @@
 import { formatMoney, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
+import { SaleAudience } from '../audience/sale-audience.js';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
@@ -10,6 +11,8 @@ import { Time, useLanguage } from '../parts/values.js';
 import { Facts, type FactRow } from '../parts/facts.js';
 import { NotReady } from './check-list.js';
 import { SaleResult } from '../result/sale-result.js';
+import { SaleSessions } from '../sessions/sale-sessions.js';
+import { SaleWaves } from '../waves/sale-waves.js';
 import { CopySale } from './copy-sale.js';
 import { PreviewLink } from './publish/preview-page.js';
 import { isShareable, ShareSale } from './publish/share-sale.js';
@@ -62,6 +65,9 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       {mayCheck && isOneOf(beforeOpening, state) && <SaleChecks saleId={sale.id} />}
       {mayCheck && isOneOf(['DRAFT', 'SUBMITTED'], state) && <SaleChanges saleId={sale.id} />}
       <SaleItems sale={sale} mayAddCodes={isOwn && isOneOf([...editable, 'SUBMITTED'], state)} />
+      <SaleAudience {...{ sale, me }} />
+      <SaleWaves {...{ sale, me }} />
+      <SaleSessions {...{ sale, me }} />
     </>
   );
 }

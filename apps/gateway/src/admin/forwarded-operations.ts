@@ -70,6 +70,7 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
   submitActivity: ask('move-activity', (call) => ({ ...activityIn(call), action: 'submit', reason: null })),
   rejectActivity: ask('move-activity', (call) => ({ ...activityIn(call), action: 'reject', reason: call.body.reason })),
   getSaleChanges: ask('compare-sale', ({ actor, path }) => ({ actor, saleId: path.id })),
+  getAudience: ask('count-audience', ({ actor, path }) => ({ actor, saleId: path.id })),
   auditSale: ask('audit-sale', ({ path }) => ({ saleId: path.id })),
   getReconciliation: ask('reconcile-sale', ({ path }) => ({ saleId: path.id, fix: null })),
   reconcileSale: ask('reconcile-sale', ({ actor, path, body }) => ({

@@ -21,6 +21,7 @@ import { SaleEntity } from '../sale/sale.entity.js';
 import { findSales, lockSale, publicState, type SaleRepository } from '../sale/sale.rows.js';
 import { isRunningFor, judgeEditor, notFound } from '../sale/draft/edit-sale.js';
 import { SaleStore } from '../sale/sale.store.js';
+import { maySee } from '../sale/sale.transitions.js';
 import { AudienceMembers } from './audience.members.js';
 
 const guestsPerPage = 10_000;
@@ -99,6 +100,16 @@ export class AudienceController {
       await tx.query('INSERT INTO audience_guest (sale_id, hash) VALUES ($1, $2)', [saleId, hash]);
       return accept({ saleId });
     });
+  }
+
+  /** Refuses with `NOT_FOUND` if the actor may not see the sale. */
+  @Answers('count-audience')
+  async count({ actor, saleId }: Ask<'count-audience'>): Promise<Answer<'count-audience'>> {
+    const sale = await this.sales.find(saleId);
+    if (!sale || !maySee(sale, actor)) return notFound();
+    const { accounts, codes } = await this.members.count(saleId);
+    const { guests, joined } = await this.members.countGuests(saleId);
+    return accept({ accounts: accounts + guests, codes, joined });
   }
 
   @Answers('list-audience')

@@ -57,6 +57,18 @@ async function members(saleId: string, ...accounts: string[]): Promise<boolean[]
 }
 
 describe('an audience', () => {
+  it('is counted with all who came later, but not for other merchants', async () => {
+    const { id: saleId } = await draft({ accounts: ['ada', 'bob'] });
+    const codes = ['first-code', 'second-code'].map((code) => ({ code, uses: 5 }));
+    await client.ask('add-audience-codes', { actor: merchant, saleId, codes });
+    await approve(saleId);
+    await client.ask('add-audience', { actor: merchant, saleId, accounts: ['bob', 'cem'] });
+    await client.ask('join-audience', { saleId, accountId: 'dan', code: 'first-code' });
+    const count = (actor: Actor) => client.ask('count-audience', { actor, saleId });
+    expect(await count(merchant)).toEqual({ ok: true, value: { accounts: 4, codes: 2, joined: 1 } });
+    expect(await count({ ...merchant, accountId: 'merchant-2' })).toMatchObject({ code: 'NOT_FOUND' });
+  });
+
   it('is set with the sale, returned, replaced and removed, and stays when other fields change', async () => {
     const sale = await draft({ accounts: ['ann', 'ben'] });
     expect(sale.audience).toEqual({ accounts: ['ann', 'ben'] });

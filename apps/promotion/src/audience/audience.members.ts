@@ -80,6 +80,16 @@ export class AudienceMembers {
     return row!;
   }
 
+  /** The accounts that came after the approval, and those of them that have used a code. */
+  async countGuests(saleId: string): Promise<{ guests: number; joined: number }> {
+    const [row] = await this.database.query<{ guests: number; joined: number }>(
+      `SELECT (SELECT count(*)::int FROM audience_guest WHERE sale_id = $1) AS guests,
+         (SELECT coalesce(sum(used), 0)::int FROM audience_code WHERE sale_id = $1) AS joined`,
+      [saleId],
+    );
+    return row!;
+  }
+
   /** Whether the audience has neither members nor codes, so that no account may buy. */
   async isEmpty(saleId: string): Promise<boolean> {
     const rows = await this.database.query(

@@ -129,6 +129,7 @@ export const operationRoutes = {
   listSaleTotals: "GET /v1/admin/sale-totals",
   getInventory: "GET /v1/admin/inventory/{skuId}",
   setInventory: "PUT /v1/admin/inventory/{skuId}",
+  getAudience: "GET /v1/admin/sales/{id}/audience",
   importAudience: "POST /v1/admin/sales/{id}/audience",
   addAudienceCodes: "POST /v1/admin/sales/{id}/audience-codes",
   getBlockedAccount: "GET /v1/admin/block-list/{accountId}",
@@ -277,6 +278,7 @@ export const operationRoles = {
   listSaleTotals: ["merchant","approver","operator","auditor"],
   getInventory: ["operator"],
   setInventory: ["operator"],
+  getAudience: ["merchant","approver","operator","auditor"],
   importAudience: ["merchant"],
   addAudienceCodes: ["merchant"],
   getBlockedAccount: ["operator","support"],
@@ -359,6 +361,7 @@ export const operationRights = {
   getWithdrawal: ["read-orders"],
   getSaleResult: ["manage-sales"],
   listSaleTotals: ["manage-sales"],
+  getAudience: ["manage-sales"],
   importAudience: ["manage-sales"],
   addAudienceCodes: ["manage-sales"],
 } as const;

@@ -2189,6 +2189,14 @@ export interface Schemas {
         /** @description Units that a new sale can offer. */
         free?: number;
     };
+    AudienceSize: {
+        /** @description All accounts that may buy: listed, uploaded, or joined with a code. */
+        accounts: number;
+        /** @description Also those that are used up. */
+        codes: number;
+        /** @description The accounts that have joined with a code. */
+        joined: number;
+    };
     AudienceImport: {
         accounts: Schemas["Account"][];
     };
@@ -4287,6 +4295,16 @@ export interface Operations {
         answer: Schemas["Inventory"];
         /** @constant */
         answerName: "Inventory";
+    };
+    getAudience: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["AudienceSize"];
+        /** @constant */
+        answerName: "AudienceSize";
     };
     importAudience: {
         input: {

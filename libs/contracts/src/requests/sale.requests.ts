@@ -98,6 +98,7 @@ export const saleRequests = {
     added: number;
     duplicates: number;
   }>(),
+  'count-audience': toPromotion({ actor, saleId }).outcome<View.Schema<'AudienceSize'>>(),
   'add-audience-codes': toPromotion({
     actor,
     saleId,

@@ -22,6 +22,21 @@ export const codeLayout: Layout<'code' | 'pin'> = {
   },
 };
 
+export const invitationLayout: Layout<'code' | 'uses'> = {
+  fields: ['code', 'uses'],
+  rules: {
+    code: {
+      ...codeLayout.rules.code,
+      headings: `${codeLayout.rules.code.headings} invitation invitationcode invitecode presalecode accesscode 邀请码`,
+    },
+    uses: {
+      headings: 'uses maxuses usagelimit 可用次数 次数',
+      words: /\buses\b|usage|次数/i,
+      isCostly: true,
+    },
+  },
+};
+
 export const accountLayout: Layout<'account'> = {
   fields: ['account'],
   rules: {

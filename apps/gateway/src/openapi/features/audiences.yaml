@@ -4,6 +4,18 @@ tags: [{ name: Admin }]
 
 paths:
   /v1/admin/sales/{id}/audience:
+    get:
+      operationId: getAudience
+      summary: The size of a sale's audience
+      description: Accounts and codes are stored as hashes, so they can only be counted.
+      x-roles: [merchant, approver, operator, auditor]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The numbers. All are 0 if everybody may buy.
+          content: { application/json: { schema: { $ref: '#/components/schemas/AudienceSize' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
     post:
       operationId: importAudience
       summary: Add accounts to the audience of a sale
@@ -96,6 +108,13 @@ paths:
 
 components:
   schemas:
+    AudienceSize:
+      type: object
+      required: [accounts, codes, joined]
+      properties:
+        accounts: { type: integer, description: 'All accounts that may buy: listed, uploaded, or joined with a code.' }
+        codes: { type: integer, description: Also those that are used up. }
+        joined: { type: integer, description: The accounts that have joined with a code. }
     AudienceImport:
       type: object
       required: [accounts]

@@ -1,0 +1,82 @@
+import { cellText, ColumnCheck } from '@floodgate/contracts/tables';
+import { countIn, linesIn } from '../parts/typed.js';
+import type { FieldRow } from '../spreadsheet/columns/opened-file.js';
+import { accountsIn, isAccount } from '../spreadsheet/lists/accounts.js';
+import { exactText } from '../spreadsheet/lists/list-table.js';
+
+export interface Invitation {
+  code: string;
+  /** How many accounts can join with it. */
+  uses: number;
+}
+
+/** The entries of a list, each once, and the rows that have something else. */
+export interface Entries<Entry> {
+  entries: Entry[];
+  refused: number[];
+}
+
+export const usesMax = 1_000_000_000;
+/** So many values show what a column contains. */
+const learned = 500;
+
+/** The API would store `@example.com` as the name of one account, and let none of the domain's people in. */
+export const isDomain = (text: string): boolean => /^\*?@\S+\.\S+$/.test(text);
+const isCode = (text: string): boolean => text.length >= 8 && text.length <= 100 && !/\p{C}/u.test(text);
+
+/** One account in each line. A line may also have several mail addresses, as mail programs copy them. */
+export function typedAccounts(typed: string): Entries<string> {
+  const all = linesIn(typed).flatMap(({ number, text }) => {
+    const parts = /@.*@/.test(text) ? text.split(/[\s,;，；]+/) : [text.replace(/[,;，；]$/, '')];
+    return parts.filter(Boolean).map((account) => ({ number, account }));
+  });
+  const wrong = all.filter(({ account }) => !isAccount(account) || isDomain(account) || /<.*@.*>/.test(account));
+  const refused = new Set(wrong.map(({ number }) => number));
+  const entries = all.filter(({ number }) => !refused.has(number)).map(({ account }) => account);
+  return { entries: [...new Set(entries)], refused: [...refused] };
+}
+
+export function fileAccounts(rows: readonly FieldRow<'account'>[]): Entries<string> {
+  const domains = new Set(rows.filter(({ values }) => isDomain(String(values.account).trim())));
+  const { accounts, refused } = accountsIn(rows.filter((row) => !domains.has(row)));
+  return {
+    entries: accounts,
+    refused: [...refused, ...[...domains].map(({ number }) => number)].sort((a, b) => a - b),
+  };
+}
+
+export function typedCodes(typed: string, uses: number): Entries<Invitation> {
+  const lines = linesIn(typed);
+  const codes = new Set(lines.map(({ text }) => text).filter(isCode));
+  const refused = lines.filter(({ text }) => !isCode(text)).map(({ number }) => number);
+  return { entries: [...codes].map((code) => ({ code, uses })), refused };
+}
+
+/** A row without a number of uses admits one account. */
+export function fileCodes(rows: readonly FieldRow<'code' | 'uses'>[]): Entries<Invitation> {
+  const codes = rows.map(({ values }) => cellText(exactText(values.code ?? '')));
+  const column = new ColumnCheck('code');
+  column.learn(codes.slice(0, learned));
+  const [entries, refused] = [new Map<string, Invitation>(), new Array<number>()];
+  for (const [at, { number, values }] of rows.entries()) {
+    const code = codes[at]!;
+    const uses = countIn(String(values.uses ?? '').trim() || '1', usesMax);
+    if (uses === null || !isCode(code) || column.faultOf(code) !== null) refused.push(number);
+    else if (!entries.has(code)) entries.set(code, { code, uses });
+  }
+  return { entries: [...entries.values()], refused };
+}
+
+/** 32 signs, so each is equally likely. I, O, 0 and 1 are missing, because people confuse them. */
+const signs = 'ABCDEFGHJKLMNPQRSTUVWXYZ23456789';
+
+/** Codes such as `K7PM-2XQD-9HTA`, with 60 random bits. No spreadsheet takes them for a number, a date or a formula. */
+export function newCodes(count: number, uses: number): Invitation[] {
+  const group = (): string =>
+    Array.from(crypto.getRandomValues(new Uint8Array(4)), (byte) => signs[byte % signs.length]).join('');
+  return Array.from({ length: count }, () => ({ code: `${group()}-${group()}-${group()}`, uses }));
+}
+
+/** Only for codes of {@link newCodes}, which need no quotes. */
+export const codesCsv = (codes: readonly Invitation[]): string =>
+  ['code,uses', ...codes.map(({ code, uses }) => `${code},${uses}`), ''].join('\r\n');

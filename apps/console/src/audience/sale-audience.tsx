@@ -1,0 +1,74 @@
+import { formatCount, type Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { may } from '../frame/may.js';
+import type { Me } from '../frame/page.js';
+import { useAnswer } from '../parts/answer.js';
+import { Facts } from '../parts/facts.js';
+import { Fault } from '../parts/fault.js';
+import { AddAccounts } from './add-accounts.js';
+import { AddInvitations } from './add-invitations.js';
+import { GeneratedCodes } from './generated-codes.js';
+import type { Invitation } from './members.js';
+import { useMemberTexts } from './members.texts.js';
+import './audience.css';
+
+/** Who can buy. A draft can get an audience; that of an approved sale can only grow. */
+export function SaleAudience({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.Element | null {
+  const t = useMemberTexts();
+  const [dialog, setDialog] = useState<'accounts' | 'codes' | null>(null);
+  const [batches, setBatches] = useState<readonly Invitation[][]>([]);
+  const { id, state, audience } = sale;
+  const isCounted = Boolean(audience) && may(me, 'getAudience', sale);
+  const { value: size, fault, reload } = useAnswer('getAudience', isCounted && { path: { id } });
+  const isDraft = state === 'DRAFT' || state === 'REJECTED';
+  const canGrow = Boolean(audience) && ['APPROVED', 'ARMED', 'OPEN', 'PAUSED'].includes(state);
+  const mayAdd = may(me, 'importAudience', sale) && (isDraft || canGrow);
+  if (!audience && !mayAdd) return null;
+  const effect = audience ? (isDraft ? null : t.forGood) : t.restricts;
+  const adding = { saleId: id, effect, onClose: () => setDialog(null) };
+  return (
+    <section class="sale-audience sale-part" aria-label={t.title}>
+      <h2>{t.title}</h2>
+      <p class="terms">{audience ? t.restricted : t.everybody}</p>
+      <Fault fault={fault} onRetry={reload} />
+      {size && size.accounts + size.codes === 0 && <p class="notice warn">{t.nobody}</p>}
+      {size && (
+        <Facts
+          rows={[
+            [t.accounts, formatCount(size.accounts)],
+            [t.codes, formatCount(size.codes)],
+            [t.joined, size.codes > 0 && !isDraft ? formatCount(size.joined) : null],
+          ]}
+        />
+      )}
+      {audience && audience.accounts.length > 0 && (
+        <details>
+          <summary>{t.named(audience.accounts.length)}</summary>
+          <textarea readOnly aria-label={t.accounts} value={audience.accounts.join('\n')} />
+        </details>
+      )}
+      {batches.map((codes) => (
+        <GeneratedCodes
+          key={codes[0]?.code}
+          codes={codes}
+          onDone={() => setBatches(batches.filter((other) => other !== codes))}
+        />
+      ))}
+      {mayAdd && (
+        <div class="row">
+          <button name="accounts" onClick={() => setDialog('accounts')}>
+            {t.addAccounts}
+          </button>
+          <button name="invitations" onClick={() => setDialog('codes')}>
+            {t.addCodes}
+          </button>
+        </div>
+      )}
+      {dialog === 'accounts' && <AddAccounts {...adding} />}
+      {dialog === 'codes' && (
+        <AddInvitations {...adding} onGenerated={(codes) => setBatches((last) => [...last, codes])} />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,95 @@
+import type { Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { useAction } from '../../parts/action.js';
+import { Confirm } from '../../parts/confirm.js';
+import { DialogForm } from '../../parts/dialog-form.js';
+import { Facts } from '../../parts/facts.js';
+import { Input } from '../../parts/field.js';
+import type { Entered } from '../../parts/form.js';
+import { say } from '../../parts/notice.js';
+import { timeText, useLanguage } from '../../parts/values.js';
+import type { CardProps } from '../connection-list.js';
+import { isGivenSecret, targetOf } from '../connection.js';
+import { useConnectionTexts } from '../connections.texts.js';
+import { Technical } from '../../parts/technical.js';
+import { usePartnerTexts } from './partners.texts.js';
+
+type Props = CardProps<Schemas['Partner']>;
+
+const skusShown = 5;
+
+/** One sales partner. */
+export function PartnerCard({ row, onEdit, onSecret }: Props): JSX.Element {
+  const [t, common] = [usePartnerTexts(), useConnectionTexts()];
+  const [isChanging, setChanging] = useState(false);
+  const { name, skuIds, waiting } = row;
+  return (
+    <article class="card connection">
+      <h2>{name}</h2>
+      {row.warning && <p class="notice warn">{t.unsettled}</p>}
+      {waiting > 0 && (
+        <div class="notice warn">
+          <p>{t.waiting(waiting)}</p>
+          {row.lastError && <Technical text={row.lastError} />}
+        </div>
+      )}
+      <Facts
+        rows={[
+          [t.platform, row.dialect === 'douyin' ? t.dialects.douyin : t.dialects.floodgate],
+          [t.skus, skuIds.length > skusShown ? t.skuCount(skuIds.length) : skuIds.join(', ')],
+          [t.address, row.callbackUrl],
+          [t.store, row.storeId ?? null],
+        ]}
+      />
+      <div class="row">
+        <button onClick={onEdit}>{common.edit}</button>
+        <button onClick={() => setChanging(true)}>{common.changeSecret}</button>
+        <Confirm
+          title={common.removeTitle(name)}
+          action={common.remove}
+          isDangerous
+          done={common.removed(name)}
+          onConfirm={(run) => run('removePartner', targetOf(row))}
+        >
+          <p>{t.removeHint}</p>
+        </Confirm>
+      </div>
+      {isChanging && <ChangeSecret {...{ row, onSecret }} onClose={() => setChanging(false)} />}
+    </article>
+  );
+}
+
+/** Douyin makes its secrets itself. For other partners, the platform makes one. */
+function ChangeSecret({
+  row,
+  onSecret,
+  onClose,
+}: Pick<Props, 'row' | 'onSecret'> & { onClose: () => void }): JSX.Element {
+  const [t, common] = [usePartnerTexts(), useConnectionTexts()];
+  const language = useLanguage();
+  const { run, isBusy, fault } = useAction();
+  const [isWrong, setWrong] = useState(false);
+  const isGiven = row.dialect === 'douyin';
+  const change = async ({ text }: Entered): Promise<void> => {
+    const given = text('secret').trim();
+    const isValid = !isGiven || isGivenSecret(given);
+    setWrong(!isValid);
+    if (!isValid) return;
+    const answer = await run('changePartnerSecret', { ...targetOf(row), body: isGiven ? { secret: given } : {} });
+    if (!answer.ok) return;
+    const { secret, untilAt } = answer.value;
+    onClose();
+    if (secret) onSecret({ name: row.name, secret, untilAt });
+    else say(common.oldUntil(timeText(untilAt, language)));
+  };
+  const title = common.changeSecretTitle(row.name);
+  return (
+    <DialogForm action={common.changeSecret} onSend={change} {...{ title, isBusy, fault, onClose }}>
+      <p>{common.changeSecretHint}</p>
+      {isGiven && (
+        <Input label={t.secret} name="secret" autoComplete="off" fault={isWrong ? common.faults.secret : null} />
+      )}
+    </DialogForm>
+  );
+}

@@ -1,0 +1,81 @@
+import type { Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { useAction } from '../../parts/action.js';
+import { DialogForm, isRefused } from '../../parts/dialog-form.js';
+import { Field, Input, Select } from '../../parts/field.js';
+import type { Entered } from '../../parts/form.js';
+import { say } from '../../parts/notice.js';
+import type { FormProps } from '../connection-list.js';
+import { nameFault, readPartner, targetOf, type Faults, type PartnerField } from '../connection.js';
+import { useConnectionTexts } from '../connections.texts.js';
+import { usePartnerTexts } from './partners.texts.js';
+
+const douyinUrl = 'https://open.douyin.com';
+
+/** Adds or edits a partner. Its name and its platform cannot change. */
+export function PartnerForm({
+  merchantId,
+  saved,
+  taken,
+  onSecret,
+  onClose,
+}: FormProps<Schemas['Partner']>): JSX.Element {
+  const [t, common] = [usePartnerTexts(), useConnectionTexts()];
+  const { run, isBusy, fault, forget } = useAction();
+  const [dialect, setDialect] = useState(saved?.dialect ?? 'floodgate');
+  const [faults, setFaults] = useState<Faults<PartnerField>>({});
+  const isDouyin = dialect === 'douyin';
+  const save = async ({ text }: Entered): Promise<void> => {
+    const name = saved?.name ?? text('name').trim();
+    const read = readPartner(text, dialect, !saved);
+    const found = { ...read.faults, name: saved ? null : nameFault(name, taken) };
+    forget();
+    setFaults(found);
+    if (Object.values(found).some(Boolean)) return;
+    const answer = await run('savePartner', { ...targetOf({ name, merchantId }), body: read.body });
+    if (!answer.ok)
+      return setFaults({
+        name: isRefused(answer, 'name') ? 'taken' : null,
+        callbackUrl: isRefused(answer, 'callbackUrl') ? 'unreachable' : null,
+      });
+    onClose();
+    if (answer.value.secret) onSecret({ name, secret: answer.value.secret });
+    else say(saved || isDouyin ? common.saved(name) : common.savedEarlier(name));
+  };
+  const faultOf = (field: PartnerField) => faults[field] && common.faults[faults[field]];
+  const input = (name: PartnerField, value?: string | null) =>
+    ({ name, defaultValue: value ?? '', fault: faultOf(name), autoComplete: 'off', autoCapitalize: 'off' }) as const;
+  return (
+    <DialogForm
+      title={saved ? common.editTitle(saved.name) : t.add}
+      action={saved ? common.save : t.add}
+      fault={Object.values(faults).some(Boolean) ? null : fault}
+      onSend={save}
+      {...{ isBusy, onClose }}
+    >
+      {!saved && <Input label={common.name} hint={t.nameHint} {...input('name')} />}
+      {!saved && (
+        <Select
+          label={t.platform}
+          name="dialect"
+          options={Object.entries(t.dialects)}
+          value={dialect}
+          onChoose={setDialect}
+        />
+      )}
+      <Field label={t.skus} hint={t.skusHint} fault={faultOf('skuIds')}>
+        <textarea name="skuIds" spellcheck={false} defaultValue={saved?.skuIds.join('\n')} />
+      </Field>
+      <Input
+        key={dialect}
+        label={isDouyin ? t.douyinUrl : t.callback}
+        hint={!isDouyin && t.callbackHint}
+        {...input('callbackUrl', !saved && isDouyin ? douyinUrl : saved?.callbackUrl)}
+      />
+      {isDouyin && <Input label={t.clientKey} {...input('clientKey', saved?.clientKey)} />}
+      {isDouyin && !saved && <Input label={t.secret} {...input('secret')} />}
+      {isDouyin && <Input label={t.store} hint={t.storeHint} {...input('storeId', saved?.storeId)} />}
+    </DialogForm>
+  );
+}

@@ -1,0 +1,56 @@
+import { formatCount } from '@floodgate/client';
+import { textsOf } from '@floodgate/pages';
+import { counted } from '../../parts/words.js';
+
+export const usePartnerTexts = textsOf({
+  en: {
+    title: 'Sales partners',
+    about: 'A partner sells your vouchers on its own platform, from the same stock as your sales.',
+    none: 'No partners yet',
+    noneNext: 'Add a partner, and choose the vouchers that it can sell.',
+    add: 'Add partner',
+    nameHint:
+      'For example “city-deals”. It is part of the address that the partner calls, and cannot be changed later.',
+    platform: 'Platform',
+    dialects: { floodgate: 'Floodgate partner API', douyin: 'Douyin' },
+    skus: 'Voucher SKUs',
+    skusHint: 'One per line. The partner can sell these vouchers in all of your sales.',
+    skuCount: (count: number) => counted(count, 'voucher'),
+    address: 'Partner URL',
+    callback: 'Callback URL (optional)',
+    callbackHint: 'Where the partner receives updates about its orders.',
+    douyinUrl: 'Douyin API URL',
+    clientKey: 'Client key',
+    secret: 'Client secret from Douyin',
+    store: 'Store ID',
+    storeHint: 'The POI ID of your store. Douyin needs it to pay you for redeemed vouchers.',
+    unsettled:
+      'Redeemed vouchers are not reported, so Douyin does not pay for them. Add your store ID and the API URL.',
+    waiting: (count: number) => `${counted(count, 'order')} could not be completed with this partner. We keep trying.`,
+    removeHint: 'The partner can no longer sell or refund vouchers. Vouchers that it has sold stay valid.',
+  },
+  'zh-CN': {
+    title: '销售渠道',
+    about: '渠道方在自己的平台上销售您的券，与您的活动共用库存。',
+    none: '还没有销售渠道',
+    noneNext: '添加渠道，并选择允许其销售的券。',
+    add: '添加渠道',
+    nameHint: '例如“city-deals”。名称是渠道方调用地址的一部分，保存后不可修改。',
+    platform: '平台',
+    dialects: { floodgate: 'Floodgate 渠道接口', douyin: '抖音' },
+    skus: '券的 SKU',
+    skusHint: '每行一个。渠道方可在您的所有活动中销售这些券。',
+    skuCount: (count) => `${formatCount(count)} 种券`,
+    address: '渠道地址',
+    callback: '回调地址（选填）',
+    callbackHint: '渠道方用于接收订单更新的地址。',
+    douyinUrl: '抖音接口地址',
+    clientKey: 'Client Key',
+    secret: '抖音应用密钥',
+    store: '门店 ID',
+    storeHint: '门店的 POI ID，抖音据此结算已核销的券。',
+    unsettled: '核销记录未上报，抖音不会结算。请填写门店 ID 和接口地址。',
+    waiting: (count) => `${formatCount(count)} 个订单未能与此渠道完成处理，系统将持续重试。`,
+    removeHint: '该渠道将无法再售券或退款，已售出的券仍然有效。',
+  },
+});

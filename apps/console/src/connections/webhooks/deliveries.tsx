@@ -1,0 +1,100 @@
+import type { Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { useAction } from '../../parts/action.js';
+import { useAnswer } from '../../parts/answer.js';
+import { Dialog } from '../../parts/confirm.js';
+import { DialogForm } from '../../parts/dialog-form.js';
+import { Fault } from '../../parts/fault.js';
+import { Input } from '../../parts/field.js';
+import { Submit } from '../../parts/form.js';
+import { isoOf, localTime } from '../../parts/local-time.js';
+import { say } from '../../parts/notice.js';
+import { timeText, useLanguage } from '../../parts/values.js';
+import { targetOf } from '../connection.js';
+import { Technical } from '../../parts/technical.js';
+import { useWebhookTexts } from './webhooks.texts.js';
+
+interface Props {
+  webhook: Schemas['Webhook'];
+  onClose: () => void;
+}
+
+const looks = { WAITING: 'warn', ACCEPTED: 'good', SKIPPED: 'bad' };
+const hourMs = 3_600_000;
+
+/** The events that the server has refused. Those that it still lacks can be sent again. */
+export function Failures({ webhook, onClose }: Props): JSX.Element {
+  const t = useWebhookTexts();
+  const language = useLanguage();
+  const { value, fault, reload } = useAnswer('listWebhookFailures', targetOf(webhook));
+  const action = useAction();
+  const missing = value?.items.filter(({ state }) => state !== 'ACCEPTED').map(({ number }) => number) ?? [];
+  const first = Math.min(...missing);
+  const send = async (): Promise<void> => {
+    if (action.isBusy) return;
+    if (!(await action.run('sendEventsAgain', { ...targetOf(webhook), body: { after: first - 1 } })).ok) return;
+    say(t.sending);
+    onClose();
+  };
+  return (
+    <Dialog title={t.failuresOf(webhook.name)} onClose={onClose}>
+      <Fault fault={fault} onRetry={reload} />
+      {value && <p>{value.items.length > 0 ? t.failuresHint : t.noFailures}</p>}
+      <ol class="failures">
+        {value?.items.map(({ number, state, attempts, status, answer, failedAt, nextAttemptAt }) => (
+          <li key={number}>
+            <div class="row">
+              <b>{t.event(number)}</b> <span class={`chip ${looks[state]}`}>{t.failureStates[state]}</span>
+            </div>
+            <p>{t.answered(status)}</p>
+            <small>
+              {t.attempts(attempts, timeText(failedAt, language))}{' '}
+              {nextAttemptAt && t.next(timeText(nextAttemptAt, language))}
+            </small>
+            {answer && <Technical text={answer} />}
+          </li>
+        ))}
+      </ol>
+      {missing.length > 0 ? (
+        <>
+          <p>{t.againFrom(first)}</p>
+          <Submit
+            action={t.again}
+            onClick={send}
+            other={[t.close, onClose]}
+            isBusy={action.isBusy}
+            fault={action.fault}
+          />
+        </>
+      ) : (
+        <Submit action={t.close} onClick={onClose} />
+      )}
+    </Dialog>
+  );
+}
+
+/** Sends all events since a time again, for a server that has lost them. */
+export function SendAgain({ webhook, onClose }: Props): JSX.Element {
+  const t = useWebhookTexts();
+  const { run, isBusy, fault } = useAction();
+  const [since, setSince] = useState(() => localTime(new Date(Date.now() - hourMs).toISOString()).slice(0, 16));
+  const isPast = Date.parse(since) < Date.now();
+  const send = async (): Promise<void> => {
+    if (!isPast || !(await run('sendEventsAgain', { ...targetOf(webhook), body: { since: isoOf(since) } })).ok) return;
+    say(t.sending);
+    onClose();
+  };
+  return (
+    <DialogForm title={t.againTitle(webhook.name)} action={t.again} onSend={send} {...{ isBusy, fault, onClose }}>
+      <Input
+        label={t.since}
+        hint={t.sinceHint}
+        type="datetime-local"
+        value={since}
+        fault={isPast ? null : t.notPast}
+        onText={setSince}
+      />
+    </DialogForm>
+  );
+}

@@ -1,0 +1,100 @@
+import { formatCount, type Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { Output } from '../../frame/api.js';
+import { useAction, type Action } from '../../parts/action.js';
+import { Confirm } from '../../parts/confirm.js';
+import { Facts } from '../../parts/facts.js';
+import { Fault } from '../../parts/fault.js';
+import { keysOf } from '../../parts/keys-of.js';
+import { Time } from '../../parts/values.js';
+import type { CardProps } from '../connection-list.js';
+import { targetOf } from '../connection.js';
+import { useConnectionTexts } from '../connections.texts.js';
+import { Technical } from '../../parts/technical.js';
+import { Failures, SendAgain } from './deliveries.js';
+import { useWebhookTexts } from './webhooks.texts.js';
+
+type Webhook = Schemas['Webhook'];
+
+/** One webhook: whether it works, and all that can be done with it. */
+export function WebhookCard({ row, isOwn, onEdit, onSecret }: CardProps<Webhook>): JSX.Element {
+  const [t, common] = [useWebhookTexts(), useConnectionTexts()];
+  const action = useAction();
+  const [tested, setTested] = useState<(Output<'testWebhook'> & { url: string }) | null>(null);
+  const [dialog, setDialog] = useState<'failures' | 'again' | null>(null);
+  const { name, url } = row;
+  const target = targetOf(row);
+  const test = async (): Promise<void> => {
+    if (action.isBusy) return;
+    setTested(null);
+    const answer = await action.run('testWebhook', target);
+    if (answer.ok) setTested({ ...answer.value, url });
+  };
+  const changeSecret = async (run: Action['run']) => {
+    const answer = await run('changeWebhookSecret', target);
+    if (answer.ok) onSecret({ name, ...answer.value });
+    return answer;
+  };
+  return (
+    <article class="card connection">
+      <Standing webhook={row} isOwn={isOwn} />
+      {tested?.url === url && (
+        <div class={tested.accepted ? 'notice' : 'notice fault'} role="status">
+          <p>{tested.accepted ? t.testAccepted : t.answered(tested.status)}</p>
+          {!tested.accepted && tested.answer && <Technical text={tested.answer} />}
+        </div>
+      )}
+      <Fault fault={action.fault} />
+      <div class="row">
+        <button name="test" aria-busy={action.isBusy} onClick={() => void test()}>
+          {t.test}
+        </button>
+        <button name="failures" onClick={() => setDialog('failures')}>
+          {t.failures}
+        </button>
+        <button onClick={() => setDialog('again')}>{t.again}</button>
+        <button onClick={onEdit}>{common.edit}</button>
+        <Confirm title={common.changeSecretTitle(name)} action={common.changeSecret} onConfirm={changeSecret}>
+          <p>{common.changeSecretHint}</p>
+        </Confirm>
+        <Confirm
+          title={common.removeTitle(name)}
+          action={common.remove}
+          isDangerous
+          done={common.removed(name)}
+          onConfirm={(run) => run('removeWebhook', target)}
+        >
+          <p>{t.removeHint}</p>
+        </Confirm>
+      </div>
+      {dialog === 'failures' && <Failures webhook={row} onClose={() => setDialog(null)} />}
+      {dialog === 'again' && <SendAgain webhook={row} onClose={() => setDialog(null)} />}
+    </article>
+  );
+}
+
+function Standing({ webhook, isOwn }: { webhook: Webhook; isOwn: boolean }): JSX.Element {
+  const [t, common] = [useWebhookTexts(), useConnectionTexts()];
+  const { name, url, types, accepted, refused, lastAcceptedAt, merchantId } = webhook;
+  const state = refused > 0 ? 'bad' : accepted > 0 ? 'good' : 'muted';
+  const chosen = keysOf(t.types).filter((type) => types?.includes(type));
+  return (
+    <>
+      <div class="head">
+        <h2>{name}</h2>
+        <span class={`chip ${state}`}>{t.states[state]}</span>
+      </div>
+      <p class="quoted">{url}</p>
+      {refused > 0 && <p class="notice warn">{t.waiting(refused)}</p>}
+      <Facts
+        rows={[
+          [t.events, types ? chosen.map((type) => t.types[type]).join(', ') : t.all],
+          [t.delivered, formatCount(accepted)],
+          [t.lastDelivered, lastAcceptedAt && <Time key="last" iso={lastAcceptedAt} />],
+          [common.merchant, isOwn ? null : merchantId],
+        ]}
+      />
+    </>
+  );
+}

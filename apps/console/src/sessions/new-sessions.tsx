@@ -1,0 +1,98 @@
+import type { Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { addressOf } from '../frame/place.js';
+import { useAction } from '../parts/action.js';
+import { DialogForm } from '../parts/dialog-form.js';
+import { Input, Select } from '../parts/field.js';
+import { keysOf } from '../parts/keys-of.js';
+import { say } from '../parts/notice.js';
+import { timeText, useLanguage } from '../parts/values.js';
+import { copiesMax, joins, membersOf, openingFaults, openingsOf, type Rhythm } from './series.js';
+import { useSessionTexts } from './sessions.texts.js';
+
+type Sale = Schemas['Sale'];
+
+/** Makes an activity whose sessions are copies of a sale. */
+export function NewSessions({ sale, onClose }: { sale: Sale; onClose: () => void }): JSX.Element {
+  const t = useSessionTexts();
+  const language = useLanguage();
+  const { run, isBusy, fault } = useAction();
+  const own = Number(joins(sale));
+  const [rhythm, setRhythm] = useState<Rhythm>('day');
+  const [openings, setOpenings] = useState(() => openingsOf(sale, rhythm, Math.min(2, copiesMax(sale)), Date.now()));
+  const [title, setTitle] = useState(sale.title);
+  const [isOneEach, setOneEach] = useState(false);
+  const [wasTried, setTried] = useState(false);
+  const faults = openingFaults(sale, openings, isOneEach, Date.now());
+  const create = async (): Promise<void> => {
+    setTried(true);
+    if (title.trim() === '' || faults.some(Boolean)) return;
+    const body = { title: title.trim(), oneSessionPerBuyer: isOneEach, ...membersOf(sale, openings) };
+    const answer = await run('createActivity', { body });
+    if (!answer.ok) return;
+    onClose();
+    say(t.created(answer.value.sessions.length));
+    if (!joins(sale)) location.hash = addressOf('sales', [answer.value.sessions[0]!.saleId]);
+  };
+  const repeat = (chosen: Rhythm, count: number): void => {
+    setRhythm(chosen);
+    setOpenings(openingsOf(sale, chosen, count, Date.now()));
+  };
+  const rhythms = keysOf(t.rhythms).map((one) => [one, t.rhythms[one]] as const);
+  const counts = Array.from({ length: copiesMax(sale) }, (_, at) => [at + 1, at + 1 + own] as const);
+  return (
+    <DialogForm
+      title={t.repeat}
+      action={t.create(openings.length + own)}
+      onSend={create}
+      {...{ isBusy, fault, onClose }}
+    >
+      <p>{joins(sale) ? t.joins(timeText(sale.opensAt, language)) : t.isModel}</p>
+      {(sale.audience || sale.items.some(({ kind }) => kind === 'voucher')) && <p class="notice warn">{t.notCopied}</p>}
+      <Input
+        label={t.name}
+        name="title"
+        maxLength={500}
+        value={title}
+        fault={wasTried && title.trim() === '' ? t.noName : null}
+        onText={setTitle}
+      />
+      <div class="pair">
+        <Select label={t.rhythm} options={rhythms} value={rhythm} onChoose={(one) => repeat(one, openings.length)} />
+        <Select label={t.title} options={counts} value={openings.length} onChoose={(count) => repeat(rhythm, count)} />
+      </div>
+      {openings.map((opening, index) => (
+        <Input
+          key={index}
+          label={t.opening(index + 1 + own)}
+          type="datetime-local"
+          name="opening"
+          value={opening}
+          fault={wasTried && faults[index] ? t.faults[faults[index]] : null}
+          onText={(text) => setOpenings(openings.map((other, at) => (at === index ? text : other)))}
+        />
+      ))}
+      <OneEach sale={sale} isOn={isOneEach} onChange={setOneEach} />
+    </DialogForm>
+  );
+}
+
+function OneEach({
+  sale,
+  isOn,
+  onChange,
+}: {
+  sale: Sale;
+  isOn: boolean;
+  onChange: (isOn: boolean) => void;
+}): JSX.Element {
+  const t = useSessionTexts();
+  if (sale.latePayment === 'reacquire' || sale.returns === 'list') return <small>{t.noOneEach}</small>;
+  return (
+    <label class="tick">
+      <input type="checkbox" name="oneEach" checked={isOn} onChange={() => onChange(!isOn)} />
+      {t.oneEach}
+    </label>
+  );
+}

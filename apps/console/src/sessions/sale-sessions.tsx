@@ -1,0 +1,65 @@
+import { formatCount, type Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { may } from '../frame/may.js';
+import type { Me } from '../frame/page.js';
+import { addressOf } from '../frame/place.js';
+import { useAnswer } from '../parts/answer.js';
+import { Fault } from '../parts/fault.js';
+import { List } from '../parts/list.js';
+import { Time } from '../parts/values.js';
+import { StateChip } from '../sales/state-chip.js';
+import { NewSessions } from './new-sessions.js';
+import { copiesMax } from './series.js';
+import { SessionDecisions } from './session-decisions.js';
+import { useSessionTexts } from './sessions.texts.js';
+
+interface Props {
+  sale: Schemas['Sale'];
+  me: Me;
+}
+
+/** The activity of which a sale is a session, or the way to make one. */
+export function SaleSessions({ sale, me }: Props): JSX.Element | null {
+  const t = useSessionTexts();
+  const [isOpen, setOpen] = useState(false);
+  const id = sale.activityId;
+  if (id !== undefined) return may(me, 'getActivity', sale) ? <Activity {...{ sale, me, id }} /> : null;
+  if (!may(me, 'createActivity', sale) || copiesMax(sale) < 1) return null;
+  return (
+    <section class="sale-sessions sale-part" aria-label={t.title}>
+      <h2>{t.title}</h2>
+      <p class="terms">{t.none}</p>
+      <div class="row">
+        <button onClick={() => setOpen(true)}>{t.repeat}</button>
+      </div>
+      {isOpen && <NewSessions sale={sale} onClose={() => setOpen(false)} />}
+    </section>
+  );
+}
+
+function Activity({ sale, me, id }: Props & { id: string }): JSX.Element {
+  const t = useSessionTexts();
+  const { value: activity, fault, reload } = useAnswer('getActivity', { path: { id } });
+  if (!activity) return <Fault fault={fault} onRetry={reload} />;
+  return (
+    <section class="sale-sessions sale-part" aria-label={t.title}>
+      <h2>{t.of(activity.title)}</h2>
+      <p class="terms">{activity.oneSessionPerBuyer ? t.aboutOneEach : t.about}</p>
+      <List
+        title={t.title}
+        rows={activity.sessions}
+        idOf={({ saleId }) => saleId}
+        linkOf={({ saleId }) => addressOf('sales', [saleId])}
+        current={sale.id}
+        columns={[
+          { title: t.opens, show: ({ opensAt }) => <Time iso={opensAt} /> },
+          { title: t.closes, show: ({ closesAt }) => <Time iso={closesAt} /> },
+          { title: t.units, isNumber: true, show: ({ units }) => formatCount(units) },
+          { title: t.state, show: ({ state }) => <StateChip state={state} /> },
+        ]}
+      />
+      <SessionDecisions {...{ activity, me }} isSubmitter={sale.submittedBy === me.accountId} />
+    </section>
+  );
+}

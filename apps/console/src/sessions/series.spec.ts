@@ -1,0 +1,24 @@
+import { expect, it } from '@jest/globals';
+import { isoOf } from '../parts/local-time.js';
+import { copiesMax, membersOf, openingFaults, openingsOf } from './series.js';
+
+const times = { opensAt: isoOf('2030-03-29T18:00'), closesAt: isoOf('2030-03-29T19:00') };
+const draft = { id: 'mugs', state: 'DRAFT' as const, ...times, items: [], audience: { accounts: ['ada'] } };
+const ended = { ...draft, state: 'ENDED' as const };
+
+it('a series begins in the future, and keeps its time of day', () => {
+  expect(openingsOf(ended, 'day', 2, Date.parse('2030-03-30T20:00'))).toEqual(['2030-03-31T18:00', '2030-04-01T18:00']);
+});
+
+it('only a draft becomes a session itself', () => {
+  expect([draft, ended].map((sale) => membersOf(sale, []).saleIds)).toEqual([['mugs'], []]);
+  const large = { ...draft, audience: { accounts: Array.from({ length: 6_000 }, String) } };
+  expect([draft, ended, large].map(copiesMax)).toEqual([99, 100, 2]);
+});
+
+it('sessions need a pause only if a buyer gets one of them', () => {
+  const openings = ['2030-03-29T19:00', '2030-03-29T20:01', '2030-03-29T18:00', '2020-01-01T10:00', ''];
+  const faults = (isOneEach: boolean) => openingFaults(draft, openings, isOneEach, Date.parse('2030-01-01'));
+  expect(faults(true)).toEqual(['overlap', null, 'twice', 'past', 'missing']);
+  expect(faults(false)[0]).toBeNull();
+});

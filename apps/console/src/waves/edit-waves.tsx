@@ -1,0 +1,102 @@
+import type { Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { useAction } from '../parts/action.js';
+import { DialogForm } from '../parts/dialog-form.js';
+import { Input, Select } from '../parts/field.js';
+import { say } from '../parts/notice.js';
+import { itemsWith, planFaults, planOf, restOf, wavesMax, withWave, type WavePlan, type WaveRow } from './wave-plan.js';
+import { useWaveTexts } from './waves.texts.js';
+
+type Sale = Schemas['Sale'];
+
+/** Plans the waves of all products, or of one. */
+export function EditWaves({ sale, onClose }: { sale: Sale; onClose: () => void }): JSX.Element {
+  const t = useWaveTexts();
+  const { run, isBusy, fault } = useAction();
+  const products = sale.items.filter(({ quota }) => quota > 0);
+  const [plan, setPlan] = useState(() => planOf(sale, products.length === 1 ? products[0]!.skuId : null));
+  const [wasTried, setTried] = useState(false);
+  const { skuId, rows } = plan;
+  const save = async (): Promise<void> => {
+    setTried(true);
+    if (planFaults(sale, plan).some(({ at, share }) => at ?? share)) return;
+    const body = { items: itemsWith(sale, plan) };
+    const answer = await run('updateSale', { path: { id: sale.id }, query: { version: sale.version }, body });
+    if (!answer.ok) return;
+    say(answer.value.proposal ? t.proposed : t.saved);
+    onClose();
+  };
+  return (
+    <DialogForm title={t.plan} action={t.save} onSend={save} {...{ isBusy, fault, onClose }}>
+      {sale.state === 'APPROVED' && <p class="notice warn">{sale.proposal ? t.replacesProposal : t.needsApproval}</p>}
+      {products.length > 1 && (
+        <Select
+          label={t.products}
+          hint={skuId === null && t.allHint}
+          name="product"
+          options={[['', t.all], ...products.map((item) => [item.skuId, t.product(item.title, item.quota)] as const)]}
+          value={skuId ?? ''}
+          onChoose={(chosen) => setPlan(planOf(sale, chosen || null))}
+        />
+      )}
+      {rows.length === 0 ? <p>{t.atOpening}</p> : <Rows {...{ sale, plan, wasTried }} onChange={setPlan} />}
+      <div class="row">
+        {rows.length < wavesMax && (rows.length === 0 || restOf(sale, plan) > 1) && (
+          <button type="button" name="more" onClick={() => setPlan(withWave(sale, plan))}>
+            {t.add}
+          </button>
+        )}
+        {rows.length > 0 && (
+          <button type="button" onClick={() => setPlan({ skuId, rows: rows.slice(0, -1) })}>
+            {t.remove}
+          </button>
+        )}
+      </div>
+    </DialogForm>
+  );
+}
+
+interface RowsProps {
+  sale: Sale;
+  plan: WavePlan;
+  wasTried: boolean;
+  onChange: (plan: WavePlan) => void;
+}
+
+function Rows({ sale, plan, wasTried, onChange }: RowsProps): JSX.Element {
+  const t = useWaveTexts();
+  const { skuId, rows } = plan;
+  const faults = wasTried ? planFaults(sale, plan) : [];
+  const set = (index: number, change: Partial<WaveRow>): void =>
+    onChange({ skuId, rows: rows.map((row, at) => (at === index ? { ...row, ...change } : row)) });
+  return (
+    <ol>
+      {rows.map(({ at, share }, index) => {
+        const [isLast, fault] = [index === rows.length - 1, faults[index]];
+        return (
+          <li key={index} class="pair">
+            <Input
+              label={t.wave(index + 1)}
+              type="datetime-local"
+              name="at"
+              value={at}
+              fault={fault?.at && t.faults[fault.at]}
+              onText={(text) => set(index, { at: text })}
+            />
+            <Input
+              label={skuId === null ? t.percent : t.units}
+              name="share"
+              inputMode="numeric"
+              readOnly={isLast}
+              value={isLast ? Math.max(0, restOf(sale, plan)) : share}
+              hint={isLast && t.rest}
+              fault={fault?.share && t.faults[fault.share]}
+              onText={(text) => set(index, { share: text })}
+            />
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
