@@ -30,6 +30,6 @@ export const languageMutants: readonly Mutant[] = [
     file: 'libs/client/src/texts/buyer-language.ts',
     find: "return 'en';",
     replace: 'return language;',
-    test: { path: pagesTest, name: 'are English if the file de cannot be loaded' },
+    test: { path: pagesTest, name: 'cannot be loaded' },
   },
 ];

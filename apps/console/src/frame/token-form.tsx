@@ -1,4 +1,5 @@
 import { createClient, type Schemas } from '@floodgate/client';
+import { requestOf } from '@floodgate/contracts/api';
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { useFrameTexts } from './frame.texts.js';
@@ -14,7 +15,7 @@ export function TokenForm(): JSX.Element {
     const token = field.current?.value.replaceAll(/\s/g, '') ?? '';
     const expiresAtMs = expiryOf(token);
     if (expiresAtMs === null) return setFault('tokenRefused');
-    const me = await createClient({ token: () => token }).request<Schemas['Me']>('/v1/me');
+    const me = await createClient({ token: () => token }).request<Schemas['Me']>(requestOf('getMe', {}).path);
     if (me.ok) logins.set({ token, name: me.value.accountId, expiresAtMs });
     else setFault(me.status === 401 || me.status === 403 ? 'tokenRefused' : 'tokenUnchecked');
   };
