@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { Field, Input } from '../../parts/field.js';
 import { PictureField } from '../../pictures/picture-field.js';
 import { picturesIn, picturesMax } from '../../spreadsheet/products/check.js';
-import type { Field as Column } from '../../spreadsheet/products/product-columns.js';
+import { optionFields, type Field as Column } from '../../spreadsheet/products/product-columns.js';
 import { OptionFields } from './option-fields.js';
 import { useProductTexts } from './products.texts.js';
 import { VariantList, type ProductProps } from './variant-list.js';
@@ -21,6 +21,8 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
   const first = variants[0]!;
   const hasVariants = optionNamesOf(variants).some((_, option) => valuesOf(variants, option).length > 0);
   const title = typedIn(first, 'title');
+  // The check takes a product that has the name of another for a variant without options.
+  const isTaken = !hasVariants && faultOf(variants, optionFields) !== undefined;
   const field = (name: Column, placeholder = '') => {
     const isSame = variants.every((row) => typedIn(row, name) === typedIn(first, name));
     return {
@@ -34,7 +36,7 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
     onChange(variants.map((row) => (typedIn(row, name) === typedIn(first, name) ? withText(row, name, text) : row)));
   return (
     <div class="card product-card" role="group" aria-label={title || t.newProduct}>
-      <Input {...field('title')} label={t.name} />
+      <Input {...field('title')} {...(isTaken && { fault: t.faults.repeated })} label={t.name} />
       <PictureField
         label={t.pictures}
         fault={faultOf([first], ['imageUrl'])}
@@ -56,7 +58,7 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
         <Input
           {...field('perAccount', t.noLimit)}
           label={t.limit}
-          hint={hasVariants && t.limitHint}
+          hint={hasVariants ? t.variantLimitHint : t.limitHint}
           inputMode="numeric"
         />
         {!hasVariants && <Input {...field('skuId', skus.get(first.number) || t.optional)} label={t.sku} />}

@@ -7,7 +7,8 @@ import { shownText } from '../../spreadsheet/sheet.js';
 export type Variants = readonly ProductRow[];
 
 export const typedIn = (row: ProductRow | undefined, field: Field): string => shownText(row?.values[field] ?? '');
-export const cardOf = (row: ProductRow): number => row.card ?? row.number;
+/** A row that was added in the table is a product of its own. */
+export const cardOf = (row: ProductRow): number => row.card ?? -row.number;
 export const optionNamesOf = (variants: Variants): readonly string[] => variants[0]?.optionNames ?? [];
 
 export const withText = (row: ProductRow, field: Field, text: string): ProductRow => ({
