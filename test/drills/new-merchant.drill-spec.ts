@@ -1,0 +1,213 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Browser, Page } from 'playwright-core';
+import { Stage } from '../browser/console/walk/stage.js';
+import { Api, expectStatus } from '../support/api.js';
+import { accessibilityFaults, startBrowser } from '../support/browser.js';
+import { eventually } from '../support/eventually.js';
+import { takePicture, withPicturesOnFailure } from '../support/picture.js';
+import { measurePicture, secretNote, writePictures } from '../support/picture-files.js';
+import { secretsOf, startPlatform, type Platform } from '../support/platform.js';
+import { Sandbox } from '../support/sandbox.js';
+
+const patience = { timeout: 90_000 };
+const units = { '41': 2, '42': 1, '43': 3 };
+
+/** In the zone of the browser, which is that of this process. */
+const localTime = (ms: number): string =>
+  new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 19).replace(/:00$/, '');
+
+const press = (page: Page, name: string | RegExp): Promise<void> =>
+  page
+    .getByRole('button', { name, exact: true })
+    .or(page.getByRole('link', { name, exact: true }))
+    .first()
+    .click(patience);
+
+async function confirm(page: Page, name: string): Promise<void> {
+  await press(page, name);
+  await page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
+  await page.getByRole('dialog').waitFor({ state: 'hidden' });
+}
+
+describe('promise: a new merchant gets from an empty platform to the result of a sale, only in the browser', () => {
+  const folder = mkdtempSync(path.join(tmpdir(), 'floodgate-new-merchant-'));
+  let platform: Platform;
+  let browser: Browser;
+  let stage: Stage;
+  let page: Page;
+  let files: Awaited<ReturnType<typeof writePictures>>;
+  let saleId: string;
+  let link: string;
+  beforeAll(async () => {
+    [platform, browser] = await Promise.all([startPlatform(), startBrowser()]);
+    stage = new Stage(platform, new Api(platform.run), browser);
+    page = await stage.as('merchant');
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    files = await writePictures(page, folder);
+  });
+  afterAll(async () => {
+    await browser?.close();
+    await platform?.stop();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  /** Each step goes on where the last one ended, so none runs after a failure. */
+  let hasFailed = false;
+  const step = (name: string, work: () => Promise<void>): void =>
+    it(`step: ${name}`, async () => {
+      expect(hasFailed).toBe(false);
+      hasFailed = true;
+      await withPicturesOnFailure('new-merchant', () => browser.contexts().flatMap((one) => one.pages()), work);
+      hasFailed = false;
+    });
+  const look = async (name: string): Promise<void> => {
+    expect(await accessibilityFaults(page)).toEqual([]);
+    await takePicture(page, `new-merchant-${name}`);
+  };
+  const backToSteps = async (done: number): Promise<void> => {
+    await press(page, 'To do');
+    await page.getByText(`${done} of 4 done`).waitFor();
+  };
+  const asMerchant = async (place: string): Promise<any> => {
+    const token = stage.api.as(stage.accountOf('merchant'), 'merchant');
+    return expectStatus(200, await stage.api.call('GET', `/v1/admin${place}`, { token }));
+  };
+
+  step('the shop gets its name, its legal pages, and a logo that stays transparent', async () => {
+    await page.getByText('0 of 4 done').waitFor();
+    await look('1-start');
+    await press(page, 'Set up shop');
+    await page.getByLabel('Shop name').fill('Ember Shoes');
+    await page.locator('input[type=file]').setInputFiles(files.logo);
+    await page.getByAltText('Picture 1').waitFor();
+    await page.getByLabel('Button colour', { exact: true }).fill('#0a7d4f');
+    await page.getByLabel('Privacy policy').fill('ember.example/privacy');
+    await look('2-shop');
+    await press(page, 'Save');
+    await page.getByText('1 of 4 done').waitFor();
+    const shop = await asMerchant('/shop');
+    expect(shop).toMatchObject({ name: 'Ember Shoes', privacyUrl: 'https://ember.example/privacy' });
+    expect(await measurePicture(page, shop.logoUrl)).toMatchObject({ width: 200, height: 200, cornerAlpha: 0 });
+  });
+
+  step('a shoe gets three sizes, and photos that are small, upright and without metadata', async () => {
+    await press(page, 'Create sale');
+    await page.getByLabel('Currency').selectOption('EUR');
+    await page.getByLabel('Product name').fill('Trail Runner');
+    await page.locator('.product-card input[type=file]').setInputFiles([files.photo, files.text, files.turned]);
+    await page.getByAltText('Picture 2').waitFor(patience);
+    await page.getByText('notes.jpg was not added').waitFor();
+    await page.getByLabel('Product description').fill('Light, with a grippy sole.');
+    await page.getByLabel('Price (EUR)').fill('89,90');
+    await page.getByLabel('Old price').fill('129');
+    await page.getByLabel('Product limit').fill('1');
+    await press(page, 'Add sizes or colours');
+    await page.getByLabel('Values').fill(Object.keys(units).join(', '));
+    await page.keyboard.press('Enter');
+    for (const size of Object.keys(units))
+      await page.getByRole('group', { name: size, exact: true }).getByLabel('Units').fill('1');
+    await page.getByLabel('Title').fill('Trail Runner launch');
+    await page.getByLabel('Opens').fill(localTime(Date.now() + 1_800_000));
+    await page.getByLabel('nothing').check();
+    await look('3-sale');
+    await press(page, 'Create the draft');
+    await page.getByRole('button', { name: 'Submit for approval' }).waitFor();
+    saleId = /#\/sales\/([^/?]+)/.exec(page.url())![1]!;
+    await look('4-draft');
+    const [{ imageUrl, moreImageUrls }] = (await asMerchant(`/sales/${saleId}`)).items;
+    expect(await measurePicture(page, imageUrl)).toMatchObject({ width: 1_600, height: 1_200 });
+    const turned = await measurePicture(page, moreImageUrls[0]);
+    expect(turned).toMatchObject({ width: 1_200, height: 1_600 });
+    expect(turned.text).not.toMatch(new RegExp(`Exif|${secretNote}`));
+  });
+
+  step('the preview shows the draft, which stays private', async () => {
+    await backToSteps(2);
+    await press(page, 'Preview');
+    const frame = page.frameLocator('iframe');
+    await frame.getByText('€89.90').first().waitFor(patience);
+    await frame.getByText('Ember Shoes').first().waitFor();
+    expect(await frame.getByRole('radio').count()).toBeGreaterThanOrEqual(3);
+    await takePicture(page, 'new-merchant-5-preview');
+    expect((await stage.api.call('GET', `/v1/sales/${saleId}/description`)).status).toBe(404);
+  });
+
+  step('the draft gets other units, and keeps its pictures', async () => {
+    const before = await asMerchant(`/sales/${saleId}`);
+    await press(page, 'Back to the sale');
+    await page.locator('a[href$="/edit"]').click();
+    for (const [size, count] of Object.entries(units))
+      await page.getByRole('group', { name: size, exact: true }).getByLabel('Units').fill(String(count));
+    await look('6-edit');
+    await page.getByLabel('Opens').fill(localTime(Date.now() + 20_000));
+    await press(page, 'Save');
+    await page.getByRole('button', { name: 'Submit for approval' }).waitFor();
+    const { items } = await asMerchant(`/sales/${saleId}`);
+    expect(items).toEqual(Object.values(units).map((quota, at) => ({ ...before.items[at], quota })));
+  });
+
+  step('the approved sale has a link, a QR code and two lines to copy', async () => {
+    await backToSteps(3);
+    await press(page, 'Review and submit');
+    await confirm(page, 'Submit for approval');
+    await confirm(await stage.as('approver', `#/sales/${saleId}`), 'Approve');
+    await backToSteps(3);
+    await press(page, 'Get the link');
+    const copied = async (button: string, type: string): Promise<string> => {
+      await page.evaluate(() => (navigator as any).clipboard.writeText(''));
+      await press(page, button);
+      const read = async (wanted: string) =>
+        (await (await (navigator as any).clipboard.read())[0].getType(wanted)).text() as string;
+      let text = '';
+      await eventually(async () => expect((text = await page.evaluate(read, type))).not.toBe(''));
+      return text;
+    };
+    expect(await copied('Copy QR code', 'image/png')).toContain('PNG');
+    expect(await copied('Copy lines', 'text/plain')).toMatch(new RegExp(`floodgate-sale.js.*\\n.*sale="${saleId}"`));
+    link = await copied('Copy link', 'text/plain');
+    await look('7-share');
+    await press(page, 'To do');
+    await stage.untilAnswered(page);
+    expect(await page.locator('.first-steps').count()).toBe(0);
+  });
+
+  step('buyers open the link, choose a size and pay', async () => {
+    for (const [name, size] of Object.entries({ Ann: '42', Bob: '43' })) {
+      const shop = await (await browser.newContext({ locale: 'en-GB' })).newPage();
+      await eventually(async () => expectStatus(200, await stage.api.call('GET', `/v1/sales/${saleId}/stock`)));
+      await shop.goto(link);
+      await shop.getByLabel('Your name').fill(name, patience);
+      await shop.keyboard.press('Enter');
+      await shop.locator('.option label', { hasText: size }).click();
+      await takePicture(shop, 'new-merchant-8-storefront');
+      await press(shop, /^Buy/);
+      await press(shop, 'Pay €89.90');
+      await shop.waitForURL((url) => url.origin !== new URL(link).origin, patience);
+      await press(shop, /^Pay/);
+      await shop.getByText('Back to the shop').click(patience);
+      await shop.getByText('Paid. It is yours.').first().waitFor(patience);
+      await shop.context().close();
+    }
+  });
+
+  step("the money of the result equals the provider's book", async () => {
+    expectStatus(200, await stage.api.admin('operator', 'POST', `/sales/${saleId}/close`));
+    const book = await new Sandbox(platform.run.sandboxPayment.url, secretsOf(platform).sandboxApiKey).book(saleId);
+    const paid = book.filter(({ state }) => state === 'captured');
+    const kept = paid.reduce((sum, { amount, returned }) => sum + amount.amount - returned, 0);
+    expect(kept).toBe(2 * 8_990);
+    await press(page, 'Sales');
+    await press(page, 'Trail Runner launch');
+    const figures = page.locator('.result-figures b');
+    const money = `€${(kept / 100).toFixed(2)}`;
+    await eventually(async () => {
+      await page.reload();
+      await figures.first().waitFor({ timeout: 10_000 });
+      expect(await figures.allInnerTexts()).toEqual([money, '€0.00', money, '2']);
+    });
+    await look('9-result');
+  });
+});
