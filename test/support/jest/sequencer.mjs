@@ -32,6 +32,7 @@ const secondsOf = {
   'paging.drill': 180,
   'observe.drill': 170,
   'broker-cluster.drill': 160,
+  'new-merchant.drill': 100,
   'partner.drill': 155,
   'package.drill': 150,
   'troubled-money.drill': 105,

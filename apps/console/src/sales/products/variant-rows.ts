@@ -6,7 +6,13 @@ import { shownText } from '../../spreadsheet/sheet.js';
 /** The rows of one product: one for each variant, and at least one. A new row has the number 0 until it is put into its list. */
 export type Variants = readonly ProductRow[];
 
-export const typedIn = (row: ProductRow | undefined, field: Field): string => shownText(row?.values[field] ?? '');
+/** The text of a field. A saved price of 89.9 is shown as 89.90. */
+export function typedIn(row: ProductRow | undefined, field: Field): string {
+  const cell = row?.values[field] ?? '';
+  const isSavedPrice = typeof cell === 'number' && (field === 'price' || field === 'listPrice');
+  return isSavedPrice ? shownText(cell).replace(/\.\d$/, '$&0') : shownText(cell);
+}
+
 /** A row that was added in the table is a product of its own. */
 export const cardOf = (row: ProductRow): number => row.card ?? -row.number;
 export const optionNamesOf = (variants: Variants): readonly string[] => variants[0]?.optionNames ?? [];
