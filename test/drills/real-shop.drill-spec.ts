@@ -92,15 +92,12 @@ afterAll(async () => {
 
 /** Each step needs those before it, so none runs after one has failed. */
 let isUnfinished = false;
-function step(name: string, run: () => Promise<void>, timeoutMs = 120_000): void {
-  const test = async (): Promise<void> => {
-    if (isUnfinished) throw new Error('an earlier step has failed');
-    isUnfinished = true;
-    await withPicturesOnFailure('real-shop', () => [page], run);
-    isUnfinished = false;
-  };
-  it(name, test, timeoutMs);
-}
+const step = (run: () => Promise<void>) => async (): Promise<void> => {
+  if (isUnfinished) throw new Error('an earlier step has failed');
+  isUnfinished = true;
+  await withPicturesOnFailure('real-shop', () => [page], run);
+  isUnfinished = false;
+};
 const button = (name: string | RegExp) => page.getByRole('button', { name });
 const look = async (name: string): Promise<void> => expect(await layoutFaults(page, `real-shop-${name}`)).toEqual([]);
 const cents = (text = ''): number => Number(text.replaceAll(/\D/g, ''));
@@ -123,26 +120,30 @@ async function mailAbout(subject: RegExp, name: string): Promise<MailContent> {
 }
 
 describe('promise: a shop with only a mail server and a payment provider can sell to consumers', () => {
-  step('a buyer asks for a reminder, logs in by the code, and gets the reminder', async () => {
-    await page.goto(`${platform.run.gatewayUrl}/sale/${saleId}`);
-    await button('Remind me').click();
-    await page.getByLabel('Email address').fill(buyer);
-    await button('Send code').click();
-    const [code = ''] = /\b\d{6,}\b/.exec((await mailAbout(/login code/, 'code')).text) ?? [];
-    await page.getByLabel('Login code').fill(code);
-    await takePicture(page, 'real-shop-1-code');
-    await page.keyboard.press('Enter');
-    await button('Cancel reminder').waitFor();
-    await look('2-reminder');
-    const [link = ''] = /http\S+\/sale\/\S+/.exec((await mailAbout(/^Opening soon/, 'reminder')).text) ?? [];
-    await page.goto(link);
-    await button('Cancel reminder').waitFor();
-    expect(Date.now()).toBeLessThan(opensAtMs);
-  });
+  it(
+    'a buyer asks for a reminder, logs in by the code, and gets the reminder',
+    step(async () => {
+      await page.goto(`${platform.run.gatewayUrl}/sale/${saleId}`);
+      await button('Remind me').click();
+      await page.getByLabel('Email address').fill(buyer);
+      await button('Send code').click();
+      const [code = ''] = /\b\d{6,}\b/.exec((await mailAbout(/login code/, 'code')).text) ?? [];
+      await page.getByLabel('Login code').fill(code);
+      await takePicture(page, 'real-shop-1-code');
+      await page.keyboard.press('Enter');
+      await button('Cancel reminder').waitFor();
+      await look('2-reminder');
+      const [link = ''] = /http\S+\/sale\/\S+/.exec((await mailAbout(/^Opening soon/, 'reminder')).text) ?? [];
+      await page.goto(link);
+      await button('Cancel reminder').waitFor();
+      expect(Date.now()).toBeLessThan(opensAtMs);
+    }),
+    120_000,
+  );
 
-  step(
+  it(
     'at the opening, the buyer orders a size, gives an address, and pays at Stripe',
-    async () => {
+    step(async () => {
       await page.getByRole('radio', { name: '42' }).check({ force: true });
       await button(/^Buy /).waitFor({ timeout: opensInMs });
       for (const text of ['incl. VAT', 'Shipping: €5.95 per order']) await page.getByText(text).first().waitFor();
@@ -164,79 +165,94 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       await look('5-paid');
       const { text } = await mailAbout(/^Paid|^Payment/, 'paid');
       for (const part of ['Runner (42)', '€124.95', '€5.95', '€19.95', shop.termsUrl]) expect(text).toContain(part);
-    },
+    }),
     opensInMs + 120_000,
   );
 
-  step('the buyer prints the receipt', async () => {
-    await page.getByRole('link', { name: 'My orders' }).click();
-    await button('Withdraw from contract here').waitFor();
-    await look('6-orders');
-    await button('View receipt').click();
-    const receipt = page.getByRole('dialog');
-    await receipt.waitFor();
-    await look('7-receipt');
-    await page.evaluate("addEventListener('beforeprint', () => (window.wasPrinted = true))");
-    await button('Print').click();
-    await eventually(async () => expect(await page.evaluate('window.wasPrinted')).toBe(true));
-    await page.emulateMedia({ media: 'print' });
-    await takePicture(page, 'real-shop-8-printed');
-    expect(await page.getByRole('heading', { name: 'My orders' }).isVisible()).toBe(false);
-    expect(await receipt.innerText()).toMatch(/Runners GmbH.*DE123456789.*Runner \(42\)/s);
-    const cellsOf = (name: RegExp) => receipt.getByRole('row', { name }).getByRole('cell').allInnerTexts();
-    const [[fee], [total], [net, tax]] = await Promise.all([
-      cellsOf(/^Shipping/),
-      cellsOf(/^Total/),
-      cellsOf(/^19\s?%/),
-    ]);
-    printed = { shipping: cents(fee), total: cents(total), net: cents(net), tax: cents(tax) };
-    expect(printed).toEqual({ shipping: 595, total: 12_495, net: 10_500, tax: 1_995 });
-  });
+  it(
+    'the buyer prints the receipt',
+    step(async () => {
+      await page.getByRole('link', { name: 'My orders' }).click();
+      await button('Withdraw from contract here').waitFor();
+      await look('6-orders');
+      await button('View receipt').click();
+      const receipt = page.getByRole('dialog');
+      await receipt.waitFor();
+      await look('7-receipt');
+      await page.evaluate("addEventListener('beforeprint', () => (window.wasPrinted = true))");
+      await button('Print').click();
+      await eventually(async () => expect(await page.evaluate('window.wasPrinted')).toBe(true));
+      await page.emulateMedia({ media: 'print' });
+      await takePicture(page, 'real-shop-8-printed');
+      expect(await page.getByRole('heading', { name: 'My orders' }).isVisible()).toBe(false);
+      expect(await receipt.innerText()).toMatch(/Runners GmbH.*DE123456789.*Runner \(42\)/s);
+      const cellsOf = (name: RegExp) => receipt.getByRole('row', { name }).getByRole('cell').allInnerTexts();
+      const [[fee], [total], [net, tax]] = await Promise.all([
+        cellsOf(/^Shipping/),
+        cellsOf(/^Total/),
+        cellsOf(/^19\s?%/),
+      ]);
+      printed = { shipping: cents(fee), total: cents(total), net: cents(net), tax: cents(tax) };
+      expect(printed).toEqual({ shipping: 595, total: 12_495, net: 10_500, tax: 1_995 });
+    }),
+    120_000,
+  );
 
-  step("the receipt's sums equal the provider's book, the export and the proof", async () => {
-    expect(await stripe.book(saleId)).toMatchObject([{ amount: eur(printed.total), returned: 0 }]);
+  it(
+    "the receipt's sums equal the provider's book, the export and the proof",
+    step(async () => {
+      expect(await stripe.book(saleId)).toMatchObject([{ amount: eur(printed.total), returned: 0 }]);
 
-    const start = { token: api.as('m-test', 'merchant'), key: randomUUID(), body: { format: 'csv' } };
-    const file = `/order-exports/${expectStatus(202, await api.call('POST', '/v1/admin/order-exports', start)).id}`;
-    const read = async (role: string, place: string) => expectStatus(200, await api.admin(role, 'GET', place));
-    await eventually(async () => expect((await read('merchant', file)).state).toBe('DONE'), { timeoutMs: 90_000 });
-    const rows = parse<Record<string, string>>(await read('merchant', `${file}/file`), { columns: true, bom: true });
-    expect(rows).toMatchObject([{ item: 'Runner (42)', account: buyer, city: 'Berlin', 'terms version': '2026-11' }]);
-    const [row = {}] = rows;
-    const [fee, total, net, tax] = ['shipping', 'amount', 'net', 'tax'].map((column) => cents(row[column]));
-    expect({ shipping: fee, total, net, tax }).toEqual(printed);
+      const start = { token: api.as('m-test', 'merchant'), key: randomUUID(), body: { format: 'csv' } };
+      const file = `/order-exports/${expectStatus(202, await api.call('POST', '/v1/admin/order-exports', start)).id}`;
+      const read = async (role: string, place: string) => expectStatus(200, await api.admin(role, 'GET', place));
+      await eventually(async () => expect((await read('merchant', file)).state).toBe('DONE'), { timeoutMs: 90_000 });
+      const rows = parse<Record<string, string>>(await read('merchant', `${file}/file`), { columns: true, bom: true });
+      expect(rows).toMatchObject([{ item: 'Runner (42)', account: buyer, city: 'Berlin', 'terms version': '2026-11' }]);
+      const [row = {}] = rows;
+      const [fee, total, net, tax] = ['shipping', 'amount', 'net', 'tax'].map((column) => cents(row[column]));
+      expect({ shipping: fee, total, net, tax }).toEqual(printed);
 
-    const lines: Record<string, unknown[]> = {};
-    const output = await verifierOutput(async (cursor) => {
-      const part = await read('auditor', `/sales/${saleId}/export${cursor && `?cursor=${encodeURIComponent(cursor)}`}`);
-      const texts: string[] = part.text.split('\n').filter(Boolean);
-      (lines[part.file] ??= []).push(...texts.map((text): unknown => JSON.parse(text)));
-      return part;
-    });
-    expect(output).toMatch(/^verified$/m);
-    expect(lines['orders.ndjson']).toMatchObject([{ amount: printed.total, shipping: printed.shipping }]);
-    expect(lines['payments.ndjson']).toMatchObject([{ amount: printed.total, state: 'CAPTURED' }]);
-  });
+      const lines: Record<string, unknown[]> = {};
+      const output = await verifierOutput(async (cursor) => {
+        const part = await read(
+          'auditor',
+          `/sales/${saleId}/export${cursor && `?cursor=${encodeURIComponent(cursor)}`}`,
+        );
+        const texts: string[] = part.text.split('\n').filter(Boolean);
+        (lines[part.file] ??= []).push(...texts.map((text): unknown => JSON.parse(text)));
+        return part;
+      });
+      expect(output).toMatch(/^verified$/m);
+      expect(lines['orders.ndjson']).toMatchObject([{ amount: printed.total, shipping: printed.shipping }]);
+      expect(lines['payments.ndjson']).toMatchObject([{ amount: printed.total, state: 'CAPTURED' }]);
+    }),
+    120_000,
+  );
 
-  step('the buyer withdraws and gets a confirmation, and a refund settles it', async () => {
-    await page.emulateMedia({ media: 'screen' });
-    await button('Close').click();
-    await button('Withdraw from contract here').click();
-    await page.getByLabel('Reason').fill('Too small');
-    await button('Confirm withdrawal').click();
-    await page.getByText('Withdrawal received').waitFor();
-    await look('9-withdrawn');
-    expect((await mailAbout(/your withdrawal/, 'withdrawal')).text).toMatch(/1 × Runner \(42\).*Too small/s);
-    const open = async () =>
-      expectStatus(200, await api.admin('merchant', 'GET', '/orders?buyerWithdrawal=open')).items;
-    const [order] = await open();
-    const refund = {
-      token: api.as('m-test', 'merchant'),
-      key: randomUUID(),
-      body: { units: 'sell', reason: 'Withdrawn' },
-    };
-    expectStatus(202, await api.call('POST', `/v1/admin/orders/${order.id}/refund`, refund));
-    expect(await open()).toEqual([]);
-    await eventually(async () => expect(await stripe.book(saleId)).toMatchObject([{ returned: printed.total }]));
-  });
+  it(
+    'the buyer withdraws and gets a confirmation, and a refund settles it',
+    step(async () => {
+      await page.emulateMedia({ media: 'screen' });
+      await button('Close').click();
+      await button('Withdraw from contract here').click();
+      await page.getByLabel('Reason').fill('Too small');
+      await button('Confirm withdrawal').click();
+      await page.getByText('Withdrawal received').waitFor();
+      await look('9-withdrawn');
+      expect((await mailAbout(/your withdrawal/, 'withdrawal')).text).toMatch(/1 × Runner \(42\).*Too small/s);
+      const open = async () =>
+        expectStatus(200, await api.admin('merchant', 'GET', '/orders?buyerWithdrawal=open')).items;
+      const [order] = await open();
+      const refund = {
+        token: api.as('m-test', 'merchant'),
+        key: randomUUID(),
+        body: { units: 'sell', reason: 'Withdrawn' },
+      };
+      expectStatus(202, await api.call('POST', `/v1/admin/orders/${order.id}/refund`, refund));
+      expect(await open()).toEqual([]);
+      await eventually(async () => expect(await stripe.book(saleId)).toMatchObject([{ returned: printed.total }]));
+    }),
+    120_000,
+  );
 });
