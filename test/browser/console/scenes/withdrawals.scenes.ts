@@ -13,6 +13,7 @@ const withdrawn = orderOf(1, {
 const answers = {
   'GET /v1/admin/orders': pageOf([withdrawn, orderOf(2)]),
   'GET /v1/admin/sales': sales,
+  'GET /v1/admin/shop': { name: 'Ann’s Kitchen' },
   [`GET /v1/admin/orders/${withdrawn.id}`]: withdrawn,
 };
 const roles = ['merchant'];
