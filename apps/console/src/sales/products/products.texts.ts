@@ -42,7 +42,7 @@ export const useProductTexts = textsOf({
     removeVariant: 'Remove variant',
     asTable: 'Edit as a table',
     asCards: 'Edit pictures and variants',
-    fromFile: 'Import a spreadsheet instead',
+    fromFile: 'Import a file',
     faults: faults({
       missing: 'Please fill this in.',
       repeated: 'Another product has this already.',
