@@ -15,7 +15,7 @@ export function TokenForm(): JSX.Element {
     const token = field.current?.value.replaceAll(/\s/g, '') ?? '';
     const expiresAtMs = expiryOf(token);
     if (expiresAtMs === null) return setFault('tokenRefused');
-    const me = await createClient({ token: () => token }).request<Schemas['Me']>(requestOf('getMe', {}).path);
+    const me = await createClient({ token: () => token }).request<Schemas['Me']>(requestOf('getMe', {}).url);
     if (me.ok) logins.set({ token, name: me.value.accountId, expiresAtMs });
     else setFault(me.status === 401 || me.status === 403 ? 'tokenRefused' : 'tokenUnchecked');
   };
