@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { withPicturesOnFailure } from '../../support/picture.js';
 import { layoutFaults, looks, SceneTabs } from '../scene-tabs.js';
 import { fakeGateway } from './fake-gateway.js';
+import { brokenPrices, wordingFaults } from './page-words.js';
 import type { Scenes } from './scene.js';
 
 /** The area whose scenes to open; absent: all. */
@@ -27,16 +28,20 @@ describe('the pages of the console', () => {
   });
   afterAll(() => tabs?.close());
 
-  it.each(all)('fit a phone and a desktop, log no error, and axe finds nothing: %s', (name, scene, look) =>
-    withPicturesOnFailure(`console-${name}`, tabs.pages, async () => {
-      const page = await tabs.open(fakeGateway(scene), `/console/${scene.at}`, look);
-      await page.locator('h1').first().waitFor();
-      await scene.act?.(page);
-      await page.locator(scene.shows).first().waitFor();
-      expect(await layoutFaults(page, `console-${name}`)).toEqual([]);
-      // A number that was not rounded.
-      expect(await page.locator('body').innerText()).not.toMatch(/\d\.\d{6}/);
-      expect(tabs.errors.filter((text) => !scene.expectedErrors?.test(text))).toEqual([]);
-    }),
+  it.each(all)(
+    'fit a phone and a desktop, use plain words, log no error, and axe finds nothing: %s',
+    (name, scene, look) =>
+      withPicturesOnFailure(`console-${name}`, tabs.pages, async () => {
+        const gateway = fakeGateway(scene);
+        const page = await tabs.open(gateway, `/console/${scene.at}`, look);
+        await page.locator('h1').first().waitFor();
+        await scene.act?.(page);
+        await page.locator(scene.shows).first().waitFor();
+        expect(await layoutFaults(page, `console-${name}`, brokenPrices)).toEqual([]);
+        // A number that was not rounded.
+        expect(await page.locator('body').innerText()).not.toMatch(/\d\.\d{6}/);
+        expect(await wordingFaults(page, scene, gateway.sent)).toEqual([]);
+        expect(tabs.errors.filter((text) => !scene.expectedErrors?.test(text))).toEqual([]);
+      }),
   );
 });
