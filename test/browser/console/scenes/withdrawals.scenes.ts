@@ -25,7 +25,12 @@ export const scenes: Scenes = {
     answers,
     shows: '.order .buyer-withdrawal button',
   },
-  slips: { roles, at: '#/orders/slips', answers, shows: '.slip .withdrawal-warning' },
+  slips: {
+    roles,
+    at: '#/orders/slips',
+    answers: { ...answers, 'GET /v1/admin/shop': { name: 'Ann’s Kitchen' } },
+    shows: '.slip .withdrawal-warning',
+  },
   'held-back': {
     roles,
     at: '#/orders',
