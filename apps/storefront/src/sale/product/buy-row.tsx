@@ -44,13 +44,7 @@ export function BuyRow(props: Props): JSX.Element {
   const refusal = purchase.refusalOf(id) ?? (wishing?.refusal?.itemId === id ? wishing.refusal.why : null);
   return (
     <div class="row buy">
-      {/* On a phone, the button is in view before the price is. */}
-      {!hasOthers && item?.options?.[0] && (
-        <p class="picked" dir="auto">
-          {[...item.options.map(({ value }) => value), formatMoney(item.price, language)].join(' · ')}{' '}
-          <InclTax items={[item]} />
-        </p>
-      )}
+      {!hasOthers && item && <Picked item={item} />}
       {main.reserves && hasOthers && !purchase.later && (
         <button class="choose" aria-label={t.choose(title)} aria-pressed={chosen > 0} onClick={toggle}>
           {t.select}
@@ -94,6 +88,18 @@ export function BuyRow(props: Props): JSX.Element {
         </p>
       )}
     </div>
+  );
+}
+
+/** The chosen variant with its price: on a phone, the button is in view before the price is. */
+function Picked({ item }: { item: SaleItem }): JSX.Element | null {
+  const { language } = useWords();
+  if (!item.options?.[0]) return null;
+  return (
+    <p class="picked" dir="auto">
+      {[...item.options.map(({ value }) => value), formatMoney(item.price, language)].join(' · ')}{' '}
+      <InclTax items={[item]} />
+    </p>
   );
 }
 
