@@ -1,8 +1,10 @@
 import { defineConfig, mergeConfig } from 'vite';
 import { pagesConfig } from '../../libs/pages/vite.pages.mjs';
+import { regions } from '../../libs/pages/vite.regions.mjs';
 
 export default defineConfig(({ mode }) =>
   mergeConfig(pagesConfig('console', mode), {
+    plugins: [regions],
     build: {
       rolldownOptions: {
         output: {

@@ -155,9 +155,8 @@ describe('promise: the audit log records who changed a sale, and each attempt wi
   // This is the last test, because the old sale needs time to leave Redis.
   it('every admin operation that changes something adds an audit entry with actor, reason, old and new state', async () => {
     const ids = new Set(served.map(({ id }) => id));
-    expect(served.filter(({ id, method }) => method !== 'GET' && !(id in adminOperations)).map(({ id }) => id)).toEqual(
-      [],
-    );
+    const changing = served.filter(({ id, method }) => method !== 'GET' && id !== 'lookUpCode');
+    expect(changing.filter(({ id }) => !(id in adminOperations)).map(({ id }) => id)).toEqual([]);
     const codes = { orderId: '', codes: [] };
     const stage: Stage = { api, sql, oldSaleId, saleId: '', rejectedId: '', voucherId: '', codes };
     const expected: Partial<Entry>[] = [];

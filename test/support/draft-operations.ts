@@ -38,6 +38,16 @@ export const move = (role: AdminOperation['role'], action: string, from: string,
   entry: { action, before: some({ state: from }), after: some({ state: to }) },
 });
 
+/** The following operations need the submission that a recall has ended. */
+const submittedAgain = (recall: AdminOperation, pathOf: (stage: Stage) => string): AdminOperation => ({
+  ...recall,
+  act: async (stage) => {
+    const subject = await recall.act(stage);
+    expectStatus(200, await stage.api.admin('merchant', 'POST', `${pathOf(stage)}/submit`));
+    return subject;
+  },
+});
+
 function moveActivity(role: AdminOperation['role'], action: string, from: string, to: string): AdminOperation {
   const reason = action === 'reject' ? 'too dear' : null;
   return {
@@ -106,6 +116,10 @@ export const draftOperations: Record<string, AdminOperation> = {
     entry: { action: 'create', before: null, after: some({ activity: some({ title: 'Hours' }) }) },
   },
   submitActivity: moveActivity('merchant', 'submit', 'DRAFT', 'SUBMITTED'),
+  recallActivity: submittedAgain(
+    moveActivity('merchant', 'recall', 'SUBMITTED', 'DRAFT'),
+    ({ activity }) => `/activities/${activity!.id}`,
+  ),
   rejectActivity: moveActivity('approver', 'reject', 'SUBMITTED', 'REJECTED'),
   approveActivity: {
     ...moveActivity('approver', 'approve', 'SUBMITTED', 'APPROVED'),
@@ -179,6 +193,7 @@ export const draftOperations: Record<string, AdminOperation> = {
     entry: { action: 'add-audience-codes', after: { added: 1, duplicates: 0 } },
   },
   submitSale: move('merchant', 'submit', 'DRAFT', 'SUBMITTED'),
+  recallSale: submittedAgain(move('merchant', 'recall', 'SUBMITTED', 'DRAFT'), ({ saleId }) => `/sales/${saleId}`),
   rejectSale: {
     role: 'approver',
     act: async ({ api, rejectedId }) => {

@@ -18,7 +18,7 @@ export const areas: readonly Area[] = [
     path: 'live',
     needs: 'streamLiveSale',
     title: { en: 'Live', 'zh-CN': '实时' },
-    startWith: 'pauseSale',
+    startWith: 'closeSale',
     load: () => import('./live/live.page.js'),
   },
   {
@@ -26,6 +26,12 @@ export const areas: readonly Area[] = [
     needs: 'listSoldOrders',
     title: { en: 'Orders', 'zh-CN': '订单' },
     load: () => import('./orders/orders.page.js'),
+  },
+  {
+    path: 'counter',
+    needs: 'lookUpCode',
+    title: { en: 'Counter', 'zh-CN': '核销' },
+    load: () => import('./counter/counter.page.js'),
   },
   {
     path: 'shop',

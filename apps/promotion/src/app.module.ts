@@ -50,6 +50,7 @@ import { CopiedFrom1769000047001 } from './migrations/1769000047001-copied-from.
 import { ApiKey1772000059201 } from './migrations/1772000059201-api-key.migration.js';
 import { MoreTerms1773000063001 } from './migrations/1773000063001-more-terms.migration.js';
 import { Picture1774000065001 } from './migrations/1774000065001-picture.migration.js';
+import { PausedByMerchant1775000067601 } from './migrations/1775000067601-paused-by-merchant.migration.js';
 import { PictureController } from './picture/picture.controller.js';
 import { PictureStore } from './picture/picture.store.js';
 import { UnusedPicturesJob } from './picture/unused-pictures.job.js';
@@ -123,6 +124,7 @@ const migrations = [
   AuditText1772000059303,
   MoreTerms1773000063001,
   Picture1774000065001,
+  PausedByMerchant1775000067601,
 ];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {

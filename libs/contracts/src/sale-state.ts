@@ -16,6 +16,7 @@ export type SaleState = (typeof saleStates)[number];
 /** The actions of operators on a sale, the states that allow them, and the state that is stored then. */
 export const saleTransitions = {
   submit: { from: ['DRAFT'], to: 'SUBMITTED' },
+  recall: { from: ['SUBMITTED'], to: 'DRAFT' },
   approve: { from: ['SUBMITTED'], to: 'APPROVED' },
   reject: { from: ['SUBMITTED'], to: 'REJECTED' },
   pause: { from: ['OPEN'], to: 'PAUSED' },

@@ -3,7 +3,7 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 const path = 'apps/fulfilment/src/recipient/recipient.int-spec.ts';
 const requests = 'apps/fulfilment/src/recipient/request-addresses.int-spec.ts';
 const gateway = 'apps/gateway/src/order/recipient.controller.spec.ts';
-const form = 'apps/storefront/src/recipient/recipient-fields.spec.ts';
+const form = 'libs/contracts/src/address/address-form.spec.ts';
 
 /** Mutants of the code that asks for names and addresses, checks them, and keeps them no longer than it may. */
 export const recipientMutants: readonly Mutant[] = [
@@ -42,7 +42,7 @@ export const recipientMutants: readonly Mutant[] = [
   {
     name: 'form-takes-any-text',
     guard: 'the form catches a wrong mail address, phone number or postal code',
-    file: 'apps/storefront/src/recipient/recipient-fields.ts',
+    file: 'libs/contracts/src/address/address-form.ts',
     find: "faults[field] = 'invalid'",
     replace: 'continue',
     test: { path: form, name: 'catches the' },

@@ -107,6 +107,11 @@ const written: Record<string, Row> = {
   deleteSale: draft(undefined, { restore: async (theirs) => (theirs.draft = await theirs.newDraft()) }),
   submitSale: draft(),
   submitActivity: activity(),
+  recallSale: draft(),
+  recallActivity: activity(),
+  changeStock: {
+    aim: ({ sale }) => ({ path: { id: sale.id, itemId: sale.items[0]!.id }, body: { delta: 1, reason } }),
+  },
 
   // Orders.
   ...each(paid(), 'getReservation streamReservation explainReservation getOrder getReceipt checkPayment'),
@@ -142,6 +147,7 @@ const written: Record<string, Row> = {
   })),
   cancelBuyersOrder: unpaid(() => ({ reason })),
   cancelOrder: unpaid(),
+  lookUpCode: { aim: ({ code }) => ({ body: { code } }) },
   redeemCodes: on(({ orders }) => orders.voucher)(({ code }) => ({ codes: [code] })),
   redeemAtTill: { aim: ({ code }) => ({ body: { codes: [code] } }) },
 

@@ -80,6 +80,16 @@ export const activityCommands: readonly Command[] = [
     },
   }),
   command({
+    name: 'activity recall',
+    about: 'make all submitted sessions of an activity drafts again',
+    role: 'merchant of the activity',
+    parameters: [activityId],
+    async run({ gateway, args: [id] }) {
+      const { merchantId } = await gateway.call('getActivity', { path: { id } });
+      return shown(gateway, await gateway.asAccount(merchantId).call('recallActivity', { path: { id } }));
+    },
+  }),
+  command({
     name: 'activity approve',
     about: 'approve all submitted sessions of an activity, or none',
     role: 'approver',

@@ -40,6 +40,13 @@ export const steerCommands: readonly Command[] = [
     run: async ({ gateway, args: [id] }) => changed(await gateway.call('submitSale', { path: { id } })),
   }),
   command({
+    name: 'sale recall',
+    about: 'make a submitted sale a draft again',
+    role: 'merchant',
+    parameters: [saleId],
+    run: async ({ gateway, args: [id] }) => changed(await gateway.call('recallSale', { path: { id } })),
+  }),
+  command({
     name: 'sale reject',
     about: 'return a submitted sale to its merchant, who reads the reason',
     role: 'approver',
@@ -72,7 +79,7 @@ export const steerCommands: readonly Command[] = [
     name: 'sale stock',
     about: 'add units to a sale, or take unsold ones back',
     details: ['The same command again changes nothing. To make the same change twice, give another reason.'],
-    role: 'operator',
+    role: 'merchant (only to add, in own sales) or operator',
     parameters: [saleId, { name: 'sku', about: 'the item' }, units],
     options: [reason],
     async run({ gateway, args: [id, sku, wanted], options }) {

@@ -6,6 +6,7 @@ import { useAnswer } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { Time } from '../parts/values.js';
+import { SaleSteering } from '../sales/steering/sale-steering.js';
 import { Clock } from './clock.js';
 import { Controls } from './controls.js';
 import { Curves } from './curves.js';
@@ -28,7 +29,7 @@ export default function LivePage({ me, place }: PageProps): JSX.Element {
   const t = useLiveTexts();
   const { sales, fault, isKnown, retry } = useSales(me);
   const saleId = place.parts[0] ?? sales[0]?.id;
-  if (saleId) return <FollowedSale key={saleId} {...{ saleId, sales, place }} isOperator={may(me, 'pauseSale')} />;
+  if (saleId) return <FollowedSale key={saleId} {...{ saleId, sales, place, me }} />;
   return (
     <>
       <Fault fault={fault} onRetry={retry} />
@@ -58,13 +59,12 @@ function useSales(me: Me) {
   };
 }
 
-interface FollowedProps extends Pick<PageProps, 'place'> {
+interface FollowedProps extends PageProps {
   saleId: string;
   sales: readonly Summary[];
-  isOperator: boolean;
 }
 
-function FollowedSale({ saleId, sales, place, isOperator }: FollowedProps): JSX.Element {
+function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element {
   const t = useLiveTexts();
   const { sale, fault, heardMs } = useLiveSale(saleId);
   const ageMs = useAge(heardMs);
@@ -72,6 +72,8 @@ function FollowedSale({ saleId, sales, place, isOperator }: FollowedProps): JSX.
   if (!sale) return <p role="status">{t.connecting}</p>;
   if (place.query['view'] === 'wall')
     return <Wall sale={sale} ageMs={ageMs} onLeave={() => place.go({ view: null })} />;
+  const isOperator = may(me, 'closeSale');
+  const listed = sales.find(({ id }) => id === saleId);
   const isBefore = sale.condition.why === 'opening';
   return (
     <div class={ageMs > 0 ? 'live old' : 'live'}>
@@ -81,7 +83,7 @@ function FollowedSale({ saleId, sales, place, isOperator }: FollowedProps): JSX.
         <a class="button" href={place.link([saleId], { view: 'wall' })}>
           {t.wall}
         </a>
-        {isOperator && <Controls sale={sale} />}
+        {isOperator ? <Controls sale={sale} /> : listed && <SaleSteering sale={listed} me={me} />}
       </div>
       {sales.length > 1 && (
         <nav class="row live-sales" aria-label={t.sales}>

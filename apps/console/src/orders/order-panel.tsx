@@ -12,6 +12,7 @@ import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/notice.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
+import { EditAddress } from './address/edit-address.js';
 import { BuyerWithdrawals, WithdrawalWarning } from './buyer-withdrawals.js';
 import { TaxTable } from '../sales/tax-table.js';
 import { itemsOf, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
@@ -180,7 +181,10 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
       {order.tax && <TaxTable rows={order.tax} currency={order.amount.currency} />}
       <dl class="order-facts">
         <dt>{t.recipient}</dt>
-        <dd>{recipient ? <Address recipient={recipient} /> : t.noRecipient}</dd>
+        <dd>
+          {recipient ? <Address recipient={recipient} /> : t.noRecipient}
+          <EditAddress order={order} me={me} />
+        </dd>
         {parcels.map((parcel) => (
           <ParcelFacts key={parcel.number} parcel={parcel} />
         ))}

@@ -22,6 +22,7 @@ import { SaleItems } from './sale-items.js';
 import { SaleReminders } from './sale-reminders.js';
 import { useSalesTexts } from './sales.texts.js';
 import { StateChip, type SaleState } from './state-chip.js';
+import { SaleSteering } from './steering/sale-steering.js';
 import { formFields } from './terms/terms.js';
 import { useTermTexts } from './terms/terms.texts.js';
 
@@ -125,6 +126,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
         </a>
       )}
       {isOneOf(beforeOpening, state) && <PreviewLink saleId={sale.id} />}
+      <SaleSteering {...{ sale, me }} />
       {isOwn && <CopySale {...{ sale, place }} />}
       {may(me, 'streamLiveSale', sale) && isOneOf(['ARMED', 'OPEN', 'PAUSED'], state) && (
         <a class="button" href={addressOf('live', [sale.id])}>

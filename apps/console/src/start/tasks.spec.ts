@@ -50,7 +50,7 @@ const answers: Record<string, object> = {
 const allowed = {
   merchant: { updateSale: 'own' },
   approver: { approveSale: 'all' },
-  operator: { listDeadLetters: 'all', listSagas: 'all', pauseSale: 'all' },
+  operator: { listDeadLetters: 'all', listSagas: 'all', closeSale: 'all' },
 } satisfies Record<string, Me['operations']>;
 
 async function workOf(roles: (keyof typeof allowed)[], given = answers): Promise<Work & { asked: string[] }> {

@@ -85,7 +85,7 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
     ...inState('REJECTED')
       .filter(isOwn)
       .map((sale): Task => ({ kind: 'rejected', sale })),
-    ...(await notReady(call, upcoming.filter((sale) => may(me, 'pauseSale') || isOwn(sale)).slice(0, checkedMax))),
+    ...(await notReady(call, upcoming.filter((sale) => may(me, 'closeSale') || isOwn(sale)).slice(0, checkedMax))),
     ...counted(
       'to-ship',
       toShip,

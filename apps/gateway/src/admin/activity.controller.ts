@@ -22,9 +22,13 @@ export class ActivityController {
 
   /** Answers after this gateway's catalogue has the sales, so that the caller's next request finds them. */
   @Operation('approveActivity')
-  async approveActivity({ actor, path }: Call<'approveActivity'>): Promise<Answer> {
+  async approveActivity({ actor, path, query }: Call<'approveActivity'>): Promise<Answer> {
     const ask = { actor, activityId: path.id, reason: null, nowMs: this.clock.nowOrLocalMs() };
-    const approved = await this.services.ask('move-activity', { ...ask, action: 'approve' });
+    const approved = await this.services.ask('move-activity', {
+      ...ask,
+      action: 'approve',
+      seenRevision: query.revision,
+    });
     if (approved.ok) await this.catalogue.refresh();
     return approved;
   }

@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { refuse, type Actor, type Refusal } from '@floodgate/contracts';
+import { hasRight, refuse, refuseStockChange, type Actor, type Refusal } from '@floodgate/contracts';
 import { PlatformClock } from '../board/platform-clock.js';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import type { Fault } from '../http/fault.js';
@@ -27,6 +27,12 @@ export class StockController {
   async changeStock({ actor, path, headers, body }: Call<'changeStock'>): Promise<Answer> {
     const { id: saleId, itemId } = path;
     const ask = { actor, saleId, itemId, key: headers['idempotency-key'] ?? '', nowMs: this.clock.nowOrLocalMs() };
+    // The order service of an earlier release trusts every caller, because only operators could call.
+    if (!hasRight(actor, 'operate')) {
+      const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: ask.nowMs });
+      const refusal = sale.ok ? refuseStockChange(actor, sale.value, body.delta) : sale;
+      if (refusal) return refusal;
+    }
     const changed = await this.services.ask('change-stock', { ...ask, ...body });
     if (!changed.ok)
       return changed.code === 'NOT_FOUND' ? this.notFound(changed, actor, path) : withUnknownOutcome(changed);

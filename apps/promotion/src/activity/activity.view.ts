@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { accept, refuse, saleStateAt, type ActivityView, type Outcome, type Refusal } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { Sale } from '../sale/sale.js';
@@ -12,6 +13,7 @@ export function activityView(sales: readonly Sale[], nowMs: number): Outcome<Act
   return accept({
     ...first.activity,
     merchantId: first.merchantId,
+    revision: revisionOf(sales),
     sessions: sorted.map((sale) => ({
       saleId: sale.id,
       title: sale.title,
@@ -23,4 +25,10 @@ export function activityView(sales: readonly Sale[], nowMs: number): Outcome<Act
       rejectionReason: sale.rejectionReason,
     })),
   });
+}
+
+/** Changes when a session changes, comes or goes. */
+export function revisionOf(sales: readonly Sale[]): string {
+  const versions = sales.map(({ id, version }) => `${id} ${version}`).toSorted();
+  return createHash('sha256').update(versions.join()).digest('hex').slice(0, 32);
 }

@@ -10,7 +10,7 @@ import { ActivityStore } from './activity.store.js';
 import { activityView } from './activity.view.js';
 import { judgeSessions } from './judge-sessions.js';
 
-/** Submits, approves and rejects all sessions of an activity together. */
+/** Submits, recalls, approves and rejects all sessions of an activity together. */
 @Controller()
 export class ApprovalController {
   constructor(

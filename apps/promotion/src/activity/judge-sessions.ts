@@ -15,7 +15,7 @@ import { faultsOfSale, judgeSale, textOf } from '../sale/judge/judge-sale.js';
 import type { Sale } from '../sale/sale.js';
 import { isInReach, isOwner, judgeAction, type Changes } from '../sale/sale.transitions.js';
 import type { ActivityInput } from './activity-input.js';
-import { noSuchActivity } from './activity.view.js';
+import { noSuchActivity, revisionOf } from './activity.view.js';
 
 /** The most items and accounts of audiences in an activity, because all of its sales are changed in one transaction. */
 const sizeMax = 20_000;
@@ -69,6 +69,7 @@ type ActivityAction = Ask<'move-activity'>['action'];
 /** The sessions that an action changes. The others stay as they are. */
 const concerned: Record<ActivityAction, readonly StoredSaleState[]> = {
   submit: ['DRAFT', 'REJECTED'],
+  recall: ['SUBMITTED'],
   approve: ['SUBMITTED'],
   reject: ['SUBMITTED'],
 };
@@ -79,10 +80,14 @@ const concerned: Record<ActivityAction, readonly StoredSaleState[]> = {
  */
 export function judgeSessions(
   sales: readonly Sale[],
-  { actor, action, reason, nowMs }: Pick<Ask<'move-activity'>, 'actor' | 'action' | 'reason' | 'nowMs'>,
+  { actor, action, reason, seenRevision, nowMs }: Omit<Ask<'move-activity'>, 'activityId'>,
 ): Outcome<(Changes | null)[]> {
   const [first] = sales;
   if (!first || !isInReach(first, action, actor)) return noSuchActivity();
+  if (seenRevision !== undefined && seenRevision !== revisionOf(sales))
+    return refuse('INVALID_TRANSITION', 'A session has changed since you read this activity.', {
+      state: saleStateAt(first, nowMs),
+    });
   const missing = action === 'approve' && sales.find(({ state }) => concerned.submit.includes(state));
   if (missing)
     return refuse(

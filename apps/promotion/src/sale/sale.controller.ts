@@ -58,7 +58,7 @@ export class SaleController {
     });
   }
 
-  /** Submits, approves, rejects, pauses, resumes, closes or withdraws a sale. `judgeAction` lists the refusals. */
+  /** Submits, recalls, approves, rejects, pauses, resumes, closes or withdraws a sale. `judgeAction` lists the refusals. */
   @Answers('move-sale')
   async move({ actor, saleId, action, reason, seenVersion, nowMs }: Ask<'move-sale'>): Promise<Answer<'move-sale'>> {
     const outcome = await this.sales.change(saleId, { accountId: actor.accountId, action, reason }, (sale) => {

@@ -70,6 +70,7 @@ export class SaleEntity {
   /** When the sale last failed its checklist. */
   @Column(time('held_back_at', { nullable: true, select: false })) heldBackAtMs?: number | null;
 
+  @Column('boolean') pausedByMerchant: boolean;
   @Column('boolean') neverOpened: boolean;
   @Column(time('ended_at', { nullable: true })) endedAtMs: number | null;
   @Column('boolean') archived: boolean;

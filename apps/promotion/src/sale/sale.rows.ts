@@ -68,6 +68,7 @@ export function saleOf(row: SaleEntity): Sale {
     // For a sale that an older version has ended, the time of its last change stands for the end.
     endedAtMs: row.endedAtMs ?? (isOver ? row.updatedAtMs : undefined),
     isCopied: armAsks > 0,
+    pausedByMerchant: row.pausedByMerchant || undefined,
     shop: row.shop ?? undefined,
     activity: row.activity ?? undefined,
     copiedFrom: row.copiedFrom ?? undefined,

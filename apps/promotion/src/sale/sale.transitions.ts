@@ -20,6 +20,7 @@ import type { Sale } from './sale.js';
 /** The right that each action needs. The table `saleTransitions` defines in which states each action is possible. */
 export const actionRights = {
   submit: 'sell',
+  recall: 'sell',
   approve: 'approve',
   reject: 'approve',
   pause: 'operate',
@@ -28,15 +29,21 @@ export const actionRights = {
   withdraw: 'operate',
 } as const satisfies Record<SaleAction, Right>;
 
+/** Actions of operators that merchants may do too, with their own sales. */
+const alsoForOwners: readonly SaleAction[] = ['pause', 'resume'];
+
 /** Actions that the person who submitted or last edited the sale may not do. */
 const judgements: readonly SaleAction[] = ['approve', 'reject'];
 
 export type Changes = Partial<
-  Pick<Sale, 'state' | 'submittedBy' | 'approvedBy' | 'armError' | 'rejectionReason' | 'neverOpened'>
+  Pick<
+    Sale,
+    'state' | 'submittedBy' | 'approvedBy' | 'armError' | 'rejectionReason' | 'neverOpened' | 'pausedByMerchant'
+  >
 >;
 
 /**
- * Returns the fields that an action changes, or a refusal: `FORBIDDEN` (missing role, or the actor submitted or edited the sale),
+ * Returns the fields that an action changes, or a refusal: `FORBIDDEN` (missing role, an operator's pause, or the actor submitted or edited the sale),
  * `INVALID_REQUEST` (a rejection without a reason), or `INVALID_TRANSITION` with `state`.
  * @param nowMs the current time, which decides whether the sale is OPEN or ENDED
  */
@@ -48,7 +55,9 @@ export function judgeAction(
   nowMs: number,
 ): Outcome<Changes> {
   const right = actionRights[action];
-  if (!hasRight(actor, right)) return refuse('FORBIDDEN', `To ${action} a sale takes the role ${rolesWith(right)}.`);
+  const isAsOwner = !hasRight(actor, right);
+  if (isAsOwner && !(alsoForOwners.includes(action) && isOwner(sale, actor)))
+    return refuse('FORBIDDEN', `To ${action} a sale takes the role ${rolesWith(right)}.`);
   if (judgements.includes(action) && (sale.submittedBy === actor.accountId || sale.editedBy === actor.accountId)) {
     return refuse('FORBIDDEN', `A person who edited or submitted a sale may not ${action} it.`);
   }
@@ -57,12 +66,18 @@ export function judgeAction(
   }
   const state = saleStateAt(sale, nowMs);
   const from: readonly SaleState[] = saleTransitions[action].from;
-  if (!from.includes(state))
+  // Otherwise an operator could stop a sale that its merchant has paused only by letting it sell first.
+  const takesPauseOver = action === 'pause' && state === 'PAUSED' && sale.pausedByMerchant && !isAsOwner;
+  if (!from.includes(state) && !takesPauseOver)
     return refuse('INVALID_TRANSITION', `A sale that is ${state} cannot be changed by ${action}.`, { state });
   if (action === 'approve' && nowMs >= sale.closesAtMs) {
     return refuse('INVALID_TRANSITION', 'The window of this sale has passed.', { state });
   }
+  if (action === 'resume' && isAsOwner && !sale.pausedByMerchant)
+    return refuse('FORBIDDEN', 'An operator has paused this sale, so only an operator can resume it.');
   const changes = changesBy(action, authorOf(actor));
+  if (action === 'pause') return accept({ ...changes, pausedByMerchant: isAsOwner });
+  if (sale.pausedByMerchant) changes.pausedByMerchant = false;
   if (action === 'reject') return accept({ ...changes, rejectionReason: reason });
   // A sale that was not armed could not sell, even if its opening time has passed.
   return action === 'withdraw' && (sale.state === 'APPROVED' || nowMs < sale.opensAtMs)
@@ -85,6 +100,7 @@ export function isInReach(sale: Pick<Sale, 'merchantId'>, action: SaleAction, ac
 function changesBy(action: SaleAction, accountId: string): Changes {
   const state = saleTransitions[action].to;
   if (action === 'submit') return { state, submittedBy: accountId, rejectionReason: null };
+  if (action === 'recall') return { state, submittedBy: null };
   if (action === 'approve') return { state, approvedBy: accountId, armError: null };
   // The error of an earlier arming is irrelevant for a sale that will not be armed.
   return { state, armError: null };

@@ -65,6 +65,8 @@ export interface Sale extends SaleContent {
   armError: string | null;
   /** Why an approver rejected the sale. Null after the next submission. */
   rejectionReason: string | null;
+  /** Whether the present pause is the merchant's own, which the merchant may end. */
+  pausedByMerchant?: boolean;
   /** Whether the sale was withdrawn before it could sell. */
   neverOpened: boolean;
   /** A change after the approval that waits for a second person. */

@@ -1,7 +1,6 @@
-import { countryCodes, countryName, isCountry } from '@floodgate/contracts/address';
+import { countryCodes, countryName, isCountry, type Region } from '@floodgate/contracts/address';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { Region } from 'virtual:regions';
 import { useWords } from '../texts/words.js';
 import { useRecipientTexts } from './recipient-texts.js';
 

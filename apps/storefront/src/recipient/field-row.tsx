@@ -1,6 +1,5 @@
-import type { AddressFormat } from '@floodgate/contracts/address';
+import type { AddressFormat, Faults, Field, Row } from '@floodgate/contracts/address';
 import type { JSX, TargetedEvent } from 'preact';
-import type { Faults, Field, Row } from './recipient-fields.js';
 import { useRecipientTexts } from './recipient-texts.js';
 
 interface Props extends Row {

@@ -1,11 +1,10 @@
-import { addressFormatOf } from '@floodgate/contracts/address';
+import { addressFormatOf, regionIn, type Field } from '@floodgate/contracts/address';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useShipping } from '../shipping/use-shipping.js';
 import { openForms } from './before-paying.js';
 import { Countries, Regions } from './choices.js';
 import { FieldRow } from './field-row.js';
-import { regionIn, type Field } from './recipient-fields.js';
 import { useRecipientTexts } from './recipient-texts.js';
 import { useRecipient, type RecipientOptions } from './use-recipient.js';
 

@@ -1,11 +1,6 @@
-/** Made by `vite.regions.mjs`. */
+/** Made by `libs/pages/vite.regions.mjs`. */
 declare module 'virtual:regions' {
-  /** A state or province. `latin`: its name in Latin letters, if the country has others. */
-  export interface Region {
-    code: string;
-    name: string;
-    latin?: string;
-  }
+  import type { Region } from '@floodgate/contracts/address';
 
   /** For each country with a list of regions: loads that list. */
   export const regionLoaders: Readonly<Record<string, () => Promise<{ default: Region[] }>>>;

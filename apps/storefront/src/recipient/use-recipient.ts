@@ -1,10 +1,19 @@
 import { setRecipient, type Client, type OrderRecipient, type Recipient, type Schemas } from '@floodgate/client';
-import { correctedCountry, isCountry } from '@floodgate/contracts/address';
+import {
+  correctedCountry,
+  isCountry,
+  faultsOf,
+  recipientOf,
+  rowsOf,
+  typedOf,
+  type Faults,
+  type Field,
+  type Typed,
+} from '@floodgate/contracts/address';
 import { useStoredState } from '@floodgate/pages';
 import { useRef, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
 import { firstCountry } from './choices.js';
-import { faultsOf, recipientOf, rowsOf, typedOf, type Faults, type Field, type Typed } from './recipient-fields.js';
 import { remember } from './remembered.js';
 import { useRegions } from './use-regions.js';
 

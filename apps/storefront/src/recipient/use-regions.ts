@@ -1,5 +1,6 @@
+import type { Region } from '@floodgate/contracts/address';
 import { useEffect, useState } from 'preact/hooks';
-import { regionLoaders, type Region } from 'virtual:regions';
+import { regionLoaders } from 'virtual:regions';
 
 /** The regions of a country. Null while they load. Empty if there is no list, or if it cannot be loaded: then the buyer types the name. */
 export function useRegions(country = ''): readonly Region[] | null {

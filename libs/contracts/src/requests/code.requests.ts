@@ -64,7 +64,13 @@ export const codeRequests = {
   }).outcome<{ replayed: boolean; reissued: View.ReissueView }>(),
   'redeem-codes': toOrder({ actor, rid, codes: listOf(codeSchema, 100) }).outcome<View.RedemptionView>(),
   /** The same for a till that does not know the orders of the codes. All codes are the merchant's. */
-  'redeem-at-till': toOrder({ actor, codes: listOf(codeSchema, 100) }).outcome<View.TillRedemptionView>(),
+  'redeem-at-till': toOrder({
+    actor,
+    codes: listOf(codeSchema, 100),
+    reference: z.string().optional(),
+  }).outcome<View.TillRedemptionView>(),
+  /** What a code of the merchant is for, and whether it can be redeemed. Changes nothing. */
+  'look-up-code': toOrder({ actor, code: codeSchema }).outcome<View.Schema<'CodeLookUp'>>(),
   /**
    * Takes ids of free codes for paid orders from Redis: all that an order needs, or none. A repetition returns the same ids.
    * `short`: Redis has too few codes of `itemId`; `pool` says up to which id it was loaded, for `load-codes`.

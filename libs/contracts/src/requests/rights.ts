@@ -1,4 +1,5 @@
 import type { KeyRight } from '../api-key.js';
+import { refuse, type Refusal } from '../errors.js';
 import { merchantOf, type Actor } from './fields.js';
 
 /** `own`: what belongs to the actor's merchant, or for a buyer to the account. `all`: what belongs to any merchant. */
@@ -83,6 +84,13 @@ export const hasRight = (actor: Actor, right: Right): boolean => scopeOfRight(ac
 export function may(actor: Actor, right: Right, { merchantId }: { merchantId: string }): boolean {
   const scope = scopeOfRight(actor, right);
   return scope === 'all' || (scope === 'own' && merchantId === merchantOf(actor));
+}
+
+/** Why an actor may not change the stock of a sale; null if it is allowed. Merchants can only add units to their own sales. */
+export function refuseStockChange(actor: Actor, sale: { merchantId: string }, delta: number): Refusal | null {
+  if (may(actor, 'operate', sale)) return null;
+  if (!may(actor, 'sell', sale)) return refuse('NOT_FOUND', 'There is no such sale.');
+  return delta < 0 ? refuse('FORBIDDEN', 'Only an operator can remove units from a sale.') : null;
 }
 
 /** The operations that the caller may call, by id, each with its scope. Pages offer only these. */

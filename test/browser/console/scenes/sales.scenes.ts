@@ -104,7 +104,7 @@ const changes = {
   ],
   more: 0,
 };
-const ofSale = (change: object = {}) => ({
+export const ofSale = (change: object = {}) => ({
   ...sales,
   'GET /v1/admin/sales/autumn': { ...sale, ...change },
   'GET /v1/admin/sales/autumn/preflight': preflight,

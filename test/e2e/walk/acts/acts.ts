@@ -1,5 +1,6 @@
 import type { Act } from './act.js';
 import { buyerActs } from './buyer.acts.js';
+import { counterActs } from './counter.acts.js';
 import { deliveryActs } from './delivery.acts.js';
 import { deviceActs } from './device.acts.js';
 import { hoarderActs } from './hoarder.acts.js';
@@ -21,6 +22,7 @@ export const acts: readonly Act[] = [
   ...saleActs,
   ...hoarderActs,
   ...shippingActs,
+  ...counterActs,
 ];
 
 /** The operations that change something, and are no act, by the reason. */
@@ -33,7 +35,13 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
   'the providers send it when an act pays or refunds there': ['receivePaymentCallback'],
   'it only reads': ['queryForPartner', 'loginDeveloper', 'checkPaymentProvider'],
   "it translates to the partner's calls, which are acts": ['receivePartnerCall'],
-  'it only keeps a draft or a change from taking effect': ['rejectSale', 'rejectActivity', 'rejectProposal'],
+  'it only keeps a draft or a change from taking effect': [
+    'rejectSale',
+    'rejectActivity',
+    'rejectProposal',
+    'recallSale',
+    'recallActivity',
+  ],
   'it decides who may buy, and moves no unit and no money': [
     ...['joinAudience', 'createChallenge', 'importAudience', 'addAudienceCodes'],
     ...['blockAccount', 'unblockAccount', 'removePartner'],

@@ -7,12 +7,13 @@ import { Services } from '../../services.js';
 /** Buyers' codes are typed or copied at a till, so blanks around them are ignored: see {@link codeText}. */
 function checkCodes(body: { codes?: unknown } | null): Fault[] {
   if (!Array.isArray(body?.codes)) return [];
-  return body.codes.flatMap((code: unknown, at) =>
-    typeof code !== 'string' || codeSchema.safeParse(codeText(code)).success
-      ? []
-      : [{ path: `/codes/${at}`, message: 'is no code: 1 to 200 printable characters' }],
-  );
+  return body.codes.flatMap((code: unknown, at) => checkCode(code, `/codes/${at}`));
 }
+
+const checkCode = (code: unknown, path: string): Fault[] =>
+  typeof code !== 'string' || codeSchema.safeParse(codeText(code)).success
+    ? []
+    : [{ path, message: 'is no code: 1 to 200 printable characters' }];
 
 /** Codes of orders. Their merchant redeems them, operators replace them. */
 @Controller()
@@ -29,7 +30,12 @@ export class OrderCodesController {
 
   @Operation('redeemAtTill', { rule: checkCodes })
   redeemAtTill({ actor, body }: Call<'redeemAtTill'>): Promise<Answer> {
-    return this.services.ask('redeem-at-till', { actor, codes: body.codes.map(codeText) });
+    return this.services.ask('redeem-at-till', { ...body, actor, codes: body.codes.map(codeText) });
+  }
+
+  @Operation('lookUpCode', { rule: (body: { code?: unknown } | null) => checkCode(body?.code, '/code') })
+  lookUpCode({ actor, body }: Call<'lookUpCode'>): Promise<Answer> {
+    return this.services.ask('look-up-code', { actor, code: codeText(body.code) });
   }
 
   @Operation('reissueCodes', { rule: checkCodes })

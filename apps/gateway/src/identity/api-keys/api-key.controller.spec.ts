@@ -85,6 +85,7 @@ it("a till's key can call nothing that lists or exports addresses", async () => 
     'getStaffOrder',
     'handOverOrder',
     'listSaleOrders',
+    'lookUpCode',
     'redeemAtTill',
     'redeemCodes',
     'reportMoney',

@@ -65,6 +65,21 @@ paths:
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
         '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
 
+  /v1/admin/activities/{id}/recall:
+    post:
+      operationId: recallActivity
+      summary: Make all submitted sessions of an activity drafts again
+      description: 409 if they were approved or rejected first.
+      x-roles: [merchant]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: '#/components/parameters/ActivityId' }]
+      responses:
+        '200':
+          description: The activity with its sessions.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Activity' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
   /v1/admin/activities/{id}/approve:
     post:
       operationId: approveActivity
@@ -73,7 +88,9 @@ paths:
         If one session cannot be approved, nothing changes, and `detail` names it. The account that submitted or last edited a
         session gets 403. It is also refused while a session is a draft or rejected.
       x-roles: [approver]
-      parameters: [{ $ref: '#/components/parameters/ActivityId' }]
+      parameters:
+        - { $ref: '#/components/parameters/ActivityId' }
+        - { $ref: '#/components/parameters/SeenRevision' }
       responses:
         '200':
           description: The activity with its sessions.
@@ -100,6 +117,11 @@ paths:
 
 components:
   parameters:
+    SeenRevision:
+      name: revision
+      in: query
+      description: The `revision` that the approver has read. If a session has changed since, the answer is 409.
+      schema: { type: string, minLength: 1, maxLength: 64 }
     ActivityId:
       name: id
       in: path
@@ -134,6 +156,7 @@ components:
         id: { $ref: 'common.yaml#/components/schemas/Id' }
         title: { type: string }
         merchantId: { $ref: 'common.yaml#/components/schemas/Account' }
+        revision: { type: string, description: Changes whenever a session changes. }
         oneSessionPerBuyer: { $ref: '#/components/schemas/OneSessionPerBuyer' }
         sessions:
           type: array

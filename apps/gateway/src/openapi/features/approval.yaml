@@ -23,6 +23,25 @@ paths:
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
         '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
 
+  /v1/admin/sales/{id}/recall:
+    post:
+      operationId: recallSale
+      summary: Make a submitted sale a draft again
+      description: |-
+        409 if it was approved or rejected first. The merchant can then change the sale and submit it again, so approvers should
+        send the `version` that they have read.
+      x-roles: [merchant]
+      x-rights: [manage-sales]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: 'common.yaml#/components/parameters/SeenVersion' }
+      responses:
+        '200':
+          description: The sale with all fields.
+          content: { application/json: { schema: { $ref: 'sales.yaml#/components/schemas/Sale' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
   /v1/admin/sales/{id}/approve:
     post:
       operationId: approveSale

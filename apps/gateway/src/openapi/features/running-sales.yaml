@@ -43,8 +43,10 @@ paths:
     post:
       operationId: pauseSale
       summary: Pause a sale
-      description: Takes effect at all gateways within a second.
-      x-roles: [operator]
+      description: |-
+        Takes effect at all gateways within a second. An operator can also pause a sale that its merchant has paused: then only
+        operators can resume it.
+      x-roles: [merchant, operator]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -57,8 +59,8 @@ paths:
     post:
       operationId: resumeSale
       summary: Resume a paused sale
-      description: Takes effect at all gateways within a second.
-      x-roles: [operator]
+      description: Takes effect at all gateways within a second. The merchant gets 403 unless `pausedBy` is `merchant`.
+      x-roles: [merchant, operator]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -103,7 +105,10 @@ paths:
         Removing more units than are free, or adding more than the inventory has free, gets `INSUFFICIENT_STOCK` and changes
         nothing. Before the sale is armed and after its end: `INVALID_TRANSITION`. After 503 `UNAVAILABLE` with
         `outcome: "unknown"`, the stock may have changed; a request with the same key returns the result.
-      x-roles: [operator]
+
+        Merchants can add units to their own sales, at the approved price and without another approval. They get 403 for removing
+        units. The audit log has each change, with its author and reason.
+      x-roles: [merchant, operator]
       parameters:
         - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
         - { $ref: 'common.yaml#/components/parameters/ItemId' }

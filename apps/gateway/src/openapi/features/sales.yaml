@@ -292,6 +292,7 @@ components:
         createdAt: { $ref: '#/components/schemas/SetByPlatform' }
         updatedAt: { $ref: '#/components/schemas/SetByPlatform' }
         armError: { $ref: '#/components/schemas/SetByPlatform' }
+        pausedBy: { $ref: '#/components/schemas/SetByPlatform' }
         rejectionReason: { $ref: '#/components/schemas/SetByPlatform' }
         warnings: { $ref: '#/components/schemas/SetByPlatform' }
         purgedAt: { $ref: '#/components/schemas/SetByPlatform' }
@@ -345,6 +346,7 @@ components:
         createdAt: { $ref: '#/components/schemas/SetByPlatform' }
         updatedAt: { $ref: '#/components/schemas/SetByPlatform' }
         armError: { $ref: '#/components/schemas/SetByPlatform' }
+        pausedBy: { $ref: '#/components/schemas/SetByPlatform' }
         rejectionReason: { $ref: '#/components/schemas/SetByPlatform' }
         warnings: { $ref: '#/components/schemas/SetByPlatform' }
         purgedAt: { $ref: '#/components/schemas/SetByPlatform' }
@@ -496,6 +498,7 @@ components:
         createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         updatedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         armError: { type: [string, 'null'], description: The reason why an approved sale is not armed. }
+        pausedBy: { type: string, enum: [merchant, operator], description: Only while the sale is paused. }
         rejectionReason:
           type: [string, 'null']
           description: Why an approver rejected the sale. Null after the next submission.
@@ -616,6 +619,7 @@ components:
         createdAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         updatedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         armError: { type: [string, 'null'], description: The reason why an approved sale is not armed. }
+        pausedBy: { type: string, enum: [merchant, operator], description: Only while the sale is paused. }
         itemCount: { type: integer, description: Only in a brief list. }
         units: { type: integer, description: 'The sum of all quotas, only in a brief list.' }
         rejectionReason:

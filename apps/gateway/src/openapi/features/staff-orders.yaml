@@ -124,13 +124,13 @@ paths:
       description: |-
         For a till that has only the codes. All of them or none; if one cannot be redeemed, `errors` names it. A code with a PIN can
         be sent alone, or as the buyer sees it. 404 if no buyer of the merchant has a code. 409 with the `state` `REDEEMED` if it
-        was used, or `BURNED` if it was refunded by item.
+        was used, or `BURNED` if it was refunded by item. A repeated request with the same `reference` gets the same answer.
       x-roles: [merchant]
       x-rights: [hand-over]
       requestBody:
         required: true
         x-max-bytes: 65536
-        content: { application/json: { schema: { $ref: '#/components/schemas/CodeRedemptionRequest' } } }
+        content: { application/json: { schema: { $ref: 'counter.yaml#/components/schemas/TillRedemptionRequest' } } }
       responses:
         '200':
           description: What each code was for.

@@ -51,7 +51,7 @@ export class CodeRedeemer {
    * The first code for which no unit is owed. An order has such codes if a unit was refunded before the codes were
    * issued, or by an earlier release.
    */
-  private async spareOf(
+  async spareOf(
     tx: Transaction,
     orders: readonly OrderRow[],
     picked: readonly PickedCode[],

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import {
   accept,
   merchantOf,
@@ -10,39 +11,76 @@ import {
 } from '@floodgate/contracts';
 import { Answers, Database, isoTime, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { IdempotencyKeyStore, type KeyScope } from '../../purchase/idempotency/idempotency-key.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
 import { OrderStore } from '../../purchase/order/order.store.js';
-import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { CodeFinder } from './code-finder.js';
 import type { PickedCode } from './code-redeemer.js';
 import { OrderCodes } from './manage-codes.js';
 
-/** Redeems codes for a till, which has the codes but not their orders. */
+/** Looks up and redeems codes for a till, which has the codes but not their orders. */
 @Controller()
 export class RedeemAtTillController {
   constructor(
     private readonly database: Database,
     private readonly orders: OrderStore,
-    private readonly lists: OrderListStore,
     private readonly codes: OrderCodes,
     private readonly finder: CodeFinder,
+    private readonly keys: IdempotencyKeyStore,
   ) {}
 
-  /** Redeems all of these codes, or none: then `errors` names the code. Refusals: NOT_FOUND, INVALID_TRANSITION. */
+  /**
+   * Redeems all of these codes, or none: then `errors` names the code. Repeated with the same `reference`, it returns the same.
+   * Refusals: NOT_FOUND, INVALID_TRANSITION.
+   */
   @Answers('redeem-at-till')
-  async redeem({ actor, codes }: Ask<'redeem-at-till'>): Promise<Answer<'redeem-at-till'>> {
+  async redeem(ask: Ask<'redeem-at-till'>): Promise<Answer<'redeem-at-till'>> {
+    const { actor, codes } = ask;
     return this.database.transaction(async (tx) => {
-      const picked = await this.pick(tx, merchantOf(actor), codes);
+      const owners = await this.finder.owners(tx, merchantOf(actor), codes);
+      const orders = await this.lock(tx, owners);
+      const scope = scopeOf(ask, orders.get(owners[0] ?? ''));
+      const [bound] = scope ? await this.keys.findAll(tx, [scope]) : [];
+      if (bound) return accept(bound.body as View.TillRedemptionView);
+      const picked = await this.pick(tx, codes, owners, orders);
       if ('ok' in picked) return picked;
       const refused = await this.codes.redeemer.redeem(tx, actor, picked);
       if (refused) return refusalAt(refused.index, refused.refusal);
-      return accept(await this.view(tx, picked));
+      const view = await this.view(tx, picked);
+      if (scope) await this.keys.bind(tx, scope, { fingerprint: '', status: 200, body: view });
+      return accept(view);
     });
   }
 
-  private async pick(tx: Transaction, merchantId: string, codes: readonly string[]): Promise<PickedCode[] | Refusal> {
-    const owners = await this.finder.owners(tx, merchantId, codes);
-    const orders = await this.lock(tx, owners);
+  /** Says what `redeem` would do with a code. Refusals: NOT_FOUND, and INVALID_TRANSITION if the records of its sale are deleted. */
+  @Answers('look-up-code')
+  async lookUp({ actor, code: text }: Ask<'look-up-code'>): Promise<Answer<'look-up-code'>> {
+    const { owners, reader, redeemer } = this.codes;
+    return this.database.transaction(async (tx) => {
+      const [rid] = await this.finder.owners(tx, merchantOf(actor), [text]);
+      if (!rid) return unknown;
+      const order = await this.orders.lock(tx, rid);
+      if (!order) return spent;
+      const code = reader.match(await owners.ofOwners(tx, [rid], true), text);
+      if (!code) return unknown;
+      const { skuId, title } = (await this.finder.itemsOf(tx, [order])).get(code.itemId)!;
+      const facts = { orderId: rid, itemId: code.itemId, skuId, title };
+      if (code.state === 'REDEEMED') {
+        const redeemedAt = (await owners.redeemedAt(tx, code.codeId))?.toISOString();
+        return accept({ ...facts, state: 'redeemed', redeemedAt });
+      }
+      const isRefused = 'ok' in (await this.codes.pick(tx, order, [text]));
+      const isValid = !isRefused && !(await redeemer.spareOf(tx, [order], [{ order, code }]));
+      return accept({ ...facts, state: isValid ? 'valid' : 'invalid' });
+    });
+  }
+
+  private async pick(
+    tx: Transaction,
+    codes: readonly string[],
+    owners: readonly (string | null)[],
+    orders: ReadonlyMap<string, OrderRow>,
+  ): Promise<PickedCode[] | Refusal> {
     const picked: PickedCode[] = [];
     for (const [at, text] of codes.entries()) {
       const order = orders.get(owners[at] ?? '');
@@ -68,7 +106,7 @@ export class RedeemAtTillController {
 
   private async view(tx: Transaction, picked: readonly PickedCode[]): Promise<View.TillRedemptionView> {
     const orders = picked.map(({ order }) => order);
-    const facts = await this.lists.itemFacts(orders, tx);
+    const facts = await this.finder.itemsOf(tx, orders);
     const sale = await this.codes.sales.read(tx, orders[0]!.saleId);
     return {
       redeemedAt: isoTime(sale!.readAtMs),
@@ -78,6 +116,18 @@ export class RedeemAtTillController {
       }),
     };
   }
+}
+
+/**
+ * Where the answer to a request with a `reference` is stored: with the buyer's keys of the first order, so that it is deleted with
+ * them. The key is a digest, because the record must not show the codes.
+ */
+function scopeOf({ actor, codes, reference }: Ask<'redeem-at-till'>, order: OrderRow | undefined): KeyScope | null {
+  if (reference === undefined || !order) return null;
+  const key = createHash('sha256')
+    .update(JSON.stringify([actor.accountId, reference, codes]))
+    .digest('base64url');
+  return { accountId: order.accountId, route: 'redeem-at-till', subject: order.rid, key };
 }
 
 const unknown = refuse('NOT_FOUND', 'No buyer of yours has this code.');

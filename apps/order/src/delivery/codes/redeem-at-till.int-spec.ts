@@ -8,8 +8,10 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => vouchers.stop());
 
-const redeem = (sale: SaleDocument, codes: string[]) =>
-  vouchers.at.service.client.ask('redeem-at-till', { actor: merchantOf(sale), codes });
+const redeem = (sale: SaleDocument, codes: string[], reference?: string) =>
+  vouchers.at.service.client.ask('redeem-at-till', { actor: merchantOf(sale), codes, reference });
+const lookUp = (sale: SaleDocument, code: string) =>
+  vouchers.at.service.client.ask('look-up-code', { actor: merchantOf(sale), code });
 
 describe('a till that has only codes', () => {
   it('redeems codes of several orders and sales at once, and learns what they are for', async () => {
@@ -51,6 +53,36 @@ describe('a till that has only codes', () => {
     ] as const)
       expect(await redeem(sale, [good, bad])).toMatchObject({ code, extra: { errors: [{ path: '/codes/1' }] } });
     expect(await redeem(sale, [good])).toMatchObject({ ok: true });
+  });
+
+  it('sees what a code is without using it, and later when it was used', async () => {
+    const sale = await vouchers.sale(['look-1']);
+    const order = await vouchers.paid(sale);
+    await vouchers.fulfilled(order);
+    expect(await lookUp(await vouchers.sale([]), 'look-1')).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await lookUp(sale, 'look-1')).toMatchObject({
+      value: { state: 'valid', orderId: order.rid, title: 'Voucher' },
+    });
+    expect(await redeem(sale, ['look-1'])).toMatchObject({ ok: true });
+    expect(await lookUp(sale, 'look-1')).toMatchObject({
+      value: { state: 'redeemed', redeemedAt: expect.stringMatching(/Z$/) },
+    });
+  });
+
+  it('sees that the code of a refunded order is not valid', async () => {
+    const sale = await vouchers.sale(['back-1']);
+    const order = await vouchers.paid(sale);
+    await vouchers.fulfilled(order);
+    await vouchers.at.database.query(`UPDATE payment SET state = 'REFUNDED' WHERE rid = $1`, [order.rid]);
+    expect(await lookUp(sale, 'back-1')).toMatchObject({ value: { state: 'invalid' } });
+  });
+
+  it('gets the same answer for the same reference, and a refusal for another', async () => {
+    const sale = await vouchers.sale(['once-1']);
+    await vouchers.fulfilled(await vouchers.paid(sale));
+    const [first, second] = await Promise.all([redeem(sale, ['once-1'], 'a'), redeem(sale, ['once-1'], 'a')]);
+    expect([first.ok, second]).toEqual([true, first]);
+    expect(await redeem(sale, ['once-1'], 'b')).toMatchObject({ extra: { state: 'REDEEMED' } });
   });
 
   it('redeems codes that an earlier release has stored', async () => {

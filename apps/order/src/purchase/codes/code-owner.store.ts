@@ -66,6 +66,14 @@ export class CodeOwnerStore {
     );
   }
 
+  /** Null if the code is not redeemed. */
+  async redeemedAt(tx: Transaction, codeId: number): Promise<Date | null> {
+    const [row] = await tx.query<{ at: Date | null }>('SELECT redeemed_at AS at FROM code WHERE code_id = $1', [
+      codeId,
+    ]);
+    return row?.at ?? null;
+  }
+
   /**
    * Assigns `count` free codes to an owner, all or none, without asking Redis. Takes them from the end of the pool,
    * which Redis dispenses last. If Redis does dispense one of them, the issuer finds that it has an owner.

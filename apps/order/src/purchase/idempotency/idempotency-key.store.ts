@@ -4,7 +4,13 @@ import { Injectable } from '@nestjs/common';
 /** A key is valid for one account, one route, and one sale or order. */
 export interface KeyScope {
   accountId: string;
-  route: 'start-payment' | 'cancel-order' | 'reissue-codes' | 'refund-order' | 'declare-buyer-withdrawal';
+  route:
+    | 'start-payment'
+    | 'cancel-order'
+    | 'reissue-codes'
+    | 'refund-order'
+    | 'redeem-at-till'
+    | 'declare-buyer-withdrawal';
   subject: string;
   key: string;
 }

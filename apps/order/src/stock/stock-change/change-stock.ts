@@ -2,6 +2,7 @@ import {
   accept,
   refuse,
   refuseField,
+  refuseStockChange,
   saleStateAt,
   type Ask,
   type AttemptResult,
@@ -41,7 +42,7 @@ export class ChangeStock {
   ) {}
 
   /**
-   * Refusals: NOT_FOUND (also for a sale that was never approved), INVALID_TRANSITION with `state`, INSUFFICIENT_STOCK
+   * Refusals: NOT_FOUND (also for a sale that was never approved), FORBIDDEN, INVALID_TRANSITION with `state`, INSUFFICIENT_STOCK
    * with `available`, IDEMPOTENCY_KEY_REUSED, INVALID_REQUEST, UNAVAILABLE. With `outcome` `unknown` the change may
    * have happened; a repeated request with the same key returns the result.
    */
@@ -50,6 +51,8 @@ export class ChangeStock {
     const accountId = ask.actor.accountId;
     const [sale, item] = await Promise.all([this.sales.find(saleId), this.changes.item(saleId, itemId)]);
     if (!sale) return refuse('NOT_FOUND', 'There is no such sale, or it was never approved.');
+    const forbidden = refuseStockChange(ask.actor, sale, delta);
+    if (forbidden) return forbidden;
     if (!item) return refuse('NOT_FOUND', 'The sale has no such item.');
     const rid = changeId(saleId, itemId, item.ridSecret, accountId, ask.key);
     const known = await this.changes.find(this.database, saleId, rid);

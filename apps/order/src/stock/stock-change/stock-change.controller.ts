@@ -6,7 +6,7 @@ import { ChangeStock } from './change-stock.js';
 import { StockBooking } from './stock.booking.js';
 import { isTransfer, TransferBooking } from './transfer.booking.js';
 
-/** Changes the stock of a sale: on request of an operator, or after Redis has held the units. */
+/** Changes the stock of a sale: on request of an operator or its merchant, or after Redis has held the units. */
 @Controller()
 export class StockChangeController {
   constructor(

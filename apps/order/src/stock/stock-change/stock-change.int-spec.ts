@@ -69,6 +69,17 @@ const settles = (sale: SaleDocument, available: number) =>
     });
   });
 
+describe('a merchant', () => {
+  it('can add units to an own sale, but neither remove any nor reach another sale', async () => {
+    const sale = await armed();
+    const actor = { accountId: sale.merchantId, roles: ['merchant'] };
+    expect(await change(sale, 2, { actor: { ...actor, accountId: 'another' } })).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await change(sale, -1, { actor })).toMatchObject({ code: 'FORBIDDEN' });
+    expect(await change(sale, 2, { actor })).toMatchObject({ value: { change: { quota: 12 } } });
+    await eventually(() => expect(announced(sale)).toMatchObject([{ accountId: sale.merchantId, reason: 'because' }]));
+  });
+});
+
 describe('adding units', () => {
   it('books and announces them, and updates Redis by version', async () => {
     const sale = await armed();

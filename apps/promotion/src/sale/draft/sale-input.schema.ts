@@ -31,6 +31,7 @@ const ignoredInSale = {
   updatedAt: ignored,
   armError: ignored,
   rejectionReason: ignored,
+  pausedBy: ignored,
   warnings: ignored,
   purgedAt: ignored,
   proposal: ignored,

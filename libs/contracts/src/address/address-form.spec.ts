@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
-import { addressFormatOf, countryCodes } from '@floodgate/contracts/address';
-import { faultsOf, recipientOf, rowsOf, type Field, type Typed } from './recipient-fields.js';
+import { faultsOf, recipientOf, rowsOf, type Field, type Typed } from './address-form.js';
+import { addressFormatOf, countryCodes } from './countries.js';
 
 const rows = (typed: Typed, language = 'en') => rowsOf('address', typed, language);
 const faultOf = (field: Field, text: string, country = 'DE') =>

@@ -1,6 +1,14 @@
-import type { Recipient, Schemas } from '@floodgate/client';
-import { addressFormatOf, isCountry, isLatin, type AddressFormat } from '@floodgate/contracts/address';
-import type { Region } from 'virtual:regions';
+import type { Recipient, RecipientKind } from '../recipient.js';
+import type { AddressFormat } from './address-format.js';
+import { isLatin } from './address-lines.js';
+import { addressFormatOf, isCountry } from './countries.js';
+
+/** A state or province. `latin`: its name in Latin letters, if the country has others. */
+export interface Region {
+  code: string;
+  name: string;
+  latin?: string;
+}
 
 export type Field = keyof Recipient;
 /** What stands in the fields of the form. */
@@ -17,7 +25,7 @@ export interface Row {
 const fieldsByLetter: Readonly<Record<string, Field>> = { A: 'lines', C: 'city', S: 'region', Z: 'postalCode' };
 
 /** The fields of the form, in the order in which readers of this language write an address of the chosen country. */
-export function rowsOf(asked: Schemas['RecipientKind'], { country, mail, phone }: Typed, language: string): Row[] {
+export function rowsOf(asked: RecipientKind, { country, mail, phone }: Typed, language: string): Row[] {
   const name: Row = { field: 'name', isOptional: false };
   if (asked !== 'address')
     return [name, { field: 'mail', isOptional: Boolean(phone) }, { field: 'phone', isOptional: Boolean(mail) }];

@@ -1,0 +1,91 @@
+import { formatMoney, type Schemas } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { useAction } from '../../parts/action.js';
+import { useAnswer } from '../../parts/answer.js';
+import { Dialog } from '../../parts/confirm.js';
+import { Fault } from '../../parts/fault.js';
+import { Input, Select } from '../../parts/field.js';
+import { Form, Submit } from '../../parts/form.js';
+import { say } from '../../parts/notice.js';
+import { useLanguage } from '../../parts/values.js';
+import './steering.css';
+import { useSteeringTexts } from './steering.texts.js';
+
+/** A larger number is probably a scanned bar code or a typing error, and merchants cannot take units back. */
+const unitsMax = 1_000_000;
+
+/** Lets a merchant add units to a sale that is ready or running. */
+export function AddUnits({ saleId }: { saleId: string }): JSX.Element {
+  const t = useSteeringTexts();
+  const [isOpen, setOpen] = useState(false);
+  const { value: sale, fault, reload } = useAnswer('getAdminSale', isOpen && { path: { id: saleId } });
+  const close = (): void => setOpen(false);
+  return (
+    <>
+      <button class="add-units" onClick={() => setOpen(true)}>
+        {t.add}
+      </button>
+      {isOpen && (
+        <Dialog title={t.add} onClose={close}>
+          {sale ? <UnitsForm sale={sale} onClose={close} /> : <Fault fault={fault} onRetry={reload} />}
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function UnitsForm({ sale: { id, items }, onClose }: { sale: Schemas['Sale']; onClose: () => void }): JSX.Element {
+  const t = useSteeringTexts();
+  const language = useLanguage();
+  const { run, isBusy, fault, forget } = useAction();
+  const [at, setAt] = useState(0);
+  const [text, setText] = useState('');
+  const [reason, setReason] = useState('');
+  const [wasSent, setSent] = useState(false);
+  const item = items[at]!;
+  const delta = Number(text);
+  const isNumber = Number.isInteger(delta) && delta >= 1 && delta <= unitsMax;
+  const add = async (): Promise<void> => {
+    setSent(true);
+    if (isBusy || !isNumber || !reason.trim()) return;
+    const answer = await run('changeStock', { path: { id, itemId: item.id }, body: { delta, reason } });
+    if (!answer.ok) return;
+    const { quota = item.quota + delta, codesMissing = 0 } = answer.value;
+    say(`${t.added(item.title, quota)} ${codesMissing > 0 ? t.codesMissing(codesMissing) : ''}`);
+    onClose();
+  };
+  const available = fault && 'available' in fault && typeof fault.available === 'number' ? fault.available : null;
+  return (
+    <Form class="units-form" noValidate onSend={add} onInput={forget}>
+      <Select
+        label={t.product}
+        options={items.map(({ title, skuId }, index) => [index, `${title} (${skuId})`])}
+        value={at}
+        onChoose={setAt}
+      />
+      <Input
+        label={t.units}
+        name="units"
+        type="number"
+        min="1"
+        value={text}
+        onText={setText}
+        fault={wasSent && !isNumber ? t.unitsWrong : available === null ? null : t.tooFew(available)}
+      />
+      <Input
+        label={t.reason}
+        hint={t.reasonHint}
+        name="reason"
+        value={reason}
+        onText={setReason}
+        fault={wasSent && !reason.trim() ? t.reasonMissing : null}
+      />
+      {item.kind === 'voucher' && <p class="notice warn">{t.needsCodes}</p>}
+      <p>
+        {isNumber && <b>{t.total(item.quota, item.quota + delta, formatMoney(item.price, language))}</b>} {t.final}
+      </p>
+      <Submit action={t.add} isBusy={isBusy} fault={available === null ? fault : null} other={[t.cancel, onClose]} />
+    </Form>
+  );
+}

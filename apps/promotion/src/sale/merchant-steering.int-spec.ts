@@ -1,0 +1,84 @@
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import type { Actor, Ask, Outcome } from '@floodgate/contracts';
+import { Database } from '@floodgate/platform';
+import { entriesAbout } from '../support/entries-about.js';
+import { approver, merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
+
+let at: PromotionFixture;
+beforeAll(async () => {
+  at = await PromotionFixture.start();
+});
+afterAll(() => at?.service.stop());
+
+function valueOf<T>(answer: Outcome<T>): T {
+  if (!answer.ok) throw new Error(JSON.stringify(answer));
+  return answer.value;
+}
+
+describe('a pause', () => {
+  it("can be ended by the merchant only if it is the merchant's", async () => {
+    const { id } = await at.armed();
+    const reader: Actor = { accountId: 'merchant-2', roles: ['merchant', 'auditor'], eachRolePermits: true };
+    for (const [actor, action, result] of [
+      [reader, 'pause', 'FORBIDDEN'],
+      [merchant, 'close', 'FORBIDDEN'],
+      [merchant, 'pause', 'merchant'],
+      [merchant, 'pause', 'INVALID_TRANSITION'],
+      [merchant, 'resume', 'OPEN'],
+      [operator, 'pause', 'operator'],
+      [merchant, 'pause', 'INVALID_TRANSITION'],
+      [merchant, 'resume', 'FORBIDDEN'],
+      [operator, 'resume', 'OPEN'],
+      [merchant, 'pause', 'merchant'],
+      [operator, 'pause', 'operator'],
+      [merchant, 'resume', 'FORBIDDEN'],
+    ] as const) {
+      const answer = await at.move(id, action, actor);
+      const got = answer.ok ? (answer.value.pausedBy ?? answer.value.state) : answer.code;
+      expect([actor.accountId, action, got]).toEqual([actor.accountId, action, result]);
+    }
+  });
+
+  it("of an earlier release is an operator's, also after one of the merchant", async () => {
+    const { id } = await at.armed();
+    valueOf(await at.move(id, 'pause', merchant));
+    for (const state of ['ARMED', 'PAUSED'])
+      await at.service.get(Database).query('UPDATE sale SET state = $2 WHERE id = $1', [id, state]);
+    expect(await at.move(id, 'resume', merchant)).toMatchObject({ code: 'FORBIDDEN' });
+  });
+});
+
+describe('a recall', () => {
+  it('makes a draft, and is in the audit log', async () => {
+    const { id } = await at.draft();
+    await at.move(id, 'submit', merchant);
+    expect(await at.move(id, 'recall', merchant)).toMatchObject({ value: { state: 'DRAFT', submittedBy: null } });
+    expect(await at.move(id, 'approve', approver)).toMatchObject({ code: 'INVALID_TRANSITION' });
+    expect((await entriesAbout(at.service, id)).at(-1)).toMatchObject({
+      action: 'recall',
+      accountId: merchant.accountId,
+    });
+  });
+
+  it('and an approval at the same moment have one winner', async () => {
+    const { id } = await at.draft();
+    await at.move(id, 'submit', merchant);
+    const [recalled, approved] = await Promise.all([at.move(id, 'recall', merchant), at.move(id, 'approve', approver)]);
+    expect(recalled.ok).toBe(!approved.ok);
+    expect(valueOf(await at.get(id)).state === 'DRAFT').toBe(recalled.ok);
+  });
+
+  it('of an activity concerns all sessions, and outdates what the approver has read', async () => {
+    const saleIds = [(await at.draft()).id, (await at.draft()).id];
+    const input = { title: 'Hours', saleIds };
+    const { id } = valueOf(await at.client.ask('create-activity', { actor: merchant, input, nowMs: Date.now() }));
+    const move = (action: Ask<'move-activity'>['action'], actor = merchant, seenRevision?: string) =>
+      at.client.ask('move-activity', { actor, activityId: id, action, seenRevision, reason: null, nowMs: Date.now() });
+    const read = valueOf(await move('submit'));
+    expect(valueOf(await move('recall')).sessions).toMatchObject([{ state: 'DRAFT' }, { state: 'DRAFT' }]);
+    const { revision } = valueOf(await move('submit'));
+    expect(await move('approve', approver, read.revision)).toMatchObject({ code: 'INVALID_TRANSITION' });
+    expect(await move('approve', approver, revision)).toMatchObject({ ok: true });
+    expect(await move('recall')).toMatchObject({ code: 'INVALID_TRANSITION' });
+  });
+});

@@ -1,0 +1,97 @@
+import type { Page } from 'playwright-core';
+import { inMinutes, noAnswer, refused, type GivenAnswer, type Scenes } from '../scene.js';
+import { orderOf, pageOf, sales } from './orders.scenes.js';
+import { ofSale } from './sales.scenes.js';
+
+const roles = ['merchant'];
+const at = '#/counter';
+const lookUp = 'POST /v1/admin/codes/look-up';
+const toPay = orderOf(6, { state: 'ORDERED', atPickup: true, paidAt: null, payments: [] });
+const paid = orderOf(1);
+const voucher = { state: 'valid', orderId: paid.id, itemId: 'S1-2', skuId: 'KINO-1', title: 'Cinema voucher' };
+
+/** As a hand scanner does it, wherever the focus is. */
+async function scan(page: Page, code: string): Promise<void> {
+  await page.locator('.counter h1').click();
+  await page.keyboard.type(`${code}\n`);
+}
+
+/** Loses the first answer, and refuses a repetition with another reference. */
+function losingOnce(): GivenAnswer {
+  let first: string | undefined;
+  return ({ body: { reference } }) => {
+    if (first) return reference === first ? { codes: [] } : refused(409, 'INVALID_TRANSITION');
+    first = reference;
+    return noAnswer;
+  };
+}
+
+export const scenes: Scenes = {
+  'to-pay': {
+    ...{ roles, at, answers: { [`GET /v1/admin/orders/${toPay.id}`]: toPay } },
+    act: (page) => scan(page, toPay.id),
+    shows: '.found.is-warn .use:has-text("49.90")',
+  },
+  'redeemed-after-a-lost-answer': {
+    ...{ roles, at, answers: { [lookUp]: voucher, 'POST /v1/admin/codes/redeem': losingOnce() } },
+    act: async (page) => {
+      await scan(page, 'KINO-7Q2K');
+      await page.locator('.found.is-ready .use').click();
+    },
+    shows: '.found.is-done',
+    expectedErrors: /ERR_INTERNET_DISCONNECTED/,
+  },
+  'used-by-camera': {
+    ...{ roles, at, answers: { [lookUp]: { ...voucher, state: 'redeemed', redeemedAt: inMinutes(-7) } } },
+    act: async (page) => {
+      await page.locator('.counter').waitFor();
+      await page.evaluate(`
+        window.BarcodeDetector = class { detect = async (video) => (video.videoWidth ? [{ rawValue: 'KINO-7Q2K' }] : []) };
+        navigator.mediaDevices.getUserMedia = async () => {
+          const canvas = document.createElement('canvas');
+          setInterval(() => canvas.getContext('2d').fillRect(0, 0, 9, 9), 50);
+          canvas.getContext('2d');
+          return canvas.captureStream();
+        };
+        undefined`);
+      // The page looks for a camera whenever it changes.
+      await scan(page, 'FIRST');
+      await page.locator('.scan').click();
+    },
+    shows: '.found.is-bad:has-text("KINO-7Q2K"):not(:has(.use))',
+  },
+  address: {
+    roles,
+    at: `#/orders/${paid.id}`,
+    answers: {
+      'GET /v1/admin/orders': pageOf([paid]),
+      'GET /v1/admin/sales': sales,
+      [`GET /v1/admin/orders/${paid.id}`]: paid,
+      [`GET /v1/orders/${paid.id}/recipient`]: { asked: 'address', mayChange: true, recipient: paid.recipient },
+    },
+    act: async (page) => {
+      await page.locator('.edit-address').click();
+      await page.locator('[name=country]').selectOption('US');
+      await page.locator('select[name=region]').selectOption('CA');
+      await page.locator('[name=postalCode]').fill('941');
+      await page.keyboard.press('Enter');
+    },
+    shows: '.address-form [name=postalCode][aria-invalid]',
+  },
+  'add-units': {
+    roles,
+    at: '#/sales/autumn',
+    answers: {
+      ...ofSale({ state: 'PAUSED', pausedBy: 'operator' }),
+      'POST /v1/admin/sales/autumn/items/autumn-1/stock': refused(409, 'INSUFFICIENT_STOCK', { available: 12 }),
+    },
+    act: async (page) => {
+      await page.locator('.actions:has(.paused-by):not(:has(.resume)) .add-units').click();
+      await page.locator('[name=units]').fill('50');
+      await page.locator('[name=reason]').fill('Second delivery');
+      await page.keyboard.press('Enter');
+    },
+    shows: '.units-form small.fault:has-text("12")',
+    expectedErrors: /409/,
+  },
+};
