@@ -982,6 +982,7 @@ export interface components {
             createdAt?: components["schemas"]["SetByPlatform"];
             updatedAt?: components["schemas"]["SetByPlatform"];
             armError?: components["schemas"]["SetByPlatform"];
+            pausedBy?: components["schemas"]["SetByPlatform"];
             rejectionReason?: components["schemas"]["SetByPlatform"];
             warnings?: components["schemas"]["SetByPlatform"];
             purgedAt?: components["schemas"]["SetByPlatform"];
@@ -1028,6 +1029,7 @@ export interface components {
             createdAt?: components["schemas"]["SetByPlatform"];
             updatedAt?: components["schemas"]["SetByPlatform"];
             armError?: components["schemas"]["SetByPlatform"];
+            pausedBy?: components["schemas"]["SetByPlatform"];
             rejectionReason?: components["schemas"]["SetByPlatform"];
             warnings?: components["schemas"]["SetByPlatform"];
             purgedAt?: components["schemas"]["SetByPlatform"];
@@ -1127,6 +1129,11 @@ export interface components {
             updatedAt: components["schemas"]["Timestamp"];
             /** @description The reason why an approved sale is not armed. */
             armError: string | null;
+            /**
+             * @description Only while the sale is paused.
+             * @enum {string}
+             */
+            pausedBy?: "merchant" | "operator";
             /** @description Why an approver rejected the sale. Null after the next submission. */
             rejectionReason: string | null;
             items: components["schemas"]["SaleItem"][];
@@ -1219,6 +1226,11 @@ export interface components {
             updatedAt: components["schemas"]["Timestamp"];
             /** @description The reason why an approved sale is not armed. */
             armError: string | null;
+            /**
+             * @description Only while the sale is paused.
+             * @enum {string}
+             */
+            pausedBy?: "merchant" | "operator";
             /** @description Only in a brief list. */
             itemCount?: number;
             /** @description The sum of all quotas, only in a brief list. */
@@ -1271,6 +1283,8 @@ export interface components {
             id: components["schemas"]["Id"];
             title: string;
             merchantId: components["schemas"]["Account"];
+            /** @description Changes whenever a session changes. */
+            revision?: string;
             oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
             /** @description By opening time. */
             sessions: components["schemas"]["Session"][];
@@ -1891,6 +1905,27 @@ export interface components {
         OrderCancelRequest: {
             /** @description For the audit log. */
             reason: string;
+        };
+        CodeLookUpRequest: {
+            /** @description As for `redeemAtTill`. */
+            code: string;
+        };
+        CodeLookUp: {
+            /**
+             * @description `invalid`: refunded or replaced.
+             * @enum {string}
+             */
+            state: "valid" | "redeemed" | "invalid";
+            redeemedAt?: components["schemas"]["Timestamp"];
+            orderId: components["schemas"]["Id"];
+            itemId: components["schemas"]["Id"];
+            skuId: components["schemas"]["Sku"];
+            title: string;
+        };
+        TillRedemptionRequest: {
+            codes: components["schemas"]["Codes"];
+            /** @description The till's own number of this redemption, new for each scan. It tells a repeated request from a second use. */
+            reference?: string;
         };
         BuyerWithdrawalRequest: {
             /** @description Absent: all that is `withdrawable`. */

@@ -979,6 +979,7 @@ export interface Schemas {
         createdAt?: Schemas["SetByPlatform"];
         updatedAt?: Schemas["SetByPlatform"];
         armError?: Schemas["SetByPlatform"];
+        pausedBy?: Schemas["SetByPlatform"];
         rejectionReason?: Schemas["SetByPlatform"];
         warnings?: Schemas["SetByPlatform"];
         purgedAt?: Schemas["SetByPlatform"];
@@ -1025,6 +1026,7 @@ export interface Schemas {
         createdAt?: Schemas["SetByPlatform"];
         updatedAt?: Schemas["SetByPlatform"];
         armError?: Schemas["SetByPlatform"];
+        pausedBy?: Schemas["SetByPlatform"];
         rejectionReason?: Schemas["SetByPlatform"];
         warnings?: Schemas["SetByPlatform"];
         purgedAt?: Schemas["SetByPlatform"];
@@ -1124,6 +1126,11 @@ export interface Schemas {
         updatedAt: Schemas["Timestamp"];
         /** @description The reason why an approved sale is not armed. */
         armError: string | null;
+        /**
+         * @description Only while the sale is paused.
+         * @enum {string}
+         */
+        pausedBy?: "merchant" | "operator";
         /** @description Why an approver rejected the sale. Null after the next submission. */
         rejectionReason: string | null;
         items: Schemas["SaleItem"][];
@@ -1216,6 +1223,11 @@ export interface Schemas {
         updatedAt: Schemas["Timestamp"];
         /** @description The reason why an approved sale is not armed. */
         armError: string | null;
+        /**
+         * @description Only while the sale is paused.
+         * @enum {string}
+         */
+        pausedBy?: "merchant" | "operator";
         /** @description Only in a brief list. */
         itemCount?: number;
         /** @description The sum of all quotas, only in a brief list. */
@@ -1268,6 +1280,8 @@ export interface Schemas {
         id: Schemas["Id"];
         title: string;
         merchantId: Schemas["Account"];
+        /** @description Changes whenever a session changes. */
+        revision?: string;
         oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
         /** @description By opening time. */
         sessions: Schemas["Session"][];
@@ -1888,6 +1902,27 @@ export interface Schemas {
     OrderCancelRequest: {
         /** @description For the audit log. */
         reason: string;
+    };
+    CodeLookUpRequest: {
+        /** @description As for `redeemAtTill`. */
+        code: string;
+    };
+    CodeLookUp: {
+        /**
+         * @description `invalid`: refunded or replaced.
+         * @enum {string}
+         */
+        state: "valid" | "redeemed" | "invalid";
+        redeemedAt?: Schemas["Timestamp"];
+        orderId: Schemas["Id"];
+        itemId: Schemas["Id"];
+        skuId: Schemas["Sku"];
+        title: string;
+    };
+    TillRedemptionRequest: {
+        codes: Schemas["Codes"];
+        /** @description The till's own number of this redemption, new for each scan. It tells a repeated request from a second use. */
+        reference?: string;
     };
     BuyerWithdrawalRequest: {
         /** @description Absent: all that is `withdrawable`. */
@@ -3517,10 +3552,23 @@ export interface Operations {
         /** @constant */
         answerName: "Activity";
     };
+    recallActivity: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Activity"];
+        /** @constant */
+        answerName: "Activity";
+    };
     approveActivity: {
         input: {
             path: {
                 id: Schemas["Id"];
+            };
+            query?: {
+                revision?: string;
             };
         };
         answer: Schemas["Activity"];
@@ -3539,6 +3587,19 @@ export interface Operations {
         answerName: "Activity";
     };
     submitSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                version?: number;
+            };
+        };
+        answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
+    };
+    recallSale: {
         input: {
             path: {
                 id: Schemas["Id"];
@@ -4065,7 +4126,7 @@ export interface Operations {
     };
     redeemAtTill: {
         input: {
-            body: Schemas["CodeRedemptionRequest"];
+            body: Schemas["TillRedemptionRequest"];
         };
         answer: Schemas["TillRedemption"];
         /** @constant */
@@ -4092,6 +4153,14 @@ export interface Operations {
         answer: Schemas["CodeReissue"];
         /** @constant */
         answerName: "CodeReissue";
+    };
+    lookUpCode: {
+        input: {
+            body: Schemas["CodeLookUpRequest"];
+        };
+        answer: Schemas["CodeLookUp"];
+        /** @constant */
+        answerName: "CodeLookUp";
     };
     declareBuyerWithdrawal: {
         input: {
