@@ -49,7 +49,7 @@ export function SessionDecisions({ activity, me, isSubmitter }: Props): JSX.Elem
             title={t.approveTitle(activity.title)}
             action={t.approve(submitted.length)}
             isPrimary
-            onConfirm={(run) => run('approveActivity', { path })}
+            onConfirm={(run) => run('approveActivity', { path, query: { revision: activity.revision } })}
             done={t.approved}
           >
             <p>{t.approveHint(units)}</p>
