@@ -51,7 +51,7 @@ function UnitsForm({ sale: { id, items }, onClose }: { sale: Schemas['Sale']; on
     if (isBusy || !isNumber || !reason.trim()) return;
     const answer = await run('changeStock', { path: { id, itemId: item.id }, body: { delta, reason } });
     if (!answer.ok) return;
-    const { quota = item.quota + delta, codesMissing = 0 } = answer.value;
+    const { quota, codesMissing = 0 } = answer.value;
     say(`${t.added(item.title, quota)} ${codesMissing > 0 ? t.codesMissing(codesMissing) : ''}`);
     onClose();
   };
