@@ -13,7 +13,7 @@ export type Found =
   | { is: 'unknown' };
 
 const idForm = /^[A-Za-z0-9]{1,16}\.[\w-]{22}$/;
-const numberForm = /^#?\d{3}[ -]?\d{3}[ -]?\d{3}$/;
+const numberForm = /^#?\d?(?:[ -]?\d{3}){3}$/;
 
 const found = (value: Found): Result<Found> => ({ ok: true, value });
 const isUnknown = ({ status }: Refusal): boolean => status === 404 || status === 400;

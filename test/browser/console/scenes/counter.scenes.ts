@@ -5,6 +5,7 @@ import { ofSale } from './sales.scenes.js';
 
 const roles = ['merchant'];
 const at = '#/counter';
+const frame = { 'GET /v1/admin/sales': sales };
 const lookUp = 'POST /v1/admin/codes/look-up';
 const toPay = orderOf(6, { state: 'ORDERED', atPickup: true, paidAt: null, payments: [] });
 const paid = orderOf(1);
@@ -28,12 +29,12 @@ function losingOnce(): GivenAnswer {
 
 export const scenes: Scenes = {
   'to-pay': {
-    ...{ roles, at, answers: { [`GET /v1/admin/orders/${toPay.id}`]: toPay } },
+    ...{ roles, at, answers: { ...frame, [`GET /v1/admin/orders/${toPay.id}`]: toPay } },
     act: (page) => scan(page, toPay.id),
     shows: '.found.is-warn .use:has-text("49.90")',
   },
   'redeemed-after-a-lost-answer': {
-    ...{ roles, at, answers: { [lookUp]: voucher, 'POST /v1/admin/codes/redeem': losingOnce() } },
+    ...{ roles, at, answers: { ...frame, [lookUp]: voucher, 'POST /v1/admin/codes/redeem': losingOnce() } },
     act: async (page) => {
       await scan(page, 'KINO-7Q2K');
       await page.locator('.found.is-ready .use').click();
@@ -42,7 +43,7 @@ export const scenes: Scenes = {
     expectedErrors: /ERR_INTERNET_DISCONNECTED/,
   },
   'used-by-camera': {
-    ...{ roles, at, answers: { [lookUp]: { ...voucher, state: 'redeemed', redeemedAt: inMinutes(-7) } } },
+    ...{ roles, at, answers: { ...frame, [lookUp]: { ...voucher, state: 'redeemed', redeemedAt: inMinutes(-7) } } },
     act: async (page) => {
       await page.locator('.counter').waitFor();
       await page.evaluate(`
@@ -65,7 +66,7 @@ export const scenes: Scenes = {
     at: `#/orders/${paid.id}`,
     answers: {
       'GET /v1/admin/orders': pageOf([paid]),
-      'GET /v1/admin/sales': sales,
+      ...frame,
       [`GET /v1/admin/orders/${paid.id}`]: paid,
       [`GET /v1/orders/${paid.id}/recipient`]: { asked: 'address', mayChange: true, recipient: paid.recipient },
     },
