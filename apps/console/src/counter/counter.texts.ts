@@ -3,7 +3,7 @@ import { textsOf } from '@floodgate/pages';
 export const useCounterTexts = textsOf({
   en: {
     title: 'Counter',
-    field: 'Voucher code, pickup code or order number',
+    field: 'Code or order number',
     check: 'Check',
     checking: 'Checking…',
     hint: 'Scan or type a code to see what it is. Nothing is redeemed until you confirm.',
