@@ -1,7 +1,7 @@
 import './result.css';
 import { formatCount, formatMoney, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useMemo } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
@@ -16,6 +16,10 @@ import { useResultTexts } from './result.texts.js';
 type Sale = Schemas['Sale'];
 type Result = Schemas['SaleResult'];
 
+/** Gateways store their attempts within 5 s, and the waiting line follows the end. So a fresh result is loaded once more. */
+const againMs = 6_000;
+const freshMs = 60_000;
+
 /** How a sale went, once it is over. */
 export function SaleResult({ sale, me }: { sale: Sale; me: PageProps['me'] }): JSX.Element | null {
   const t = useResultTexts();
@@ -26,6 +30,11 @@ export function SaleResult({ sale, me }: { sale: Sale; me: PageProps['me'] }): J
 function LoadedResult({ sale }: { sale: Sale }): JSX.Element | null {
   const t = useResultTexts();
   const { value: result, fault, reload } = useAnswer('getSaleResult', { path: { id: sale.id } });
+  useEffect(() => {
+    if (Date.parse(sale.closesAt) < Date.now() - freshMs) return;
+    const timer = setTimeout(reload, againMs);
+    return () => clearTimeout(timer);
+  }, [sale.closesAt, reload]);
   const names = useMemo(() => namesOf(sale.items), [sale.items]);
   const isWithdrawn = sale.state === 'WITHDRAWN';
   // A sale that was withdrawn before its first order has no result.
