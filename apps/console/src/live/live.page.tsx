@@ -7,6 +7,7 @@ import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { Time } from '../parts/values.js';
 import { SaleSteering } from '../sales/steering/sale-steering.js';
+import { Cause } from './cause.js';
 import { Clock } from './clock.js';
 import { Controls } from './controls.js';
 import { Curves } from './curves.js';
@@ -95,6 +96,7 @@ function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element 
         </nav>
       )}
       <Sentence sale={sale} ageMs={ageMs} />
+      <Cause sale={sale} />
       {isBefore && <Preflight saleId={saleId} />}
       {!isBefore && <Figures sale={sale} />}
       <div class="live-parts">
