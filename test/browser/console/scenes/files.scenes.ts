@@ -7,9 +7,11 @@ import { scenes as sales } from './sales.scenes.js';
 
 const samples = new URL('../../../../apps/console/src/spreadsheet/samples/', import.meta.url);
 const choose = (page: Page, name: string): Promise<void> =>
-  page.locator('input[type=file]').setInputFiles(fileURLToPath(new URL(name, samples)));
+  page.locator('input[type=file]:not([multiple])').setInputFiles(fileURLToPath(new URL(name, samples)));
 const type = (page: Page, text: string): Promise<void> =>
-  page.locator('input[type=file]').setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
+  page
+    .locator('input[type=file]:not([multiple])')
+    .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
 const answer = (page: Page, about: string, value: string): Promise<void> =>
   page.locator(`[data-about=${about}] [value="${value}"][type=radio]`).check();
 const next = (page: Page): Promise<void> => page.locator('.next .primary').click();
