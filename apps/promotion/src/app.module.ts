@@ -62,6 +62,7 @@ import { ArmConsumer } from './sale/arming/arm.consumer.js';
 import { ArmJob } from './sale/arming/arm.job.js';
 import { PreflightFacts } from './sale/preflight/preflight.facts.js';
 import { DraftCodes } from './sale/draft/draft-codes.js';
+import { CodeShortageController } from './sale/preflight/code-shortage.controller.js';
 import { ComparisonController } from './sale/change/comparison.controller.js';
 import { ProposalController } from './sale/change/proposal.controller.js';
 import { CopyController } from './sale/draft/copy.controller.js';
@@ -170,6 +171,7 @@ export class AppModule {
         ActivityController,
         ApprovalController,
         ProposalController,
+        CodeShortageController,
         ComparisonController,
         LineController,
       ],

@@ -76,6 +76,8 @@ const written: Record<string, Row> = {
   getPreflight: draft(),
   getSaleChanges: draft(),
   getAudience: draft(),
+  getChangeRules: draft(),
+  listCodeShortages: { aim: ({ sale }) => ({ query: { saleId: sale.id } }) },
   getActivity: activity(),
   getSaleReport: sale(),
   getSaleResult: sale(),

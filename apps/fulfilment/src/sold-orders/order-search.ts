@@ -14,7 +14,7 @@ import { ParcelStore } from '../parcel/parcel.store.js';
 import { RecipientFinder } from '../recipient/recipient.finder.js';
 import { SaleFinder } from './sale-finder.js';
 import { foundMax, type SearchScope } from './search-scope.js';
-import { SoldOrderStore, type SoldOrderQuery } from './sold-order.store.js';
+import { isToShip, SoldOrderStore, type SoldOrderQuery } from './sold-order.store.js';
 
 type Filters = Omit<Ask<'list-sold-orders'>, 'actor' | 'limit' | 'cursor'>;
 
@@ -35,13 +35,18 @@ export class OrderSearch {
    */
   async queryFor(
     actor: Actor,
-    { search, buyerWithdrawal, ...filters }: Filters,
+    { search, buyerWithdrawal, refund, ...filters }: Filters,
     place: '/query' | '',
   ): Promise<Omit<SoldOrderQuery, 'after' | 'limit'> | Refusal> {
     const refusal = filters.saleId ? await this.sales.refusalOf(actor, filters.saleId) : null;
     if (refusal) return refusal;
-    if (filters.recipient && !filters.saleId)
-      return refuseField(`${place}/saleId`, 'is needed with recipient', 'The filter recipient needs a sale.');
+    // No index has the orders without a recipient, so other filters must limit the orders that are read.
+    if (filters.recipient && !filters.saleId && !isToShip(filters))
+      return refuseField(
+        `${place}/saleId`,
+        'is needed with recipient',
+        'The filter recipient needs a sale, or state PAID with delivery open or packed.',
+      );
     if (filters.recipient && filters.state === 'ORDERED')
       return refuseField(
         `${place}/recipient`,
@@ -56,9 +61,10 @@ export class OrderSearch {
         `fits more than ${foundMax} recipients: add a name, or use the mail address or phone number`,
         'The search finds too many orders.',
       );
-    if (!buyerWithdrawal) return { ...filters, merchantId, rids };
-    const open = await this.client.ask('find-buyer-withdrawals', { merchantId, saleId: filters.saleId ?? null });
-    return { ...filters, merchantId, rids: open.rids.filter((rid) => rids?.includes(rid) ?? true) };
+    const saleId = filters.saleId ?? null;
+    const open = buyerWithdrawal ? await this.client.ask('find-buyer-withdrawals', { merchantId, saleId }) : null;
+    const failed = refund ? await this.client.ask('find-failed-refunds', { merchantId }) : null;
+    return { ...filters, merchantId, rids: inBoth(inBoth(rids, open?.rids), failed?.rids) };
   }
 
   /** Null: the text fits too many recipients. */
@@ -74,6 +80,13 @@ export class OrderSearch {
     ]);
     return found.includes(null) ? null : [...new Set(found.flatMap((rids) => rids ?? []))];
   }
+}
+
+/** An absent list allows all orders. */
+function inBoth(one: string[] | undefined, other: string[] | undefined): string[] | undefined {
+  if (!one || !other) return one ?? other;
+  const known = new Set(one);
+  return other.filter((rid) => known.has(rid));
 }
 
 /** The merchant whose orders this person gets. Null: those of all. */

@@ -220,12 +220,15 @@ const toShipSql = [
   `o.state = 'FULFILLED' AND o.owes_goods`,
 ];
 
+export const isToShip = ({ state, delivery }: Pick<SoldOrderQuery, 'state' | 'delivery'>): boolean =>
+  state === 'PAID' && (delivery === 'open' || delivery === 'packed');
+
 /**
  * A condition for each state that the query wants. PAID with a delivery that has not begun means "to ship", so it also finds orders that
  * have their codes and still wait for goods.
  */
 function statesSql({ state, delivery }: Pick<SoldOrderQuery, 'state' | 'delivery'>): string[] {
-  if (state === 'PAID' && (delivery === 'open' || delivery === 'packed')) return toShipSql;
+  if (isToShip({ state, delivery })) return toShipSql;
   return soldStates.filter((one) => one === (state ?? one)).map((one) => `o.state = '${one}'`);
 }
 

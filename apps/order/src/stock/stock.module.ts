@@ -12,6 +12,7 @@ import { CodeCipher } from './codes/pool/code-cipher.js';
 import { CodeClaimStore } from './codes/pool/code-claim.store.js';
 import { CodeDispenser } from './codes/pool/code-dispenser.js';
 import { CodePoolStore } from './codes/pool/code-pool.store.js';
+import { CodeSupplyController } from './codes/pool/code-supply.controller.js';
 import { MissingCodesStore } from './codes/pool/missing-codes.store.js';
 import { VoucherItems } from './codes/pool/voucher-items.js';
 import { UnsoldCodeStore } from './codes/unsold/unsold-code.store.js';
@@ -66,6 +67,7 @@ const exported = [
     LanesConsumer,
     ImportCodes,
     UnsoldCodes,
+    CodeSupplyController,
     InventoryController,
     StockChangeController,
   ],

@@ -13,6 +13,7 @@ import {
   type SaleView,
 } from '@floodgate/contracts';
 import { Answers, Jobs } from '@floodgate/platform';
+import { changeRules } from './change/change-sale.js';
 import { PreflightFacts } from './preflight/preflight.facts.js';
 import { preflight, warnings } from './preflight/preflight.js';
 import { ifSeen, notFound } from './draft/edit-sale.js';
@@ -81,6 +82,12 @@ export class SaleController {
   async preflight({ actor, saleId, nowMs }: Ask<'preflight-sale'>): Promise<Answer<'preflight-sale'>> {
     const found = await this.findFor(actor, saleId);
     return found.ok ? accept(preflight(found.value, await this.facts.gather(found.value, 'person'), nowMs)) : found;
+  }
+
+  @Answers('get-change-rules')
+  async rules({ actor, saleId, nowMs }: Ask<'get-change-rules'>): Promise<Answer<'get-change-rules'>> {
+    const found = await this.findFor(actor, saleId);
+    return found.ok ? accept(changeRules(found.value, nowMs)) : found;
   }
 
   /** Lists all public sales for the gateways, with their secrets. A secret must not leave the platform. */

@@ -92,7 +92,7 @@ export class SaleStore {
    * @param before the position after which the page starts (the `next` of the previous page), or null
    */
   async page(
-    { merchantId = null, state = null, nowMs, opensFromMs = null, opensUntilMs = null, brief }: SaleFilter,
+    { merchantId = null, state = null, nowMs, opensFromMs = null, opensUntilMs = null, proposal, brief }: SaleFilter,
     before: string | null,
     limit: number,
   ): Promise<{ sales: Sale[]; next: string | null }> {
@@ -102,6 +102,7 @@ export class SaleStore {
     if (state !== null) query.andWhere(`${stateAtSql} = :state`, { state, now: new Date(nowMs) });
     if (opensFromMs !== null) query.andWhere({ opensAtMs: MoreThanOrEqual(opensFromMs) });
     if (opensUntilMs !== null) query.andWhere({ opensAtMs: LessThan(opensUntilMs) });
+    if (proposal) query.andWhere(`proposal IS NOT NULL AND ${isRunningSql}`, { now: new Date(nowMs) });
     if (brief) {
       const columns = this.rows.metadata.columns.filter((one) => one.isSelect && one.propertyName !== 'items');
       query.select([...columns.map((one) => `sale.${one.propertyName}`), 'sale.quotas']);
@@ -111,6 +112,15 @@ export class SaleStore {
       .limit(limit + 1)
       .getMany();
     return cut(rows, limit, (row) => String(row.position), brief ? Infinity : itemsPerPageMax);
+  }
+
+  /** The approved sales with vouchers that are not over, by their opening. @param merchantId null: of all merchants */
+  async withVouchers(merchantId: string | null, nowMs: number, limit: number): Promise<Sale[]> {
+    const query = this.rows
+      .createQueryBuilder('sale')
+      .where(`${isRunningSql} AND items @> '[{"kind": "voucher"}]'`, { now: new Date(nowMs) });
+    if (merchantId !== null) query.andWhere({ merchantId });
+    return (await query.orderBy('sale.opensAtMs').limit(limit).getMany()).map(saleOf);
   }
 
   /**
@@ -226,6 +236,9 @@ function cut(
 }
 
 const described = ({ description }: { description?: string | null }): number => description?.length ?? 0;
+
+/** The sale is approved, and not over at the time `:now`. */
+const isRunningSql = `state IN ('APPROVED', 'ARMED', 'PAUSED') AND closes_at > :now`;
 
 /** The state of a sale at the time `:now`. It must have the same rules as `saleStateAt`. */
 const stateAtSql = `CASE WHEN state = 'ARMED' AND opens_at <= :now AND closes_at > :now THEN 'OPEN'

@@ -4,6 +4,9 @@ import type * as View from '../views.js';
 import { accountId, actor, itemId, listOf, reason, rid, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';
 
+/** The most vouchers in one `find-short-vouchers` request. */
+export const vouchersComparedMax = 10_000;
+
 const codeIds = z.array(z.int().min(1));
 
 /** A redemption code: 1 to 200 printable characters, without spaces at its ends. */
@@ -48,6 +51,10 @@ export const codeRequests = {
     to: z.object({ saleId, itemId }),
     part: z.int().min(0),
   }).answer<{ moved: number; isDone: boolean }>(),
+  /** Those of the vouchers that have fewer free codes than units without a code. `quota` counts until the sale is copied. */
+  'find-short-vouchers': toOrder({
+    vouchers: z.array(z.object({ saleId, itemId, quota: z.int().min(0) })).max(vouchersComparedMax),
+  }).answer<Pick<View.Schema<'CodeShortage'>, 'items'>>(),
   'get-code-pool': toOrder({ saleId, itemId }).answer<View.CodePoolView>(),
   'set-code-policy': toOrder({
     actor,

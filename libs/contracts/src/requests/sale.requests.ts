@@ -68,8 +68,13 @@ export const saleRequests = {
     merchantId: accountId.nullish(),
     opensFromMs: z.int().nullish(),
     opensUntilMs: z.int().nullish(),
+    proposal: z.enum(['waiting']).optional(),
     brief: z.boolean().optional(),
   }).page<View.SaleSummaryView>(),
+  'list-code-shortages': toPromotion({ actor, saleId: saleId.nullable(), nowMs }).outcome<
+    View.Schema<'CodeShortageList'>
+  >(),
+  'get-change-rules': toPromotion({ actor, saleId, nowMs }).outcome<View.Schema<'ChangeRules'>>(),
   'preflight-sale': toPromotion({ actor, saleId, nowMs }).outcome<View.PreflightView>(),
   'move-sale': toPromotion({
     actor,

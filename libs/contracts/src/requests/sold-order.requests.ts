@@ -47,6 +47,7 @@ export const soldOrderFilters = {
   /** The sale asks for a recipient, and it is not given yet. */
   recipient: z.enum(['missing']).nullish(),
   buyerWithdrawal: z.enum(['open']).nullish(),
+  refund: z.enum(['failed']).nullish(),
   search: z.string().nullish(),
 };
 
@@ -86,6 +87,8 @@ export const soldOrderRequests = {
     after: z.object({ atMs: z.number(), rid: z.string() }).nullish(),
     limit: z.int().min(1).max(1_000),
   }).answer<{ orders: { rid: string; atMs: number }[]; total: number }>(),
+  /** The orders with a refund that waits for staff: at most 10,000, those that have waited longest. */
+  'find-failed-refunds': toOrder({ merchantId: z.string().nullable() }).checkedAnswer({ rids: z.array(rid) }),
   /** Sales that have opened, by id. `archived`: also those that have left Redis. */
   'list-sold-sales': toOrder({ archived: z.boolean(), after: z.string() }).answer<{
     sales: SoldSale[];

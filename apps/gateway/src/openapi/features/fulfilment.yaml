@@ -256,6 +256,7 @@ components:
         paidUntil: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
         recipient: { type: string, enum: [missing] }
         buyerWithdrawal: { type: string, enum: [open] }
+        refund: { type: string, enum: [failed] }
         search: { type: string, minLength: 1, maxLength: 2000 }
       additionalProperties: false
     OrderExport:

@@ -42,6 +42,7 @@ paths:
         - { $ref: '#/components/parameters/ItemFilter' }
         - { $ref: '#/components/parameters/RecipientFilter' }
         - { $ref: 'buyer-withdrawals.yaml#/components/parameters/BuyerWithdrawalFilter' }
+        - { $ref: '#/components/parameters/RefundFilter' }
         - { $ref: '#/components/parameters/PaidFrom' }
         - { $ref: '#/components/parameters/PaidUntil' }
         - { $ref: '#/components/parameters/OrderSearch' }
@@ -79,8 +80,13 @@ components:
     RecipientFilter:
       name: recipient
       in: query
-      description: Only orders of the sale `saleId` whose buyers still have to say who gets them.
+      description: Only orders whose buyers still have to say who gets them. Needs `saleId`, or `state=PAID` with `delivery=open` or `packed`.
       schema: { type: string, enum: [missing] }
+    RefundFilter:
+      name: refund
+      in: query
+      description: Only orders with a refund that has `failedAt`, at most the 10,000 that have waited longest.
+      schema: { type: string, enum: [failed] }
     PaidFrom:
       name: paidFrom
       in: query

@@ -14,6 +14,7 @@ paths:
         - { $ref: 'common.yaml#/components/parameters/MerchantIdFilter' }
         - { $ref: '#/components/parameters/OpensFrom' }
         - { $ref: '#/components/parameters/OpensUntil' }
+        - { $ref: '#/components/parameters/ProposalFilter' }
         - { $ref: '#/components/parameters/Brief' }
         - { $ref: 'common.yaml#/components/parameters/Limit' }
         - { $ref: 'common.yaml#/components/parameters/Cursor' }
@@ -179,6 +180,11 @@ components:
       in: query
       description: Only sales that open before this time.
       schema: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
+    ProposalFilter:
+      name: proposal
+      in: query
+      description: Only sales that are not over, and whose change waits for a second person.
+      schema: { type: string, enum: [waiting] }
     Brief:
       name: brief
       in: query
@@ -620,6 +626,9 @@ components:
         updatedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         armError: { type: [string, 'null'], description: The reason why an approved sale is not armed. }
         pausedBy: { type: string, enum: [merchant, operator], description: Only while the sale is paused. }
+        proposal:
+          $ref: '#/components/schemas/SaleProposal'
+          description: In a brief list, without the changes of items.
         itemCount: { type: integer, description: Only in a brief list. }
         units: { type: integer, description: 'The sum of all quotas, only in a brief list.' }
         rejectionReason:

@@ -263,6 +263,9 @@ components:
         madeAt:
           oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }]
           description: Null until the provider has sent the money.
+        failedAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: "Only while the refund waits for an operator, because the provider refused it or the buyer's bank sent it back."
     Codes:
       type: array
       minItems: 1

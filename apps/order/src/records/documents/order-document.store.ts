@@ -1,5 +1,5 @@
 import type { Money, OrderDocumentView, OrderPaymentView, OrderRefundDocumentView, TaxRow } from '@floodgate/contracts';
-import { Database, isoTime, numbers, texts } from '@floodgate/platform';
+import { Database, isoTime, neverSql, numbers, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { taxOfOrders } from '../../purchase/money/order-tax.js';
 import {
@@ -13,6 +13,9 @@ import {
 import type { OrderRow } from '../../purchase/order/order.row.js';
 
 export type SaleOfOrder = OrderDocumentView['sale'];
+
+/** Refund `r` waits for staff, because the provider has refused it or the buyer's bank has sent it back. */
+export const hasFailedSql = `r.state = 'WAITING' AND r.next_attempt_at = ${neverSql} AND r.failed_at IS NOT NULL`;
 
 const paymentsOfOrders = `unnest($1::text[], $2::text[], $3::bigint[]) AS o (sale_id, rid, amount)
   JOIN LATERAL (SELECT * FROM payment WHERE sale_id = o.sale_id AND rid = o.rid OFFSET 0) AS p ON true`;
@@ -33,7 +36,7 @@ type PaymentRow = MoneyRow &
     paid: Money | null;
   };
 type RefundRow = MoneyRow &
-  Pick<OrderRefundDocumentView, 'paymentId' | 'items' | 'reason'> & { madeAt: Date | null; shipping: number | null };
+  Pick<OrderRefundDocumentView, 'paymentId' | 'items' | 'reason'> & { madeAt: Date | null; failedAt: Date | null; shipping: number | null };
 
 /** Reads the sales, payments and refunds of a batch of orders. */
 @Injectable()
@@ -73,12 +76,12 @@ export class OrderDocumentStore {
     const rows = await this.database.query<RefundRow>({
       name: 'document-refunds',
       text: `SELECT p.rid, ${refundIdSql} AS id, p.payment_id AS "paymentId", r.items, r.shipping::float8 AS shipping, r.amount::float8 AS amount, r.currency, r.reason, r.created_at AS "createdAt",
-          CASE WHEN r.state = 'DONE' THEN r.updated_at END AS "madeAt"
+          CASE WHEN r.state = 'DONE' THEN r.updated_at END AS "madeAt", CASE WHEN ${hasFailedSql} THEN r.failed_at END AS "failedAt"
         FROM ${paymentsOfOrders} JOIN LATERAL (SELECT * FROM refund WHERE payment_id = p.payment_id OFFSET 0) AS r ON true
         ORDER BY r.created_at, r.number`,
       values: keysOf(orders),
     });
-    return byOrder(rows, ({ id, paymentId, items, shipping, reason, createdAt, madeAt, ...row }) => ({
+    return byOrder(rows, ({ id, paymentId, items, shipping, reason, createdAt, madeAt, failedAt, ...row }) => ({
       id,
       paymentId,
       amount: amountOf(row),
@@ -87,6 +90,7 @@ export class OrderDocumentStore {
       reason,
       createdAt: isoTime(createdAt.getTime()),
       madeAt: madeAt && isoTime(madeAt.getTime()),
+      ...(failedAt && { failedAt: isoTime(failedAt.getTime()) }),
     }));
   }
 

@@ -16,10 +16,11 @@ import { Controller } from '@nestjs/common';
 import { readLines } from '../../purchase/order/lines.store.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { CodeSearch } from './code-search.js';
-import { OrderDocumentStore } from './order-document.store.js';
+import { hasFailedSql, OrderDocumentStore } from './order-document.store.js';
 
 const salesMax = 500;
 const ordersMax = 1_000;
+const failedMax = 10_000;
 
 const soldStateSql = `CASE WHEN o.state = 'CLOSED' THEN 'RELEASED' ELSE o.state END`;
 /** The orders `o` that wait for their pickup, with their sales `s`. */
@@ -68,6 +69,16 @@ export class SoldOrdersController {
       [merchantId, saleId, itemId, rids, changedSinceMs, after?.atMs, after?.rid, limit].map((value) => value ?? null),
     );
     return page!;
+  }
+
+  @Answers('find-failed-refunds')
+  async failedRefunds({ merchantId }: Ask<'find-failed-refunds'>): Promise<Answer<'find-failed-refunds'>> {
+    const rows = await this.database.query<{ rid: string }>(
+      `SELECT r.rid FROM refund r JOIN sale s USING (sale_id)
+       WHERE ${hasFailedSql} AND ($1::text IS NULL OR s.merchant_id = $1) GROUP BY r.rid ORDER BY min(r.failed_at) LIMIT ${failedMax}`,
+      [merchantId],
+    );
+    return { rids: rows.map(({ rid }) => rid) };
   }
 
   /** Sales that have opened. Without `archived`, an index finds the few that are still in Redis. */

@@ -2,15 +2,19 @@ import { isDeepStrictEqual } from 'node:util';
 import {
   accept,
   allTerms,
+  apiName,
   authorOf,
   may,
   merchantOf,
+  namesOf,
   refuse,
   saleStateAt,
   type Actor,
   type Effect,
   type Outcome,
   type Refusal,
+  type SaleState,
+  type View,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { armLeadMs } from '../arming/arm-time.js';
@@ -101,10 +105,31 @@ function judge(sale: Sale, changes: readonly FieldChange[], nowMs: number): Refu
 }
 
 function effectOf(sale: Sale, changes: readonly FieldChange[], change: FieldChange, nowMs: number): Effect {
-  const state = saleStateAt(sale, nowMs);
   const field = goesWithOpening(change, changes) ? 'opensAtMs' : change.field;
   if (field === 'audience' && !isLonger(change)) return 'refused';
-  return allTerms[field].change[state === 'APPROVED' && sale.isCopied ? 'ARMED' : state];
+  return allTerms[field].change[ruledAs(sale, nowMs)];
+}
+
+/** A sale that is being armed has the rules of an armed one. */
+function ruledAs(sale: Sale, nowMs: number): SaleState {
+  const state = saleStateAt(sale, nowMs);
+  return state === 'APPROVED' && sale.isCopied ? 'ARMED' : state;
+}
+
+/** The fields whose change is refused now, and those whose change waits for a second person. */
+export function changeRules(sale: Sale, nowMs: number): View.Schema<'ChangeRules'> {
+  const state = ruledAs(sale, nowMs);
+  const effectFor = (field: keyof typeof allTerms): Effect => {
+    const effect = allTerms[field].change[state];
+    if (effect === 'draft') return effect;
+    const isTooLate = field === 'opensAtMs' && nowMs > sale.opensAtMs - noticeMs.opening;
+    return isTooLate || (field === 'audience' && !sale.audience) ? 'refused' : effect;
+  };
+  const having = (effect: Effect): string[] =>
+    namesOf(allTerms)
+      .filter((field) => effectFor(field) === effect)
+      .map(apiName);
+  return { refused: having('refused'), consent: having('consent') };
 }
 
 /**

@@ -1,0 +1,77 @@
+openapi: 3.1.0
+info: { title: 'What a sale lacks, and what can still change', version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/code-shortages:
+    get:
+      operationId: listCodeShortages
+      summary: The vouchers that have more units than codes
+      description: |-
+        A buyer who pays for a unit without a code is refunded. Without `saleId`, looks at the approved sales with vouchers that are
+        not over: at most the 100 that open first, and 10,000 vouchers. Merchants get their own sales, other roles all.
+      x-roles: [merchant, approver, operator, auditor, support]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: '#/components/parameters/ShortSale' }]
+      responses:
+        '200':
+          description: The sales that lack codes, by their opening.
+          content: { application/json: { schema: { $ref: '#/components/schemas/CodeShortageList' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/sales/{id}/change-rules:
+    get:
+      operationId: getChangeRules
+      summary: The fields of a sale that cannot be changed now
+      description: For forms. `updateSale` can also refuse other fields for their values, such as a time that is too near.
+      x-roles: [merchant]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
+      responses:
+        '200':
+          description: The fields, by what a change of them does.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ChangeRules' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+components:
+  parameters:
+    ShortSale:
+      name: saleId
+      in: query
+      description: Only this sale, also before its approval.
+      schema: { $ref: 'common.yaml#/components/schemas/Id' }
+
+  schemas:
+    CodeShortageList:
+      type: object
+      required: [items]
+      properties: { items: { type: array, items: { $ref: '#/components/schemas/CodeShortage' } } }
+    CodeShortage:
+      type: object
+      required: [saleId, title, merchantId, missing, items]
+      properties:
+        saleId: { $ref: 'common.yaml#/components/schemas/Id' }
+        title: { type: string }
+        merchantId: { $ref: 'common.yaml#/components/schemas/Account' }
+        missing: { type: integer, minimum: 1, description: The codes that all its vouchers lack. }
+        items:
+          type: array
+          items:
+            type: object
+            required: [itemId, units, codes]
+            properties:
+              itemId: { $ref: 'common.yaml#/components/schemas/Id' }
+              units: { type: integer, description: 'The units that still need a code: unsold, reserved, or paid just now.' }
+              codes: { type: integer, description: The codes that no buyer has. Fewer than `units`. }
+    ChangeRules:
+      type: object
+      required: [refused, consent]
+      properties:
+        refused:
+          type: array
+          items: { type: string }
+          description: Such as `limits` or `items.quota`. With `items.skuId`, no item can be added or removed.
+        consent:
+          type: array
+          items: { type: string }
+          description: A change of these waits for a second person.

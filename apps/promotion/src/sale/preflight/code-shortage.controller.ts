@@ -1,0 +1,60 @@
+import {
+  accept,
+  hasRight,
+  merchantOf,
+  refuse,
+  saleStateAt,
+  seesAllSales,
+  vouchersComparedMax,
+  type Answer,
+  type Ask,
+  type View,
+} from '@floodgate/contracts';
+import { Answers, RequestClient } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { notFound } from '../draft/edit-sale.js';
+import { idOfItem, type Sale } from '../sale.js';
+import { SaleStore } from '../sale.store.js';
+import { maySee } from '../sale.transitions.js';
+
+const salesMax = 100;
+
+/** Finds the sales whose buyers could pay for a voucher and get no code. */
+@Controller()
+export class CodeShortageController {
+  constructor(
+    private readonly sales: SaleStore,
+    private readonly client: RequestClient,
+  ) {}
+
+  /** Refuses with `NOT_FOUND` if the actor may not see the sale that the request names. */
+  @Answers('list-code-shortages')
+  async list({ actor, saleId, nowMs }: Ask<'list-code-shortages'>): Promise<Answer<'list-code-shortages'>> {
+    if (!hasRight(actor, 'see')) return refuse('FORBIDDEN', 'Only staff may list sales.');
+    if (saleId === null) {
+      const merchantId = seesAllSales(actor) ? null : merchantOf(actor);
+      return accept({ items: await this.shortOf(await this.sales.withVouchers(merchantId, nowMs, salesMax)) });
+    }
+    const sale = await this.sales.find(saleId);
+    if (!sale || !maySee(sale, actor)) return notFound();
+    const isOver = ['ENDED', 'WITHDRAWN'].includes(saleStateAt(sale, nowMs));
+    return accept({ items: isOver ? [] : await this.shortOf([sale]) });
+  }
+
+  private async shortOf(sales: readonly Sale[]): Promise<View.Schema<'CodeShortage'>[]> {
+    const vouchers = sales.flatMap(vouchersOf).slice(0, vouchersComparedMax);
+    if (vouchers.length === 0) return [];
+    const found = await this.client.ask('find-short-vouchers', { vouchers });
+    const short = new Map(found.items.map((item) => [item.itemId, item]));
+    return sales.flatMap((sale) => {
+      const items = vouchersOf(sale).flatMap(({ itemId }) => short.get(itemId) ?? []);
+      const missing = items.reduce((sum, { units, codes }) => sum + units - codes, 0);
+      return missing > 0 ? [{ saleId: sale.id, title: sale.title, merchantId: sale.merchantId, missing, items }] : [];
+    });
+  }
+}
+
+const vouchersOf = (sale: Sale): Ask<'find-short-vouchers'>['vouchers'] =>
+  sale.items
+    .filter(({ kind }) => kind === 'voucher')
+    .map((item) => ({ saleId: sale.id, itemId: idOfItem(sale, item), quota: item.quota }));
