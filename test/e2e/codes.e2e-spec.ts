@@ -26,6 +26,11 @@ describe('promise: a code belongs to one buyer, and is never stored or logged in
       headers: { 'content-type': 'text/csv' },
     });
 
+  async function shortagesOf(sale: { id: string }, query = '', merchant = 'm-test'): Promise<object[]> {
+    const answer = await api.call('GET', `/v1/admin/code-shortages${query}`, { token: api.as(merchant, 'merchant') });
+    return expectStatus<{ items: { saleId: string }[] }>(200, answer).items.filter(({ saleId }) => saleId === sale.id);
+  }
+
   it('a code imported for two items is sold only once, and buyers keep their vouchers when the sale is withdrawn', async () => {
     const items = [1, 1].map((quota) => ({ kind: 'voucher', quota }));
     const sale = expectStatus<any>(201, await api.admin('merchant', 'POST', '/sales', api.saleInput(items)));
@@ -37,6 +42,9 @@ describe('promise: a code belongs to one buyer, and is never stored or logged in
       duplicates: 1,
       places: [{ saleId: sale.id, itemId: first.id, codes: 1 }],
     });
+    expect(await shortagesOf(sale, `?saleId=${sale.id}`)).toMatchObject([
+{ missing: 1, items: [{ itemId: second.id, units: 1, codes: 0 }] },
+]);
     expectStatus(200, await importCodes(sale, `code\n${canary}-second\n`, 1));
     expectStatus(200, await api.admin('merchant', 'POST', `/sales/${sale.id}/submit`));
     expectStatus(200, await api.admin('approver', 'POST', `/sales/${sale.id}/approve`));
@@ -58,12 +66,15 @@ describe('promise: a code belongs to one buyer, and is never stored or logged in
         return () => api.call('GET', `/v1/orders/${reservationId}`, { token: buyer.token });
       }),
     );
+    expect(await shortagesOf(sale)).toEqual([]);
     const stock = await api.call('POST', `/v1/admin/sales/${sale.id}/items/${first.id}/stock`, {
       token: api.as('o-test', 'operator'),
       key: randomUUID(),
       body: { delta: 3, reason: 'more vouchers' },
     });
     expect(expectStatus(200, stock)).toMatchObject({ quota: 4, codesMissing: 3 });
+    expect(await shortagesOf(sale)).toMatchObject([{ missing: 3, items: [{ itemId: first.id, units: 3, codes: 0 }] }]);
+    expect(await shortagesOf(sale, '', 'm-stranger')).toEqual([]);
     expectStatus(200, await api.admin('operator', 'POST', `/sales/${sale.id}/withdraw`));
     await eventually(async () =>
       expect(expectStatus(200, await api.admin('merchant', 'GET', `/sales/${sale.id}/withdrawal`))).toMatchObject({

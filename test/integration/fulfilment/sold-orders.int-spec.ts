@@ -6,6 +6,7 @@ import { eventually, startService, type RunningService } from '@floodgate/platfo
 import { AppModule } from '../../../apps/fulfilment/src/app.module.js';
 import { CompareOrdersJob } from '../../../apps/fulfilment/src/sold-orders/compare-orders.job.js';
 import { recipientKeys } from '../../../apps/fulfilment/src/support/start-fulfilment.js';
+import { RefundStore } from '../../../apps/order/src/payment/books/refund.store.js';
 import { OrderHarness, type Placed } from '../../../apps/order/src/support/order.harness.js';
 
 jest.setTimeout(60_000);
@@ -184,6 +185,25 @@ describe('the list of paid orders', () => {
     await publisher.publish('sale.changed', { saleId, version: 9, state: 'ARMED', recipient: 'address' });
     await eventually(async () => expect(idsOf(await list(missing))).toEqual([placed.mixed.rid]));
     expect(await list({ recipient: 'missing' })).toMatchObject({ code: 'INVALID_REQUEST' });
+    expect(idsOf(await list({ state: 'PAID', delivery: 'open', recipient: 'missing' }))).toEqual([placed.mixed.rid]);
+  });
+
+  it('finds the orders whose refunds have failed, and says since when', async () => {
+    const { rid } = placed.refunding;
+    expect(idsOf(await list({ refund: 'failed' }))).toEqual([]);
+    const refunds = orders.service.get(RefundStore);
+    await eventually(async () => {
+      const keys = await orders.database.query<{ paymentId: string; number: number }>(
+        'SELECT payment_id AS "paymentId", number FROM refund WHERE rid = $1',
+        [rid],
+      );
+      for (const key of keys) await refunds.leaveToStaff(key, 'the card is closed');
+      expect(await list({ refund: 'failed', actor: merchant('m-7') })).toMatchObject({
+        items: [{ id: rid, refunds: [{ failedAt: expect.any(String) }] }],
+      });
+    });
+    expect(idsOf(await list({ refund: 'failed', actor: merchant('m-8') }))).toEqual([]);
+    await orders.database.query('UPDATE refund SET failed_at = NULL, next_attempt_at = now() WHERE rid = $1', [rid]);
   });
 
   it('counts the units of each item', async () => {

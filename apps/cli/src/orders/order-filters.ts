@@ -12,13 +12,19 @@ export const filterOptions = [
   { flags: '--item <item-id>', about: 'only those with this item' },
   {
     flags: '--recipient <state>',
-    about: 'missing: only those whose buyers still have to say who gets them; needs --sale',
+    about:
+      'missing: only those whose buyers still have to say who gets them; needs --sale, or --state PAID with --delivery open',
     choices: ['missing'],
   },
   {
     flags: '--buyer-withdrawal <state>',
     about: 'open: only those whose buyers have withdrawn, and wait for a refund or an answer',
     choices: ['open'],
+  },
+  {
+    flags: '--refund <state>',
+    about: 'failed: only those with a refund that waits for an operator',
+    choices: ['failed'],
   },
   { flags: '--from <time>', about: 'only those paid at this time or later: 2026-11-27T10:00:00+01:00' },
   { flags: '--until <time>', about: 'only those paid before this time' },
@@ -31,7 +37,7 @@ export const filterOptions = [
 
 /** The gateway's filters for paid orders. */
 export function filtersIn(options: OptionsOf<typeof filterOptions>) {
-  const { sale, state, delivery, item, recipient, buyerWithdrawal, from, until, search } = options;
+  const { sale, state, delivery, item, recipient, buyerWithdrawal, refund, from, until, search } = options;
   return {
     saleId: sale,
     state,
@@ -39,6 +45,7 @@ export function filtersIn(options: OptionsOf<typeof filterOptions>) {
     itemId: item,
     recipient,
     buyerWithdrawal,
+    refund,
     paidFrom: from,
     paidUntil: until,
     search,

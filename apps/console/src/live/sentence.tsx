@@ -1,6 +1,9 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { addressOf } from '../frame/place.js';
 import { useLanguage } from '../parts/values.js';
+import { useShortage } from '../sales/code-shortage.js';
+import { useOutlookTexts } from '../sales/outlook.texts.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live.texts.js';
 import { sentences, type ConditionName } from './sentence.texts.js';
@@ -43,10 +46,20 @@ export function useAge(heardMs: number): number {
 export function Sentence({ sale, ageMs }: { sale: LiveSale; ageMs: number }): JSX.Element {
   const t = useLiveTexts();
   const language = useLanguage();
-  const tone = ageMs > 0 ? 'warn' : toneOf(sale);
-  const { why } = sale.condition;
-  const [what, reason] = ageMs > 0 ? [t.lost, t.old(ageMs)] : sentences[language][nameOf(sale)](sale);
-  const sign = ageMs > 0 ? 'away' : why === 'opening' || why === 'quiet' ? 'clock' : tone;
+  const outlook = useOutlookTexts();
+  const { is, why } = sale.condition;
+  const { value: shortage, fault } = useShortage(is === 'over' ? null : sale.saleId);
+  const missing = shortage?.items[0]?.missing;
+  const isPlain = is === 'selling' && (why === null || why === 'quiet');
+  const said = (): [tone: Tone, what: string, reason: string] => {
+    if (ageMs > 0) return ['warn', t.lost, t.old(ageMs)];
+    if (isPlain && missing) return ['bad', outlook.sellingShort, ''];
+    // The page cannot say that all is well before it knows that the codes are there.
+    if (nameOf(sale) === 'selling' && !shortage) return ['calm', outlook.selling, fault ? outlook.unchecked : ''];
+    return [missing && toneOf(sale) === 'calm' ? 'warn' : toneOf(sale), ...sentences[language][nameOf(sale)](sale)];
+  };
+  const [tone, what, reason] = said();
+  const sign = ageMs > 0 ? 'away' : tone !== 'bad' && (why === 'opening' || why === 'quiet') ? 'clock' : tone;
   return (
     <div class={`live-sentence ${tone}`}>
       <svg viewBox="0 0 24 24" aria-hidden="true">
@@ -55,7 +68,13 @@ export function Sentence({ sale, ageMs }: { sale: LiveSale; ageMs: number }): JS
       <div>
         {/* Screen readers say when the sentence changes, but not each second of a countdown. */}
         <strong aria-live={why === 'opening' ? 'off' : 'polite'}>{what}</strong>
-        <p>{reason}</p>
+        {reason && <p>{reason}</p>}
+        {missing && (
+          <p>
+            <b>{outlook.missing(missing)}</b> · {outlook.consequence}{' '}
+            <a href={addressOf('sales', [sale.saleId])}>{outlook.toSale}</a>
+          </p>
+        )}
       </div>
     </div>
   );

@@ -9,6 +9,7 @@ import { isoOf, localTime } from '../parts/local-time.js';
 import { timeText, useLanguage } from '../parts/values.js';
 import { filterNames, filtersIn, type Filters } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
+import { useRefundTexts } from './refunds.texts.js';
 import { useWithdrawalTexts } from './withdrawal.texts.js';
 
 const latestSales = { query: { brief: true, limit: 100 } };
@@ -57,7 +58,9 @@ export function useFilterText(isOfSale: boolean): (name: keyof Filters, value: s
   const language = useLanguage();
   const { value: sales } = useAnswer('listAdminSales', isOfSale && latestSales);
   const { withdrew } = useWithdrawalTexts();
+  const { failed } = useRefundTexts();
   return (name, value) => {
+    if (name === 'refund') return failed;
     if (name === 'buyerWithdrawal') return withdrew;
     if (name === 'state') return t.states[value as keyof typeof t.states] ?? value;
     if (name === 'delivery') return t.deliveries[value as keyof typeof t.deliveries] ?? value;
@@ -105,7 +108,9 @@ function changesIn({ text }: Entered, filters: Filters): QueryChange {
   const saleId = text('saleId');
   return {
     ...{ saleId, state: text('state'), delivery: text('delivery') },
-    recipient: saleId && text('recipient') ? 'missing' : null,
+    recipient: text('recipient') ? 'missing' : null,
+    // Without a sale, the API looks for missing recipients only among the orders to ship.
+    ...(text('recipient') && !saleId && { state: 'PAID', delivery: text('delivery') === 'packed' ? 'packed' : 'open' }),
     itemId: filters.itemId?.startsWith(`${saleId}-`) ? filters.itemId : null,
     ...{ paidFrom: time('paidFrom'), paidUntil: time('paidUntil') },
   };

@@ -10,11 +10,12 @@ import { Fault } from '../parts/fault.js';
 import { List, type Column } from '../parts/list.js';
 import { More } from '../parts/more.js';
 import { SavedFilters } from '../parts/saved-filters.js';
-import { Amount, Time, useLanguage } from '../parts/values.js';
+import { Time, useLanguage } from '../parts/values.js';
 import { BulkBar } from './bulk-bar.js';
 import { collectedMax } from './collect.js';
 import { emptied, FilterBar } from './filter-bar.js';
-import { filtersIn, remaining, type Filters, type Order } from './order.js';
+import { OrderAmount } from './order-refunds.js';
+import { filtersIn, isShippable, remaining, type Filters, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { StandingChips } from './standing.js';
 import { itemsText } from './story.texts.js';
@@ -65,7 +66,7 @@ export function OrderList({ me, place }: { me: Me; place: Place }): JSX.Element 
           orders={selected}
           filters={isAll ? filters : null}
           place={place}
-          mayShip={selected.some(({ sale }) => may(me, 'moveParcels', sale))}
+          mayShip={selected.some((order) => may(me, 'moveParcels', order.sale) && (isAll || isShippable(order)))}
           onClear={() => choose(new Set())}
         >
           {isFull && <Matching filters={filters} isAll={isAll} onAll={() => setAll(true)} />}
@@ -105,7 +106,7 @@ function useColumns(): Column<Order>[] {
         ),
       },
       { title: t.items, show: (order) => <span dir="auto">{itemsText(remaining(order), language)}</span> },
-      { title: t.amount, show: ({ amount }) => <Amount value={amount} />, isNumber: true },
+      { title: t.amount, show: (order) => <OrderAmount order={order} />, isNumber: true },
       { title: t.state, show: (order) => <StandingChips order={order} /> },
       { title: t.paidAt, show: ({ paidAt }) => paidAt && <Time iso={paidAt} /> },
     ],

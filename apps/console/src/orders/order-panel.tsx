@@ -16,6 +16,7 @@ import { EditAddress } from './address/edit-address.js';
 import { BuyerWithdrawals, WithdrawalWarning } from './buyer-withdrawals.js';
 import { TaxTable } from '../sales/tax-table.js';
 import { itemsOf, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
+import { FailedRefunds, RefundRows } from './order-refunds.js';
 import { useOrdersTexts } from './orders.texts.js';
 import { moveParcels, type ParcelInput, type ParcelRow, type ParcelStep } from './parcels.js';
 import { RefundDialog } from './refund-dialog.js';
@@ -59,6 +60,7 @@ export function OrderPanel({ id, me, place }: Props): JSX.Element {
           {t.handedOver} <Time iso={order.handedOverAt} withSeconds />
         </p>
       )}
+      {order && <FailedRefunds order={order} me={me} />}
       {order && <BuyerWithdrawals order={order} me={me} />}
       {order && <Actions order={order} me={me} place={place} />}
       {order && <Details order={order} me={me} />}
@@ -74,6 +76,7 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
   const standing = standingOf(order);
   const mayShip = may(me, 'moveParcels', order.sale);
   const isPaid = order.paidAt !== null && !['refunding', 'refunded'].includes(standing);
+  const mayRefund = isPaid && may(me, 'refundOrder', order.sale);
   const isLeft = standing === 'shipped' || standing === 'delivered';
   const move = async (step: ParcelStep, parcel: Omit<ParcelInput, 'orderId'> = {}): Promise<void> => {
     const { rows } = await moveParcels(run, step, [{ orderId: order.id, ...parcel }]);
@@ -83,7 +86,7 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
   const toShip = mayShip && (standing === 'open' || standing === 'packed');
   useKeys({
     ...(toShip ? { s: { does: t.keys.ship, press: () => setOpen('ship') } } : {}),
-    ...(isPaid ? { r: { does: t.keys.refund, press: () => setOpen('refund') } } : {}),
+    ...(mayRefund ? { r: { does: t.keys.refund, press: () => setOpen('refund') } } : {}),
     p: { does: t.keys.print, press: print },
   });
   return (
@@ -104,9 +107,9 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
             {t.deliver}
           </button>
         )}
-        {isPaid && <button onClick={() => setOpen('refund')}>{t.refund}</button>}
+        {mayRefund && <button onClick={() => setOpen('refund')}>{t.refund}</button>}
         {mayShip && isPaid && isLeft && <button onClick={() => setOpen('parcel')}>{t.anotherParcel}</button>}
-        {order.state === 'ORDERED' && <CancelOrder order={order} />}
+        {order.state === 'ORDERED' && may(me, 'cancelBuyersOrder', order.sale) && <CancelOrder order={order} />}
         {toPack(order).length > 0 && <button onClick={print}>{t.print}</button>}
         <button onClick={() => copy(location.href, t.copied)}>{t.copyLink}</button>
       </div>
@@ -176,6 +179,7 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
               <Amount value={order.amount} />
             </td>
           </tr>
+          <RefundRows order={order} />
         </tfoot>
       </table>
       {order.tax && <TaxTable rows={order.tax} currency={order.amount.currency} />}

@@ -79,6 +79,15 @@ export function remaining(order: Order): Pick<Order, 'items'> {
 export const openWithdrawals = ({ buyerWithdrawals = [] }: Order): Schemas['BuyerWithdrawal'][] =>
   buyerWithdrawals.filter(({ state }) => state === 'open');
 
+/** The refunds that did not reach the buyer, and wait for an operator. */
+export const failedRefunds = ({ refunds }: Order): Order['refunds'] => refunds.filter(({ failedAt }) => failedAt);
+
+/** The items for whose units money can go back. */
+export const refundable = (order: Order): Item[] => notRefunded(order).filter(({ price }) => price.amount > 0);
+
+/** Whether a parcel of the order can still make a step. */
+export const isShippable = (order: Order): boolean => ['open', 'packed', 'shipped'].includes(standingOf(order));
+
 /** `12.50` or `12,5` in minor units; null if it is no amount of this currency. */
 export function minorUnits(text: string, currency: string): number | null {
   const decimals = currencyDecimals(currency);
@@ -96,6 +105,7 @@ export const filterNames = [
   'itemId',
   'recipient',
   'buyerWithdrawal',
+  'refund',
   'paidFrom',
   'paidUntil',
 ] as const;

@@ -7,7 +7,7 @@ import { Input } from '../parts/field.js';
 import { Form, Submit, type Entered } from '../parts/form.js';
 import { say } from '../parts/notice.js';
 import { useLanguage } from '../parts/values.js';
-import { itemsOf, minorUnits, notRefunded, refundableFee, type Order } from './order.js';
+import { itemsOf, minorUnits, notRefunded, refundable, refundableFee, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
 
 type Share = 'all' | 'amount' | 'items' | 'shipping';
@@ -21,6 +21,7 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
   const [share, setShare] = useState<Share>('all');
   const [problem, setProblem] = useState<string | null>(null);
   const { left } = order.money;
+  const hasMoney = left.amount > 0;
   const fee = refundableFee(order);
   // With a fee, the price of the only unit is less than everything.
   const hasParts = notRefunded(order).reduce((sum, { quantity }) => sum + quantity, fee ? 1 : 0) > 1;
@@ -47,7 +48,7 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
         <fieldset>
           <legend>{t.money}</legend>
           {choice('all', t.everything(formatMoney(left, language)))}
-          {choice('amount', t.aPart)}
+          {hasMoney && choice('amount', t.aPart)}
           {share === 'amount' && (
             <Input
               label={`${t.amount} (${left.currency})`}
@@ -57,9 +58,9 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
               autocomplete="off"
             />
           )}
-          {hasParts && choice('items', t.someUnits)}
+          {hasMoney && hasParts && refundable(order).length > 0 && choice('items', t.someUnits)}
           {share === 'items' && <SomeUnits order={order} problem={problem} />}
-          {fee && choice('shipping', t.onlyFee(formatMoney(fee, language)))}
+          {fee && fee.amount <= left.amount && choice('shipping', t.onlyFee(formatMoney(fee, language)))}
         </fieldset>
         {share === 'all' ? <UnitsQuestion order={order} /> : <p>{share === 'items' ? t.unitsHint : t.partHint}</p>}
         <Input label={t.reason} hint={t.reasonHint} name="reason" required maxLength={500} />
@@ -75,7 +76,7 @@ function SomeUnits({ order, problem }: { order: Order; problem: string | null })
   const fee = refundableFee(order);
   return (
     <>
-      {notRefunded(order).map(({ itemId, title, quantity }) => (
+      {refundable(order).map(({ itemId, title, quantity }) => (
         <Input
           key={itemId}
           label={title}

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
-import { openWithdrawals, standingOf, type Order } from './order.js';
+import { failedRefunds, openWithdrawals, standingOf, type Order } from './order.js';
 import { useOrdersTexts } from './orders.texts.js';
+import { useRefundTexts } from './refunds.texts.js';
 import { useWithdrawalTexts } from './withdrawal.texts.js';
 
 /** The state of an order as a coloured word. */
@@ -10,13 +11,15 @@ export function StandingChip({ order }: { order: Order }): JSX.Element {
   return <span class={`chip ${standing}`}>{t.standings[standing]}</span>;
 }
 
-/** For lists: the state, and a warning if the buyer has withdrawn. */
+/** For lists: the state, and a warning if the buyer has withdrawn or a refund has failed. */
 export function StandingChips({ order }: { order: Order }): JSX.Element {
+  const { failed } = useRefundTexts();
   const { withdrew } = useWithdrawalTexts();
   return (
     <span class="standings">
       <StandingChip order={order} />
       {openWithdrawals(order).length > 0 && <span class="chip withdrew">{withdrew}</span>}
+      {failedRefunds(order).length > 0 && <span class="chip bad">{failed}</span>}
     </span>
   );
 }

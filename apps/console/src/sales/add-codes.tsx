@@ -1,6 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { addressOf } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
@@ -8,6 +9,7 @@ import { PlatformText } from '../parts/platform-text.js';
 import { ListFile, ListSubmit, useList } from '../spreadsheet/lists/list-file.js';
 import { codeLayout } from '../spreadsheet/lists/list-layouts.js';
 import { bodyOf, listTable } from '../spreadsheet/lists/list-table.js';
+import { useOutlookTexts } from './outlook.texts.js';
 import { useSalesTexts } from './sales.texts.js';
 
 const shownMax = 8;
@@ -38,7 +40,7 @@ export function AddCodes({ saleId, item, onClose }: Props): JSX.Element {
   };
   return (
     <Dialog title={t.addCodesTitle(item.title)} style="with-file" onClose={onClose}>
-      {!list.file && (result ? <Imported result={result} /> : <p>{t.addCodesHint}</p>)}
+      {!list.file && (result ? <Imported {...{ result, saleId }} /> : <p>{t.addCodesHint}</p>)}
       <ListFile list={list} />
       <Fault fault={fault} />
       <ListSubmit
@@ -51,7 +53,9 @@ export function AddCodes({ saleId, item, onClose }: Props): JSX.Element {
   );
 }
 
-function Imported({ result }: { result: Schemas['CodeImport'] }): JSX.Element {
+function Imported({ result, saleId }: { result: Schemas['CodeImport']; saleId: string }): JSX.Element {
+  const more = useOutlookTexts();
+  const unnamed = result.invalid - Math.min(result.errors.length, shownMax);
   const t = useSalesTexts();
   return (
     <div class="notice imported" role="status">
@@ -63,6 +67,14 @@ function Imported({ result }: { result: Schemas['CodeImport'] }): JSX.Element {
             {t.line(line)} <PlatformText text={message} />
           </li>
         ))}
+        {unnamed > 0 && <li>{more.moreRows(unnamed)}</li>}
+        {result.places?.map((place) => (
+          <li key={place.itemId}>
+            {more.alreadyIn(place.codes, place.saleId === saleId)} {place.skuId && `(${place.skuId}) `}
+            {place.saleId !== saleId && <a href={addressOf('sales', [place.saleId])}>{more.toSale}</a>}
+          </li>
+        ))}
+        {result.ignored && <li>{more.ignored(result.ignored.join(more.comma))}</li>}
         {result.warnings?.map((warning) => (
           <li key={warning}>
             <PlatformText text={warning} />

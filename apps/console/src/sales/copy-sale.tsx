@@ -7,6 +7,7 @@ import { Dialog } from '../parts/confirm.js';
 import { Submit } from '../parts/form.js';
 import { isoOf } from '../parts/local-time.js';
 import { say } from '../parts/notice.js';
+import { keepWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales.texts.js';
 import { Times } from './terms/sale-fields.js';
 import { emptyForm, formFaults } from './terms/sale-form.js';
@@ -27,7 +28,7 @@ export function CopySale({ sale, place }: Props): JSX.Element {
     setTried(true);
     if (opensAt || closesAt) return;
     const body = { opensAt: isoOf(times.opensAt), closesAt: isoOf(times.closesAt) };
-    const answer = await run('copySale', { path: { id: sale.id }, body });
+    const answer = keepWarnings(await run('copySale', { path: { id: sale.id }, body }));
     if (!answer.ok) return;
     setOpen(false);
     say(t.copied);

@@ -1,18 +1,29 @@
+import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useAnswer } from '../parts/answer.js';
 import { Fault } from '../parts/fault.js';
 import { timeText, useLanguage } from '../parts/values.js';
-import { CheckList, stateOf } from './check-list.js';
+import { CheckList, stateOf, type CheckRow } from './check-list.js';
+import { useWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales.texts.js';
 import { ChangeTable } from './terms/change-table.js';
 
-/** The checks before a sale can open: first what somebody must do, then the others, which are folded up. */
-export function SaleChecks({ saleId }: { saleId: string }): JSX.Element | null {
+/**
+ * The checks before a sale can open, and the warnings about its last change: first what somebody must do, then the others, which are
+ * folded up.
+ * @param isChecked false: only the warnings
+ */
+export function SaleChecks({ sale, isChecked }: { sale: Schemas['Sale']; isChecked: boolean }): JSX.Element | null {
   const t = useSalesTexts();
-  const { value, fault, reload } = useAnswer('getPreflight', { path: { id: saleId } });
-  if (!value) return <Fault fault={fault} onRetry={reload} />;
-  const bad = value.rows.filter((row) => stateOf(row) !== 'good');
-  const fine = value.rows.filter((row) => stateOf(row) === 'good');
+  const { value, fault, reload } = useAnswer('getPreflight', isChecked && { path: { id: sale.id } });
+  const rows = value?.rows ?? [];
+  // The checks are newer than the warnings, except for those about what they do not look at.
+  const warned = useWarnings(sale)
+    .filter(({ check }) => !rows.some((row) => row.check === check))
+    .map(({ check, detail }): CheckRow => ({ check, detail, ok: true, warning: detail }));
+  if (!value && warned.length === 0) return <Fault fault={fault} onRetry={reload} />;
+  const bad = [...rows.filter((row) => stateOf(row) !== 'good'), ...warned];
+  const fine = rows.filter((row) => stateOf(row) === 'good');
   return (
     <section class="card checks" aria-label={t.checks}>
       {bad.length > 0 && (
@@ -21,7 +32,8 @@ export function SaleChecks({ saleId }: { saleId: string }): JSX.Element | null {
           <CheckList rows={bad} />
         </>
       )}
-      <details>
+      <Fault fault={fault} onRetry={reload} />
+      <details hidden={!value}>
         <summary class={bad.length > 0 ? '' : 'is-good'}>
           {bad.length > 0 ? t.otherChecks(fine.length) : t.checksFine}
         </summary>

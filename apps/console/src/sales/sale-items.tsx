@@ -6,14 +6,28 @@ import { More } from '../parts/more.js';
 import { Amount } from '../parts/values.js';
 import { taxRateText } from '../spreadsheet/tax-rate.js';
 import { AddCodes } from './add-codes.js';
+import type { Shortage } from './code-shortage.js';
+import { useOutlookTexts } from './outlook.texts.js';
+import { ItemContent } from './sale-content.js';
 import { useSalesTexts } from './sales.texts.js';
 import { useTaxTexts } from './tax.texts.js';
 
 /** More rows appear when somebody asks for them, so that a sale with thousands of products opens quickly. */
 const rowsAtFirst = 50;
 
-/** The products of a sale. @param mayAddCodes whether this person may import codes for the vouchers now */
-export function SaleItems({ sale, mayAddCodes }: { sale: Schemas['Sale']; mayAddCodes: boolean }): JSX.Element {
+/** An approver sees the details of so many products without unfolding them. */
+const unfoldedMax = 10;
+
+interface Props {
+  sale: Schemas['Sale'];
+  /** Whether this person may import codes for the vouchers now. */
+  mayAddCodes: boolean;
+  /** Absent while it is not known whether codes are missing. */
+  shortages: readonly Shortage[] | undefined;
+}
+
+/** The products of a sale. */
+export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element {
   const t = useSalesTexts();
   const { rate } = useTaxTexts();
   const [count, setCount] = useState(rowsAtFirst);
@@ -22,7 +36,9 @@ export function SaleItems({ sale, mayAddCodes }: { sale: Schemas['Sale']; mayAdd
   const hasOldPrices = items.some(({ listPrice }) => listPrice);
   const hasRates = items.some(({ taxRate }) => taxRate !== undefined);
   const hasLimits = items.some(({ perAccount }) => perAccount);
-  const hasCodes = mayAddCodes && items.some(({ kind }) => kind === 'voucher');
+  const hasCodes = (mayAddCodes || shortages !== undefined) && items.some(({ kind }) => kind === 'voucher');
+  const short = new Map(shortages?.[0]?.items.map(({ itemId, units, codes }) => [itemId, units - codes]));
+  const isOpen = sale.state === 'SUBMITTED' && items.length <= unfoldedMax;
   return (
     <section class="sale-items" aria-label={t.products}>
       <h2>
@@ -41,6 +57,7 @@ export function SaleItems({ sale, mayAddCodes }: { sale: Schemas['Sale']; mayAdd
                 <span>
                   {item.title}
                   <small>{item.skuId}</small>
+                  <ItemContent {...{ item, isOpen }} />
                 </span>
               </span>
             ),
@@ -56,7 +73,13 @@ export function SaleItems({ sale, mayAddCodes }: { sale: Schemas['Sale']; mayAdd
           hasLimits && { title: t.perAccount, isNumber: true, show: ({ perAccount }) => perAccount },
           hasCodes && {
             title: t.codes,
-            show: (item) => item.kind === 'voucher' && <button onClick={() => setVoucher(item)}>{t.addCodes}</button>,
+            show: (item) =>
+              item.kind === 'voucher' && (
+                <span class="row">
+                  {shortages && <Supply missing={short.get(item.id)} />}
+                  {mayAddCodes && <button onClick={() => setVoucher(item)}>{t.addCodes}</button>}
+                </span>
+              ),
           },
         ]}
       />
@@ -64,4 +87,9 @@ export function SaleItems({ sale, mayAddCodes }: { sale: Schemas['Sale']; mayAdd
       {voucher && <AddCodes saleId={sale.id} item={voucher} onClose={() => setVoucher(null)} />}
     </section>
   );
+}
+
+function Supply({ missing }: { missing: number | undefined }): JSX.Element {
+  const t = useOutlookTexts();
+  return missing ? <span class="chip bad">{t.missing(missing)}</span> : <span class="chip good">{t.enough}</span>;
 }

@@ -12,9 +12,10 @@ import { List } from '../parts/list.js';
 import { More } from '../parts/more.js';
 import { Time } from '../parts/values.js';
 import { useTotalColumns } from '../result/total-columns.js';
+import { useMissingCodes } from './code-shortage.js';
+import { SaleAlerts } from './sale-alerts.js';
 import { SaleCalendar } from './sale-calendar.js';
 import { useSalesTexts } from './sales.texts.js';
-import { StateChip } from './state-chip.js';
 
 /** All sales that somebody may see, as a list or by month. */
 export function SaleListPage(props: PageProps): JSX.Element {
@@ -50,6 +51,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
   const { items, more, fault, reload } = usePages('listAdminSales', { brief: true, limit: 50, state });
   const totals = useTotalColumns(me, items);
   const all = <a href={place.link({ state: null })}>{t.allSales}</a>;
+  const missing = useMissingCodes();
   const seesAll = me.operations['listAdminSales'] === 'all';
   return (
     <>
@@ -70,7 +72,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
         columns={[
           { title: t.sale, show: ({ title }) => title },
           seesAll && { title: t.merchant, show: ({ merchantId }) => merchantId },
-          { title: t.state, show: (sale) => <StateChip state={sale.state} /> },
+          { title: t.state, show: (sale) => <SaleAlerts sale={sale} missing={missing.get(sale.id)} /> },
           { title: t.opens, show: ({ opensAt }) => <Time iso={opensAt} /> },
           { title: t.products, isNumber: true, show: ({ itemCount = 0 }) => formatCount(itemCount) },
           { title: t.units, isNumber: true, show: ({ units = 0 }) => formatCount(units) },

@@ -13,13 +13,17 @@ import { NotReady } from './check-list.js';
 import { SaleResult } from '../result/sale-result.js';
 import { SaleSessions } from '../sessions/sale-sessions.js';
 import { SaleWaves } from '../waves/sale-waves.js';
-import { CopySale } from './copy-sale.js';
 import { PreviewLink } from './publish/preview-page.js';
 import { isShareable, ShareSale } from './publish/share-sale.js';
+import { isOver, needsCodes, useShortage } from './code-shortage.js';
+import { CopySale } from './copy-sale.js';
+import { MissingCodes } from './sale-alerts.js';
 import { SaleChanges, SaleChecks } from './sale-checks.js';
 import { Approval, Proposal, unitsOf } from './sale-decisions.js';
+import { SaleContent } from './sale-content.js';
 import { SaleItems } from './sale-items.js';
 import { SaleReminders } from './sale-reminders.js';
+import { keepWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales.texts.js';
 import { StateChip, type SaleState } from './state-chip.js';
 import { SaleSteering } from './steering/sale-steering.js';
@@ -36,36 +40,43 @@ const beforeOpening = ['DRAFT', 'SUBMITTED', 'REJECTED', 'APPROVED', 'ARMED'] as
 export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Element {
   const t = useSalesTexts();
   const { value: sale, fault, reload } = useAnswer('getAdminSale', { path: { id } });
+  const shortage = useShortage(sale && needsCodes(sale) ? id : null);
   if (!sale) return <Fault fault={fault} onRetry={reload} />;
   const { state } = sale;
   const isOwn = may(me, 'updateSale', sale);
   const mayCheck = may(me, 'getPreflight', sale);
   const isApprover = may(me, 'approveSale', sale) && state === 'SUBMITTED';
+  const mayAddCodes = isOwn && isOneOf([...editable, 'SUBMITTED'], state);
+  const isShort = Boolean(shortage.value?.items.length);
   return (
     <>
       <div class="head">
         <h1>{sale.title}</h1>
         <StateChip state={state} />
       </div>
-      {(isOwn || !isApprover) && <p class="next-step">{t.next[state]}</p>}
+      {(isOwn || !isApprover) && !(isShort && isOneOf(['APPROVED', 'ARMED', 'OPEN'], state)) && (
+        <p class="next-step">{t.next[state]}</p>
+      )}
       {sale.rejectionReason && (
         <blockquote class="notice fault">
           <b>{t.rejectedBecause}</b> {sale.rejectionReason}
         </blockquote>
       )}
       {sale.armError && <NotReady error={sale.armError} />}
+      <MissingCodes {...{ sale, shortage, mayAddCodes }} />
       <Actions {...{ sale, me, place, isOwn }} />
       {isApprover && <Approval {...{ sale, me }} />}
-      <Proposal {...{ sale, me }} />
+      {!isOver(sale) && <Proposal {...{ sale, me }} />}
       <SaleResult {...{ sale, me }} />
       {isShareable(sale) && <ShareSale {...{ sale, me }} />}
+      <SaleChecks sale={sale} isChecked={mayCheck && isOneOf(beforeOpening, state)} />
       <Terms sale={sale} />
+      <SaleContent sale={sale} />
       {may(me, 'getSaleReminders', sale) && !isOneOf(['DRAFT', 'SUBMITTED', 'REJECTED'], state) && (
         <SaleReminders saleId={sale.id} isUpcoming={isOneOf(beforeOpening, state)} />
       )}
-      {mayCheck && isOneOf(beforeOpening, state) && <SaleChecks saleId={sale.id} />}
       {mayCheck && isOneOf(['DRAFT', 'SUBMITTED'], state) && <SaleChanges saleId={sale.id} />}
-      <SaleItems sale={sale} mayAddCodes={isOwn && isOneOf([...editable, 'SUBMITTED'], state)} />
+      <SaleItems {...{ sale, mayAddCodes }} shortages={shortage.value?.items} />
       <SaleAudience {...{ sale, me }} />
       <SaleWaves {...{ sale, me }} />
       <SaleSessions {...{ sale, me }} />
@@ -114,7 +125,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
           title={t.submitTitle(title)}
           action={t.submit}
           isPrimary
-          onConfirm={(run) => run('submitSale', { path, query: { version } })}
+          onConfirm={(run) => run('submitSale', { path, query: { version } }).then(keepWarnings)}
           done={t.submitted}
         >
           <p>{t.submitHint(sale.items.length, unitsOf(sale))}</p>

@@ -1,5 +1,4 @@
 import type { JSX } from 'preact';
-import { addressOf } from '../frame/place.js';
 import { call } from '../frame/api.js';
 import { may } from '../frame/may.js';
 import type { PageProps } from '../frame/page.js';
@@ -10,7 +9,8 @@ import { timeText, useLanguage } from '../parts/values.js';
 import { FirstSteps } from './first-steps.js';
 import './start.css';
 import { useStartTexts } from './start.texts.js';
-import { readWork, type Task } from './tasks.js';
+import { keyOf, TaskRow } from './task-row.js';
+import { readWork } from './tasks.js';
 
 const lookAgainMs = 60_000;
 
@@ -32,7 +32,7 @@ export default function StartPage({ me }: PageProps): JSX.Element {
         <>
           <ul class="tasks card">
             {work.tasks.map((task) => (
-              <TaskRow key={'sale' in task ? `${task.kind} ${task.sale.id}` : task.kind} task={task} />
+              <TaskRow key={keyOf(task)} task={task} me={me} />
             ))}
           </ul>
           <p class="when">{opening}</p>
@@ -40,59 +40,4 @@ export default function StartPage({ me }: PageProps): JSX.Element {
       )}
     </>
   );
-}
-
-/** Which page solves a task. */
-function linkOf(task: Task): string {
-  switch (task.kind) {
-    case 'to-ship':
-      return addressOf('orders', [], { state: 'PAID', delivery: 'open' });
-    case 'buyer-withdrawals':
-      return addressOf('orders', [], { buyerWithdrawal: 'open' });
-    case 'refunds-late':
-      return addressOf('orders', [], { state: 'REFUNDING' });
-    case 'dead-letters':
-    case 'stuck-orders':
-      return addressOf('queues');
-    case 'ended':
-      return addressOf('records', [task.sale.id]);
-    default:
-      return addressOf('sales', [task.sale.id]);
-  }
-}
-
-const urgent: readonly Task['kind'][] = [
-  'dead-letters',
-  'stuck-orders',
-  'refunds-late',
-  'buyer-withdrawals',
-  'not-ready',
-  'rejected',
-];
-
-function TaskRow({ task }: { task: Task }): JSX.Element {
-  const t = useStartTexts();
-  const title = 'sale' in task ? t.sentences[task.kind](task.sale.title) : t.counts[task.kind](task.count, task.isMore);
-  return (
-    <li class={urgent.includes(task.kind) ? 'urgent' : ''}>
-      <div>
-        <h2 dir="auto">{title}</h2>
-        <p class="when">{useDetail(task)}</p>
-      </div>
-      <a class="button" href={linkOf(task)}>
-        {t.actions[task.kind]}
-      </a>
-    </li>
-  );
-}
-
-function useDetail(task: Task): string {
-  const t = useStartTexts();
-  const language = useLanguage();
-  if ('count' in task) return task.since ? t.since(timeText(task.since, language)) : '';
-  const { opensAt, closesAt, rejectionReason } = task.sale;
-  if (task.kind === 'ended') return t.ended(timeText(closesAt, language));
-  const opens = t.opens(timeText(opensAt, language));
-  const reason = task.kind === 'not-ready' ? task.checks.map(({ detail }) => detail).join(' ') : rejectionReason;
-  return [reason, opens].filter(Boolean).join(' · ');
 }

@@ -20,6 +20,9 @@ const answers: Record<string, object> = {
     sale('next', 'APPROVED'),
     sale('wrong', 'REJECTED'),
     sale('new', 'SUBMITTED'),
+    { ...sale('own', 'SUBMITTED'), submittedBy: 'ann' },
+    { ...sale('moved', 'OPEN', -1), proposal: { proposedBy: 'mia' } },
+    { ...sale('moved by ann', 'OPEN', -1), proposal: { proposedBy: 'ann' } },
   ),
   'getPreflight next': { ok: false, rows: [{ check: 'codes', ok: false, detail: '3 codes are missing' }] },
   'getPreflight later': { ok: true, rows: [{ check: 'codes', ok: true, detail: '' }] },
@@ -43,21 +46,30 @@ const answers: Record<string, object> = {
     { sale: { merchantId: 'ann' }, buyerWithdrawals: [{ state: 'open', declaredAt: at(-4) }] },
     { sale: { merchantId: 'ann' }, buyerWithdrawals: [{ state: 'answered', declaredAt: at(-5) }] },
   ),
+  'listSoldOrders missing': page({ paidAt: at(-3), sale: { merchantId: 'ann' } }),
+  'listSoldOrders failed': page({ sale: { merchantId: 'ann' }, refunds: [{ failedAt: at(-1) }, { madeAt: at(-9) }] }),
+  listCodeShortages: {
+    items: [
+      { saleId: 'spa', merchantId: 'ann', missing: 15 },
+      { saleId: 'theirs', merchantId: 'another', missing: 1 },
+    ],
+  },
+  listWebhooks: { items: [{ refused: 2 }, { refused: 0 }] },
   listDeadLetters: page({ id: '1' }),
-  listSagas: page({ since: at(-1) }, { since: at(-2) }),
+  listSagas: page({ since: at(-1) }, { since: at(-2) }, { kind: 'refunding', nextAttemptAt: null }),
 };
 
 const allowed = {
-  merchant: { updateSale: 'own' },
-  approver: { approveSale: 'all' },
-  operator: { listDeadLetters: 'all', listSagas: 'all', closeSale: 'all' },
+  merchant: { updateSale: 'own', listWebhooks: 'own' },
+  approver: { approveSale: 'all', approveProposal: 'all' },
+  operator: { listDeadLetters: 'all', listSagas: 'all', closeSale: 'all', settleRefund: 'all' },
 } satisfies Record<string, Me['operations']>;
 
 async function workOf(roles: (keyof typeof allowed)[], given = answers): Promise<Work & { asked: string[] }> {
   const asked: string[] = [];
   const call = async (name: string, { path, query }: any): Promise<any> => {
     asked.push(name);
-    const value = given[name] ?? given[`${name} ${path?.id ?? query.state ?? query.buyerWithdrawal}`];
+    const value = given[name] ?? given[`${name} ${path?.id ?? query.recipient ?? query.refund ?? query.state ?? query.buyerWithdrawal}`];
     return value ? { ok: true, value } : { ok: false, code: 'UNAVAILABLE', status: 503, detail: name };
   };
   const operations: Me['operations'] = Object.assign({}, ...roles.map((role) => allowed[role]));
@@ -70,10 +82,14 @@ describe('the work that waits', () => {
   it('for merchants: late refunds, rejected drafts, sales that lack something, orders to ship', async () => {
     const work = await workOf(['merchant']);
     expect(kinds(work)).toEqual([
+      'codes-missing spa',
+      'refunds-failed 1',
       'refunds-late 1',
+      'webhooks-failing 1',
       'buyer-withdrawals 1',
       'rejected wrong',
       'not-ready next',
+      'no-address 1',
       'to-ship 2',
     ]);
     expect(work.tasks.at(-1)).toMatchObject({ isMore: true, since: at(-30) });
@@ -81,19 +97,25 @@ describe('the work that waits', () => {
   });
 
   it('for approvers: sales that wait for them', async () => {
-    expect(kinds(await workOf(['approver']))).toEqual(['to-approve new']);
+    expect(kinds(await workOf(['approver']))).toEqual(['change-to-approve moved', 'to-approve new']);
   });
 
   it('for operators: dead letters, stuck orders, and what is missing before the next openings', async () => {
     const work = await workOf(['operator']);
-    expect(kinds(work)).toEqual(['dead-letters 1', 'stuck-orders 2', 'not-ready next']);
+    expect(kinds(work)).toEqual(['dead-letters 1', 'stuck-orders 2', 'refunds-failed 1', 'not-ready next']);
     expect(work.asked.filter((name) => name === 'listSoldOrders')).toEqual([]);
+  });
+
+  it('needs at most 18 requests, however many sales there are', async () => {
+    const sales = page(...Array.from({ length: 100 }, (_, id) => sale(`S${id}`, 'APPROVED')));
+    const { asked } = await workOf(['merchant', 'approver', 'operator'], { ...answers, listAdminSales: sales });
+    expect(asked.length).toBeLessThanOrEqual(18);
   });
 
   it('leaves out what cannot be read, and says why', async () => {
     const { 'listSoldOrders PAID': _, ...others } = answers;
     const work = await workOf(['merchant'], others);
-    expect(kinds(work)).toEqual(['refunds-late 1', 'buyer-withdrawals 1', 'rejected wrong', 'not-ready next']);
+    expect(kinds(work)).toEqual(kinds(await workOf(['merchant'])).slice(0, -1));
     expect(work.fault).toMatchObject({ code: 'UNAVAILABLE' satisfies Schemas['Code'] });
   });
 });

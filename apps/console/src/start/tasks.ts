@@ -6,6 +6,7 @@ import type { Me } from '../frame/page.js';
 
 type Sale = Schemas['SaleSummary'];
 type Order = Schemas['OrderDocument'];
+type Refund = Order['refunds'][number];
 type Check = Schemas['Preflight']['rows'][number];
 
 /** How many of something there are. `isMore`: at least so many. */
@@ -16,10 +17,19 @@ interface Count {
 
 /** Something that waits for somebody. */
 export type Task =
-  | { kind: 'rejected' | 'to-approve' | 'ended'; sale: Sale }
+  | { kind: 'rejected' | 'to-approve' | 'change-to-approve' | 'ended'; sale: Sale }
+  | { kind: 'codes-missing'; sale: Pick<Sale, 'id' | 'title'>; missing: number }
   | { kind: 'not-ready'; sale: Sale; checks: Check[] }
   | ({
-      kind: 'to-ship' | 'buyer-withdrawals' | 'refunds-late' | 'dead-letters' | 'stuck-orders';
+      kind:
+        | 'to-ship'
+        | 'no-address'
+        | 'buyer-withdrawals'
+        | 'refunds-late'
+        | 'refunds-failed'
+        | 'webhooks-failing'
+        | 'dead-letters'
+        | 'stuck-orders';
       since: string | null;
     } & Count);
 
@@ -38,93 +48,151 @@ const refundLateMs = 3_600_000;
 const endedMax = 5;
 const limit = 100;
 
-/** Reads what waits for a person. What cannot be read is left out, and `fault` says why. */
+/** Reads what waits for a person, with at most 18 requests. What cannot be read is left out, and `fault` says why. */
 export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<Work> {
-  let fault: Refusal | null = null;
-  const list = async <Row>(request: Promise<Result<Page<Row>>>): Promise<Page<Row>> => {
-    const answer = await request;
-    if (answer.ok) return answer.value;
-    fault ??= answer;
-    return { items: [], nextCursor: null };
-  };
+  const { lists, fault } = await readLists(call, me);
+  const { sales, submitted, rejected, changed, shortages, letters, sagas, webhooks, orders } = lists;
   const isOwn = (sale: { merchantId: string }): boolean => may(me, 'updateSale', sale);
-  /** Only a merchant has these tasks, and only for their own orders. With another role, the list has those of all merchants. */
-  const ownOrders = async (query: QueryOf<'listSoldOrders'>): Promise<Page<Order>> => {
-    const page = await list(call('listSoldOrders', { query: { ...query, limit } }));
-    return { ...page, items: page.items.filter(({ sale }) => isOwn(sale)) };
-  };
-  const none = Promise.resolve({ items: [], nextCursor: null });
-  const [sales, toShip, refunding, withdrawn, letters, sagas] = await Promise.all([
-    list(call('listAdminSales', { query: { brief: true, limit } })),
-    may(me, 'updateSale') ? ownOrders({ state: 'PAID', delivery: 'open' }) : none,
-    may(me, 'updateSale') ? ownOrders({ state: 'REFUNDING' }) : none,
-    may(me, 'updateSale') ? ownOrders({ buyerWithdrawal: 'open' }) : none,
-    may(me, 'listDeadLetters') ? list(call('listDeadLetters', { query: { state: 'waiting', limit } })) : none,
-    may(me, 'listSagas') ? list(call('listSagas', { query: { limit } })) : none,
-  ]);
-  const byOpening = sales.items.toSorted((one, other) => Date.parse(one.opensAt) - Date.parse(other.opensAt));
-  const inState = (...states: Sale['state'][]): Sale[] => byOpening.filter(({ state }) => states.includes(state));
-  const upcoming = inState('APPROVED', 'ARMED').filter(({ opensAt }) => Date.parse(opensAt) > nowMs);
-  const late = refunding.items.flatMap(({ refunds }) =>
-    refunds.filter(({ madeAt, createdAt }) => madeAt === null && nowMs - Date.parse(createdAt) > refundLateMs),
-  );
+  const upcoming = byOpening(sales, 'APPROVED', 'ARMED').filter(({ opensAt }) => Date.parse(opensAt) > nowMs);
+  const short = shortages.items.filter(isOwn);
+  const checked = upcoming.filter((sale) => may(me, 'closeSale') || isOwn(sale)).slice(0, checkedMax);
   const tasks: Task[] = [
-    ...counted('dead-letters', letters, []),
+    ...short.map(({ saleId: id, title, missing }): Task => ({ kind: 'codes-missing', sale: { id, title }, missing })),
+    ...counted('dead-letters', letters),
     ...counted(
       'stuck-orders',
-      sagas,
-      sagas.items.map(({ since }) => since),
+      only(sagas, (saga) => !isFailedRefund(saga)),
+      ({ since }) => since,
     ),
+    ...(may(me, 'settleRefund')
+      ? counted('refunds-failed', only(sagas, isFailedRefund), ({ since }) => since)
+      : counted(
+          'refunds-failed',
+          refundsIn(orders.failed, ({ failedAt }) => Boolean(failedAt)),
+          ({ failedAt }) => failedAt,
+        )),
     ...counted(
       'refunds-late',
-      { items: late, nextCursor: refunding.nextCursor },
-      late.map(({ createdAt }) => createdAt),
+      refundsIn(orders.refunding, (refund) => isLate(refund, nowMs)),
+      ({ createdAt }) => createdAt,
     ),
-    ...withdrawalsIn(withdrawn),
-    ...(may(me, 'approveSale') ? inState('SUBMITTED').map((sale): Task => ({ kind: 'to-approve', sale })) : []),
-    ...inState('REJECTED')
+    ...counted(
+      'webhooks-failing',
+      only(webhooks, ({ refused }) => refused > 0),
+    ),
+    ...withdrawalsIn(orders.withdrawn),
+    ...byOpening(changed, 'APPROVED', 'ARMED', 'OPEN', 'PAUSED')
+      .filter(({ proposal }) => proposal && proposal.proposedBy !== me.accountId)
+      .map((sale): Task => ({ kind: 'change-to-approve', sale })),
+    ...byOpening(submitted, 'SUBMITTED')
+      .filter(({ submittedBy }) => submittedBy !== me.accountId)
+      .map((sale): Task => ({ kind: 'to-approve', sale })),
+    ...byOpening(rejected, 'REJECTED')
       .filter(isOwn)
       .map((sale): Task => ({ kind: 'rejected', sale })),
-    ...(await notReady(call, upcoming.filter((sale) => may(me, 'closeSale') || isOwn(sale)).slice(0, checkedMax))),
-    ...counted(
-      'to-ship',
-      toShip,
-      toShip.items.map(({ paidAt }) => paidAt ?? ''),
-    ),
-    ...(may(me, 'auditSale')
-      ? inState('ENDED')
-          .slice(-endedMax)
-          .toReversed()
-          .map((sale): Task => ({ kind: 'ended', sale }))
-      : []),
+    ...(await notReady(call, checked, new Set(short.map(({ saleId }) => saleId)))),
+    ...counted('no-address', orders.noAddress, ({ paidAt }) => paidAt),
+    ...counted('to-ship', orders.toShip, ({ paidAt }) => paidAt),
+    ...(may(me, 'auditSale') ? byOpening(sales, 'ENDED') : [])
+      .slice(-endedMax)
+      .toReversed()
+      .map((sale): Task => ({ kind: 'ended', sale })),
   ];
   return { tasks, next: upcoming[0] ?? null, fault };
 }
+
+/** The first page of each list in which this person can have tasks. */
+async function readLists(call: Call, me: Me) {
+  const faults: Refusal[] = [];
+  const list = async <Row>(
+    request: Promise<Result<{ items: Row[]; nextCursor?: string | null }>> | false,
+  ): Promise<Page<Row>> => {
+    const answer = await request;
+    if (answer && answer.ok) return { nextCursor: null, ...answer.value };
+    if (answer) faults.push(answer);
+    return { items: [], nextCursor: null };
+  };
+  const isMerchant = may(me, 'updateSale');
+  const salesWith = (isWanted: boolean, query: QueryOf<'listAdminSales'>): Promise<Page<Sale>> =>
+    list(isWanted && call('listAdminSales', { query: { ...query, brief: true, limit } }));
+  /** Only a merchant has these tasks, and only for their own orders. With another role, the list has those of all merchants. */
+  const ownOrders = async (query: QueryOf<'listSoldOrders'>, isWanted = isMerchant): Promise<Page<Order>> =>
+    only(await list(isWanted && call('listSoldOrders', { query: { ...query, limit } })), ({ sale }) =>
+      may(me, 'updateSale', sale),
+    );
+  const [[toShip, noAddress, refunding, failed, withdrawn], sales, submitted, rejected, changed, ...others] =
+    await Promise.all([
+      Promise.all([
+        ownOrders({ state: 'PAID', delivery: 'open' }),
+        ownOrders({ state: 'PAID', delivery: 'open', recipient: 'missing' }),
+        ownOrders({ state: 'REFUNDING' }),
+        ownOrders({ refund: 'failed' }, isMerchant && !may(me, 'settleRefund')),
+        ownOrders({ buyerWithdrawal: 'open' }),
+      ]),
+      salesWith(true, {}),
+      salesWith(may(me, 'approveSale'), { state: 'SUBMITTED' }),
+      salesWith(isMerchant, { state: 'REJECTED' }),
+      salesWith(may(me, 'approveProposal'), { proposal: 'waiting' }),
+      list(isMerchant && call('listCodeShortages', { query: {} })),
+      list(may(me, 'listWebhooks') && call('listWebhooks', { query: {} })),
+      list(may(me, 'listDeadLetters') && call('listDeadLetters', { query: { state: 'waiting', limit } })),
+      list(may(me, 'listSagas') && call('listSagas', { query: { limit } })),
+    ]);
+  const [shortages, webhooks, letters, sagas] = others;
+  const orders = { toShip, noAddress, refunding, failed, withdrawn };
+  return {
+    lists: { sales, submitted, rejected, changed, shortages, webhooks, letters, sagas, orders },
+    fault: faults[0] ?? null,
+  };
+}
+
+const only = <Row>(page: Page<Row>, isKept: (row: Row) => boolean): Page<Row> => ({
+  ...page,
+  items: page.items.filter(isKept),
+});
+
+const byOpening = ({ items }: Page<Sale>, ...states: Sale['state'][]): Sale[] =>
+  items
+    .filter(({ state }) => states.includes(state))
+    .toSorted((one, other) => Date.parse(one.opensAt) - Date.parse(other.opensAt));
+
+const refundsIn = ({ items, nextCursor }: Page<Order>, isKept: (refund: Refund) => boolean): Page<Refund> => ({
+  items: items.flatMap(({ refunds }) => refunds.filter(isKept)),
+  nextCursor,
+});
+
+const isLate = ({ madeAt, failedAt, createdAt }: Refund, nowMs: number): boolean =>
+  madeAt === null && !failedAt && nowMs - Date.parse(createdAt) > refundLateMs;
+
+/** The platform does not try it again by itself. */
+const isFailedRefund = ({ kind, nextAttemptAt }: Schemas['StuckSaga']): boolean =>
+  kind === 'refunding' && !nextAttemptAt;
 
 /** During an update, an older service ignores the filter, and lists all orders. */
 function withdrawalsIn({ items, nextCursor }: Page<Order>): Task[] {
   const times = items.flatMap(
     ({ buyerWithdrawals }) => buyerWithdrawals?.find(({ state }) => state === 'open')?.declaredAt ?? [],
   );
-  return counted('buyer-withdrawals', { items: times, nextCursor }, times);
+  return counted('buyer-withdrawals', { items: times, nextCursor }, (time) => time);
 }
 
 /** One task for all rows of a list, with the oldest of their times. */
-function counted(
+function counted<Row>(
   kind: Extract<Task, Count>['kind'],
-  { items, nextCursor }: Page<unknown>,
-  times: readonly string[],
+  { items, nextCursor }: Page<Row>,
+  timeOf: (row: Row) => string | null | undefined = () => null,
 ): Task[] {
-  const since = times.filter(Boolean).toSorted()[0] ?? null;
+  const since = items.flatMap((row) => timeOf(row) ?? []).toSorted()[0] ?? null;
   return items.length > 0 ? [{ kind, count: items.length, isMore: nextCursor !== null, since }] : [];
 }
 
-/** Sales that open soon, and lack something, such as codes. */
-async function notReady(call: Call, sales: readonly Sale[]): Promise<Task[]> {
+/** Sales that open soon, and lack something. @param short the sales whose missing codes are a task already */
+async function notReady(call: Call, sales: readonly Sale[], short: ReadonlySet<string>): Promise<Task[]> {
   const checked = await Promise.all(
     sales.map(async (sale): Promise<Task | null> => {
       const answer = await call('getPreflight', { path: { id: sale.id } });
-      const checks = answer.ok ? answer.value.rows.filter(({ ok }) => !ok) : [];
+      const failed = answer.ok ? answer.value.rows.filter(({ ok }) => !ok) : [];
+      const checks = failed.filter(({ check }) => check !== 'codes' || !short.has(sale.id));
       return checks.length > 0 ? { kind: 'not-ready', sale, checks } : null;
     }),
   );

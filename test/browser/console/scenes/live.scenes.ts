@@ -19,7 +19,7 @@ const course = Array.from({ length: 68 }, (_, at): SaleSecond => {
   };
 });
 
-const selling: LiveSaleView = {
+export const selling: LiveSaleView = {
   saleId: 'S',
   title: 'Autumn sale',
   at: iso(0),

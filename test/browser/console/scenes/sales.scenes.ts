@@ -3,7 +3,7 @@ import { inMinutes, refused, type Scenes } from '../scene.js';
 
 const day = 24 * 60;
 const price = (amount: number) => ({ amount, currency: 'EUR' });
-const item = (number: number, change: object = {}) => ({
+export const item = (number: number, change: object = {}) => ({
   id: `autumn-${number}`,
   skuId: `FS-000${number}`,
   title: ['Glass kettle 1.7 l', '保温杯 500ml 不锈钢', 'Wool blanket, 130 × 180 cm', 'Gift card'][number - 1],
@@ -15,7 +15,7 @@ const item = (number: number, change: object = {}) => ({
   perAccount: 2,
   ...change,
 });
-const sale = {
+export const sale = {
   id: 'autumn',
   state: 'DRAFT',
   version: 3,

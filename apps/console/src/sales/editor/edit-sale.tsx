@@ -15,6 +15,7 @@ import { blocks } from '../../spreadsheet/products/check.js';
 import { cardsAtOnce, ProductCards } from '../products/product-cards.js';
 import { useProductTexts } from '../products/products.texts.js';
 import { productsOf } from '../products/variant-rows.js';
+import { ChangeRulesNotice, WithChangeRules } from '../terms/change-rules.js';
 import { useTermTexts, wordFor } from '../terms/terms.texts.js';
 import { commonTaxRate, noAssortment, rowsOfItems, type AssortmentChange } from './assortment.js';
 import { CheckStep } from './check-step.js';
@@ -50,7 +51,12 @@ export function EditSalePage({ id, ...props }: PageProps & { id: string }): JSX.
   if (!edit && (!value || isLoading)) return <Fault fault={fault} onRetry={reload} />;
   // A form that an earlier release has kept lacks the newer fields.
   const kept = edit && { ...edit, form: { ...formOf(edit.opened), ...edit.form } };
-  return <Editor {...props} edit={kept ?? unchanged(value!)} isTouched={edit !== null} onChange={setEdit} />;
+  const shown = kept ?? unchanged(value!);
+  return (
+    <WithChangeRules sale={value ?? shown.opened}>
+      <Editor {...props} edit={shown} isTouched={edit !== null} onChange={setEdit} />
+    </WithChangeRules>
+  );
 }
 
 interface EditorProps extends PageProps {
@@ -102,6 +108,7 @@ function Editor({ place, edit, isTouched, onChange }: EditorProps): JSX.Element 
       {saving.conflict && (
         <ConflictNotice conflict={saving.conflict} onKeep={(theirs) => void save(theirs)} onDrop={leave} />
       )}
+      <ChangeRulesNotice />
       <SaleFields
         values={form}
         faults={wasTried ? faults : {}}

@@ -10,6 +10,7 @@ import { fields, type Field } from '../../spreadsheet/products/product-columns.j
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { shownText } from '../../spreadsheet/sheet.js';
 import { taxRateText } from '../../spreadsheet/tax-rate.js';
+import { useFixed } from '../terms/fixed-fields.js';
 import { withEdit, withNewRow, type Assortment, type AssortmentChange } from './assortment.js';
 import { useEditorTexts } from './editor.texts.js';
 import { useFaultTexts } from './fault.texts.js';
@@ -79,9 +80,7 @@ export function ProductTable(props: Props): JSX.Element {
           ))}
         </tbody>
       </table>
-      <div class="row table-tools">
-        <button onClick={add}>{t.addRow}</button>
-      </div>
+      <div class="row table-tools">{!useFixed().item('skuId') && <button onClick={add}>{t.addRow}</button>}</div>
     </>
   );
 }
@@ -235,6 +234,7 @@ function ProductLine({
   const t = useEditorTexts();
   const names = useColumnTexts().fields;
   const language = useLanguage();
+  const fixed = useFixed();
   const textOf = (field: Field): string => {
     if (product && (field === 'price' || field === 'listPrice'))
       return product[field] ? formatMoney(product[field], language) : '';
@@ -257,7 +257,7 @@ function ProductLine({
       </td>
       {columns.map((field) => {
         const fault = faults.find((one) => one.field === field);
-        const isField = isOpen || fault !== undefined || edited?.[field] !== undefined;
+        const isField = (isOpen && !fixed.item(field)) || fault !== undefined || edited?.[field] !== undefined;
         return (
           <td key={field} class={`is-${field}`} data-title={names[field]} onClick={isField ? undefined : onOpen}>
             {isField ? <CellField row={row} field={field} fault={fault} {...cell} /> : <span>{textOf(field)}</span>}
@@ -265,9 +265,11 @@ function ProductLine({
         );
       })}
       <td class="remove">
-        <button class="link" aria-label={t.removeRow(row.number)} title={t.removeRow(row.number)} onClick={onRemove}>
-          ×
-        </button>
+        {!fixed.item('skuId') && (
+          <button class="link" aria-label={t.removeRow(row.number)} title={t.removeRow(row.number)} onClick={onRemove}>
+            ×
+          </button>
+        )}
       </td>
     </tr>
   );

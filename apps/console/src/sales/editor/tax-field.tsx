@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { Field } from '../../parts/field.js';
 import { readTaxRate } from '../../spreadsheet/tax-rate.js';
 import { useTaxTexts } from '../tax.texts.js';
+import { useFixed } from '../terms/fixed-fields.js';
 import type { Assortment } from './assortment.js';
 import { useFaultTexts } from './fault.texts.js';
 
@@ -17,6 +18,7 @@ export function TaxField(props: { assortment: Assortment; onChange: (next: Assor
       <Field label={t.forAll} hint={t.forAllHint} fault={fault}>
         <input
           name="taxRate"
+          disabled={useFixed().item('taxRate')}
           inputMode="decimal"
           placeholder={t.none}
           defaultValue={rules.taxRate}

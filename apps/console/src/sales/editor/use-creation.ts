@@ -4,6 +4,7 @@ import type { PageProps } from '../../frame/page.js';
 import { useAction, type Action } from '../../parts/action.js';
 import { say } from '../../parts/notice.js';
 import { blocks } from '../../spreadsheet/products/check.js';
+import { keepWarnings } from '../sale-warnings.js';
 import { itemsFrom, type Assortment, type AssortmentChange } from './assortment.js';
 import { useEditorTexts } from './editor.texts.js';
 import { fieldsOf, formFaults, inCurrency, type FormFaults } from '../terms/sale-form.js';
@@ -55,7 +56,7 @@ export function useCreation({ assortment, form }: NewSale, { me, place }: PagePr
     if (Object.keys(found).length > 0) return 'form';
     const items = itemsFrom([...products.values()], form.kind);
     const body = { ...fieldsOf(form), merchantId: me.merchantId, mode: 'race', items } as const;
-    const answer = await run('createSale', { body });
+    const answer = keepWarnings(await run('createSale', { body }));
     if (!answer.ok) {
       const cells = refusedCells(answer, list);
       setRefused(cells);

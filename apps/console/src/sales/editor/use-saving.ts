@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { call } from '../../frame/api.js';
 import { useAction } from '../../parts/action.js';
 import type { Product } from '../../spreadsheet/products/check.js';
+import { keepWarnings } from '../sale-warnings.js';
 import { conflictOf, patchOf, type Conflict, type SaleEdit } from './sale-edit.js';
 
 type Sale = Schemas['Sale'];
@@ -34,7 +35,7 @@ export function useSaving(edit: SaleEdit, products: readonly Product[]): Saving 
     const lost = tried?.ok ? (tried.value.warnings ?? []).filter(({ check }) => check === 'lost-data') : [];
     if (lost.length > 0) setLosses(lost.map(({ detail }) => detail));
     if (lost.length > 0) return null;
-    const answer = tried && !tried.ok ? tried : await send();
+    const answer = tried && !tried.ok ? tried : keepWarnings(await send());
     if (answer.ok) return answer.value;
     if (answer.status !== 409) return null;
     const theirs = await call('getAdminSale', { path });

@@ -7,6 +7,7 @@ import { accountsIn } from '../../spreadsheet/lists/accounts.js';
 import { ListFile, ListSubmit, useList } from '../../spreadsheet/lists/list-file.js';
 import { accountLayout } from '../../spreadsheet/lists/list-layouts.js';
 import { useAudienceTexts } from './audience.texts.js';
+import { useFixed } from './fixed-fields.js';
 import { accountLines } from './form-field.js';
 
 /** The accounts are a part of the sale. The API takes longer lists as uploads. */
@@ -35,6 +36,7 @@ export function AudienceField({ label, value, fault, onChange }: Props): JSX.Ele
           type="checkbox"
           name="hasAudience"
           checked={value !== null}
+          disabled={useFixed().isApproved}
           onChange={() => onChange(value === null ? '' : null)}
         />
         {label}

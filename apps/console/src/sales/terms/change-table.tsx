@@ -2,12 +2,17 @@ import { formatMoney, type Language, type Money, type Schemas } from '@floodgate
 import type { JSX } from 'preact';
 import { List } from '../../parts/list.js';
 import { timeText, useLanguage } from '../../parts/values.js';
+import { useOutlookTexts } from '../outlook.texts.js';
+import { Pictures } from '../sale-content.js';
 import { useSalesTexts } from '../sales.texts.js';
+import { lengthText } from './length-text.js';
 import { shippingText } from './shipping-field.js';
 import { shownAs } from './terms.js';
 import { useTermTexts, wordFor, type TermTexts } from './terms.texts.js';
 
 type Change = Schemas['SaleChanges']['changes'][number];
+
+const pictureFields = ['imageUrls', 'imageUrl', 'moreImageUrls'];
 
 /** The value of a field in words. */
 function valueText(field: string, value: unknown, words: TermTexts, language: Language): string {
@@ -43,7 +48,9 @@ export function ChangeTable({ changes }: { changes: readonly Change[] }): JSX.El
   const t = useSalesTexts();
   const words = useTermTexts();
   const language = useLanguage();
-  const shown = ({ field }: Change, value: unknown, isAfter: boolean): string => {
+  const shown = ({ field }: Change, value: unknown, isAfter: boolean): string | JSX.Element => {
+    const urls = pictureFields.includes(field) ? [value].flat().filter((url) => typeof url === 'string') : [];
+    if (urls.length > 0) return <Pictures {...{ urls }} />;
     if (field !== 'skuId') return valueText(field, value, words, language);
     if (value) return isAfter ? words.added : words.none;
     return isAfter ? words.removed : words.none;
@@ -63,8 +70,25 @@ export function ChangeTable({ changes }: { changes: readonly Change[] }): JSX.El
           ),
         },
         { title: t.before, show: (change) => <span class="old">{shown(change, change.from, false)}</span> },
-        { title: t.after, show: (change) => shown(change, change.to, true) },
+        {
+          title: t.after,
+          show: (change) => (
+            <>
+              {shown(change, change.to, true)} <MovedBy change={change} />
+            </>
+          ),
+        },
       ]}
     />
   );
+}
+
+/** How far a time moves, because two dates are easy to mistake for each other. */
+function MovedBy({ change: { field, from, to } }: { change: Change }): JSX.Element | null {
+  const t = useOutlookTexts();
+  const language = useLanguage();
+  if (shownAs[field] !== 'time' || typeof from !== 'string' || typeof to !== 'string') return null;
+  const movedMs = Date.parse(to) - Date.parse(from);
+  const length = lengthText(Math.abs(movedMs), language);
+  return length ? <b class="moved-by">{movedMs > 0 ? t.later(length) : t.earlier(length)}</b> : null;
 }

@@ -5,6 +5,8 @@ import { useLanguage } from '../../parts/values.js';
 import { PictureField } from '../../pictures/picture-field.js';
 import { useFaultTexts } from '../editor/fault.texts.js';
 import { AudienceField } from './audience-field.js';
+import { useFixed } from './fixed-fields.js';
+import { lengthText } from './length-text.js';
 import { fieldNames, type FormFaults } from './sale-form.js';
 import { ShippingFields } from './shipping-fields.js';
 import { formFields, type FieldName, type FormValues } from './terms.js';
@@ -24,20 +26,6 @@ function zoneText(language: string): string {
   const parts = new Intl.DateTimeFormat(language, { timeZoneName: 'shortOffset' }).formatToParts(new Date());
   const offset = parts.find(({ type }) => type === 'timeZoneName')?.value ?? '';
   return [offset, Intl.DateTimeFormat().resolvedOptions().timeZone.replaceAll('_', ' ')].filter(Boolean).join(', ');
-}
-
-/** `2 days 3 hours`, from the words of the browser. */
-function lengthText(ms: number, language: string): string {
-  const minutes = Math.round(ms / 60_000);
-  const parts = [
-    ['day', Math.floor(minutes / 1_440)],
-    ['hour', Math.floor(minutes / 60) % 24],
-    ['minute', minutes % 60],
-  ] as const;
-  return parts
-    .filter(([, count]) => count > 0)
-    .map(([unit, count]) => new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay: 'long' }).format(count))
-    .join(' ');
 }
 
 /** The title, times, limits and pictures of a sale. */
@@ -61,6 +49,7 @@ export function SaleFields({ isNew = true, ...props }: Props & { isNew?: boolean
 }
 
 function Rows({ names, ...props }: Props & { names: readonly FieldName[] }): JSX.Element[] {
+  const fixed = useFixed();
   const rows: { input: string; names: FieldName[] }[] = [];
   for (const name of names) {
     const { input } = formFields[name];
@@ -69,7 +58,11 @@ function Rows({ names, ...props }: Props & { names: readonly FieldName[] }): JSX
   }
   return rows.flatMap((row) => {
     if (row.input === 'period') return <Times key="period" {...props} />;
-    const fields = row.names.map((name) => <SaleField key={name} name={name} {...props} />);
+    const fields = row.names.map((name) => (
+      <fieldset key={name} class="lockable" disabled={fixed.field(name)} role="presentation">
+        <SaleField name={name} {...props} />
+      </fieldset>
+    ));
     if (row.input !== 'count') return fields;
     return (
       <div key={row.names[0]} class="beside">
@@ -133,10 +126,18 @@ export function Times({ values, faults, onChange }: Props): JSX.Element {
   const t = useTermTexts();
   const words = useFaultTexts();
   const language = useLanguage();
+  const fixed = useFixed();
   const lengthMs = new Date(values.closesAt).getTime() - new Date(values.opensAt).getTime();
   const time = (name: 'opensAt' | 'closesAt') => {
     const fault = faults[name] && words.fields[faults[name]];
-    return { type: 'datetime-local', name, label: t.form[name].label, value: values[name], fault } as const;
+    return {
+      type: 'datetime-local',
+      name,
+      label: t.form[name].label,
+      value: values[name],
+      fault,
+      disabled: fixed.field(name),
+    } as const;
   };
   // Most sales are short, so an hour is a good beginning.
   const open = (opensAt: string): void =>

@@ -61,7 +61,8 @@ components:
             required: [itemId, units, codes]
             properties:
               itemId: { $ref: 'common.yaml#/components/schemas/Id' }
-              units: { type: integer, description: 'The units that still need a code: unsold, reserved, or paid just now.' }
+              units:
+                { type: integer, description: 'The units that still need a code: unsold, reserved, or paid just now.' }
               codes: { type: integer, description: The codes that no buyer has. Fewer than `units`. }
     ChangeRules:
       type: object

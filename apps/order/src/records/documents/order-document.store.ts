@@ -36,7 +36,11 @@ type PaymentRow = MoneyRow &
     paid: Money | null;
   };
 type RefundRow = MoneyRow &
-  Pick<OrderRefundDocumentView, 'paymentId' | 'items' | 'reason'> & { madeAt: Date | null; failedAt: Date | null; shipping: number | null };
+  Pick<OrderRefundDocumentView, 'paymentId' | 'items' | 'reason'> & {
+    madeAt: Date | null;
+    failedAt: Date | null;
+    shipping: number | null;
+  };
 
 /** Reads the sales, payments and refunds of a batch of orders. */
 @Injectable()

@@ -1,0 +1,80 @@
+import type { JSX } from 'preact';
+import { may } from '../frame/may.js';
+import type { Me } from '../frame/page.js';
+import { addressOf } from '../frame/place.js';
+import { timeText, useLanguage } from '../parts/values.js';
+import { useCheckTexts } from '../sales/checks.texts.js';
+import { useOutlookTexts } from '../sales/outlook.texts.js';
+import { useStartTexts } from './start.texts.js';
+import type { Task } from './tasks.js';
+import { useTaskTexts } from './tasks.texts.js';
+
+const calm: readonly Task['kind'][] = ['to-approve', 'to-ship', 'ended'];
+
+export const keyOf = (task: Task): string => ('sale' in task ? `${task.kind} ${task.sale.id}` : task.kind);
+
+/** A task, with a button to the page that solves it. */
+export function TaskRow({ task, me }: { task: Task; me: Me }): JSX.Element {
+  const actions = { ...useStartTexts().actions, ...useTaskTexts().actions };
+  return (
+    <li class={calm.includes(task.kind) ? '' : 'urgent'}>
+      <div>
+        <h2 dir="auto">{useTitle(task)}</h2>
+        <p class="when">{useDetail(task)}</p>
+      </div>
+      <a class="button" href={linkOf(task, me)}>
+        {actions[task.kind]}
+      </a>
+    </li>
+  );
+}
+
+function linkOf(task: Task, me: Me): string {
+  switch (task.kind) {
+    case 'to-ship':
+      return addressOf('orders', [], { state: 'PAID', delivery: 'open' });
+    case 'no-address':
+      return addressOf('orders', [], { state: 'PAID', delivery: 'open', recipient: 'missing' });
+    case 'buyer-withdrawals':
+      return addressOf('orders', [], { buyerWithdrawal: 'open' });
+    case 'refunds-late':
+      return addressOf('orders', [], { state: 'REFUNDING' });
+    case 'refunds-failed':
+      return may(me, 'settleRefund') ? addressOf('queues') : addressOf('orders', [], { refund: 'failed' });
+    case 'webhooks-failing':
+      return addressOf('connections');
+    case 'dead-letters':
+    case 'stuck-orders':
+      return addressOf('queues');
+    case 'ended':
+      return addressOf('records', [task.sale.id]);
+    default:
+      return addressOf('sales', [task.sale.id]);
+  }
+}
+
+function useTitle(task: Task): string {
+  const [t, more] = [useStartTexts(), useTaskTexts()];
+  if (task.kind === 'codes-missing') return more.short(task.sale.title, task.missing);
+  if ('sale' in task) return { ...t.sentences, ...more.sentences }[task.kind](task.sale.title);
+  return { ...t.counts, ...more.counts }[task.kind](task.count, task.isMore);
+}
+
+function useDetail(task: Task): string {
+  const t = useStartTexts();
+  const { newOpening } = useTaskTexts();
+  const { checks, other } = useCheckTexts();
+  const { consequence } = useOutlookTexts();
+  const language = useLanguage();
+  if ('count' in task) return task.since ? t.since(timeText(task.since, language)) : '';
+  if (task.kind === 'codes-missing') return consequence;
+  const { opensAt, closesAt, rejectionReason, proposal } = task.sale;
+  if (task.kind === 'ended') return t.ended(timeText(closesAt, language));
+  const opens = t.opens(timeText(opensAt, language));
+  if (task.kind === 'change-to-approve') {
+    const moved = proposal?.changes.find(({ field }) => field === 'opensAt')?.to;
+    return typeof moved === 'string' ? `${opens} · ${newOpening(timeText(moved, language))}` : opens;
+  }
+  const reasons = task.kind === 'not-ready' ? task.checks.map(({ check }) => (checks[check] ?? other)[1]) : [rejectionReason];
+  return [...reasons, opens].filter(Boolean).join(' · ');
+}

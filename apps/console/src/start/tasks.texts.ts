@@ -1,0 +1,47 @@
+import { formatCount } from '@floodgate/client';
+import { textsOf } from '@floodgate/pages';
+import { counted } from '../parts/words.js';
+
+const many = (count: number, isMore: boolean, one: string, more: string): string =>
+  isMore ? `More than ${formatCount(count)} ${more}` : counted(count, one, more);
+const number = (count: number, isMore: boolean): string => `${isMore ? '超过 ' : ''}${formatCount(count)} `;
+
+/** Tasks about what has gone wrong, or will. */
+export const useTaskTexts = textsOf({
+  en: {
+    sentences: { 'change-to-approve': (sale: string) => `A change of ${sale} waits for your approval` },
+    short: (sale: string, missing: number) => `${sale} needs ${counted(missing, 'more code')}`,
+    newOpening: (time: string) => `New opening: ${time}`,
+    counts: {
+      'no-address': (count: number, isMore: boolean) =>
+        many(count, isMore, 'order has no delivery details', 'orders have no delivery details'),
+      'refunds-failed': (count: number, isMore: boolean) => many(count, isMore, 'refund failed', 'refunds failed'),
+      'webhooks-failing': (count: number, isMore: boolean) =>
+        many(count, isMore, 'webhook is failing', 'webhooks are failing'),
+    },
+    actions: {
+      'change-to-approve': 'Review change',
+      'codes-missing': 'Add codes',
+      'no-address': 'View orders',
+      'refunds-failed': 'View refunds',
+      'webhooks-failing': 'View webhooks',
+    },
+  },
+  'zh-CN': {
+    sentences: { 'change-to-approve': (sale) => `“${sale}”有一项修改等待您审批` },
+    short: (sale, missing) => `“${sale}”还缺 ${formatCount(missing)} 个兑换码`,
+    newOpening: (time) => `新的开始时间：${time}`,
+    counts: {
+      'no-address': (count, isMore) => `${number(count, isMore)}个订单缺少收货信息`,
+      'refunds-failed': (count, isMore) => `${number(count, isMore)}笔退款失败`,
+      'webhooks-failing': (count, isMore) => `${number(count, isMore)}个 Webhook 推送失败`,
+    },
+    actions: {
+      'change-to-approve': '审核修改',
+      'codes-missing': '添加兑换码',
+      'no-address': '查看订单',
+      'refunds-failed': '查看退款',
+      'webhooks-failing': '查看 Webhook',
+    },
+  },
+});
