@@ -43,8 +43,8 @@ describe('promise: a code belongs to one buyer, and is never stored or logged in
       places: [{ saleId: sale.id, itemId: first.id, codes: 1 }],
     });
     expect(await shortagesOf(sale, `?saleId=${sale.id}`)).toMatchObject([
-{ missing: 1, items: [{ itemId: second.id, units: 1, codes: 0 }] },
-]);
+      { missing: 1, items: [{ itemId: second.id, units: 1, codes: 0 }] },
+    ]);
     expectStatus(200, await importCodes(sale, `code\n${canary}-second\n`, 1));
     expectStatus(200, await api.admin('merchant', 'POST', `/sales/${sale.id}/submit`));
     expectStatus(200, await api.admin('approver', 'POST', `/sales/${sale.id}/approve`));

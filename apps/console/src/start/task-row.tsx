@@ -75,6 +75,7 @@ function useDetail(task: Task): string {
     const moved = proposal?.changes.find(({ field }) => field === 'opensAt')?.to;
     return typeof moved === 'string' ? `${opens} · ${newOpening(timeText(moved, language))}` : opens;
   }
-  const reasons = task.kind === 'not-ready' ? task.checks.map(({ check }) => (checks[check] ?? other)[1]) : [rejectionReason];
+  const reasons =
+    task.kind === 'not-ready' ? task.checks.map(({ check }) => (checks[check] ?? other)[1]) : [rejectionReason];
   return [...reasons, opens].filter(Boolean).join(' · ');
 }

@@ -69,7 +69,9 @@ async function workOf(roles: (keyof typeof allowed)[], given = answers): Promise
   const asked: string[] = [];
   const call = async (name: string, { path, query }: any): Promise<any> => {
     asked.push(name);
-    const value = given[name] ?? given[`${name} ${path?.id ?? query.recipient ?? query.refund ?? query.state ?? query.buyerWithdrawal}`];
+    const value =
+      given[name] ??
+      given[`${name} ${path?.id ?? query.recipient ?? query.refund ?? query.state ?? query.buyerWithdrawal}`];
     return value ? { ok: true, value } : { ok: false, code: 'UNAVAILABLE', status: 503, detail: name };
   };
   const operations: Me['operations'] = Object.assign({}, ...roles.map((role) => allowed[role]));

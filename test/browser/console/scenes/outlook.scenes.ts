@@ -9,7 +9,13 @@ const picture = '/console/favicon.svg';
 const shortage = (saleId: string) => ({
   'GET /v1/admin/code-shortages': {
     items: [
-      { saleId, title: sale.title, merchantId: 'ann', missing: 15, items: [{ itemId: 'autumn-4', units: 20, codes: 5 }] },
+      {
+        saleId,
+        title: sale.title,
+        merchantId: 'ann',
+        missing: 15,
+        items: [{ itemId: 'autumn-4', units: 20, codes: 5 }],
+      },
     ],
   },
 });
