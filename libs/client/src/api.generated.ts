@@ -1342,6 +1342,29 @@ export interface components {
                 warning?: string;
             }[];
         };
+        CodeShortageList: {
+            items: components["schemas"]["CodeShortage"][];
+        };
+        CodeShortage: {
+            saleId: components["schemas"]["Id"];
+            title: string;
+            merchantId: components["schemas"]["Account"];
+            /** @description The codes that all its vouchers lack. */
+            missing: number;
+            items: {
+                itemId: components["schemas"]["Id"];
+                /** @description The units that still need a code: unsold, reserved, or paid just now. */
+                units: number;
+                /** @description The codes that no buyer has. Fewer than `units`. */
+                codes: number;
+            }[];
+        };
+        ChangeRules: {
+            /** @description Such as `limits` or `items.quota`. With `items.skuId`, no item can be added or removed. */
+            refused: string[];
+            /** @description A change of these waits for a second person. */
+            consent: string[];
+        };
         RehearsalRequest: {
             /** @description How many virtual buyers will come. */
             buyers: number;

@@ -1339,6 +1339,29 @@ export interface Schemas {
             warning?: string;
         }[];
     };
+    CodeShortageList: {
+        items: Schemas["CodeShortage"][];
+    };
+    CodeShortage: {
+        saleId: Schemas["Id"];
+        title: string;
+        merchantId: Schemas["Account"];
+        /** @description The codes that all its vouchers lack. */
+        missing: number;
+        items: {
+            itemId: Schemas["Id"];
+            /** @description The units that still need a code: unsold, reserved, or paid just now. */
+            units: number;
+            /** @description The codes that no buyer has. Fewer than `units`. */
+            codes: number;
+        }[];
+    };
+    ChangeRules: {
+        /** @description Such as `limits` or `items.quota`. With `items.skuId`, no item can be added or removed. */
+        refused: string[];
+        /** @description A change of these waits for a second person. */
+        consent: string[];
+    };
     RehearsalRequest: {
         /** @description How many virtual buyers will come. */
         buyers: number;
@@ -3658,6 +3681,26 @@ export interface Operations {
         answer: Schemas["SaleChanges"];
         /** @constant */
         answerName: "SaleChanges";
+    };
+    listCodeShortages: {
+        input: {
+            query?: {
+                saleId?: Schemas["Id"];
+            };
+        };
+        answer: Schemas["CodeShortageList"];
+        /** @constant */
+        answerName: "CodeShortageList";
+    };
+    getChangeRules: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["ChangeRules"];
+        /** @constant */
+        answerName: "ChangeRules";
     };
     startRehearsal: {
         input: {

@@ -81,7 +81,8 @@ export const scenes: Scenes = {
       await page.locator('.change-rules').waitFor();
       expect(await page.locator('input[name=perAccount]').isDisabled()).toBe(true);
       expect(await page.locator('input[name=title]').isDisabled()).toBe(false);
-      expect(await page.locator('.products .remove button').count()).toBe(0);
+      expect(await page.locator('input[name="product quota"]:disabled').count()).toBe(sale.items.length);
+      expect(await page.locator('.remove-product').count()).toBe(0);
     },
     shows: '.change-rules',
   },

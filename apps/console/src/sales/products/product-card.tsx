@@ -4,6 +4,7 @@ import { PictureField } from '../../pictures/picture-field.js';
 import { picturesIn, picturesMax } from '../../spreadsheet/products/check.js';
 import { optionFields, type Field as Column } from '../../spreadsheet/products/product-columns.js';
 import { OptionFields } from './option-fields.js';
+import { useFixed } from '../terms/fixed-fields.js';
 import { useProductTexts } from './products.texts.js';
 import { VariantList, type ProductProps } from './variant-list.js';
 import { optionNamesOf, typedIn, valuesOf, withText } from './variant-rows.js';
@@ -18,6 +19,7 @@ interface Props extends ProductProps {
 export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element {
   const { variants, currency, skus, faultOf, onChange } = props;
   const t = useProductTexts();
+  const fixed = useFixed();
   const first = variants[0]!;
   const hasVariants = optionNamesOf(variants).some((_, option) => valuesOf(variants, option).length > 0);
   const title = typedIn(first, 'title');
@@ -28,6 +30,7 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
     return {
       ...{ name: `product ${name}`, autocomplete: 'off', fault: isSame ? faultOf(variants, [name]) : null },
       ...(isSame ? { value: typedIn(first, name), placeholder } : { value: '', placeholder: t.varies }),
+      disabled: fixed.item(name),
       onText: (text: string) => onChange(variants.map((row) => withText(row, name, text))),
     };
   };
@@ -64,11 +67,13 @@ export function ProductCard({ hasTax, onRemove, ...props }: Props): JSX.Element 
         {!hasVariants && <Input {...field('skuId', skus.get(first.number) || t.optional)} label={t.sku} />}
         {hasTax && <Input {...field('taxRate', t.optional)} label={t.taxRate} />}
       </div>
-      <OptionFields {...{ variants, onChange }} />
+      {!fixed.item('skuId') && <OptionFields {...{ variants, onChange }} />}
       {hasVariants && <VariantList {...props} />}
-      <button class="link remove-product" onClick={onRemove}>
-        {t.remove}
-      </button>
+      {!fixed.item('skuId') && (
+        <button class="link remove-product" onClick={onRemove}>
+          {t.remove}
+        </button>
+      )}
     </div>
   );
 }

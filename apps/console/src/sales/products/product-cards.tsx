@@ -10,6 +10,7 @@ import { useFaultTexts } from '../editor/fault.texts.js';
 import { TaxField } from '../editor/tax-field.js';
 import type { CheckedRows } from '../editor/use-checked.js';
 import { ProductCard } from './product-card.js';
+import { useFixed } from '../terms/fixed-fields.js';
 import { useProductTexts } from './products.texts.js';
 import type { FaultOf } from './variant-list.js';
 import { cardOf, productsOf, withProduct, type Variants } from './variant-rows.js';
@@ -72,14 +73,16 @@ export function ProductCards({ assortment, rows, checked, wasTried, onChange }: 
       ))}
       <div class="row">
         {listed.length < products.length && <button onClick={() => setShown(shown + cardsAtOnce)}>{t.more}</button>}
-        <button
-          onClick={() => {
-            setShown(Math.max(shown, products.length + 1));
-            onChange(add([{ values: {} }])(assortment));
-          }}
-        >
-          {t.add}
-        </button>
+        {!useFixed().item('skuId') && (
+          <button
+            onClick={() => {
+              setShown(Math.max(shown, products.length + 1));
+              onChange(add([{ values: {} }])(assortment));
+            }}
+          >
+            {t.add}
+          </button>
+        )}
       </div>
       <TaxField {...{ assortment, onChange }} />
       {/* Below the fields, so that nothing moves while somebody types. */}

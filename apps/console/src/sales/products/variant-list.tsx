@@ -6,6 +6,7 @@ import { picturesIn, picturesMax } from '../../spreadsheet/products/check.js';
 import { optionFields, type Field } from '../../spreadsheet/products/product-columns.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { optionsOf } from '../../spreadsheet/products/variants.js';
+import { useFixed } from '../terms/fixed-fields.js';
 import { useProductTexts } from './products.texts.js';
 import { typedIn, withText, type Variants } from './variant-rows.js';
 
@@ -42,6 +43,7 @@ function Variant({
   onChange,
 }: ProductProps & { row: ProductRow }): JSX.Element {
   const t = useProductTexts();
+  const fixed = useFixed();
   const [isWanted, setWanted] = useState(false);
   const isOpen = isWanted || faultOf([row], ['skuId', 'listPrice', 'perAccount']) !== undefined;
   const name = optionsOf(row)
@@ -51,6 +53,7 @@ function Variant({
     onChange(variants.map((one) => (one === row ? withText(row, field, text) : one)));
   const input = (field: Field) => ({
     ...{ name: `variant ${field}`, autocomplete: 'off', value: typedIn(row, field), fault: faultOf([row], [field]) },
+    disabled: fixed.item(field),
     onText: (text: string) => set(field, text),
   });
   return (
@@ -77,7 +80,7 @@ function Variant({
               countMax={picturesMax}
               onChange={(urls) => set('imageUrl', urls.join(' '))}
             />
-            {variants.length > 1 && (
+            {variants.length > 1 && !fixed.item('skuId') && (
               <button class="link" onClick={() => onChange(variants.filter((one) => one !== row))}>
                 {t.removeVariant}
               </button>
