@@ -44,9 +44,10 @@ export const termsOf = (sale: SaleContent) => ({
   payment: sale.collectByMs === null ? ('online' as const) : ('at-pickup' as const),
 });
 
-/** The sale in a brief list: its items are only counted. */
+/** The sale in a brief list: its items are only counted. They have only their quotas here, so a proposal cannot compare them. */
 export function briefView(sale: Sale, nowMs: number): SaleSummaryView {
-  const { items, ...view } = saleView(sale, nowMs);
+  const { items } = sale;
+  const { items: _none, ...view } = saleView({ ...sale, items: [] }, nowMs);
   return { ...view, itemCount: items.length, units: items.reduce((sum, { quota }) => sum + quota, 0) };
 }
 
