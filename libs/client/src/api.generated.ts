@@ -1231,6 +1231,8 @@ export interface components {
              * @enum {string}
              */
             pausedBy?: "merchant" | "operator";
+            /** @description In a brief list, without the changes of items. */
+            proposal?: components["schemas"]["SaleProposal"];
             /** @description Only in a brief list. */
             itemCount?: number;
             /** @description The sum of all quotas, only in a brief list. */
@@ -1705,6 +1707,8 @@ export interface components {
             recipient?: "missing";
             /** @enum {string} */
             buyerWithdrawal?: "open";
+            /** @enum {string} */
+            refund?: "failed";
             search?: string;
         };
         OrderExport: {
@@ -1819,6 +1823,8 @@ export interface components {
             createdAt: components["schemas"]["Timestamp"];
             /** @description Null until the provider has sent the money. */
             madeAt: components["schemas"]["Timestamp"] | null;
+            /** @description Only while the refund waits for an operator, because the provider refused it or the buyer's bank sent it back. */
+            failedAt?: components["schemas"]["Timestamp"];
         };
         Codes: string[];
         CodeRedemptionRequest: {

@@ -1228,6 +1228,8 @@ export interface Schemas {
          * @enum {string}
          */
         pausedBy?: "merchant" | "operator";
+        /** @description In a brief list, without the changes of items. */
+        proposal?: Schemas["SaleProposal"];
         /** @description Only in a brief list. */
         itemCount?: number;
         /** @description The sum of all quotas, only in a brief list. */
@@ -1702,6 +1704,8 @@ export interface Schemas {
         recipient?: "missing";
         /** @enum {string} */
         buyerWithdrawal?: "open";
+        /** @enum {string} */
+        refund?: "failed";
         search?: string;
     };
     OrderExport: {
@@ -1816,6 +1820,8 @@ export interface Schemas {
         createdAt: Schemas["Timestamp"];
         /** @description Null until the provider has sent the money. */
         madeAt: Schemas["Timestamp"] | null;
+        /** @description Only while the refund waits for an operator, because the provider refused it or the buyer's bank sent it back. */
+        failedAt?: Schemas["Timestamp"];
     };
     Codes: string[];
     CodeRedemptionRequest: {
@@ -3460,6 +3466,8 @@ export interface Operations {
                 merchantId?: Schemas["Account"];
                 opensFrom?: Schemas["TimestampInput"];
                 opensUntil?: Schemas["TimestampInput"];
+                /** @enum {string} */
+                proposal?: "waiting";
                 brief?: boolean;
                 /** @default 20 */
                 limit?: number;
@@ -3845,6 +3853,8 @@ export interface Operations {
                 recipient?: "missing";
                 /** @enum {string} */
                 buyerWithdrawal?: "open";
+                /** @enum {string} */
+                refund?: "failed";
                 paidFrom?: Schemas["TimestampInput"];
                 paidUntil?: Schemas["TimestampInput"];
                 search?: string;
