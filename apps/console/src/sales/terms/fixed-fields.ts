@@ -18,6 +18,7 @@ export const nothingFixed: Fixed = { isApproved: false, consent: [], field: () =
 export const FixedContext = createContext(nothingFixed);
 export const useFixed = (): Fixed => useContext(FixedContext);
 
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- It tells the compiler that `read` and `send` are of one field.
 const termsOf = <Name extends FieldName>(name: Name, sale: Schemas['Sale']): string[] =>
   Object.keys(formFields[name].send(formFields[name].read(sale), {}));
 
