@@ -1,7 +1,7 @@
 import type { Schemas } from '@floodgate/client';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
-import { formFields, type FieldName } from './terms.js';
+import { formFields, type FieldName, type FormValues } from './terms.js';
 
 /** What the forms must not offer, because the API would refuse it. */
 export interface Fixed {
@@ -18,14 +18,13 @@ export const nothingFixed: Fixed = { isApproved: false, consent: [], field: () =
 export const FixedContext = createContext(nothingFixed);
 export const useFixed = (): Fixed => useContext(FixedContext);
 
-// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- It tells the compiler that `read` and `send` are of one field.
-const termsOf = <Name extends FieldName>(name: Name, sale: Schemas['Sale']): string[] =>
-  Object.keys(formFields[name].send(formFields[name].read(sale), {}));
+const termsOf = <Name extends FieldName>(name: Name, value: FormValues[Name]): string[] =>
+  Object.keys(formFields[name].send(value, {}));
 
 /** The fixed fields of an approved sale. */
 export const fixedBy = ({ refused, consent }: Schemas['ChangeRules'], sale: Schemas['Sale']): Fixed => ({
   isApproved: true,
   consent,
-  field: (name) => termsOf(name, sale).some((term) => refused.includes(term)),
+  field: (name) => termsOf(name, formFields[name].read(sale)).some((term) => refused.includes(term)),
   item: (name) => refused.includes(`items.${name}`),
 });

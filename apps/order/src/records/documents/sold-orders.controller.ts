@@ -75,7 +75,7 @@ export class SoldOrdersController {
   async failedRefunds({ merchantId }: Ask<'find-failed-refunds'>): Promise<Answer<'find-failed-refunds'>> {
     const rows = await this.database.query<{ rid: string }>(
       `SELECT r.rid FROM refund r JOIN sale s USING (sale_id)
-       WHERE ${hasFailedSql} AND ($1::text IS NULL OR s.merchant_id = $1) GROUP BY r.rid ORDER BY min(r.failed_at) LIMIT ${failedMax}`,
+       WHERE ${hasFailedSql} AND (s.merchant_id = $1::text OR $1 IS NULL) GROUP BY r.rid ORDER BY min(r.failed_at) LIMIT ${failedMax}`,
       [merchantId],
     );
     return { rids: rows.map(({ rid }) => rid) };
