@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { RequestListener, Server } from 'node:http';
 import { createServer, type AddressInfo } from 'node:net';
-import type { Ask, BoardLane, SaleDocument } from '@floodgate/contracts';
+import { accept, type Ask, type BoardLane, type SaleDocument } from '@floodgate/contracts';
 import { RequestClient, SeparateObjects, Shutdown, warmUpMaxMs } from '@floodgate/platform';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { gatewayModule } from '../app.module.js';
@@ -33,7 +33,7 @@ export async function warmUpGateway(
   maxMs: number = warmUpMaxMs('production'),
 ): Promise<void> {
   const objects = new SeparateObjects(gatewayModule(config), [
-    [RequestClient, { ask: (_name: string, body: Ask<'reserve'>) => Promise.resolve(received(admitAll(body))) }],
+    [RequestClient, { ask }],
     [Shutdown, new Shutdown()],
     [ClientAddresses, new ClientAddresses(['127.0.0.0/8'])],
     [JwtVerifier, new JwtVerifier({ secrets: [secret] })],
@@ -96,6 +96,10 @@ function requestsFor(sale: SaleDocument, objects: SeparateObjects): (nth: number
 
 /** A copy as it would arrive in a message. The compiler treats an object that was read from JSON as another shape. */
 const received = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
+
+/** Admits all attempts, and drops their tally, which the gateway wants stored some seconds later. */
+const ask = (name: string, body: Ask<'reserve'>): Promise<unknown> =>
+  Promise.resolve(name === 'reserve' ? received(admitAll(body)) : accept(null));
 
 let number = 0;
 const admitAll = ({ attempts }: Ask<'reserve'>) => ({
