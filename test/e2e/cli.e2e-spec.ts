@@ -183,6 +183,12 @@ const cases: Record<string, () => Promise<void>> = {
     expect((await ended(0, `tail ${id}`)).out).toContain(' ENDED ');
     await ended(1, 'tail no-such-sale');
   },
+  token: async () => {
+    const file = path.join(dir, 'jwt-secret');
+    writeFileSync(file, platform.run.jwtSecret);
+    const { out } = await ended(0, `token ann --roles operator --secret-file ${file}`);
+    await ended(0, 'switches list', { env: { FLOODGATE_TOKEN: out.trim() } });
+  },
   completion: async () => {
     for (const shell of ['bash', 'zsh'])
       expect(

@@ -66,15 +66,20 @@ export const orderOperations: Record<string, AdminOperation> = {
       expectStatus(202, await api.admin('operator', 'POST', '/order-exports', { format: 'csv' })).id,
     entry: { action: 'export-orders', before: null, after: { format: 'csv', orders: expect.any(Number) } },
   },
+  answerBuyerWithdrawal: {
+    role: 'operator',
+    act: async ({ api }) => {
+      const id = await withdrawnFrom(api);
+      expectStatus(200, await api.admin('operator', 'POST', `/orders/${id}/buyer-withdrawals/answer`, { number: 1 }));
+      return id;
+    },
+    entry: { action: 'answer-buyer-withdrawal', before: null, after: { number: 1 } },
+  },
   resetUnpaidReservations: {
     role: 'operator',
     act: async ({ api }) => {
-      const sale = await api.armedSale([{ quota: 1 }], { limits: { unpaidReservations: 1 } });
-      const buyer = api.buyer();
-      const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
-      const { reservationId } = expectStatus(202, await buyer.reserve(sale.id, items));
-      expectStatus(202, await buyer.cancel(reservationId));
-      const body = { saleId: sale.id, reason: 'the buyer called' };
+      const { buyer, saleId, reservationId } = await abandoned(api);
+      const body = { saleId, reason: 'the buyer called' };
       expectStatus(
         200,
         await api.admin('operator', 'POST', `/persons/${buyer.accountId}/unpaid-reservations/reset`, body),
@@ -100,9 +105,31 @@ export const orderOperations: Record<string, AdminOperation> = {
   },
 };
 
+/** Creates a cancelled order in a sale that allows one unpaid reservation. */
+export async function abandoned(api: Api): Promise<{ buyer: Buyer; saleId: string; reservationId: string }> {
+  const sale = await api.armedSale([{ quota: 1 }], { limits: { unpaidReservations: 1 } });
+  const buyer = api.buyer();
+  const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
+  const { reservationId } = expectStatus(202, await buyer.reserve(sale.id, items));
+  expectStatus(202, await buyer.cancel(reservationId));
+  return { buyer, saleId: sale.id, reservationId };
+}
+
+/** Creates a paid order from which its buyer has withdrawn, in a shop of its own that has terms. */
+export async function withdrawnFrom(api: Api): Promise<string> {
+  const merchantId = `m-${randomUUID()}`;
+  const shop = { name: 'Runners', termsUrl: 'https://runners.example/terms' };
+  expectStatus(200, await api.call('PUT', '/v1/admin/shop', { token: api.as(merchantId, 'merchant'), body: shop }));
+  const { buyer, id } = await ordered(api, { merchantId });
+  await buyer.pay(id);
+  const request = { token: api.as(buyer.accountId, 'buyer'), key: randomUUID(), body: {} };
+  expectStatus(200, await api.call('POST', `/v1/orders/${id}/buyer-withdrawals`, request));
+  return id;
+}
+
 /** Creates an order that waits for its payment, in a sale of its own. */
-export async function ordered(api: Api): Promise<{ buyer: Buyer; id: string }> {
-  const sale = await api.armedSale([{ quota: 1 }]);
+export async function ordered(api: Api, changes: Record<string, unknown> = {}): Promise<{ buyer: Buyer; id: string }> {
+  const sale = await api.armedSale([{ quota: 1 }], changes);
   const buyer = api.buyer();
   const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
   const { reservationId: id } = expectStatus(202, await buyer.reserve(sale.id, items));

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { orderNumber } from '@floodgate/contracts';
 import { expect } from '@jest/globals';
 import { eventually } from './eventually.js';
-import { ordered } from './order-operations.js';
+import { abandoned, ordered, withdrawnFrom } from './order-operations.js';
 import type { RecordsStage } from './records.cases.js';
 
 /** A paid order that the list has. */
@@ -85,6 +85,19 @@ export const orderCases = (
     expect((await ended(0, `person explain ${buyer.accountId}`, support)).out).toContain(id);
     const { out } = await ended(0, `person explain somebody-else --sale ${saleId}`, support);
     expect(out).toMatch(/no order in this sale[^]*Item 1 was sold out/);
+  },
+  'person reset-unpaid': async () => {
+    const { api, ended } = stage();
+    const { buyer, saleId, reservationId } = await abandoned(api);
+    await buyer.until(reservationId, ['RELEASED']);
+    const { out } = await ended(0, `person reset-unpaid ${buyer.accountId} ${saleId} --reason called`);
+    expect(out).toContain('0 abandoned, 0 open, limit 1; can make 1 more');
+  },
+  'orders answer-withdrawal': async () => {
+    const { api, ended } = stage();
+    const id = await withdrawnFrom(api);
+    expect((await ended(1, `orders answer-withdrawal ${id} 2`)).err).toContain('NOT_FOUND');
+    expect((await ended(0, `orders answer-withdrawal ${id} 1`)).out).toBe(`Withdrawal 1 of ${id} is answered\n`);
   },
   'orders refund': async () => {
     const { api, dir, ended } = stage();

@@ -110,6 +110,13 @@ export const saleCases = (stage: () => SaleStage): Record<string, () => Promise<
     expect((await ended(0, `activity submit ${id}`, asMerchant)).out.match(/ SUBMITTED /g)).toHaveLength(2);
     expect((await ended(1, `activity submit ${id}`, asMerchant)).err).toContain('INVALID_TRANSITION');
   },
+  'activity recall': async () => {
+    const { api, ended } = stage();
+    const id = await draftActivity(api);
+    const asMerchant = { env: { FLOODGATE_TOKEN: api.as('m-test', 'merchant') } };
+    expectStatus(200, await api.admin('merchant', 'POST', `/activities/${id}/submit`));
+    expect((await ended(0, `activity recall ${id}`, asMerchant)).out.match(/ DRAFT /g)).toHaveLength(2);
+  },
   'activity approve': async () => {
     const { api, ended } = stage();
     const id = await draftActivity(api);

@@ -32,6 +32,12 @@ export const steerCases = (
     expect((await ended(0, `sale submit ${id}`, asMerchant(api))).out).toContain(`${id} is SUBMITTED\n`);
     expect((await ended(1, `sale submit ${id}`, asMerchant(api))).err).toContain('INVALID_TRANSITION');
   },
+  'sale recall': async () => {
+    const { api, ended } = stage();
+    const id = await draft(api);
+    expectStatus(200, await api.admin('merchant', 'POST', `/sales/${id}/submit`));
+    expect((await ended(0, `sale recall ${id}`, asMerchant(api))).out).toContain(`${id} is DRAFT\n`);
+  },
   'sale reject': async () => {
     const { api, ended } = stage();
     const id = await draft(api);

@@ -106,6 +106,7 @@ describe('the OpenAPI document and the routes', () => {
       'getMe',
       'getStaffOrder',
       'listAdminSales',
+      'listCodeShortages',
       'listSaleOrders',
       'listSoldOrders',
       'refundOrder',

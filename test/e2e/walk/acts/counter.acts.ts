@@ -10,7 +10,7 @@ export const counterActs = [
   act({
     does: 'the merchant adds a unit to %',
     weight: 1,
-    sends: ['changeStock'],
+    sends: ['changeStock', 'importCodes'],
     on: openSessions,
     async play(scene, session, die) {
       const product = pick(scene.books.products, die);

@@ -21,13 +21,12 @@ const submitted = async (): Promise<string> => (await at.submitted({ opensAt: fr
 const approve = (saleId: string) => at.move(saleId, 'approve', approver);
 
 /** Writes values into a sale's row that the API would refuse, to show that the checklist finds them. */
-async function spoil(saleId: string, { mode, items, codes }: Partial<Sale>): Promise<void> {
-  await at.service
-    .get(Database)
-    .query(
-      'UPDATE sale SET mode = coalesce($2, mode), items = coalesce($3, items), codes = coalesce($4, codes) WHERE id = $1',
-      [saleId, mode ?? null, items ? JSON.stringify(items) : null, codes ?? null],
-    );
+async function spoil(saleId: string, { mode, items, codes, limits }: Partial<Sale>): Promise<void> {
+  await at.service.get(Database).query(
+    `UPDATE sale SET mode = coalesce($2, mode), items = coalesce($3, items), codes = coalesce($4, codes), limits = coalesce($5, limits)
+       WHERE id = $1`,
+    [saleId, mode ?? null, items ? JSON.stringify(items) : null, codes ?? null, limits ? JSON.stringify(limits) : null],
+  );
 }
 
 describe('arming', () => {
