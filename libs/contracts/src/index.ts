@@ -18,6 +18,7 @@ export * from './personal-data.js';
 export * from './picture-file.js';
 export * from './pictures.js';
 export { pictureFindsMax } from './requests/picture.requests.js';
+export * from './raffle.js';
 export * from './recipient.js';
 export * from './rehearsal.js';
 export * from './requests.js';
