@@ -35,6 +35,8 @@ export interface components {
             mode: components["schemas"]["SaleMode"];
             opensAt: components["schemas"]["Timestamp"];
             closesAt: components["schemas"]["Timestamp"];
+            /** @description Only for a raffle: until when it takes entries. */
+            entriesCloseAt?: components["schemas"]["Timestamp"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             limits: components["schemas"]["Limits"];
             challenge: components["schemas"]["ChallengeKind"];
@@ -66,6 +68,8 @@ export interface components {
             mode: components["schemas"]["SaleMode"];
             opensAt: components["schemas"]["Timestamp"];
             closesAt: components["schemas"]["Timestamp"];
+            /** @description Only for a raffle: until when it takes entries. */
+            entriesCloseAt?: components["schemas"]["Timestamp"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             limits: components["schemas"]["Limits"];
             challenge: components["schemas"]["ChallengeKind"];
@@ -95,6 +99,8 @@ export interface components {
             mode: components["schemas"]["SaleMode"];
             opensAt: components["schemas"]["Timestamp"];
             closesAt: components["schemas"]["Timestamp"];
+            /** @description Only for a raffle: until when it takes entries. */
+            entriesCloseAt?: components["schemas"]["Timestamp"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             limits: components["schemas"]["Limits"];
             challenge: components["schemas"]["ChallengeKind"];
@@ -145,6 +151,8 @@ export interface components {
             endedAt?: components["schemas"]["Timestamp"] | null;
             opensAt?: components["schemas"]["Timestamp"];
             closesAt?: components["schemas"]["Timestamp"];
+            /** @description Only for a raffle: until when it takes entries. */
+            entriesCloseAt?: components["schemas"]["Timestamp"];
             /** @description How long a buyer without an entry token should wait on average before asking for one, because many others have a number already. 0 means at once. Choose the time at random, for example by asking every three seconds with a probability of 3,000 ÷ this value. */
             newcomersWaitMs: number;
             /** @description How long a page should wait before it reads the stock again while its buyer cannot buy yet. Add up to half of it at random. */
@@ -449,6 +457,106 @@ export interface components {
             accountId?: string;
             /** @description What happened, in words, oldest first. Only in answers to staff. */
             events?: components["schemas"]["StoryEvent"][];
+        };
+        RaffleProblem: components["schemas"]["Problem"] & {
+            /** @constant */
+            code: "INVALID_TRANSITION";
+            /** @enum {string} */
+            reason: "entries-closed" | "has-order" | "not-closed" | "round-not-due" | "drawn" | "over";
+        };
+        RaffleEntryRequest: {
+            itemId: components["schemas"]["Id"];
+            /** @description Needed only if the sale has a `challenge`. */
+            entryToken?: string;
+        };
+        RaffleDrawRequest: {
+            /** @description For the audit log. */
+            reason: string;
+        };
+        RaffleEntry: {
+            saleId: components["schemas"]["Id"];
+            itemId: components["schemas"]["Id"];
+            /** @description Stands for the account in the published list, and in the export. */
+            pseudonym: string;
+            enteredAt: components["schemas"]["Timestamp"];
+            /**
+             * @description `ENTERED`: before the draw. `WAITING`: drawn, and without a unit so far. `WON`: it got an order. `LOST`: the raffle is over. `OUT`: see `outReason`.
+             * @enum {string}
+             */
+            state: "ENTERED" | "WAITING" | "WON" | "LOST" | "OUT";
+            /** @description From 1; lower numbers get units first. Null before the draw. */
+            number: number | null;
+            /** @description The lower numbers that wait for this item. Null unless the entry is `WAITING`. */
+            ahead: number | null;
+            /**
+             * @description Why an entry of the closed list gets nothing.
+             * @enum {string|null}
+             */
+            outReason: "withdrawn" | "blocked" | "erased" | null;
+            /** @description The reservation and order that the entry got. */
+            reservationId: string | null;
+            /** @description A compact signed string that names sale, pseudonym, item and time. */
+            receipt: string;
+            /** @description The receipt of the reservation, as every reservation has one. Only for the account that has the order. */
+            reservationReceipt?: string;
+        };
+        /** @description What is not known yet is null. */
+        Raffle: {
+            saleId: components["schemas"]["Id"];
+            /**
+             * @description `OPEN`: it takes entries. `CLOSED`: it waits for the draw. `DRAWN`: each free unit goes to the lowest waiting number. `OVER`: the sale has ended or was withdrawn.
+             * @enum {string}
+             */
+            state: "UPCOMING" | "OPEN" | "CLOSED" | "DRAWN" | "OVER";
+            entriesCloseAt: components["schemas"]["Timestamp"];
+            entries: number;
+            /** @description SHA-256 of the seed, hex: the platform is bound to the seed before anybody enters. */
+            seedHash: string;
+            closedAt: components["schemas"]["Timestamp"] | null;
+            /** @description SHA-256 of the closed list, hex. */
+            digest: string | null;
+            /** @description The round of the public beacon that decides the draw. It is named with `digest`, and published later. */
+            round: {
+                /** @description The hash that names a chain of drand, hex. */
+                chain: string;
+                round: number;
+                at: components["schemas"]["Timestamp"];
+            } | null;
+            drawnAt: components["schemas"]["Timestamp"] | null;
+            /** @description Hex, after the draw. */
+            seed: string | null;
+            /** @description The round that decided the draw. Null after the draw: none did, so the draw cannot be proven. */
+            beacon: {
+                /** @description The hash that names a chain of drand, hex. */
+                chain: string;
+                round: number;
+                /** @description SHA-256 of the signature, hex. */
+                randomness: string;
+                /** @description hex */
+                signature: string;
+            } | null;
+            /** @description The pages of the closed list. */
+            pages: number | null;
+            items: components["schemas"]["RaffleItem"][];
+        };
+        RaffleItem: {
+            itemId: components["schemas"]["Id"];
+            units: number;
+            entries: number;
+            /** @description Units that winners have not paid yet, and that may return. */
+            unpaid: number;
+            paid: number;
+            /** @description The highest number that got a unit of this item. */
+            lastNumber: number | null;
+        };
+        RaffleList: {
+            page: number;
+            pages: number;
+            /** @description The pseudonym and the item of each entry. */
+            entries: [
+                string,
+                string
+            ][];
         };
         ReminderOffer: {
             /** @description The platform sends reminders, and it is not too late for one. */
@@ -890,7 +998,7 @@ export interface components {
         /** @description Set by the platform. Requests may contain it; it is ignored. */
         SetByPlatform: unknown;
         /**
-         * @description Modes that do not exist yet are refused with `INVALID_REQUEST`.
+         * @description `race`: those who reserve first get the units. `lottery`: a raffle, which needs `entriesCloseAt`.
          * @enum {string}
          */
         SaleMode: "race" | "lottery";
@@ -960,6 +1068,8 @@ export interface components {
             mode: components["schemas"]["SaleMode"];
             opensAt: components["schemas"]["TimestampInput"];
             closesAt: components["schemas"]["TimestampInput"];
+            /** @description Only for a raffle, which needs it: entries are taken from `opensAt` until this time. Units go to the drawn numbers until `closesAt`. */
+            entriesCloseAt?: components["schemas"]["TimestampInput"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];
@@ -995,6 +1105,8 @@ export interface components {
         SaleCopyRequest: {
             opensAt: components["schemas"]["TimestampInput"];
             closesAt: components["schemas"]["TimestampInput"];
+            /** @description Only for a raffle. Absent: it moves by as much as the opening. */
+            entriesCloseAt?: components["schemas"]["TimestampInput"];
             /** @description Only for `payment: at-pickup`. Absent: it moves by as much as the opening. */
             collectBy?: components["schemas"]["TimestampInput"];
         };
@@ -1007,6 +1119,8 @@ export interface components {
             mode?: components["schemas"]["SaleMode"];
             opensAt?: components["schemas"]["TimestampInput"];
             closesAt?: components["schemas"]["TimestampInput"];
+            /** @description Only for a raffle, which needs it: entries are taken from `opensAt` until this time. Units go to the drawn numbers until `closesAt`. */
+            entriesCloseAt?: components["schemas"]["TimestampInput"];
             paymentWindowSeconds?: components["schemas"]["PaymentWindowSeconds"];
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];
@@ -1110,6 +1224,8 @@ export interface components {
             mode: components["schemas"]["SaleMode"];
             opensAt: components["schemas"]["Timestamp"];
             closesAt: components["schemas"]["Timestamp"];
+            /** @description Only for a raffle: until when it takes entries. */
+            entriesCloseAt?: components["schemas"]["Timestamp"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];
@@ -1207,6 +1323,8 @@ export interface components {
             mode: components["schemas"]["SaleMode"];
             opensAt: components["schemas"]["Timestamp"];
             closesAt: components["schemas"]["Timestamp"];
+            /** @description Only for a raffle: until when it takes entries. */
+            entriesCloseAt?: components["schemas"]["Timestamp"];
             paymentWindowSeconds: components["schemas"]["PaymentWindowSeconds"];
             latePayment?: components["schemas"]["LatePayment"];
             afterDecline?: components["schemas"]["AfterDecline"];

@@ -41,6 +41,7 @@ export * from './views.js';
 export type { ActiveKey } from './requests/api-key.requests.js';
 export * from './requests/buyer-message.requests.js';
 export * from './requests/channel.requests.js';
+export { refuseInRaffle, refuseNoRaffle, type RaffleEntryView } from './requests/raffle.requests.js';
 export * from './requests/reminder.requests.js';
 export * from './requests/code.requests.js';
 export { authorOf, merchantOf, noticesMax, readsMax } from './requests/fields.js';

@@ -262,6 +262,7 @@ export const messages = {
     opensAtMs: timeMs.optional(),
     closesAtMs: timeMs.optional(),
     collectByMs: timeMs.optional(),
+    entriesCloseAtMs: timeMs.optional(),
     ...changedTerms,
     reworded: z.boolean().optional(),
   }),

@@ -18,6 +18,7 @@ import { pictureRequests } from './requests/picture.requests.js';
 import { platformRequests } from './requests/platform.requests.js';
 import { purchaseRequests } from './requests/purchase.requests.js';
 import { queueRequests } from './requests/queue.requests.js';
+import { raffleRequests } from './requests/raffle.requests.js';
 import { recipientRequests } from './requests/recipient.requests.js';
 import { rehearsalRequests } from './requests/rehearsal.requests.js';
 import { reminderRequests } from './requests/reminder.requests.js';
@@ -49,6 +50,8 @@ export const requests = {
   ...reserveRequests,
   /** order: buyers follow, pay and cancel their orders. */
   ...purchaseRequests,
+  /** order: buyers enter raffles. */
+  ...raffleRequests,
   /** order: a sale refuses buyers who reserve and do not pay. */
   ...unpaidRequests,
   /** order: buyers withdraw from their purchases. */

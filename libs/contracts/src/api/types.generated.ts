@@ -32,6 +32,8 @@ export interface Schemas {
         mode: Schemas["SaleMode"];
         opensAt: Schemas["Timestamp"];
         closesAt: Schemas["Timestamp"];
+        /** @description Only for a raffle: until when it takes entries. */
+        entriesCloseAt?: Schemas["Timestamp"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         limits: Schemas["Limits"];
         challenge: Schemas["ChallengeKind"];
@@ -63,6 +65,8 @@ export interface Schemas {
         mode: Schemas["SaleMode"];
         opensAt: Schemas["Timestamp"];
         closesAt: Schemas["Timestamp"];
+        /** @description Only for a raffle: until when it takes entries. */
+        entriesCloseAt?: Schemas["Timestamp"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         limits: Schemas["Limits"];
         challenge: Schemas["ChallengeKind"];
@@ -92,6 +96,8 @@ export interface Schemas {
         mode: Schemas["SaleMode"];
         opensAt: Schemas["Timestamp"];
         closesAt: Schemas["Timestamp"];
+        /** @description Only for a raffle: until when it takes entries. */
+        entriesCloseAt?: Schemas["Timestamp"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         limits: Schemas["Limits"];
         challenge: Schemas["ChallengeKind"];
@@ -142,6 +148,8 @@ export interface Schemas {
         endedAt?: Schemas["Timestamp"] | null;
         opensAt?: Schemas["Timestamp"];
         closesAt?: Schemas["Timestamp"];
+        /** @description Only for a raffle: until when it takes entries. */
+        entriesCloseAt?: Schemas["Timestamp"];
         /** @description How long a buyer without an entry token should wait on average before asking for one, because many others have a number already. 0 means at once. Choose the time at random, for example by asking every three seconds with a probability of 3,000 ÷ this value. */
         newcomersWaitMs: number;
         /** @description How long a page should wait before it reads the stock again while its buyer cannot buy yet. Add up to half of it at random. */
@@ -446,6 +454,106 @@ export interface Schemas {
         accountId?: string;
         /** @description What happened, in words, oldest first. Only in answers to staff. */
         events?: Schemas["StoryEvent"][];
+    };
+    RaffleProblem: Schemas["Problem"] & {
+        /** @constant */
+        code: "INVALID_TRANSITION";
+        /** @enum {string} */
+        reason: "entries-closed" | "has-order" | "not-closed" | "round-not-due" | "drawn" | "over";
+    };
+    RaffleEntryRequest: {
+        itemId: Schemas["Id"];
+        /** @description Needed only if the sale has a `challenge`. */
+        entryToken?: string;
+    };
+    RaffleDrawRequest: {
+        /** @description For the audit log. */
+        reason: string;
+    };
+    RaffleEntry: {
+        saleId: Schemas["Id"];
+        itemId: Schemas["Id"];
+        /** @description Stands for the account in the published list, and in the export. */
+        pseudonym: string;
+        enteredAt: Schemas["Timestamp"];
+        /**
+         * @description `ENTERED`: before the draw. `WAITING`: drawn, and without a unit so far. `WON`: it got an order. `LOST`: the raffle is over. `OUT`: see `outReason`.
+         * @enum {string}
+         */
+        state: "ENTERED" | "WAITING" | "WON" | "LOST" | "OUT";
+        /** @description From 1; lower numbers get units first. Null before the draw. */
+        number: number | null;
+        /** @description The lower numbers that wait for this item. Null unless the entry is `WAITING`. */
+        ahead: number | null;
+        /**
+         * @description Why an entry of the closed list gets nothing.
+         * @enum {string|null}
+         */
+        outReason: "withdrawn" | "blocked" | "erased" | null;
+        /** @description The reservation and order that the entry got. */
+        reservationId: string | null;
+        /** @description A compact signed string that names sale, pseudonym, item and time. */
+        receipt: string;
+        /** @description The receipt of the reservation, as every reservation has one. Only for the account that has the order. */
+        reservationReceipt?: string;
+    };
+    /** @description What is not known yet is null. */
+    Raffle: {
+        saleId: Schemas["Id"];
+        /**
+         * @description `OPEN`: it takes entries. `CLOSED`: it waits for the draw. `DRAWN`: each free unit goes to the lowest waiting number. `OVER`: the sale has ended or was withdrawn.
+         * @enum {string}
+         */
+        state: "UPCOMING" | "OPEN" | "CLOSED" | "DRAWN" | "OVER";
+        entriesCloseAt: Schemas["Timestamp"];
+        entries: number;
+        /** @description SHA-256 of the seed, hex: the platform is bound to the seed before anybody enters. */
+        seedHash: string;
+        closedAt: Schemas["Timestamp"] | null;
+        /** @description SHA-256 of the closed list, hex. */
+        digest: string | null;
+        /** @description The round of the public beacon that decides the draw. It is named with `digest`, and published later. */
+        round: {
+            /** @description The hash that names a chain of drand, hex. */
+            chain: string;
+            round: number;
+            at: Schemas["Timestamp"];
+        } | null;
+        drawnAt: Schemas["Timestamp"] | null;
+        /** @description Hex, after the draw. */
+        seed: string | null;
+        /** @description The round that decided the draw. Null after the draw: none did, so the draw cannot be proven. */
+        beacon: {
+            /** @description The hash that names a chain of drand, hex. */
+            chain: string;
+            round: number;
+            /** @description SHA-256 of the signature, hex. */
+            randomness: string;
+            /** @description hex */
+            signature: string;
+        } | null;
+        /** @description The pages of the closed list. */
+        pages: number | null;
+        items: Schemas["RaffleItem"][];
+    };
+    RaffleItem: {
+        itemId: Schemas["Id"];
+        units: number;
+        entries: number;
+        /** @description Units that winners have not paid yet, and that may return. */
+        unpaid: number;
+        paid: number;
+        /** @description The highest number that got a unit of this item. */
+        lastNumber: number | null;
+    };
+    RaffleList: {
+        page: number;
+        pages: number;
+        /** @description The pseudonym and the item of each entry. */
+        entries: [
+            string,
+            string
+        ][];
     };
     ReminderOffer: {
         /** @description The platform sends reminders, and it is not too late for one. */
@@ -887,7 +995,7 @@ export interface Schemas {
     /** @description Set by the platform. Requests may contain it; it is ignored. */
     SetByPlatform: unknown;
     /**
-     * @description Modes that do not exist yet are refused with `INVALID_REQUEST`.
+     * @description `race`: those who reserve first get the units. `lottery`: a raffle, which needs `entriesCloseAt`.
      * @enum {string}
      */
     SaleMode: "race" | "lottery";
@@ -957,6 +1065,8 @@ export interface Schemas {
         mode: Schemas["SaleMode"];
         opensAt: Schemas["TimestampInput"];
         closesAt: Schemas["TimestampInput"];
+        /** @description Only for a raffle, which needs it: entries are taken from `opensAt` until this time. Units go to the drawn numbers until `closesAt`. */
+        entriesCloseAt?: Schemas["TimestampInput"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
@@ -992,6 +1102,8 @@ export interface Schemas {
     SaleCopyRequest: {
         opensAt: Schemas["TimestampInput"];
         closesAt: Schemas["TimestampInput"];
+        /** @description Only for a raffle. Absent: it moves by as much as the opening. */
+        entriesCloseAt?: Schemas["TimestampInput"];
         /** @description Only for `payment: at-pickup`. Absent: it moves by as much as the opening. */
         collectBy?: Schemas["TimestampInput"];
     };
@@ -1004,6 +1116,8 @@ export interface Schemas {
         mode?: Schemas["SaleMode"];
         opensAt?: Schemas["TimestampInput"];
         closesAt?: Schemas["TimestampInput"];
+        /** @description Only for a raffle, which needs it: entries are taken from `opensAt` until this time. Units go to the drawn numbers until `closesAt`. */
+        entriesCloseAt?: Schemas["TimestampInput"];
         paymentWindowSeconds?: Schemas["PaymentWindowSeconds"];
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
@@ -1107,6 +1221,8 @@ export interface Schemas {
         mode: Schemas["SaleMode"];
         opensAt: Schemas["Timestamp"];
         closesAt: Schemas["Timestamp"];
+        /** @description Only for a raffle: until when it takes entries. */
+        entriesCloseAt?: Schemas["Timestamp"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
@@ -1204,6 +1320,8 @@ export interface Schemas {
         mode: Schemas["SaleMode"];
         opensAt: Schemas["Timestamp"];
         closesAt: Schemas["Timestamp"];
+        /** @description Only for a raffle: until when it takes entries. */
+        entriesCloseAt?: Schemas["Timestamp"];
         paymentWindowSeconds: Schemas["PaymentWindowSeconds"];
         latePayment?: Schemas["LatePayment"];
         afterDecline?: Schemas["AfterDecline"];
@@ -3163,6 +3281,76 @@ export interface Operations {
         answer: Schemas["Explanation"];
         /** @constant */
         answerName: "Explanation";
+    };
+    getRaffle: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Raffle"];
+        /** @constant */
+        answerName: "Raffle";
+    };
+    getRaffleList: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+                page: string;
+            };
+        };
+        answer: Schemas["RaffleList"];
+        /** @constant */
+        answerName: "RaffleList";
+    };
+    getRaffleEntry: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["RaffleEntry"];
+        /** @constant */
+        answerName: "RaffleEntry";
+    };
+    enterRaffle: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+            body: Schemas["RaffleEntryRequest"];
+        };
+        answer: Schemas["RaffleEntry"];
+        /** @constant */
+        answerName: "RaffleEntry";
+    };
+    withdrawRaffleEntry: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+    };
+    getAdminRaffle: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["Raffle"];
+        /** @constant */
+        answerName: "Raffle";
+    };
+    drawRaffleWithoutBeacon: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["RaffleDrawRequest"];
+        };
+        answer: Schemas["Raffle"];
+        /** @constant */
+        answerName: "Raffle";
     };
     getReminderOffer: {
         input: {

@@ -33,6 +33,7 @@ export const saleRequests = {
     closesAt: z.string(),
     /** Absent: it moves with the opening. */
     collectBy: z.string().optional(),
+    entriesCloseAt: z.string().optional(),
     key: idempotencyKey,
   }).outcome<CreatedSale>(),
   'update-sale': toPromotion({ actor, saleId, patch: z.unknown(), seenVersion, nowMs }).outcome<View.SaleView>(),

@@ -37,6 +37,8 @@ export const saleTerms = {
   /** What the buyer is asked for after reserving. After a change, buyers of earlier orders are asked, too. */
   recipient: saleTerm(kind.choice(recipientKinds, 'none'), always, rehearsedAs('none'), 'list'),
   opensAtMs: saleTerm(kind.time, beforeOpening, renewed, 'list'),
+  /** Until when a raffle takes entries. Null in a race. */
+  entriesCloseAtMs: saleTerm(kind.optionalTime, beforeOpening, { ...rehearsedAs(null), copy: 'moves' }, 'list'),
   paymentWindowSeconds: saleTerm(kind.plain(z.int().min(1).max(86_400), z.int()), consented, kept, 'list'),
   /** The gateways enforce `attemptsPerMinute`, which is per account, and `totalAttemptsPerMinute`. */
   limits: saleTerm(kind.limits, beforeArming, { ...kept, rehearsal: (all) => ({ ...all, perIp: null }) }, 'list'),
@@ -61,13 +63,8 @@ export const saleTerms = {
   codes: saleTerm(kind.orNull(z.enum(['all']), z.enum(['all'])), beforeArming, rehearsedAs(null), 'hidden'),
   /** Gateways name the merchant only beside its shop. */
   merchantId: saleTerm(kind.plain(accountSchema, accountSchema), fixed, kept, 'hidden'),
-  /** The API also names a mode that does not exist yet, and refuses it. */
-  mode: saleTerm(
-    kind.readAs(z.enum(['race', 'lottery']), z.literal('race'), () => 'race' as const),
-    fixed,
-    kept,
-    'list',
-  ),
+  /** `lottery` is a raffle. Released services reject a message with this value, so none of them can sell a raffle as a race. */
+  mode: saleTerm(kind.oneOf(['race', 'lottery']), onlyInDraft, rehearsedAs('race'), 'list'),
 } satisfies Terms;
 
 /** The terms of each item of a sale. */

@@ -4,7 +4,7 @@ type TermWithDefault = 'payment' | 'latePayment' | 'afterDecline' | 'returns' | 
 
 /** Lists of sales omit the accounts of an audience, and say how many in `omitted`. */
 export interface SaleView extends Always<'Sale', TermWithDefault> {
-  mode: 'race';
+  mode: 'race' | 'lottery';
   items: SaleItemView[];
   /** A change after the approval that waits for a second person. Until then, the sale continues unchanged. */
   proposal?: SaleProposalView;

@@ -220,6 +220,9 @@ components:
         mode: { $ref: 'sales.yaml#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        entriesCloseAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: 'Only for a raffle: until when it takes entries.'
         paymentWindowSeconds: { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds' }
         limits: { $ref: 'sales.yaml#/components/schemas/Limits' }
         challenge: { $ref: 'sales.yaml#/components/schemas/ChallengeKind' }
@@ -257,6 +260,9 @@ components:
         mode: { $ref: 'sales.yaml#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        entriesCloseAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: 'Only for a raffle: until when it takes entries.'
         paymentWindowSeconds: { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds' }
         limits: { $ref: 'sales.yaml#/components/schemas/Limits' }
         challenge: { $ref: 'sales.yaml#/components/schemas/ChallengeKind' }
@@ -288,6 +294,9 @@ components:
         mode: { $ref: 'sales.yaml#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        entriesCloseAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: 'Only for a raffle: until when it takes entries.'
         paymentWindowSeconds: { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds' }
         limits: { $ref: 'sales.yaml#/components/schemas/Limits' }
         challenge: { $ref: 'sales.yaml#/components/schemas/ChallengeKind' }
@@ -338,6 +347,9 @@ components:
           description: When the sale ended, which may be before `closesAt`. Null before.
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        entriesCloseAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: 'Only for a raffle: until when it takes entries.'
         newcomersWaitMs:
           type: integer
           minimum: 0

@@ -196,7 +196,7 @@ components:
     SaleMode:
       type: string
       enum: [race, lottery]
-      description: Modes that do not exist yet are refused with `INVALID_REQUEST`.
+      description: '`race`: those who reserve first get the units. `lottery`: a raffle, which needs `entriesCloseAt`.'
     SalePayment:
       type: string
       enum: [online, at-pickup]
@@ -275,6 +275,9 @@ components:
         mode: { $ref: '#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
         closesAt: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
+        entriesCloseAt:
+          $ref: 'common.yaml#/components/schemas/TimestampInput'
+          description: 'Only for a raffle, which needs it: entries are taken from `opensAt` until this time. Units go to the drawn numbers until `closesAt`.'
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
@@ -314,6 +317,9 @@ components:
       properties:
         opensAt: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
         closesAt: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
+        entriesCloseAt:
+          $ref: 'common.yaml#/components/schemas/TimestampInput'
+          description: 'Only for a raffle. Absent: it moves by as much as the opening.'
         collectBy:
           $ref: 'common.yaml#/components/schemas/TimestampInput'
           description: 'Only for `payment: at-pickup`. Absent: it moves by as much as the opening.'
@@ -329,6 +335,9 @@ components:
         mode: { $ref: '#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
         closesAt: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
+        entriesCloseAt:
+          $ref: 'common.yaml#/components/schemas/TimestampInput'
+          description: 'Only for a raffle, which needs it: entries are taken from `opensAt` until this time. Units go to the drawn numbers until `closesAt`.'
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
@@ -485,6 +494,9 @@ components:
         mode: { $ref: '#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        entriesCloseAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: 'Only for a raffle: until when it takes entries.'
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }
@@ -606,6 +618,9 @@ components:
         mode: { $ref: '#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        entriesCloseAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: 'Only for a raffle: until when it takes entries.'
         paymentWindowSeconds: { $ref: '#/components/schemas/PaymentWindowSeconds' }
         latePayment: { $ref: '#/components/schemas/LatePayment' }
         afterDecline: { $ref: '#/components/schemas/AfterDecline' }

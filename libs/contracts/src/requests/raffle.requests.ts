@@ -1,0 +1,39 @@
+import { z } from 'zod';
+import { refuse, type Refusal } from '../errors.js';
+import type { Schema } from '../views/schema.js';
+import { accountId, actor, itemId, reason, saleId } from './fields.js';
+import { toOrder } from './row.js';
+
+/** An entry without its receipts, which the gateway signs. */
+export type RaffleEntryView = Omit<Schema<'RaffleEntry'>, 'receipt' | 'reservationReceipt'>;
+
+const impossibleBecause = {
+  'entries-closed': 'This raffle takes no more entries.',
+  'has-order': 'This entry has won. Cancel its order instead.',
+  'not-closed': 'The list of entries is not closed yet.',
+  'round-not-due': 'The time of the beacon’s round has not come yet.',
+  drawn: 'This raffle is drawn already.',
+  over: 'This raffle is over.',
+} satisfies Record<Schema<'RaffleProblem'>['reason'], string>;
+
+export const refuseInRaffle = (why: keyof typeof impossibleBecause): Refusal =>
+  refuse('INVALID_TRANSITION', impossibleBecause[why], { reason: why });
+
+export const refuseNoRaffle = (): Refusal => refuse('NOT_FOUND', 'This sale is no raffle.');
+
+/** Buyers enter a raffle and follow its draw. The order service answers `SALE_NOT_FOUND` until the sale is being armed. */
+export const raffleRequests = {
+  /** The gateway has checked the challenge, and that the account may buy. `ipHash` is empty if the sale has no limit per address. */
+  'enter-raffle': toOrder({ saleId, accountId, ipHash: z.string().max(64), itemId }).outcome<RaffleEntryView>(),
+  /** `order`: what the receipt of a winner's reservation contains. Null without an order, and if another spelling of the account has it. */
+  'get-raffle-entry': toOrder({ saleId, accountId }).outcome<{
+    entry: RaffleEntryView;
+    order: { number: number; reservedAtMs: number } | null;
+  }>(),
+  'withdraw-raffle-entry': toOrder({ saleId, accountId }).outcome<null>(),
+  'get-raffle': toOrder({ saleId }).outcome<Schema<'Raffle'>>(),
+  /** `NOT_FOUND` before the list is closed, and after its last page. */
+  'get-raffle-list': toOrder({ saleId, page: z.int().min(1) }).outcome<Schema<'RaffleList'>>(),
+  /** An operator lets the draw go ahead, with the beacon's round only if it can be fetched now. */
+  'draw-raffle': toOrder({ actor, saleId, reason }).outcome<Schema<'Raffle'>>(),
+};
