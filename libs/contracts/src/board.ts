@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { drawSchema, idSchema } from './messages.js';
+import { idSchema } from './messages.js';
+import { drawSchema } from './waiting-line.js';
 
 const timeMs = z.int().min(0);
 /** A lane on the board that seckill sends to every gateway. All of it comes from one read of Redis. */

@@ -8,6 +8,7 @@ import { switchStateSchema } from './switches.js';
 import { taxRowSchema } from './tax.js';
 import { itemTerms, saleTerms } from './terms/sale-terms.js';
 import { messageShape } from './terms/term-forms.js';
+import { drawSchema } from './waiting-line.js';
 import { releaseFields, waveFields } from './waves.js';
 
 /** Opaque ids: at most 64 URL-safe characters. */
@@ -187,6 +188,8 @@ const orderNoticeSchema = z.object({
   cause: z.string().optional(),
   /** In `order.closed`: the order that has the rest of this one, because units were missing at its pickup. */
   replacedBy: idSchema.optional(),
+  /** In `order.created`: its buyer has won it in a raffle. */
+  won: z.boolean().optional(),
 });
 export type OrderNotice = z.infer<typeof orderNoticeSchema>;
 const orderNotices = z.object({ saleId: idSchema, orders: z.array(orderNoticeSchema).min(1) });
@@ -231,15 +234,6 @@ const adminActSchema = z.object({
   after: z.record(z.string(), z.unknown()).nullable(),
 });
 export type AdminAct = z.infer<typeof adminActSchema>;
-
-/** What the draw of a waiting line is computed from. The seed follows from the sale's secret. */
-export const drawSchema = z.object({
-  joined: z.int().min(1),
-  digest: z.string(),
-  beacon: z
-    .object({ chain: z.string(), round: z.int().min(1), randomness: z.string(), signature: z.string() })
-    .nullable(),
-});
 
 /**
  * Every message, in the order of a sale and its purchases. Past tense: an event, which any service may consume. Imperative: a command with
@@ -379,6 +373,20 @@ export const messages = {
   'order.shipped': parcelNotices,
   /** fulfilment: the buyer has the goods. */
   'order.delivered': parcelNotices,
+  /**
+   * order: entrants of a raffle who have no order, after the first grants (`drawn`) or at the end (`over`). They may come again in another
+   * message. `entries`: of the whole raffle. `number` null: it has ended before the draw. `withdrawn`: the sale was withdrawn.
+   */
+  'raffle.results': z.object({
+    saleId: idSchema,
+    step: z.enum(['drawn', 'over']),
+    withdrawn: z.boolean().optional(),
+    entries: z.int().min(1),
+    losers: z
+      .array(z.object({ accountId: accountSchema, itemId: idSchema, number: z.int().min(1).nullable() }))
+      .min(1)
+      .max(1_000),
+  }),
   /** order: an ended sale leaves Redis for good. Its orders and records stay in Postgres. */
   'sale.archived': z.object({ saleId: idSchema }),
   /** order: the records of a sale are being deleted, because an export has them. */

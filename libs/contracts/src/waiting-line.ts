@@ -1,4 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
+import { z } from 'zod';
 import { saleKey } from './ids.js';
 
 /** A round of the public beacon drand. `randomness` is the SHA-256 of the signature; both are hex. */
@@ -9,6 +10,15 @@ export interface BeaconRound {
   randomness: string;
   signature: string;
 }
+
+/** What the draw of a waiting line is computed from. The seed follows from the sale's secret. */
+export const drawSchema = z.object({
+  joined: z.int().min(1),
+  digest: z.string(),
+  beacon: z
+    .object({ chain: z.string(), round: z.int().min(1), randomness: z.string(), signature: z.string() })
+    .nullable(),
+});
 
 /** The input of a draw, besides the seed of the sale. */
 export interface Draw {

@@ -23,6 +23,7 @@ export const purposes: Record<Language, Readonly<Record<string, string>>> = {
     'notification.forget-sale': 'Messages of deleted sales',
     'notification.note-sale': 'Titles and times for messages',
     'notification.confirm-withdrawal': 'Confirmations of buyers’ withdrawals',
+    'notification.tell-entrants': 'Results of raffles',
     'notification.tell-buyer': 'Messages to buyers',
   },
   'zh-CN': {
@@ -46,6 +47,7 @@ export const purposes: Record<Language, Readonly<Record<string, string>>> = {
     'notification.forget-sale': '已删除活动的通知',
     'notification.note-sale': '通知用的标题和时间',
     'notification.confirm-withdrawal': '买家撤销购买的确认',
+    'notification.tell-entrants': '抽签结果通知',
     'notification.tell-buyer': '给买家的通知',
   },
 };
