@@ -15,6 +15,7 @@ import { deadLetterCases } from '../support/dead-letter.cases.js';
 import { eventCases } from '../support/event.cases.js';
 import { lineCases } from '../support/line.cases.js';
 import { orderCases } from '../support/order.cases.js';
+import { raffleCases } from '../support/raffle.cases.js';
 import { recordCases } from '../support/records.cases.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
@@ -60,8 +61,11 @@ async function ended(exit: number, args: string, options: CliOptions = {}): Prom
   return run;
 }
 
+const raffles = raffleCases(() => ({ api, ended }));
+
 /** Every command against the running platform. */
 const cases: Record<string, () => Promise<void>> = {
+  'raffle show': raffles['raffle show'],
   ...codeFileCases(() => ({ api, dir, ended })),
   ...unsoldCodeCases(() => api, ended),
   ...saleCases(() => ({ api, stories, ended })),
@@ -212,6 +216,7 @@ const cases: Record<string, () => Promise<void>> = {
     expect((await ended(1, 'switches set no.such-switch 1')).err).toContain('NOT_FOUND');
     await ended(2, 'switches set streams.open-max many');
   },
+  'raffle draw': raffles['raffle draw'],
   // These are the last cases, because one of their sales needs time to leave Redis.
   ...recordCases(() => ({ api, stories, dir, ended, sql, redisUrl: platform.run.redis.url })),
 };

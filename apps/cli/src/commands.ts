@@ -18,6 +18,7 @@ import { shipCommands } from './orders/ship.commands.js';
 import { personCommands } from './persons/person.commands.js';
 import { pictureCommands } from './pictures/picture.commands.js';
 import { queueCommands } from './queues/queue.commands.js';
+import { raffleCommands } from './raffle/raffle.commands.js';
 import { reconcileCommands } from './reconcile/reconcile.commands.js';
 import { rehearseCommands } from './rehearse/rehearse.commands.js';
 import { refundCommands } from './refunds/refund.commands.js';
@@ -41,6 +42,7 @@ export const commands: readonly Command[] = [
   ...rehearseCommands,
   ...tailCommands,
   ...lineCommands,
+  ...raffleCommands,
   ...auditCommands,
   ...exportCommands,
   ...purgeCommands,
@@ -74,6 +76,7 @@ export const groups: Readonly<Record<string, string>> = {
   activity: 'several sales that are made and approved together',
   pictures: 'the pictures of sales, items and logos',
   line: 'the waiting lines of sales with a crowd, and their pace',
+  raffle: 'sales whose buyers are drawn',
   queues: 'the messages between the services',
   'dead-letters': 'messages that could not be processed: inspect, replay, discard',
   payments: 'payment providers: their credentials and their books',

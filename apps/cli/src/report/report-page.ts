@@ -7,6 +7,7 @@ import {
   type View,
   type TaxRow,
 } from '@floodgate/contracts';
+import type { Raffle } from '../raffle/raffle-text.js';
 import { bars, escapeHtml, lines, type Bar, type Line } from './charts.js';
 import { style } from './report-style.js';
 import { adviceLines, itemHeads, itemRows, resultRows } from './result-text.js';
@@ -18,6 +19,7 @@ export interface ReportParts {
   readonly report: ReportView;
   readonly result: View.Schema<'SaleResult'>;
   readonly audit: AuditView;
+  readonly raffle?: Raffle | undefined;
   /** The answers to the buyers, if the scenario saved them. */
   readonly answers?: BuyerAnswers | null;
 }
@@ -36,7 +38,7 @@ const barsMax = 12;
 const notStages = new Set<string>(stages);
 
 /** One HTML file without scripts, fonts or other files. */
-export function reportPage({ sale, report, result, audit, answers = null }: ReportParts): string {
+export function reportPage({ sale, report, result, audit, raffle, answers = null }: ReportParts): string {
   const count = (name: string): number => report.funnel[name] ?? 0;
   const reasons = Object.entries(report.funnel)
     .filter(([name]) => !notStages.has(name))
@@ -46,7 +48,7 @@ export function reportPage({ sale, report, result, audit, answers = null }: Repo
 <header><h1>${escapeHtml(sale.title)}</h1><p>${escapeHtml(sale.id)} · ${escapeHtml(sale.state)} · ${clock(sale.opensAt)} to ${clock(sale.closesAt)} UTC</p></header>
 <section class="tiles"><div class="tile verdict ${audit.verdict}"><b data-figure="verdict">${audit.verdict}</b><span>audit</span></div>
 ${tile('sold', sum(audit, 'sold'), 'units sold')}${tile('available', sum(audit, 'available'), 'units left')}${tile('paid', count('paid'), 'orders paid')}<div class="tile"><b data-figure="amount">${escapeHtml(moneyText(report.amount))}</b><span>taken${report.refunded?.amount ? `, ${escapeHtml(moneyText(report.refunded))} refunded` : ''}</span></div></section>
-${resultCards(sale, result)}
+${resultCards(sale, result, raffle)}
 ${card(
   'Funnel',
   `<p>Reservations, from the first yes to the money.</p>${bars(
@@ -56,7 +58,7 @@ ${card(
 )}
 ${answers === null ? '' : card('Refused, by reason', refused(answers))}
 ${card('Per second', perSecond(report))}
-${card('Sold out', soldOut(sale, report))}
+${raffle ? '' : card('Sold out', soldOut(sale, report))}
 ${card(
   'How long it took',
   `<p>Of the orders that were made.</p>${bars(
@@ -82,19 +84,19 @@ ${card('Audit', auditTable(sale, audit))}
 `;
 }
 
-function resultCards(sale: SaleView, result: ReportParts['result']): string {
+function resultCards(sale: SaleView, result: ReportParts['result'], raffle?: Raffle): string {
   const cells = (tag: 'th' | 'td', texts: readonly (string | number)[]): string =>
     texts.map((text) => `<${tag}>${escapeHtml(String(text))}</${tag}>`).join('');
   const table = (rows: readonly (readonly (string | number)[])[], head = ''): string =>
     `<div class="scroll"><table>${head}${rows.map((row) => `<tr>${cells('th', row.slice(0, 1))}${cells('td', row.slice(1))}</tr>`).join('')}</table></div>`;
   const advice = adviceLines(sale, result).map((line) => `<p>${escapeHtml(line)}</p>`);
-  const [head, items] = [`<tr>${cells('th', itemHeads)}</tr>`, itemRows(sale, result, itemsMax)];
+  const [head, items] = [`<tr>${cells('th', itemHeads(raffle))}</tr>`, itemRows(sale, result, itemsMax, raffle)];
   const later = items.slice(barsMax);
   const rest =
     later.length > 0 ? `<details><summary>The ${later.length} after them</summary>${table(later, head)}</details>` : '';
   return [
     advice.length > 0 ? card('For next time', advice.join('')) : '',
-    card('Money and demand', table(resultRows(result))),
+    card('Money and demand', table(resultRows(result, raffle))),
     card('Sales by item', table(items.slice(0, barsMax), head) + rest),
   ].join('');
 }

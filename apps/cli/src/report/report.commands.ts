@@ -40,19 +40,20 @@ export const reportCommands: readonly Command[] = [
         gateway.call('getSaleResult', input),
         gateway.call('auditSale', input),
       ]);
-      const parts: ReportParts = { sale, report: figures, result, audit, answers };
+      const raffle = sale.mode === 'lottery' ? await gateway.call('getAdminRaffle', input) : undefined;
+      const parts: ReportParts = { sale, report: figures, result, audit, answers, raffle };
       if (out !== undefined) write(out, reportPage(parts));
       const lines =
         out === undefined
           ? [...figureLines(parts), '', ...itemLines(parts)]
           : [`${out} is written; the audit says ${audit.verdict}`];
-      const value = { sale, report: figures, result, audit, told: answers ?? undefined, out };
+      const value = { sale, report: figures, result, audit, raffle, told: answers ?? undefined, out };
       return { value, lines, ending: verdictEnding(audit.verdict) };
     },
   }),
 ];
 
-const figureLines = ({ sale, report, result, audit, answers }: ReportParts): string[] =>
+const figureLines = ({ sale, report, result, audit, answers, raffle }: ReportParts): string[] =>
   pairs([
     ['sale', sale.id],
     ['title', sale.title],
@@ -61,7 +62,7 @@ const figureLines = ({ sale, report, result, audit, answers }: ReportParts): str
     ...(report.shipping ? [['of it for shipping', moneyText(report.shipping)] as const] : []),
     ...(report.refunded?.amount ? [['refunded in parts', moneyText(report.refunded)] as const] : []),
     ...taxPairs(report.tax, report.amount.currency),
-    ...resultRows(result),
+    ...resultRows(result, raffle),
     ['sold out', report.soldOutAt],
     ...Object.entries(answers?.refused ?? {}).map(([code, count]) => [`refused ${code}`, count] as const),
     ...Object.entries(report.funnel),
@@ -70,10 +71,13 @@ const figureLines = ({ sale, report, result, audit, answers }: ReportParts): str
     ...adviceLines(sale, result).map((line) => ['next time', line] as const),
   ]);
 
-function itemLines({ sale, result }: ReportParts): string[] {
-  const columns = itemHeads.map((head, at) => ({ head, cell: (row: readonly (string | number)[]) => row[at] }));
+function itemLines({ sale, result, raffle }: ReportParts): string[] {
+  const columns = itemHeads(raffle).map((head, at) => ({ head, cell: (row: readonly (string | number)[]) => row[at] }));
   const more = result.items.length - itemsShown;
-  return [...table(columns, itemRows(sale, result, itemsShown)), ...(more > 0 ? [`and ${more} more: see --json`] : [])];
+  return [
+    ...table(columns, itemRows(sale, result, itemsShown, raffle)),
+    ...(more > 0 ? [`and ${more} more: see --json`] : []),
+  ];
 }
 
 function write(file: string, text: string): void {

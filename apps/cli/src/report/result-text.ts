@@ -1,7 +1,9 @@
 import { moneyText, type SaleView, type View } from '@floodgate/contracts';
+import { raffleRows, type Raffle } from '../raffle/raffle-text.js';
 
 type Result = View.Schema<'SaleResult'>;
 type Advice = View.Schema<'ResultAdvice'>;
+type Row = [name: string, value: string | number | undefined];
 
 const seconds = (ms: number): string => `${Math.max(1, Math.ceil(ms / 1_000))} s`;
 const some = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
@@ -35,33 +37,51 @@ export function adviceLines(sale: SaleView, { advice }: Result): string[] {
   );
 }
 
-/** Money and demand, as names and values. */
-export function resultRows({ money, attempts, waited }: Result): [string, string][] {
-  const note = attempts?.sinceOpening === false ? ' (recording began after the opening)' : '';
-  const rows: [string, string | number | undefined][] = [
+/** Money and demand, as names and values. The demand of a raffle is its entries. */
+export function resultRows(result: Result, raffle?: Raffle): [string, string][] {
+  const { money } = result;
+  const rows: Row[] = [
     ['payments', moneyText(money.taken)],
     ['refunded', moneyText({ ...money.returned, amount: money.returned.amount + money.waiting.amount })],
     ['of it on its way', money.waiting.amount > 0 ? moneyText(money.waiting) : undefined],
     ['kept', moneyText(money.kept)],
     ['of it tax', money.tax && moneyText(money.tax)],
-    ['attempts to buy', attempts ? `${attempts.total}${note}` : 'not recorded when this sale ran'],
-    ['buyers in the waiting line', waited],
-    ['attempts turned away', attempts?.refused],
-    ...(attempts?.reasons ?? []).map(({ reason, count }): [string, number] => [`turned away: ${reason}`, count]),
+    ...(raffle ? raffleRows(raffle) : attemptRows(result)),
   ];
   return rows.flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]]));
 }
 
-export const itemHeads = ['item', 'sold', 'units', 'left', 'sold out after', 'missed attempts'] as const;
+function attemptRows({ attempts, waited }: Result): Row[] {
+  const note = attempts?.sinceOpening === false ? ' (recording began after the opening)' : '';
+  return [
+    ['attempts to buy', attempts ? `${attempts.total}${note}` : 'not recorded when this sale ran'],
+    ['buyers in the waiting line', waited],
+    ['attempts turned away', attempts?.refused],
+    ...(attempts?.reasons ?? []).map(({ reason, count }): Row => [`turned away: ${reason}`, count]),
+  ];
+}
+
+export const itemHeads = (raffle?: Raffle): string[] => [
+  ...['item', 'sold', 'units', 'left'],
+  ...(raffle ? ['entries', 'last number'] : ['sold out after', 'missed attempts']),
+];
 
 /** The cells under {@link itemHeads}, for the items of which most was sold. */
-export function itemRows(sale: SaleView, { items, attempts }: Result, rowsMax: number): (string | number)[][] {
+export function itemRows(
+  sale: SaleView,
+  { items, attempts }: Result,
+  rowsMax: number,
+  raffle?: Raffle,
+): (string | number)[][] {
   const names = namesOf(sale);
+  const drawn = new Map(raffle?.items.map((item) => [item.itemId, item]));
   return items
     .toSorted((a, b) => b.sold - a.sold)
     .slice(0, rowsMax)
     .map(({ itemId, sold, units, left, soldOutAfterMs: ms, missed }) => [
       ...[names.get(itemId) ?? itemId, sold, units, left],
-      ...[ms === null ? '-' : seconds(ms), attempts ? missed : '-'],
+      ...(raffle
+        ? [drawn.get(itemId)?.entries ?? 0, drawn.get(itemId)?.lastNumber ?? '-']
+        : [ms === null ? '-' : seconds(ms), attempts ? missed : '-']),
     ]);
 }

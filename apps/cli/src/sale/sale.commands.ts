@@ -8,6 +8,7 @@ import { checkWarnings } from '../output/warnings.js';
 import { armSale, armSeconds } from './arm-sale.js';
 
 const staff = 'merchant (own sales), approver, operator or auditor';
+const modeOf = ({ mode }: Pick<SaleView, 'mode'>): string => (mode === 'lottery' ? 'raffle' : mode);
 
 export const saleCommands: readonly Command[] = [
   command({
@@ -23,6 +24,7 @@ export const saleCommands: readonly Command[] = [
         { head: 'merchant', cell: (sale) => sale.merchantId, widthMax: 24 },
         { head: 'opens', cell: (sale) => sale.opensAt },
         { head: 'closes', cell: (sale) => sale.closesAt },
+        { head: 'mode', cell: modeOf },
         { head: 'not armed because', cell: (sale) => sale.armError },
       ]),
   }),
@@ -53,9 +55,10 @@ export const saleCommands: readonly Command[] = [
     options: [
       { flags: '--opens <time>', about: 'such as 2026-11-27T10:00:00+01:00', required: true },
       { flags: '--closes <time>', about: 'in the same form', required: true },
+      { flags: '--entries-close <time>', about: 'of a raffle; without it, this time moves with the opening' },
     ],
     async run({ gateway, options, args: [id] }) {
-      const body = { opensAt: options.opens, closesAt: options.closes };
+      const body = { opensAt: options.opens, closesAt: options.closes, entriesCloseAt: options.entriesClose };
       const sale = await gateway.call('copySale', { path: { id }, body });
       const warnings = (sale.warnings ?? []).map(({ detail }) => detail);
       return { value: sale, lines: [`${sale.id} is a draft that opens at ${sale.opensAt}`, ...warnings] };
@@ -185,7 +188,9 @@ const saleLines = (sale: SaleView): string[] =>
     ['not armed because', sale.armError],
     ['rejected because', sale.rejectionReason],
     ['merchant', sale.merchantId],
+    ['mode', modeOf(sale)],
     ['opens', sale.opensAt],
+    ...(sale.entriesCloseAt ? [['entries close', sale.entriesCloseAt] as const] : []),
     ['closes', sale.closesAt],
     ['seconds to pay', sale.paymentWindowSeconds],
     ...(sale.shipping ? [['shipping', shippingText(sale.shipping)] as const] : []),

@@ -1,8 +1,9 @@
 import type { LiveSaleView } from '@floodgate/contracts';
 import { Failure } from '../failure.js';
+import { raffleStatus, type Raffle } from '../raffle/raffle-text.js';
 
 /** The state of a sale at one time. `remaining` and `quota` count units, the other numbers reservations. */
-export type Sample = ReturnType<typeof sampleOf>;
+export type Sample = ReturnType<typeof sampleOf> & { raffle?: Raffle };
 
 const stages = ['reserved', 'ordered', 'open', 'paid', 'released'] as const;
 const barMax = 40;
@@ -21,7 +22,7 @@ export const isOver = ({ state, open }: Sample): boolean => (state === 'ENDED' |
 /** One line for a log, with the changes since the previous sample. */
 export function sampleLine(sample: Sample, before: Sample | null): string {
   const counts = stages.map((stage) => `${stage} ${sample[stage]}${difference(sample[stage], before?.[stage])}`);
-  return [`${sample.at} ${sample.state}`, leftOf(sample), ...counts].join('  ');
+  return [`${sample.at} ${sample.state}`, leftOf(sample), ...counts, ...raffleOf(sample)].join('  ');
 }
 
 /** Bars for a terminal of this width. Their length is the share of all reservations. */
@@ -31,13 +32,18 @@ export function sampleFrame(sample: Sample, before: Sample | null, columns: numb
     const bar = '█'.repeat(Math.round((sample[stage] / most) * barMax));
     return `${stage.padEnd(9)}${String(sample[stage]).padStart(9)} ${bar}${difference(sample[stage], before?.[stage])}`;
   });
-  return [`${sample.saleId} ${sample.state} at ${sample.at}`, leftOf(sample), ...lines].map((line) =>
-    line.slice(0, Math.max(1, columns - 1)),
+  return [`${sample.saleId} ${sample.state} at ${sample.at}`, leftOf(sample), ...raffleOf(sample), ...lines].map(
+    (line) => line.slice(0, Math.max(1, columns - 1)),
   );
 }
 
 const leftOf = ({ remaining, quota, soldOutItems, items }: Sample): string =>
   `remaining ${remaining} of ${quota} (sold out: ${soldOutItems} of ${items} items)`;
+
+const raffleOf = ({ raffle }: Sample): string[] =>
+  raffle
+    ? [`raffle with ${raffle.entries} ${raffle.entries === 1 ? 'entry' : 'entries'}: ${raffleStatus(raffle)}`]
+    : [];
 
 function difference(now: number, before: number | undefined): string {
   const change = now - (before ?? now);

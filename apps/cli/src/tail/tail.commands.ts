@@ -1,6 +1,9 @@
 import { command, type Command } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
+import { Failure } from '../failure.js';
 import { checkedId } from '../gateway/checked-input.js';
+import type { Gateway } from '../gateway/gateway.client.js';
+import type { Raffle } from '../raffle/raffle-text.js';
 import { isOver, sampleFrame, sampleLine, sampleOf, type Sample } from './funnel.js';
 import { watch } from '../output/watch.js';
 
@@ -9,7 +12,7 @@ export const tailCommands: readonly Command[] = [
     name: 'tail',
     about: 'watch the live figures of a sale until it has ended and no order is open',
     details: [
-      'Prints one line for each update if the output is not a terminal, and with `--json` one object for each.',
+      'Prints one line for each update if the output is not a terminal, and with `--json` one object for each. A raffle also shows its entries and its draw.',
     ],
     role: 'merchant (own sales), approver, operator or auditor',
     parameters: [saleId],
@@ -27,9 +30,11 @@ export const tailCommands: readonly Command[] = [
       const { gateway, args, options } = call;
       const query = { saleId: checkedId(args[0]) };
       const { every, count } = options;
+      const readRaffle = raffleReader(gateway, query.saleId);
       let last: Sample | null = null;
       return watch(call, { everySeconds: every, ...(count ? { looksMax: count } : {}) }, async () => {
-        const [sample, before] = [sampleOf(await gateway.firstEvent('streamLiveSale', { query })), last];
+        const live = sampleOf(await gateway.firstEvent('streamLiveSale', { query }));
+        const [sample, before] = [{ ...live, ...(await readRaffle()) }, last];
         last = sample;
         return {
           value: sample,
@@ -41,3 +46,17 @@ export const tailCommands: readonly Command[] = [
     },
   }),
 ];
+
+/** Reads the sale's raffle. It adds nothing to a sample if the sale is no raffle, or the raffle cannot be read at the moment. */
+function raffleReader(gateway: Gateway, id: string): () => Promise<{ raffle?: Raffle }> {
+  let isRace = false;
+  return async () => {
+    try {
+      return isRace ? {} : { raffle: await gateway.call('getRaffle', { path: { saleId: id } }) };
+    } catch (error) {
+      if (!(error instanceof Failure)) throw error;
+      isRace = error.problem?.code === 'NOT_FOUND';
+      return {};
+    }
+  };
+}

@@ -1,0 +1,57 @@
+import { command, type Command, type Result } from '../command/command.js';
+import { auditReason, saleId } from '../command/options.js';
+import { pairs, table } from '../output/table.js';
+import { raffleRows, raffleStatus, type Raffle } from './raffle-text.js';
+
+export const raffleCommands: readonly Command[] = [
+  command({
+    name: 'raffle show',
+    about: 'the entries of a raffle, the values of its draw, and how far the numbers have got',
+    role: 'merchant (own sales), approver, operator, auditor or support',
+    parameters: [saleId],
+    run: async ({ gateway, args: [id] }) => shown(await gateway.call('getAdminRaffle', { path: { id } })),
+  }),
+  command({
+    name: 'raffle draw',
+    about: 'let a draw go ahead that waits for the beacon; without the beacon, nobody can prove that it was fair',
+    details: [
+      "Possible once the list is closed and the time of the beacon's round has passed. The round is still used if it can be fetched now. A draw cannot be repeated. See docs/build/raffle.md.",
+    ],
+    role: 'operator',
+    parameters: [saleId],
+    options: [auditReason],
+    confirm: ([id]) =>
+      `Draw the raffle ${id} now, for good? If the beacon does not answer, nobody can prove that the draw was fair, and buyers and the verifier are told so.`,
+    async run({ gateway, args: [id], options: { reason } }) {
+      const raffle = await gateway.call('drawRaffleWithoutBeacon', { path: { id }, body: { reason } });
+      return { value: raffle, lines: [`${id}: ${raffleStatus(raffle)}`] };
+    },
+  }),
+];
+
+const shown = (raffle: Raffle): Result => ({
+  value: raffle,
+  lines: [
+    ...pairs([
+      ['sale', raffle.saleId],
+      ['state', raffle.state],
+      ...raffleRows(raffle),
+      ['hash of the seed', raffle.seedHash],
+      ['digest of the list', raffle.digest],
+      ['seed', raffle.seed],
+      ['randomness', raffle.beacon?.randomness],
+    ]),
+    '',
+    ...table(
+      [
+        { head: 'item', cell: (item) => item.itemId },
+        { head: 'units', cell: (item) => item.units },
+        { head: 'entries', cell: (item) => item.entries },
+        { head: 'unpaid', cell: (item) => item.unpaid },
+        { head: 'paid', cell: (item) => item.paid },
+        { head: 'last number', cell: (item) => item.lastNumber },
+      ],
+      raffle.items,
+    ),
+  ],
+});

@@ -1,0 +1,59 @@
+import { expect } from '@jest/globals';
+import { expectStatus, type Api } from './api.js';
+import type { CliOptions, CliRun } from './cli.js';
+import { eventually } from './eventually.js';
+
+export interface RaffleStage {
+  readonly api: Api;
+  readonly ended: (exit: number, args: string, options?: CliOptions) => Promise<CliRun>;
+}
+
+/** Long enough to arm the sale and enter it on a busy machine. The other cases run meanwhile. */
+const entriesOpenMs = 20_000;
+
+/** Test cases of the commands about raffles. They share one raffle, whose list closes between them. */
+export function raffleCases(stage: () => RaffleStage): Record<'raffle show' | 'raffle draw', () => Promise<void>> {
+  let begun: Promise<string> | undefined;
+  const raffle = (): Promise<string> => (begun ??= enteredRaffle(stage().api));
+  const out = async (args: string): Promise<string> => (await stage().ended(0, args)).out;
+
+  return {
+    'raffle show': async () => {
+      const [{ api, ended }, id] = [stage(), await raffle()];
+      await eventually(async () => expect(await out(`raffle show ${id}`)).toMatch(/^entries +2$/m));
+      expect(await out(`raffle show ${id}`)).toMatch(new RegExp(`^seed +-$[^]*^${id}-1 +1 +2 +0 +0 +-$`, 'm'));
+      expect(await out(`sale show ${id}`)).toMatch(/^mode +raffle$[^]*^entries close +2.+Z$/m);
+      expect(await out('sale list')).toMatch(new RegExp(`^${id} .* raffle `, 'm'));
+      const race = await api.armedSale([{}]);
+      expect((await ended(1, `raffle show ${race.id}`)).err).toContain('NOT_FOUND');
+    },
+    'raffle draw': async () => {
+      const [{ ended }, id] = [stage(), await raffle()];
+      const draw = `raffle draw ${id} --reason away`;
+      expect((await ended(2, draw)).err).toContain('nobody can prove that the draw was fair');
+      await ended(2, `raffle draw ${id} --yes`);
+      await ended(1, `${draw} --yes`, { roles: ['merchant'] });
+      const patiently = { timeoutMs: 2 * entriesOpenMs };
+      await eventually(async () => expect(await out(`${draw} --yes`)).toContain('drawn without the beacon'), patiently);
+      expect((await ended(1, `${draw} --yes`)).err).toContain('drawn already');
+      await eventually(async () =>
+        expect(await out(`tail ${id} --count 1`)).toMatch(/open 1 .* raffle with 2 entries: drawn without the beacon/),
+      );
+      await eventually(async () => {
+        const report = await out(`report ${id}`);
+        expect(report).toMatch(/^raffle +drawn without the beacon.*\nentries +2$[^]* ENTRIES +LAST NUMBER\n.* 2 +1$/m);
+        expect(report).not.toMatch(/attempts|waiting line/i);
+      });
+    },
+  };
+}
+
+async function enteredRaffle(api: Api): Promise<string> {
+  const entriesCloseAt = new Date(Date.now() + entriesOpenMs).toISOString();
+  const { id, items } = await api.armedSale([{ quota: 1 }], { mode: 'lottery', entriesCloseAt });
+  for (const { token } of [api.buyer(), api.buyer()]) {
+    const entry = { token, body: { itemId: items[0]!.id } };
+    await eventually(async () => expectStatus(200, await api.call('PUT', `/v1/sales/${id}/raffle/entry`, entry)));
+  }
+  return id;
+}
