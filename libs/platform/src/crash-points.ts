@@ -103,6 +103,31 @@ export const crashPoints = {
   },
   'rebuild.before-commit': { service: 'order', means: 'epochs are raised, and not committed' },
   'rebuild.after-commit': { service: 'order', means: 'epochs are raised; the messages are not sent' },
+  'raffle.before-close-commit': {
+    service: 'order',
+    means: 'the list of a raffle has its digest and its round; nothing is committed',
+    hitBy: 'test/drills/raffle.drill-spec.ts',
+  },
+  'raffle.before-draw-commit': {
+    service: 'order',
+    means: 'the entries of a raffle have their numbers; nothing is committed',
+    hitBy: 'test/drills/raffle.drill-spec.ts',
+  },
+  'raffle.before-grant-commit': {
+    service: 'order',
+    means: 'some winners have their orders; nothing is committed',
+    hitBy: 'test/drills/raffle.drill-spec.ts',
+  },
+  'raffle.after-grant-commit': {
+    service: 'order',
+    means: 'some winners have their orders; the next ones do not',
+    hitBy: 'test/drills/raffle.drill-spec.ts',
+  },
+  'raffle.after-tell-commit': {
+    service: 'order',
+    means: 'the result is on its way to some losers, and not to the others',
+    hitBy: 'test/drills/raffle.drill-spec.ts',
+  },
   'archive.after-commit': {
     service: 'order',
     means: 'an ended sale is recorded as archived; its keys are still in Redis',

@@ -27,6 +27,7 @@ import { AddShipments1769000046301 } from './add-shipments.migration.js';
 import { AddOrderReference1767000021001 } from './add-order-reference.migration.js';
 import { AddOutboxOrigin1765000011001 } from './add-outbox-origin.migration.js';
 import { LightenLedgerSeals1766000012001 } from './lighten-ledger-seals.migration.js';
+import { AddRaffles1775000068101 } from './add-raffles.migration.js';
 import { AddSaleArchive1768000023031 } from './add-sale-archive.migration.js';
 import { AddSaleExports1765000009002 } from './add-sale-exports.migration.js';
 import { AddSaleVersions1769000045011 } from './add-sale-versions.migration.js';
@@ -131,4 +132,5 @@ export const migrations = [
   AddShopTerms1775000066401,
   AddUnpaidLimit1775000066601,
   AddSaleResults1775000067401,
+  AddRaffles1775000068101,
 ];

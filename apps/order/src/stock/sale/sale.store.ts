@@ -29,6 +29,8 @@ export interface SaleCopy {
   merchantId: string;
   opensAtMs: number;
   closesAtMs: number;
+  /** Until when a raffle takes entries. Null: the sale is no raffle. */
+  entriesCloseAtMs: number | null;
   paymentWindowMs: number;
   currency: string;
   perAccount: number | null;
@@ -53,7 +55,7 @@ export interface SaleCopy {
 }
 
 export const saleColumns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
-  payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, collect_by_ms::float8 AS "collectByMs", returns, shipping, armed, stock_freed AS "stockFreed", versions,
+  entries_close_at_ms::float8 AS "entriesCloseAtMs", payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, collect_by_ms::float8 AS "collectByMs", returns, shipping, armed, stock_freed AS "stockFreed", versions,
   (SELECT t.terms FROM shop_terms t WHERE t.merchant_id = sale.merchant_id) AS terms,
   (extract(epoch FROM clock_ms()) * 1000)::float8 AS "readAtMs"`;
 
