@@ -11,6 +11,7 @@ import { AddMoves1771000058101 } from './add-moves.migration.js';
 import { AddPaymentDescriptions1772000060401 } from './add-payment-descriptions.migration.js';
 import { AddPaymentPauses1770000047251 } from './add-payment-pauses.migration.js';
 import { AddSaleResults1775000067401 } from './add-sale-results.migration.js';
+import { AddWishSequence1775000068401 } from './add-wish-sequence.migration.js';
 import { AddWishes1769000045001 } from './add-wishes.migration.js';
 import { AllowErasure1768000023021 } from './allow-erasure.migration.js';
 import { AllowPurge1768000026001 } from './allow-purge.migration.js';
@@ -133,4 +134,5 @@ export const migrations = [
   AddUnpaidLimit1775000066601,
   AddSaleResults1775000067401,
   AddRaffles1775000068101,
+  AddWishSequence1775000068401,
 ];

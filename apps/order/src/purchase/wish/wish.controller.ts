@@ -31,15 +31,14 @@ export class WishController {
   /** Refuses a wish that would break a limit, because it would never get units. */
   @Answers('make-wish')
   async make({ saleId, ...wish }: Ask<'make-wish'>): Promise<Answer<'make-wish'>> {
-    return this.database.transaction(async (tx) => {
+    const refusal = await this.database.transaction(async (tx) => {
       const sale = await this.sales.read(tx, saleId);
-      if (!sale) return refuse('SALE_NOT_FOUND', 'There is no such sale.');
-      const refusal = await this.refusal(tx, sale, wish);
-      if (refusal) return refusal;
-      await this.wishes.add(tx, saleId, wish);
-      const made = await this.wishes.find(tx, saleId, wish.accountId);
-      return made ? accept(await this.view(tx, saleId, made)) : refuse('UNAVAILABLE', 'The wish was just removed.');
+      return sale ? this.refusal(tx, sale, wish) : refuse('SALE_NOT_FOUND', 'There is no such sale.');
     });
+    if (refusal) return refusal;
+    await this.wishes.add(this.database, saleId, wish);
+    const made = await this.wishes.find(this.database, saleId, wish.accountId);
+    return made ? accept(await this.view(saleId, made)) : refuse('UNAVAILABLE', 'The wish was just removed.');
   }
 
   @Answers('get-wish')
@@ -47,7 +46,7 @@ export class WishController {
     const wish = await this.wishes.find(this.database, saleId, accountId);
     if (!wish) return refuse('NOT_FOUND', 'You have no wish in this sale.');
     const order = wish.rid === null ? null : await this.wishes.orderOf(this.database, saleId, wish.rid);
-    return accept({ wish: await this.view(this.database, saleId, wish), order });
+    return accept({ wish: await this.view(saleId, wish), order });
   }
 
   @Answers('remove-wish')
@@ -84,12 +83,12 @@ export class WishController {
     return ofAddress + total > sale.perIp ? limitReached(sale.perIp, 'ip') : null;
   }
 
-  private async view(from: Transaction | Database, saleId: string, wish: StoredWish): Promise<WishView> {
+  private async view(saleId: string, wish: StoredWish): Promise<WishView> {
     return {
       saleId,
       items: wish.items,
       state: wish.rid === null ? 'WAITING' : 'SERVED',
-      place: wish.rid === null ? await this.wishes.placeOf(from, saleId, wish) : null,
+      place: wish.rid === null ? await this.wishes.placeOf(this.database, saleId, wish) : null,
       reservationId: wish.rid,
       madeAt: isoTime(wish.madeAt.getTime()),
     };

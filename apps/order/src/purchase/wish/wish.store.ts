@@ -30,17 +30,21 @@ const ofPerson = `sale_id = $1 AND ${personSql('account_id')} = $2`;
 export class WishStore {
   /**
    * Adds a wish, unless this person has the same one already. A wish for other items takes the place of the earlier one,
-   * and goes to the end.
+   * and goes to the end. The wishes of a sale commit in the order of their numbers, so that none is served while a lower one
+   * is not visible yet. Call it outside of a transaction: then the next wish waits only for one statement.
    */
-  async add(tx: Transaction, saleId: string, { accountId, ipHash, items }: Omit<Wish, 'number'>): Promise<void> {
-    await tx.query(`DELETE FROM wish WHERE ${ofPerson} AND rid IS NULL AND items <> $3`, [
-      saleId,
-      personOf(accountId),
-      JSON.stringify(items),
-    ]);
-    await tx.query(
-      'INSERT INTO wish (sale_id, account_id, ip_hash, items, item_id) VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING',
-      [saleId, accountId, ipHash, JSON.stringify(items), items[0]!.itemId],
+  async add(
+    to: Transaction | Database,
+    saleId: string,
+    { accountId, ipHash, items }: Omit<Wish, 'number'>,
+  ): Promise<void> {
+    // Each part reads the one before it, which fixes their order.
+    await to.query(
+      `WITH turn AS (SELECT pg_advisory_xact_lock(hashtextextended('wish ' || $1, 0))),
+         earlier AS (DELETE FROM wish USING turn WHERE ${ofPerson} AND rid IS NULL AND items <> $3 RETURNING number)
+       INSERT INTO wish (sale_id, items, account_id, ip_hash, item_id, in_sequence)
+       SELECT $1, $3, $4, $5, $6, true FROM turn, (SELECT count(*) FROM earlier) AS deleted WHERE deleted.count >= 0 ON CONFLICT DO NOTHING`,
+      [saleId, personOf(accountId), JSON.stringify(items), accountId, ipHash, items[0]!.itemId],
     );
   }
 
