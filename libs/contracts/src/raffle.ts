@@ -33,7 +33,7 @@ export function raffleDigest(sorted: Iterable<ListedEntry>): string {
 }
 
 /**
- * The ticket of an entry, hex. The order service computes the same in SQL, and tools/verify.mjs from an export.
+ * The ticket of an entry, hex. tools/verify.mjs computes the same from an export.
  * @param key the `drawKey` of the raffle
  */
 export const raffleTicket = (key: string, pseudonym: string): string => hash('sha256', `${key}\n${pseudonym}`, 'hex');
