@@ -7,8 +7,8 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 // The second format adds orders that cost nothing, and orders of which only some units were written off. The third one adds items whose
-// price has changed, the fourth one a shipping fee.
-const formats = [1, 2, 3, 4].map((number) => `floodgate-certificate/${number}`);
+// price has changed, the fourth one a shipping fee, the fifth one a raffle.
+const formats = [1, 2, 3, 4, 5].map((number) => `floodgate-certificate/${number}`);
 const fileNames = ['ledger.ndjson', 'orders.ndjson', 'payments.ndjson'];
 const findingsMax = 100;
 const soldStates = ['PAID', 'FULFILLED', 'REFUNDING'];
@@ -17,8 +17,10 @@ const quicknet = {
   hash: '52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971',
   publicKey:
     '83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb90022d3e760183c8c4b450b6a0a6c3ac6a5776a2d1064510d1fec758c921cc22b0e17e63aaf4bcb5ed66304de9cf809bd274ca73bab4af5a6e9c76a4bc09e76eae8991ef5ece45a',
+  timeOf: (round) => (1_692_803_367 + (round - 1) * 3) * 1_000,
 };
 const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+const singular = (file) => file.replace('ies.', 'y.').replace(/((?<=sh|ss)es|s)?\.ndjson/, '');
 const sha256 = (text) => createHash('sha256').update(text).digest('hex');
 
 /** Thrown if the export cannot be read, so no verification is possible. */
@@ -27,8 +29,9 @@ class Unreadable extends Error {}
 /**
  * Verifies the export in `dir`. `earlier` is the file of an older certificate of the same sale. `sessions` are the folders with exports
  * of other sessions of its activity.
- * @returns {Promise<{ findings: string[], certificate: object, fates: object[], draw: string | null, versions: string[] }>} `draw` says
- * what decided the draw of the waiting line, `versions` how many orders have seen each version of the sale
+ * @returns {Promise<{ findings: string[], certificate: object, fates: object[], draw: string | null, versions: string[], notes: string[] }>}
+ * `draw` says what decided the draw of the waiting line, `versions` how many orders have seen each version of the sale, and `notes` what
+ * the check of a raffle or a waitlist relies on
  */
 export async function verify(dir, earlier = null, sessions = []) {
   const findings = [];
@@ -62,11 +65,13 @@ export async function verify(dir, earlier = null, sessions = []) {
   await checkPasses({ dir, certificate, stocked: ledger.stocked }, sessions, report);
   if (certificate.files['line.ndjson']) await checkLine(dir, certificate, report);
   const draw = certificate.line ? await checkBeacon(certificate.line, report) : null;
-  return { findings, certificate, fates: ledger.fates(), draw, versions: versionsSeen(certificate, orders) };
+  const notes = [...(await checkRaffle(dir, ledger, report)), ...(await checkWaitlist(dir, ledger, report))];
+  return { findings, certificate, fates: ledger.fates(), draw, versions: versionsSeen(certificate, orders), notes };
 }
 
 /** Replays the ledger. After each entry it checks the hash chain, and the units of the item in its lane. */
 class Ledger {
+  /** The units of each order. `first` is the number of its first entry. */
   operations = new Map();
   /** The units that each operation has put in, or taken out. */
   stocked = new Map();
@@ -126,7 +131,7 @@ class Ledger {
    * once. Returns false if the entry is not allowed.
    */
   #operate({ number, lane, operationId, itemId, entry, quantity }, units) {
-    const operation = this.operations.get(operationId) ?? { lane, items: new Map() };
+    const operation = this.operations.get(operationId) ?? { lane, first: number, items: new Map() };
     this.operations.set(operationId, operation);
     const before = operation.items.get(itemId);
     const isAllowed = {
@@ -432,6 +437,154 @@ async function checkLine(dir, certificate, report) {
     report(`the list of the draw is not the one that was published: ${inDraw} accounts, ${draw.joined} were in it`);
 }
 
+/** Checks a raffle as far as it has come: its list, its draw, and who got its units. Returns notes for the reader. */
+async function checkRaffle(dir, ledger, report) {
+  const { certificate, earlier } = ledger;
+  const { raffle } = certificate;
+  for (const name of ['seedHash', 'closedAt', 'digest', 'round', 'key']) {
+    const known = earlier?.raffle?.[name];
+    if (known && JSON.stringify(known) !== JSON.stringify(raffle?.[name]))
+      report(`the raffle has another ${name} than in the earlier certificate`);
+  }
+  if (!raffle && certificate.format !== formats[4]) return [];
+  if (!raffle) throw new Unreadable('the certificate lacks its raffle');
+  const entries = await readEntries(dir, certificate, report);
+  const size = `raffle of ${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}`;
+  checkWinners(entries, ledger, report);
+  if (!raffle.key) {
+    if (entries.some(({ number, orderId }) => number !== null || orderId !== null))
+      report('an entry has a number or an order before the draw');
+    return [`${size}: ${raffle.digest ? `list ${raffle.digest}, not drawn yet` : 'the list is not closed yet'}`];
+  }
+  checkKey(raffle, report);
+  const drawn = inDrawnOrder(entries, raffle.key, report).filter(({ out, orderId }) => !out || orderId !== null);
+  checkSequence('number', drawn, ledger, report);
+  const beacon = raffle.beacon
+    ? await checkBeacon(raffle, report)
+    : 'an operator let the draw go ahead WITHOUT the public beacon, so it cannot be proven';
+  return [
+    `${size}, list ${raffle.digest}, closed at ${raffle.closedAt}, hash of the seed ${raffle.seedHash}: ${beacon}`,
+    `entries that are out, taken on trust: ${outByReason(entries, ledger)}`,
+  ];
+}
+
+/** Reads the entries of a raffle, and compares them with the list that was published at the closing. */
+async function readEntries(dir, certificate, report) {
+  const { digest, entries: count, key } = certificate.raffle;
+  const list = createHash('sha256');
+  const wants = new Map(certificate.items.map(({ itemId }) => [itemId, [{ itemId, quantity: 1 }]]));
+  const entries = [];
+  const take = ({ account, itemId, number, orderId, out }) => {
+    const line = `${account} ${itemId}\n`;
+    // Otherwise one entry could contain the line of another one.
+    if (!/^[0-9a-f]{32} \S+\n$/.test(line) || !wants.has(itemId))
+      return report(`entry ${account} of the raffle is not of an account and an item of the sale`);
+    if (account <= entries.at(-1)?.account)
+      report(`entry ${account} of the raffle is there twice, or not in its place`);
+    list.update(line);
+    entries.push({ account, items: wants.get(itemId), number, orderId, out });
+  };
+  if (certificate.files['entries.ndjson']) await readLines(dir, certificate, 'entries.ndjson', report, take);
+  if ((digest || key) && (entries.length !== count || list.digest('hex') !== digest))
+    report(`the list of the raffle is not the one that was published: ${entries.length} entries, ${count} were in it`);
+  return entries;
+}
+
+/** Checks that the seed was fixed before the entries, and the beacon's round after them. */
+function checkKey({ entriesCloseAt, closedAt, digest, round, seed, seedHash, beacon, key }, report) {
+  if (!/^[0-9a-f]{64}$/.test(seed) || sha256(Buffer.from(seed, 'hex')) !== seedHash)
+    report('the seed of the raffle does not have the hash that was published');
+  if (key !== sha256(`${seed}\n${digest}\n${beacon?.randomness ?? ''}`))
+    report('the key of the raffle does not follow from its seed, its list and the beacon');
+  if (!beacon) return;
+  if (beacon.chain !== round?.chain || beacon.round !== round.round)
+    return report(`the raffle was drawn with round ${beacon.round}, which was not named at the closing`);
+  const publishedAt = round.chain === quicknet.hash ? quicknet.timeOf(round.round) : Date.parse(round.at);
+  if (![entriesCloseAt, closedAt].every((time) => publishedAt > Date.parse(time)))
+    report(`round ${round.round} of the beacon was known before the list of the raffle was closed`);
+}
+
+/** The entries by their numbers. These are right if each is there once, and a lower number always has a smaller ticket. */
+function inDrawnOrder(entries, key, report) {
+  const places = Array.from(entries, () => null);
+  for (const entry of entries)
+    if (Number.isInteger(entry.number) && places[entry.number - 1] === null) places[entry.number - 1] = entry;
+    else report(`entry ${entry.account} of the raffle has number ${entry.number}, which is taken or does not exist`);
+  const drawn = places.filter((entry) => entry !== null);
+  let last = '';
+  for (const { account, number } of drawn) {
+    const ticket = sha256(`${key}\n${account}`);
+    if (ticket <= last) report(`number ${number} of the raffle has a smaller ticket than the number before it`);
+    last = ticket;
+  }
+  return drawn;
+}
+
+/** Checks that each order with units belongs to an entry of the same account. */
+function checkWinners(entries, { orders, operations }, report) {
+  const won = new Set();
+  for (const { account, orderId } of entries) {
+    if (!orders.has(orderId)) continue;
+    won.add(orderId);
+    if (orders.get(orderId).account !== account)
+      report(`order ${orderId} is not of the account of its entry ${account}`);
+  }
+  for (const id of operations.keys()) if (!won.has(id)) report(`order ${id} got units without an entry in the raffle`);
+}
+
+/** How many entries or wishes could not buy, by reason. `refused`: its order got no units. */
+function outByReason(entries, { operations }) {
+  const counts = new Map();
+  for (const { out, orderId } of entries) {
+    const reason = orderId === null ? out : !operations.has(orderId) && 'refused';
+    if (reason) counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  }
+  return [...counts].map(([reason, count]) => `${count} ${reason}`).join(', ') || 'none';
+}
+
+/** Checks who got the units of a waitlist. Returns notes for the reader. */
+async function checkWaitlist(dir, ledger, report) {
+  if (!ledger.certificate.files['wishes.ndjson']) return [];
+  const wishes = [];
+  await readLines(dir, ledger.certificate, 'wishes.ndjson', report, ({ number, items, orderId }) => {
+    if (number !== wishes.length + 1) report(`wish ${number} stands in place ${wishes.length + 1} of the waitlist`);
+    wishes.push({ number, items, orderId });
+  });
+  checkSequence('wish', wishes, ledger, report);
+  return [`waitlist of ${wishes.length}, without deleted wishes; out, taken on trust: ${outByReason(wishes, ledger)}`];
+}
+
+/**
+ * Checks a raffle or a waitlist: nobody got units while a lower number waited that these units would have satisfied. The ledger's order
+ * decides, not a clock. A claim waits until its order holds units; if its order was refused, it is left out.
+ * @param claims `{ number, items, orderId }`, lowest number first
+ */
+function checkSequence(noun, claims, { orders, operations }, report) {
+  /** Of all claims so far that want the same units, the one that waited longest: by first item, then by these units. */
+  const longest = new Map();
+  const served = new Set();
+  for (const { number, items, orderId } of claims) {
+    if (orderId !== null) {
+      const ordered = orders.get(orderId)?.items ?? [];
+      if (served.has(orderId) || !covers(ordered, items) || !covers(items, ordered))
+        report(`${noun} ${number} has order ${orderId}, which is missing, is another one's, or is of other units`);
+      served.add(orderId);
+      if (!operations.has(orderId)) continue;
+    }
+    const turn = operations.get(orderId)?.first ?? Infinity;
+    const lower = orderId === null ? [] : items.flatMap(({ itemId }) => [...(longest.get(itemId)?.values() ?? [])]);
+    const passed = lower.find((other) => other.turn > turn && covers(items, other.items));
+    if (passed) report(`entry ${turn} of the ledger serves ${noun} ${number}, while ${noun} ${passed.number} waited`);
+    const [{ itemId }, units] = [items[0], JSON.stringify(items)];
+    if (!longest.has(itemId)) longest.set(itemId, new Map());
+    if (turn > (longest.get(itemId).get(units)?.turn ?? 0)) longest.get(itemId).set(units, { number, items, turn });
+  }
+}
+
+/** Whether `units` contain all of `wanted`. */
+const covers = (units, wanted) =>
+  wanted.every(({ itemId, quantity }) => units.some((item) => item.itemId === itemId && item.quantity >= quantity));
+
 /** Checks the round of the public beacon in the draw; its signature only if the package @noble/curves can be found. */
 async function checkBeacon({ beacon }, report) {
   if (!beacon) return 'without a public beacon, so it cannot be proven';
@@ -533,15 +686,16 @@ async function main(args) {
     args[0].startsWith('-')
   )
     throw new Unreadable('say what: node verify.mjs DIR [--earlier CERTIFICATE] [--with DIR]');
-  const { findings, certificate, fates, draw, versions } = await verify(args[0], earlier[0], sessions);
+  const { findings, certificate, fates, draw, versions, notes } = await verify(args[0], earlier[0], sessions);
   const lines = Object.entries(certificate.files).map(
-    ([name, { lines }]) => `${lines} ${name.replace(lines === 1 ? /s?\.ndjson/ : '.ndjson', '')}`,
+    ([name, { lines }]) => `${lines} ${lines === 1 ? singular(name) : name.replace('.ndjson', '')}`,
   );
   console.log(
     `sale ${certificate.saleId} as of ${certificate.exportedAt}: ${lines.join(', ')}; chain head ${certificate.chain.head}`,
   );
   if (draw)
     console.log(`draw of ${counted(certificate.line.joined, 'account')}, list ${certificate.line.digest}: ${draw}`);
+  for (const note of notes) console.log(note);
   if (versions.length > 0) console.log(versions.join(', '));
   for (const { itemId, stock, free, held, sold, burned } of fates.slice(0, 40))
     console.log(`${itemId}: ${stock} units put in = ${free} free + ${held} held + ${sold} sold + ${burned} burned`);

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { copyFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Answer, View } from '@floodgate/contracts';
@@ -15,6 +15,9 @@ export interface Export {
   ledger: Row[];
   orders: Row[];
   payments: Row[];
+  /** These two are empty if the export has no such file. */
+  entries: Row[];
+  wishes: Row[];
   certificate: Row;
 }
 /** One order in each state that an export can contain. */
@@ -81,11 +84,14 @@ export class SaleExportHarness {
       ledger: linesOf(dir, 'ledger.ndjson'),
       orders: linesOf(dir, 'orders.ndjson'),
       payments: linesOf(dir, 'payments.ndjson'),
+      entries: linesOf(dir, 'entries.ndjson'),
+      wishes: linesOf(dir, 'wishes.ndjson'),
       certificate: JSON.parse(readFileSync(path.join(dir, 'certificate.json'), 'utf8')) as Row,
     };
     change(made);
     if (chained) chainAgain(made);
-    for (const name of ['ledger', 'orders', 'payments'] as const) {
+    for (const name of ['ledger', 'orders', 'payments', 'entries', 'wishes'] as const) {
+      if (!existsSync(path.join(dir, `${name}.ndjson`))) continue;
       const text = made[name].map((row) => `${JSON.stringify(row)}\n`).join('');
       writeFileSync(path.join(dir, `${name}.ndjson`), text);
       if (mended)
@@ -139,9 +145,9 @@ export async function payOrder(at: OrderHarness, placed: Placed): Promise<void> 
 }
 
 export const linesOf = (dir: string, file: string): Row[] =>
-  readFileSync(path.join(dir, file), 'utf8')
-    .trimEnd()
+  (existsSync(path.join(dir, file)) ? readFileSync(path.join(dir, file), 'utf8') : '')
     .split('\n')
+    .filter((line) => line !== '')
     .map((line) => JSON.parse(line) as Row);
 
 async function exportTo(root: string, at: OrderHarness, saleId: string): Promise<string> {

@@ -1,4 +1,4 @@
-import type { View } from '@floodgate/contracts';
+import type { BeaconRound, View } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { moneySql, takenSql } from '../../purchase/money/payment-money.js';
@@ -25,14 +25,26 @@ export interface SalePolicy extends SaleCopy {
   ridSecret: string;
 }
 
+/** How far a raffle has come. What has not happened yet is null. */
+export interface RaffleRecord {
+  entriesCloseAtMs: number;
+  closedAt: Date | null;
+  entries: number | null;
+  digest: string | null;
+  round: { chain: string; round: number; atMs: number } | null;
+  drawnAt: Date | null;
+  beacon: BeaconRound | null;
+}
+
 /** The rows of each file, in the file's order. `$1` is the sale. */
 const sources = {
   ledger: `SELECT s.number, e.lane, e.operation_id AS "operationId", e.item_id AS "itemId", e.entry, e.quantity, e.free_after AS "freeAfter", e.at, s.hash
     FROM ledger_seal s JOIN ledger e USING (sale_id, seq) WHERE s.sale_id = $1 ORDER BY s.number`,
   orders: `SELECT rid AS id, lane, account_id AS "accountId", items, state, reason, amount::float8 AS amount, currency, number::float8 AS number, version,
       reserved_at AS "reservedAt", created_at AS "createdAt", paid_at AS "paidAt", missing, CASE WHEN NOT w.got_kept_units THEN w.made_at END AS "wishedAt",
-      CASE WHEN w.got_kept_units THEN w.made_at END AS "waitedSince", shipping::float8 AS shipping
+      CASE WHEN w.got_kept_units THEN w.made_at END AS "waitedSince", shipping::float8 AS shipping, e.pseudonym AS "erasedWinner"
     FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, got_kept_units FROM wish WHERE sale_id = $1 AND rid IS NOT NULL) AS w ON w.wished = o.rid
+      LEFT JOIN (SELECT rid AS won, pseudonym FROM raffle_entry WHERE sale_id = $1 AND rid IS NOT NULL AND mailbox IS NULL) AS e ON e.won = o.rid
     WHERE sale_id = $1 ORDER BY rid`,
   payments: `SELECT p.payment_id AS id, p.rid AS "orderId", p.provider, p.amount::float8 AS amount, p.currency, p.state, p.pays AS "isOrders",
       EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.state = 'WAITING')
@@ -47,6 +59,11 @@ const sources = {
       CASE WHEN v.cause = 'refund' THEN (SELECT ${takenSql} FROM payment p WHERE p.sale_id = v.sale_id AND p.rid = v.rid AND p.pays) END AS taken
     FROM order_move v WHERE v.sale_id = $1 ORDER BY v.rid, v.number, v.item_id, v.at, v.cause_id`,
   passes: passesSql,
+  entries: `SELECT pseudonym AS account, item_id AS "itemId", number, rid AS "orderId", out_reason AS out
+    FROM raffle_entry WHERE sale_id = $1 ORDER BY pseudonym`,
+  // The numbers of wishes count through all sales, so the export has their places.
+  wishes: `SELECT row_number() OVER (ORDER BY w.number)::int AS number, items, made_at AS "madeAt", rid AS "orderId"
+    FROM wish w WHERE sale_id = $1 AND in_sequence ORDER BY w.number`,
 } as const;
 export type ExportSource = keyof typeof sources;
 /** The columns of one row. */
@@ -78,6 +95,16 @@ export class ExportStore {
       [saleId],
     );
     return rows.length > 0;
+  }
+
+  /** Null: the sale is no raffle. */
+  async raffle(tx: Transaction, saleId: string): Promise<RaffleRecord | null> {
+    const [raffle] = await tx.query<RaffleRecord>(
+      `SELECT s.entries_close_at_ms::float8 AS "entriesCloseAtMs", r.closed_at AS "closedAt", r.entries, r.digest, r.round, r.drawn_at AS "drawnAt", r.beacon
+       FROM sale s JOIN raffle r USING (sale_id) WHERE sale_id = $1`,
+      [saleId],
+    );
+    return raffle ?? null;
   }
 
   async items(tx: Transaction, saleId: string): Promise<ItemUnits[]> {

@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { drawKey, drawnNumber, drawSeed, pseudonymOf, type Draw, type View } from '@floodgate/contracts';
+import { drawKey, drawnNumber, drawSeed, pseudonymOf, seedHash, type Draw, type View } from '@floodgate/contracts';
 import { Database, isoTime, type Transaction, type TransactionOptions } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chunks } from '../../common/chunks.js';
@@ -7,20 +7,29 @@ import type { SaleVersion } from '../../stock/sale/sale-versions.js';
 import { Standby, type CaughtUp } from '../standby/standby.js';
 import { WaitingLineStore } from '../waiting-line/waiting-line.store.js';
 import { genesisHash } from './entry-hash.js';
-import { ExportStore, type ExportRow, type ExportSource, type ItemUnits, type SalePolicy } from './export.store.js';
+import {
+  ExportStore,
+  type ExportRow,
+  type ExportSource,
+  type ItemUnits,
+  type RaffleRecord,
+  type SalePolicy,
+} from './export.store.js';
 import { sealedAtOnceMax, SealStore, type ChainHead, type SealedEntry } from './seal.store.js';
 
 /**
  * The format of the certificate and the files. A verifier must refuse formats that it does not know. The later ones are used
  * only where they are needed, so that an old copy of the verifier accepts all other sales. The third one has several prices of an item,
- * the fourth one a shipping fee.
+ * the fourth one a shipping fee, the fifth one a raffle.
  */
 const formats = {
   first: 'floodgate-certificate/1',
   second: 'floodgate-certificate/2',
   third: 'floodgate-certificate/3',
   fourth: 'floodgate-certificate/4',
+  fifth: 'floodgate-certificate/5',
 } as const;
+export const wishesFile = 'wishes.ndjson';
 const files = {
   ledger: 'ledger.ndjson',
   orders: 'orders.ndjson',
@@ -28,9 +37,11 @@ const files = {
   line: 'line.ndjson',
   moves: 'moves.ndjson',
   passes: 'passes.ndjson',
+  entries: 'entries.ndjson',
+  wishes: wishesFile,
 } as const satisfies Record<ExportSource, string>;
 /** An export has these files only if they have lines. Verifiers that do not know them skip them. */
-const optional: readonly ExportSource[] = ['line', 'moves', 'passes'];
+const optional: readonly ExportSource[] = ['line', 'moves', 'passes', 'entries', 'wishes'];
 /** Lines per page: about 100 kB, a size that the broker handles well. */
 const linesAtOnce = 500;
 
@@ -131,11 +142,17 @@ export class SaleExporter {
       digests[file] = digest;
     }
     const [items, head] = [await this.store.items(tx, saleId), latest.at(-1) ?? (await this.seals.head(tx, saleId))];
-    const isRepriced = policy.versions?.some(({ prices }) => Object.keys(prices).length > 0) ?? false;
-    const isSecond = !isRepriced && (await this.store.needsSecondFormat(tx, saleId));
-    const format = formats[feeOf(policy) ? 'fourth' : isRepriced ? 'third' : isSecond ? 'second' : 'first'];
+    const record = await this.store.raffle(tx, saleId);
+    const format = formats[record ? 'fifth' : await this.formatOfRace(tx, policy)];
+    const raffle = record && { raffle: shownRaffle(record, drawSeed(policy.ridSecret)) };
     const line = toKey && { line: { ...toKey, seed: drawSeed(policy.ridSecret) } };
-    return { format, ...certificate(policy, items, head, digests), ...line };
+    return { format, ...certificate(policy, items, head, digests), ...line, ...raffle };
+  }
+
+  private async formatOfRace(tx: Transaction, policy: SalePolicy): Promise<keyof typeof formats> {
+    if (feeOf(policy)) return 'fourth';
+    if (policy.versions?.some(({ prices }) => Object.keys(prices).length > 0)) return 'third';
+    return (await this.store.needsSecondFormat(tx, policy.saleId)) ? 'second' : 'first';
   }
 
   /** Stores the export that `certify` makes, in one transaction. False: no such sale. */
@@ -186,12 +203,43 @@ function numbered({ account, inDraw, number }: ExportRow, draw: (Draw & { key: s
   return { account, drawn, arrived: number };
 }
 
+/** The seed stays secret until the draw: with it, an entrant could compute the numbers of a draw without the beacon. */
+function shownRaffle(
+  { entriesCloseAtMs, closedAt, entries, digest, round, drawnAt, beacon }: RaffleRecord,
+  seed: string,
+): object {
+  const isDrawn = drawnAt !== null && digest !== null;
+  return {
+    entriesCloseAt: isoTime(entriesCloseAtMs),
+    seedHash: seedHash(seed),
+    closedAt,
+    entries,
+    digest,
+    round: round && { chain: round.chain, round: round.round, at: isoTime(round.atMs) },
+    drawnAt,
+    seed: isDrawn ? seed : null,
+    beacon: isDrawn ? beacon : null,
+    key: isDrawn ? drawKey(seed, { digest, beacon }) : null,
+  };
+}
+
 /**
  * A row in its exported form. The account is replaced by a pseudonym that is the same in the whole sale, and that only
- * the sale's secret connects to the account.
+ * the sale's secret connects to the account. The order of a raffle keeps the pseudonym of its entry after an erasure.
  */
 function shown(
-  { accountId, missing, wishedAt, waitedSince, refunded, taken, shipping, shippingRefunded, ...row }: ExportRow,
+  {
+    accountId,
+    erasedWinner,
+    missing,
+    wishedAt,
+    waitedSince,
+    refunded,
+    taken,
+    shipping,
+    shippingRefunded,
+    ...row
+  }: ExportRow,
   { ridSecret }: SalePolicy,
 ): Record<string, unknown> {
   // Exports of earlier releases do not have these members, and a purge compares exports byte by byte.
@@ -208,7 +256,7 @@ function shown(
     ...(wishedAt ? { wishedAt } : {}),
     ...(waitedSince ? { waitedSince } : {}),
     ...(shipping ? { shipping } : {}),
-    account: pseudonymOf(ridSecret, accountId),
+    account: erasedWinner ?? pseudonymOf(ridSecret, accountId),
   };
 }
 

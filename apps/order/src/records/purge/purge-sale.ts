@@ -14,7 +14,7 @@ import { unsettledOfSale } from '../../delivery/partner/account/unsettled.js';
 import { lockAllLanes } from '../../stock/ledger/lane-stock.js';
 import { findPurge } from '../../stock/sale/sale-purge.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
-import { SaleExporter, type Certificate } from '../proof/sale.exporter.js';
+import { SaleExporter, wishesFile, type Certificate } from '../proof/sale.exporter.js';
 import { refuseUnfinished, unfinishedOrders } from '../unfinished-orders.js';
 import { PurgeStore } from './purge.store.js';
 
@@ -77,12 +77,16 @@ const refuseUnsettled = (orders: readonly string[]): Refusal =>
 const hasChain = ({ chain }: Pick<SaleProof, 'chain'>, { entries, head }: SaleProof['chain']): boolean =>
   chain.entries === entries && chain.head === head;
 
-/** Whether an export has the same files, byte for byte, as one that is made now. */
+/**
+ * Whether an export has the same files, byte for byte, as one that is made now. Its wishes may differ: those that still wait are deleted
+ * when the sale leaves Redis, so an earlier export proves more.
+ */
 function proves(proof: SaleProof, { chain, files }: Certificate): boolean {
-  const names = Object.keys(files);
+  const compared = (all: object): string[] => Object.keys(all).filter((name) => name !== wishesFile);
+  const names = compared(files);
   return (
     hasChain(proof, chain) &&
-    Object.keys(proof.files).length === names.length &&
+    compared(proof.files).length === names.length &&
     names.every((name) => proof.files[name]?.sha256 === files[name]!.sha256)
   );
 }
