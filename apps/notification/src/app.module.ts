@@ -5,6 +5,7 @@ import { AlertIntake } from './alerts/alert.intake.js';
 import { DeliveryController } from './alerts/delivery.controller.js';
 import { Runbooks } from './alerts/runbooks.js';
 import { WatchdogJob } from './alerts/watchdog.job.js';
+import { BulkSender } from './channels/bulk-sender.js';
 import { Channel } from './channels/channel.js';
 import { LogChannel } from './channels/log.channel.js';
 import { MailChannel } from './channels/mail.channel.js';
@@ -30,8 +31,12 @@ import { Pickup1770000047000 } from './migrations/1770000047000-pickup.migration
 import { LoginCode1775000066100 } from './migrations/1775000066100-login-code.migration.js';
 import { Reminder1775000066500 } from './migrations/1775000066500-reminder.migration.js';
 import { Translation1775000066700 } from './migrations/1775000066700-translation.migration.js';
+import { RaffleMail1775000068300 } from './migrations/1775000068300-raffle-mail.migration.js';
 import { MovedSaleJob } from './moved/moved-sale.job.js';
 import { MovedSaleStore } from './moved/moved-sale.store.js';
+import { RaffleMailQueue } from './raffle/raffle-mail.queue.js';
+import { RaffleMailer } from './raffle/raffle.mailer.js';
+import { TellEntrantsConsumer } from './raffle/tell-entrants.consumer.js';
 import { ReminderController } from './remind/reminder.controller.js';
 import { ReminderJob } from './remind/reminder.job.js';
 import { ReminderMailer } from './remind/reminder.mailer.js';
@@ -77,12 +82,14 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
     LoginCode1775000066100,
     Reminder1775000066500,
     Translation1775000066700,
+    RaffleMail1775000068300,
   ],
   applicationName: 'notification',
 };
 
 const controllers = [
   TellBuyerConsumer,
+  TellEntrantsConsumer,
   ConfirmWithdrawalConsumer,
   BuyerDataController,
   ContactController,
@@ -96,6 +103,7 @@ const controllers = [
 
 /** The providers that need no setting. */
 const providers = [
+  BulkSender,
   BuyerMessageStore,
   ContactStore,
   DeliverJob,
@@ -105,6 +113,8 @@ const providers = [
   LoginMails,
   MovedSaleJob,
   MovedSaleStore,
+  RaffleMailer,
+  RaffleMailQueue,
   ReminderJob,
   ReminderMailer,
   ReminderQueue,

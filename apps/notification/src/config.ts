@@ -96,18 +96,18 @@ export const configSchema = z
     ORDER_LINK: z.url({ protocol: /^https?$/ }).optional(),
     /**
      * The gateway's address for buyers, such as `https://shop.example.com`. With it and `BUYER_MAIL`, buyers can ask for
-     * reminders; the link that stops one leads here.
+     * reminders, and entrants of a raffle who have not won get their results by mail. The link that stops a reminder leads here.
      */
     PUBLIC_URL: z.url({ protocol: /^https?$/ }).optional(),
     /**
-     * The page of a sale in reminders, for shops that embed their sales. `{saleId}` in it is replaced.
+     * The page of a sale in reminders and in the results of raffles, for shops that embed their sales. `{saleId}` in it is replaced.
      * @default `/sale/{saleId}` at `PUBLIC_URL`
      */
     REMINDER_LINK: z.url({ protocol: /^https?$/ }).optional(),
     /**
      * The pace of reminders, for all instances and sales together. Choose less than the mail server takes: the pace decides how
      * early a long list begins, and a list that is behind leaves as fast as possible. Reminders use half of `SMTP_CONNECTIONS`, and at
-     * least one.
+     * least one. The mails to entrants of a raffle who have not won leave at the same pace, for each raffle.
      * @default `10`
      */
     REMINDERS_PER_SECOND: z.coerce.number().min(0.1).max(10_000).optional(),

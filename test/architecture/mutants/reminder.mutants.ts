@@ -54,7 +54,7 @@ export const reminderMutants: readonly Mutant[] = [
     name: 'reminders-before-orders',
     guard: 'reminders pause while mails about orders queue up',
     file: 'apps/notification/src/remind/reminder.queue.ts',
-    find: ' AND (${ordersQueueUp}) IS NOT TRUE',
+    find: ' AND (${ordersQueueUpSql}) IS NOT TRUE',
     replace: '',
     test: {
       path: 'apps/notification/src/remind/reminder.int-spec.ts',

@@ -1,4 +1,5 @@
 import type { MessageLanguage } from '@floodgate/contracts';
+import type { RaffleNews } from '../raffle/raffle.letter.js';
 import type { LetterKind, SaleNews } from '../tell-buyer/letter-texts.js';
 import type { Letter } from '../tell-buyer/letter.js';
 
@@ -6,7 +7,13 @@ export interface BuyerMessage {
   /** The reservation that it is about, or an id of its own. */
   rid: string;
   /** A buyer gets one message of each kind about an order. An order can have several partial refunds, so theirs has the refund's id. A corrected tracking number is told, too. */
-  kind: LetterKind | SaleNews['kind'] | `part-refunded ${string}` | `shipped ${string}` | `buyer-withdrew ${number}`;
+  kind:
+    | LetterKind
+    | SaleNews['kind']
+    | RaffleNews['kind']
+    | `part-refunded ${string}`
+    | `shipped ${string}`
+    | `buyer-withdrew ${number}`;
   accountId: string;
   language: MessageLanguage;
   /** The address in the buyer's tokens; null if none is known. */

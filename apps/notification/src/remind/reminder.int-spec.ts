@@ -7,12 +7,10 @@ import { Controller, Module } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { MovedSaleJob } from '../moved/moved-sale.job.js';
 import { SaleStore } from '../sale/sale.store.js';
-import { Settings } from '../settings.js';
 import { MailServer } from '../support/mail.server.js';
 import { ContactStore } from '../tell-buyer/contact.store.js';
 import { DeliverJob } from '../tell-buyer/deliver.job.js';
 import { ReminderJob } from './reminder.job.js';
-import { ReminderMailer } from './reminder.mailer.js';
 import { ReminderQueue } from './reminder.queue.js';
 
 @Controller()
@@ -210,8 +208,7 @@ describe('a sale that changes after the reminder', () => {
 describe('many reminders', () => {
   it('are sent once each by two instances', async () => {
     await (await aSale(10)).fill(30);
-    const other = new ReminderJob(service.get(ReminderQueue), service.get(ReminderMailer), service.get(Settings));
-    await Promise.all([run(), other.run(neverStopping)]);
+    await Promise.all([run(), run()]);
     expect([server.mails.length, new Set(server.mails.map(({ to }) => to[0])).size]).toEqual([30, 30]);
   });
 

@@ -1,96 +1,65 @@
-import { backOffDelay, createLogger, errorText, InfrastructureError, Job } from '@floodgate/platform';
+import { Job } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { ChannelAwayError, MessageRefusedError } from '../channels/channel.js';
+import { BulkSender, type BulkMail } from '../channels/bulk-sender.js';
+import { RaffleMailer } from '../raffle/raffle.mailer.js';
 import { Settings } from '../settings.js';
-import { laterThan } from '../tell-buyer/deliver.job.js';
 import { kindOf } from './reminder.letter.js';
 import { ReminderMailer } from './reminder.mailer.js';
-import { claimMs, ReminderQueue, type ClaimedReminder } from './reminder.queue.js';
+import { ReminderQueue, type ClaimedReminder } from './reminder.queue.js';
 import { dueReminders } from './schedule.js';
 
-/** After this many mails of a sale the job plans again, so that a long list does not hold up a more urgent one. */
+/** After this many mails of a list the job plans again, so that a long list does not hold up a more urgent one. */
 const mailsPerPlan = 500;
-/** Sending ends before the claim does, so that no other instance sends the same mail meanwhile. */
-const sendMs = claimMs - 60_000;
-/** How long a stopping service waits for the mail server's answers. */
-const stopMs = 10_000;
 /** If the opening is further away than this, a correction does not replace the reminder. */
 const remindsAgainMs = 3 * 3_600_000;
-const firstWaitSeconds = 30;
-const longestWaitSeconds = 300;
 
-/** Sends reminders before an opening, and corrections if the sale changes after them. Each mail is claimed just before it leaves. */
+/**
+ * Sends reminders before an opening, and corrections if the sale changes after them. The results of raffles share their connections, and
+ * come last because they have no deadline.
+ */
 @Injectable()
 export class ReminderJob {
-  private readonly log = createLogger('reminders');
-  private stopped: AbortSignal | undefined;
-
   constructor(
     private readonly queue: ReminderQueue,
     private readonly mailer: ReminderMailer,
+    private readonly raffles: RaffleMailer,
+    private readonly sender: BulkSender,
     private readonly settings: Settings,
   ) {}
 
   @Job({ name: 'reminders', everyMs: 5_000 })
   async run(stopping: AbortSignal): Promise<void> {
     if (!this.settings.reminders) return;
+    const send = (countMax: number, claim: () => Promise<ClaimedReminder | undefined>) =>
+      this.sender.send(countMax, () => claim().then((reminder) => reminder && this.mailOf(reminder)), stopping);
     for (let hasMore = true; hasMore && !stopping.aborted;) {
-      const lists = await this.queue.lists();
+      const { lists, hasRaffleMails } = await this.queue.plan();
       const counts = [0];
       for (const [saleId, due] of dueReminders(lists, this.settings.reminders.perSecond)) {
-        counts.push(await this.send(Math.min(due, mailsPerPlan), () => this.queue.claimReminder(saleId), stopping));
+        counts.push(await send(Math.min(due, mailsPerPlan), () => this.queue.claimReminder(saleId)));
         if (counts.includes(mailsPerPlan)) break;
       }
       for (const { saleId } of lists.filter(({ needsCorrection }) => needsCorrection))
-        counts.push(await this.send(mailsPerPlan, () => this.queue.claimCorrection(saleId), stopping));
+        counts.push(await send(mailsPerPlan, () => this.queue.claimCorrection(saleId)));
+      if (hasRaffleMails && !counts.includes(mailsPerPlan))
+        counts.push(await this.sender.send(mailsPerPlan, () => this.raffles.claim(), stopping));
       hasMore = counts.includes(mailsPerPlan);
     }
   }
 
-  /** Sends up to `countMax` mails, a few at the same time. @returns how many were claimed */
-  private async send(
-    countMax: number,
-    claim: () => Promise<ClaimedReminder | undefined>,
-    stopping: AbortSignal,
-  ): Promise<number> {
-    const stopped = (this.stopped ??= laterThan(stopping, stopMs));
-    let [left, claimed] = [countMax, 0];
-    const work = async (): Promise<void> => {
-      while (left-- > 0 && !stopping.aborted) {
-        const reminder = await claim();
-        if (!reminder) return;
-        claimed++;
-        await this.deliver(reminder, stopped);
-      }
-    };
-    const stopAll = (error: unknown): never => {
-      left = 0;
-      throw error;
-    };
-    const results = await Promise.allSettled(
-      Array.from({ length: this.mailer.parallelMax }, () => work().catch(stopAll)),
-    );
-    for (const result of results) if (result.status === 'rejected') throw result.reason;
-    return claimed;
-  }
-
-  /** @throws InfrastructureError if the mail server accepts no mail at the moment */
-  private async deliver(reminder: ClaimedReminder, stopped: AbortSignal): Promise<void> {
-    const { saleId, attempts } = reminder;
+  private mailOf(reminder: ClaimedReminder): BulkMail {
     const kind = kindOf(reminder);
-    try {
-      await this.mailer.send(reminder, AbortSignal.any([stopped, AbortSignal.timeout(sendMs)]));
-    } catch (error) {
-      if (error instanceof MessageRefusedError) {
-        this.log.warn({ saleId, kind }, `a reminder was refused and is given up: ${error.message}`);
-        return this.queue.giveUp(reminder);
-      }
-      await this.queue.retryLater(reminder, backOffDelay(attempts, firstWaitSeconds, longestWaitSeconds));
-      if (error instanceof ChannelAwayError) throw new InfrastructureError(`reminders wait: ${error.message}`);
-      this.log.warn({ saleId, kind, attempts }, `a reminder is tried again later: ${errorText(error)}`);
-      return;
-    }
     const remindsAgain = kind === 'moved' && reminder.opensInMs > remindsAgainMs;
-    await this.queue.noteTold(reminder, kind === 'called-off' ? kind : remindsAgain ? 'waiting' : 'sent');
+    return {
+      saleId: reminder.saleId,
+      kind,
+      attempts: reminder.attempts,
+      send: async (until) => {
+        await this.mailer.send(reminder, until);
+        await this.queue.noteTold(reminder, kind === 'called-off' ? kind : remindsAgain ? 'waiting' : 'sent');
+      },
+      retryLater: (waitSeconds) => this.queue.retryLater(reminder, waitSeconds),
+      giveUp: () => this.queue.giveUp(reminder),
+    };
   }
 }

@@ -1,12 +1,16 @@
 import { reminderLeavesByMs } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { dueMessagesSql } from '../tell-buyer/buyer-message.store.js';
+import { claimMs } from '../channels/bulk-sender.js';
+import { dueRaffleMailsSql } from '../raffle/raffle-mail.queue.js';
+import { ordersQueueUpSql } from '../tell-buyer/buyer-message.store.js';
 import type { ReminderKey } from './reminder.store.js';
 import { leadMaxMs, type ReminderList } from './schedule.js';
 
-/** How long a reminder belongs to the instance that claimed it. */
-export const claimMs = 5 * 60_000;
+interface Plan {
+  lists: ReminderList[];
+  hasRaffleMails: boolean;
+}
 
 /** A reminder that one instance sends, with its sale as it was at the claim. */
 export interface ClaimedReminder extends ReminderKey {
@@ -28,8 +32,10 @@ export interface ClaimedReminder extends ReminderKey {
 export class ReminderQueue {
   constructor(private readonly database: Database) {}
 
-  lists(): Promise<ReminderList[]> {
-    return this.database.query<ReminderList>({ name: 'reminder-lists', text: listsSql, values: [] });
+  /** The only statement of an idle job. */
+  async plan(): Promise<Plan> {
+    const [plan] = await this.database.query<Plan>({ name: 'reminder-lists', text: planSql, values: [] });
+    return plan!;
   }
 
   /** Claims the reminder that has waited the longest. There is none while mails about orders queue up. */
@@ -111,15 +117,16 @@ SELECT s.sale_id AS "saleId", ${msOf('s.opens_at - statement_timestamp()')} AS "
     THEN (SELECT count(*)::int FROM reminder r WHERE r.sale_id = s.sale_id AND ${isWaiting}) ELSE 0 END AS waiting
 FROM digest_sale s WHERE ${isCurrent}`;
 
-/** Mails about orders usually wait for up to a second. If they wait longer, they need all that the mail server takes. */
-const ordersQueueUp = `(SELECT claimed_until ${dueMessagesSql} LIMIT 1) < ${after(-2_000)}`;
+const planSql = `
+SELECT coalesce(json_agg(list), '[]') AS lists, (SELECT true ${dueRaffleMailsSql} LIMIT 1) IS TRUE AS "hasRaffleMails"
+FROM (${listsSql}) AS list`;
 
 /** The sale is read in subqueries, so that Postgres reads the index in its order and stops at the first row. */
 const claimSql = (condition: string, order: string): string => `
 WITH claimed AS (
   UPDATE reminder SET claimed_until = ${after(claimMs)}, attempts = attempts + 1
   WHERE sale_id = $1 AND account_id = (
-    SELECT account_id FROM reminder r WHERE r.sale_id = $1 AND ${condition} AND (${ordersQueueUp}) IS NOT TRUE
+    SELECT account_id FROM reminder r WHERE r.sale_id = $1 AND ${condition} AND (${ordersQueueUpSql}) IS NOT TRUE
     ORDER BY ${order} LIMIT 1 FOR UPDATE SKIP LOCKED)
   RETURNING *)
 SELECT r.sale_id AS "saleId", r.account_id AS "accountId", token, attempts, mail, title, version,

@@ -33,6 +33,10 @@ export interface SaleFacts {
   isPickup?: boolean;
 }
 
+export interface StoredSale extends SaleFacts {
+  closesAtMs: number;
+}
+
 export const saleReader = serviceActor('notification');
 const askMs = 2_000;
 const titleKeptMs = 10_000;
@@ -111,10 +115,11 @@ export class SaleStore {
   }
 
   /** The sales, by id. Sales that are not stored are missing. */
-  async find(saleIds: readonly string[]): Promise<Map<string, SaleFacts>> {
-    const rows = await this.database.query<SaleFacts>({
+  async find(saleIds: readonly string[]): Promise<Map<string, StoredSale>> {
+    const rows = await this.database.query<StoredSale>({
       name: 'sale-facts',
-      text: 'SELECT sale_id AS "saleId", title, goods, is_pickup AS "isPickup" FROM digest_sale WHERE sale_id = ANY($1::text[]) AND title IS NOT NULL',
+      text: `SELECT sale_id AS "saleId", title, goods, is_pickup AS "isPickup", (extract(epoch FROM closes_at) * 1000)::bigint AS "closesAtMs"
+        FROM digest_sale WHERE sale_id = ANY($1::text[]) AND title IS NOT NULL`,
       values: [[...new Set(saleIds)]],
     });
     for (const sale of rows) sale.goods ??= await this.fetchGoods(sale.saleId);

@@ -139,10 +139,13 @@ ORDER BY news.rid, news.kind
 ON CONFLICT (rid, kind) DO NOTHING`;
 
 /** The messages that may be sent now, the oldest first. */
-export const dueMessagesSql = `
+const dueMessagesSql = `
 FROM buyer_message AS due WHERE state = 'pending' AND claimed_until <= statement_timestamp()
   AND NOT EXISTS (SELECT FROM buyer_message AS older WHERE older.rid = due.rid AND ${stateIs('older.state', 'pending')} AND older.version < due.version)
 ORDER BY claimed_until`;
+
+/** Mails about orders usually wait for up to a second. If they wait longer, they need all that the mail server takes. */
+export const ordersQueueUpSql = `(SELECT claimed_until ${dueMessagesSql} LIMIT 1) < statement_timestamp() - interval '2 seconds'`;
 
 const claimSql = `
 UPDATE buyer_message SET claimed_until = clock_timestamp() + $2 * interval '1 millisecond', attempts = attempts + 1

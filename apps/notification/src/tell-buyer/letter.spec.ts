@@ -40,6 +40,23 @@ const text = (kind: LetterKind, about: Case = {}): string => plainText(letter(ki
 const builtInLanguages = ['en', 'zh-CN'];
 
 beforeAll(() => Promise.all(buyerLanguages().map(loadLanguage)));
+describe('the message to the winner of a raffle', () => {
+  it('says what was won, until when to pay, and what happens after that', () => {
+    expect(letter('created', { changes: { won: true } })).toMatchObject({
+      subject: 'You won the raffle: 3 × Teapot',
+      sentences: [expect.stringMatching(/£12.34 by .*27 November at 10:32/), expect.stringContaining('next number')],
+      button: { label: 'Pay now' },
+    });
+  });
+
+  it('asks for no payment if the item is free', () => {
+    expect(letter('created', { changes: { won: true, amount: 0 } })).toMatchObject({
+      sentences: ['There is nothing to pay.'],
+      button: { label: 'See my order' },
+    });
+  });
+});
+
 describe('a message about an order with shipping', () => {
   it('has the fee above the amount', () => {
     expect(text('paid', { changes: { shipping: 390 } })).toContain('Shipping: £3.90\nAmount: £12.34');

@@ -1,5 +1,6 @@
 import { buyerLanguage, describeOrder, orderNumber, textTable } from '@floodgate/client';
 import { currencyDecimals, type MessageLanguage, type MessageSettingsView } from '@floodgate/contracts';
+import { raffleTexts } from '../raffle/raffle-texts.js';
 import type { SaleFacts } from '../sale/sale.store.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
@@ -59,8 +60,8 @@ export function letterOf(
   });
   const saleId = order.rid.split('.', 1)[0]!;
   const page = link?.replaceAll('{orderId}', order.rid).replaceAll('{saleId}', saleId) ?? null;
-  const button =
-    kind === 'created' && !isToCollect ? 'pay' : kind === 'fulfilled' && !order.handedOver ? 'codes' : 'order';
+  const isToPay = kind === 'created' && order.amount > 0 && !isToCollect;
+  const button = isToPay ? 'pay' : kind === 'fulfilled' && !order.handedOver ? 'codes' : 'order';
   return {
     subject: goods.length === 0 ? heading : `${heading}: ${goods[0]}${goods.length === 1 ? '' : ' …'}`,
     heading,
@@ -132,7 +133,10 @@ function wordsOf(
   const described = details.map(oneLine);
   // Why an order has ended comes before what happens to its money.
   const all = kind === 'closed' ? [...described, ...sentences] : [...sentences, ...described];
-  return { heading, sentences: all, isToCollect: status === 'to-collect' };
+  const isToCollect = status === 'to-collect';
+  if (!order.won) return { heading, sentences: all, isToCollect };
+  const { won, orNext } = raffleTexts(reader.language);
+  return { heading: won, sentences: order.amount > 0 ? [...all, orNext] : all, isToCollect };
 }
 
 export function saleLetterOf({ kind, title, opensAtMs, toldOpensAtMs }: SaleNews, reader: Reader): Letter {

@@ -22,6 +22,7 @@ export const personalColumns: Declaration = {
     exports: 'mail tries is_used created_at',
   },
   reminder: { plain: 'sale_id state', rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id token' }] },
+  raffle_mail: { plain: 'sale_id kind state', rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id' }] },
   outbox: outboxDeclaration,
   channel: { plain: 'name kind url secret hears sent_at last_error', staff: 'saved_by' },
   digest: { plain: 'sale_id occasion' },

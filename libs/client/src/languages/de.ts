@@ -702,6 +702,26 @@ export const remind = {
   tooLate: 'Für diese Aktion sind keine Erinnerungen mehr möglich.',
 };
 
+export const raffleMails = {
+  won: 'Sie haben bei der Verlosung gewonnen',
+  orNext: 'Nach Ablauf der Frist geht der Artikel an die nächste Losnummer.',
+  notDrawn: 'Noch nicht gewonnen',
+  yourNumber: (own: string, entries: string) =>
+    `Ihre Losnummer ist ${own} von ${entries}. Die niedrigsten Nummern gewinnen zuerst.`,
+  stillPossible: (until: string) =>
+    `Sie haben noch eine Chance: Bis ${until} gehen nicht bezahlte Artikel an die nächsten Nummern. Wenn Sie nachrücken, erhalten Sie eine E-Mail.`,
+  over: 'Die Verlosung ist beendet',
+  notReached: (own: string, entries: string) =>
+    `Leider haben Sie diesmal nicht gewonnen. Ihre Losnummer war ${own} von ${entries}.`,
+  cancelled: 'Die Verlosung wurde abgesagt',
+  entryEnded: 'Es tut uns leid: Diese Verlosung wurde abgesagt, und Ihr Los kann nicht mehr gewinnen.',
+  thanks: 'Ihnen entstehen keine Kosten. Vielen Dank für Ihre Teilnahme.',
+  howToCheck:
+    'Sie können die Ziehung selbst prüfen: Öffnen Sie die Verlosung, melden Sie sich an und wählen Sie „Mein Ergebnis prüfen“.',
+  goToRaffle: 'Zur Verlosung',
+  ahead: 'Vor Ihnen bei diesem Artikel',
+};
+
 export const reminderMails = {
   soon: 'Bald geht es los',
   opensAt: (time: string) => `Die Aktion beginnt am ${time}.`,

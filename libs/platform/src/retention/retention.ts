@@ -182,6 +182,14 @@ export const retention: readonly RetentionRule[] = [
   },
   {
     schema: 'notification',
+    table: 'raffle_mail',
+    holds: 'which entrants of a raffle were told that they have not won',
+    keepMinutes: 30 * day,
+    old: 'sale_id IN (SELECT sale_id FROM digest_sale WHERE closes_at < $1)',
+    why: 'counted from the planned end of the sale; until then a repeated event makes no second mail',
+  },
+  {
+    schema: 'notification',
     table: 'team_message',
     holds: 'alerts and summaries that were sent to the team or given up',
     keepMinutes: 30 * day,

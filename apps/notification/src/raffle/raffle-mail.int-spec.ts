@@ -1,0 +1,222 @@
+import { afterAll, afterEach, beforeAll, describe, expect, it } from '@jest/globals';
+import {
+  accept,
+  refuse,
+  type Answer,
+  type Ask,
+  type MessageBody,
+  type OrderNotice,
+  type RaffleEntryView,
+} from '@floodgate/contracts';
+import { Answers, Database, Jobs, type DeliveryOf } from '@floodgate/platform';
+import { eventually, neverStopping, rowsRead, startService, type RunningService } from '@floodgate/platform/testing';
+import { Controller, Module } from '@nestjs/common';
+import { AppModule } from '../app.module.js';
+import { LogChannel } from '../channels/log.channel.js';
+import { ReminderJob } from '../remind/reminder.job.js';
+import { ReminderQueue } from '../remind/reminder.queue.js';
+import { SaleStore } from '../sale/sale.store.js';
+import { Settings } from '../settings.js';
+import { MailServer } from '../support/mail.server.js';
+import { DeliverJob } from '../tell-buyer/deliver.job.js';
+import { RaffleMailQueue } from './raffle-mail.queue.js';
+import { TellEntrantsConsumer } from './tell-entrants.consumer.js';
+
+const saleId = 'Raffle1';
+const itemId = `${saleId}-1`;
+/** The entries that do not wait, by name. */
+const states = new Map<string, RaffleEntryView['state'] | 'erased' | 'unavailable'>();
+
+@Controller()
+class FakeOrder {
+  @Answers('get-raffle-entry')
+  get({ accountId }: Ask<'get-raffle-entry'>): Answer<'get-raffle-entry'> {
+    const state = states.get(accountId.split('@')[0]!) ?? 'WAITING';
+    if (state === 'erased') return refuse('NOT_FOUND', 'no entry');
+    if (state === 'unavailable') return refuse('UNAVAILABLE', 'try again');
+    const entry = { saleId, itemId, state, pseudonym: '', enteredAt: '', number: 812, ahead: 17 };
+    return accept({ entry: { ...entry, outReason: null, reservationId: null }, order: null });
+  }
+}
+
+@Module({ controllers: [FakeOrder] })
+class WithOrder {}
+
+let server: MailServer;
+let service: RunningService;
+beforeAll(async () => {
+  server = await MailServer.start();
+  const mail = { SMTP_URL: server.url, MAIL_FROM: { name: '', address: 'shop@shop.example' } };
+  const reminders = { BUYER_MAIL: '{accountId}', PUBLIC_URL: 'https://shop.example/', REMINDERS_PER_SECOND: 10_000 };
+  service = await startService((urls) => ({
+    module: WithOrder,
+    imports: [AppModule.with({ ...urls, ...mail, ...reminders })],
+  }));
+  await service.get(Jobs).stop('reminders', 'buyer-messages');
+  await query(
+    `INSERT INTO digest_sale (sale_id, version, state, title, goods, opens_at, closes_at, done)
+     VALUES ($1, 1, 'ARMED', 'Air <One>', $2, '2026-01-01 10:00Z', '2026-01-09 18:00Z', true)`,
+    saleId,
+    JSON.stringify([{ itemId, title: 'Air One, 42', quota: 1 }]),
+  );
+});
+afterEach(async () => {
+  await query('TRUNCATE raffle_mail, buyer_message');
+  server.mails.length = 0;
+  server.answers.clear();
+  states.clear();
+});
+afterAll(async () => {
+  await service.stop();
+  await server.stop();
+});
+
+const query = <T>(sql: string, ...values: unknown[]) => service.get(Database).query<T>(sql, values);
+const stored = async () =>
+  (await query<{ id: string }>('SELECT account_id AS id FROM raffle_mail')).map(({ id }) => id);
+const makeDue = () => query("UPDATE raffle_mail SET claimed_until = now() - interval '1 second'");
+
+type Results = MessageBody<'raffle.results'>;
+function resultsOf(step: Results['step'], names: string[], more: Partial<Results> = {}): Results {
+  const losers = names.map((name) => ({ accountId: `${name}@buyers.example`, itemId, number: 812 }));
+  return { saleId, step, entries: 5_000, losers, ...more };
+}
+
+const announce = (body: Results, consumer = service.get(TellEntrantsConsumer)) =>
+  consumer.tell([{ name: 'raffle.results', body } as DeliveryOf<'notification.tell-entrants'>]);
+
+/** Lets all waiting times pass, and runs the job. @returns the receiver and the subject's first part of each new mail */
+async function sent(): Promise<string[]> {
+  const before = server.mails.length;
+  await makeDue();
+  await service.get(ReminderJob).run(neverStopping);
+  return server.mails
+    .slice(before)
+    .map(({ to, text }) => `${to[0]!.split('@')[0]}: ${/^Subject: ([^:\r]*)/m.exec(text)![1]}`)
+    .toSorted();
+}
+
+const notWon = 'You have not won yet';
+
+describe('an entrant without an order', () => {
+  it('reads the number, the chance that is left, and how to check the result', async () => {
+    await service.publisher.publish('raffle.results', resultsOf('drawn', ['ann']));
+    await eventually(async () => expect(await sent()).toEqual([`ann: ${notWon}`]));
+    const body = server.mails[0]!.text.replaceAll('=\r\n', '');
+    for (const part of ['812 of 5,000', '9 January at 18:00 UTC', 'Check my result', 'Air One, 42', 'item: 17'])
+      expect(body).toContain(part);
+    expect(body).toContain(`https://shop.example/sale/${saleId}`);
+    expect(body).toContain('Air &lt;One&gt;');
+  });
+
+  it('gets each mail once, in whatever order and however often the events come', async () => {
+    const mails = [];
+    for (const step of ['drawn', 'drawn', 'over', 'over', 'drawn', 'over'] as const) {
+      await announce(resultsOf(step, ['ann']));
+      mails.push(await sent());
+    }
+    expect(mails).toEqual([[`ann: ${notWon}`], [], ['ann: The raffle is over'], [], [], []]);
+  });
+
+  it('gets the end also if it comes while the first mail is being sent', async () => {
+    await announce(resultsOf('drawn', ['ann']));
+    await makeDue();
+    const first = await service.get(RaffleMailQueue).claim();
+    await announce(resultsOf('over', ['ann']));
+    await service.get(RaffleMailQueue).finish(first!, 'sent');
+    expect(await sent()).toEqual(['ann: The raffle is over']);
+  });
+
+  it('reads that the raffle was cancelled, if it was withdrawn or has ended before its draw', async () => {
+    await announce(resultsOf('over', ['ann'], { withdrawn: true }));
+    await announce(resultsOf('over', [], { losers: [{ accountId: 'bob@buyers.example', itemId, number: null }] }));
+    expect(await sent()).toEqual(['ann: The raffle was cancelled', 'bob: The raffle was cancelled']);
+  });
+
+  it('gets no mail that is no longer true', async () => {
+    await announce(resultsOf('drawn', ['won', 'out', 'lost', 'erased', 'waits']));
+    states.set('won', 'WON').set('out', 'OUT').set('lost', 'LOST').set('erased', 'erased');
+    expect(await sent()).toEqual([`waits: ${notWon}`]);
+    expect(await stored()).not.toContain('erased@buyers.example');
+    await announce(resultsOf('over', ['won', 'out', 'lost']));
+    expect(await sent()).toEqual(['lost: The raffle is over']);
+  });
+
+  it('is told later if the order service or the mail server is busy, but not after a day of attempts', async () => {
+    await announce(resultsOf('drawn', ['ann', 'bob', 'cid']));
+    states.set('ann', 'unavailable');
+    for (const name of ['bob', 'cid']) server.answers.set(`${name}@buyers.example`, { code: 451, text: 'later' });
+    await expect(sent()).rejects.toThrow('bulk mails wait');
+    states.clear();
+    server.answers.clear();
+    await query("UPDATE raffle_mail SET attempts = 300 WHERE account_id LIKE 'cid%'");
+    expect(await sent()).toEqual([`ann: ${notWon}`, `bob: ${notWon}`]);
+  });
+
+  it('is exported and erased', async () => {
+    await announce(resultsOf('drawn', ['ann', 'bob']));
+    const person = { accountId: 'ann@buyers.example' };
+    expect(await service.client.ask('find-buyer-contact', person)).toMatchObject({
+      'notification.raffle_mail': [{ sale_id: saleId, kind: 'not-drawn' }],
+    });
+    await service.client.ask('erase-buyer-contact', person);
+    expect(await stored()).toEqual(['bob@buyers.example']);
+  });
+
+  it('is not stored if the platform sends no mail, or the account is no address', async () => {
+    const [queue, sales] = [service.get(RaffleMailQueue), service.get(SaleStore)];
+    await announce(
+      resultsOf('drawn', ['ann']),
+      new TellEntrantsConsumer(queue, sales, new LogChannel(), new Settings({})),
+    );
+    await announce(resultsOf('drawn', [], { losers: [{ accountId: 'demo', itemId, number: 2 }] }));
+    expect(await stored()).toEqual([]);
+  });
+});
+
+describe('many losers', () => {
+  it('are told at the pace, by number, and each by one instance', async () => {
+    const losers = [1_000_000, 1].map((number) => ({ accountId: `${number}@buyers.example`, itemId, number }));
+    await announce(resultsOf('drawn', [], { losers }));
+    const queue = service.get(RaffleMailQueue);
+    await eventually(async () => expect(await queue.claim()).toMatchObject({ accountId: '1@buyers.example' }));
+    expect(await queue.claim()).toBeUndefined();
+  });
+
+  it('wait while mails about orders queue up', async () => {
+    await announce(resultsOf('drawn', ['ann']));
+    await query(`INSERT INTO buyer_message (rid, kind, account_id, version, body, state, claimed_until)
+      VALUES ('r', 'paid', 'bob', 1, 'Paid.', 'pending', now() - interval '1 minute')`);
+    expect(await sent()).toEqual([]);
+  });
+
+  it('delay no winner: 100,000 are due, and the mail server confirms none', async () => {
+    await query(
+      `INSERT INTO raffle_mail (sale_id, account_id, kind, entries, claimed_until)
+       SELECT $1, n || '@buyers.example', 'not-drawn', 100000, now() - n * interval '1 ms' FROM generate_series(1, 100000) AS n`,
+      saleId,
+    );
+    for (const look of [() => service.get(RaffleMailQueue).claim(), () => service.get(ReminderQueue).plan()])
+      expect((await rowsRead(service.get(Database), async () => void (await look()))).get('raffle_mail')).toBeLessThan(
+        50,
+      );
+    const [confirming, stopping] = [Promise.withResolvers<void>(), new AbortController()];
+    server.confirming = confirming.promise;
+    const running = [service.get(ReminderJob).run(stopping.signal)];
+    try {
+      await eventually(() => expect(server.mails).toHaveLength(2));
+      const order: OrderNotice = {
+        ...{ rid: `${saleId}.abc`, accountId: 'win@buyers.example', version: 1, state: 'ORDERED', reason: null },
+        ...{ amount: 0, currency: 'EUR', payByMs: null, updatedAtMs: 0, items: [{ itemId, quantity: 1 }], number: 1 },
+      };
+      await service.publisher.publish('order.created', { saleId, orders: [{ ...order, won: true }] });
+      await eventually(async () => expect(await query('SELECT FROM buyer_message')).toHaveLength(1));
+      running.push(service.get(DeliverJob).run(neverStopping));
+      await eventually(() => expect(server.mails[2]?.text).toContain('Subject: You won the raffle'));
+    } finally {
+      stopping.abort();
+      confirming.resolve();
+      await Promise.all(running);
+    }
+  });
+});

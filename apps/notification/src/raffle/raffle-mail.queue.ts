@@ -1,0 +1,76 @@
+import { Database, numbers, texts } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { claimMs } from '../channels/bulk-sender.js';
+import { ordersQueueUpSql } from '../tell-buyer/buyer-message.store.js';
+import type { RaffleNews } from './raffle.letter.js';
+
+/** A mail to an entrant that one instance sends. */
+export interface ClaimedResult extends Pick<RaffleNews, 'kind' | 'entries'> {
+  saleId: string;
+  accountId: string;
+  attempts: number;
+  mail: string | null;
+}
+
+/** The mails to the entrants of raffles who have no order. A winner's mail is one about an order, and never waits here. */
+@Injectable()
+export class RaffleMailQueue {
+  constructor(private readonly database: Database) {}
+
+  /** The end of a raffle replaces the news of its draw, also if that has not left yet. All other repetitions change nothing. */
+  async add(
+    saleId: string,
+    entries: number,
+    mails: readonly { accountId: string; kind: RaffleNews['kind']; waitMs: number }[],
+  ): Promise<void> {
+    await this.database.query(addSql, [
+      saleId,
+      entries,
+      texts(mails.map(({ accountId }) => accountId)),
+      texts(mails.map(({ kind }) => kind)),
+      numbers(mails.map(({ waitMs }) => waitMs)),
+    ]);
+  }
+
+  /** Claims the mail that has been due the longest. There is none while mails about orders queue up. */
+  async claim(): Promise<ClaimedResult | undefined> {
+    const [claimed] = await this.database.query<ClaimedResult>(claimSql, [claimMs]);
+    return claimed;
+  }
+
+  async finish({ saleId, accountId, kind }: ClaimedResult, state: 'sent' | 'skipped' | 'failed'): Promise<void> {
+    await this.database.query(`UPDATE raffle_mail SET state = $4 WHERE ${isClaimed}`, [saleId, accountId, kind, state]);
+  }
+
+  async retryLater({ saleId, accountId, kind }: ClaimedResult, waitSeconds: number): Promise<void> {
+    await this.database.query(
+      `UPDATE raffle_mail SET claimed_until = clock_timestamp() + $4 * interval '1 second' WHERE ${isClaimed}`,
+      [saleId, accountId, kind, waitSeconds],
+    );
+  }
+
+  async remove({ saleId, accountId }: ClaimedResult): Promise<void> {
+    await this.database.query('DELETE FROM raffle_mail WHERE sale_id = $1 AND account_id = $2', [saleId, accountId]);
+  }
+}
+
+/** The row may have got newer news since the claim. */
+const isClaimed = 'sale_id = $1 AND account_id = $2 AND kind = $3';
+
+// Sorted, so that two instances never wait for each other's rows.
+const addSql = `
+INSERT INTO raffle_mail AS known (sale_id, entries, account_id, kind, claimed_until)
+SELECT $1, $2, account_id, kind, statement_timestamp() + wait_ms * interval '1 millisecond'
+FROM unnest($3::text[], $4::text[], $5::bigint[]) AS news (account_id, kind, wait_ms) ORDER BY account_id
+ON CONFLICT (sale_id, account_id) DO UPDATE SET kind = excluded.kind, state = 'waiting', attempts = 0, claimed_until = excluded.claimed_until
+WHERE known.kind = 'not-drawn' AND excluded.kind <> 'not-drawn'`;
+
+/** The mails that may be sent now, in the order of their index. */
+export const dueRaffleMailsSql = `FROM raffle_mail WHERE state = 'waiting' AND claimed_until <= statement_timestamp() ORDER BY claimed_until`;
+
+const claimSql = `
+UPDATE raffle_mail SET claimed_until = clock_timestamp() + $1 * interval '1 millisecond', attempts = attempts + 1
+WHERE (${ordersQueueUpSql}) IS NOT TRUE
+  AND (sale_id, account_id) = (SELECT sale_id, account_id ${dueRaffleMailsSql} LIMIT 1 FOR UPDATE SKIP LOCKED)
+RETURNING sale_id AS "saleId", account_id AS "accountId", kind, entries, attempts,
+  (SELECT mail FROM buyer_contact AS contact WHERE contact.account_id = raffle_mail.account_id) AS mail`;

@@ -1,0 +1,66 @@
+import type { MessageBody } from '@floodgate/contracts';
+import { Consume, type DeliveryOf } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { Channel } from '../channels/channel.js';
+import { LogChannel } from '../channels/log.channel.js';
+import { SaleStore } from '../sale/sale.store.js';
+import { Settings } from '../settings.js';
+import { plainText } from '../tell-buyer/letter.layout.js';
+import { RaffleMailQueue } from './raffle-mail.queue.js';
+import { raffleLetterOf, type RaffleNews } from './raffle.letter.js';
+
+type Results = MessageBody<'raffle.results'>;
+type Loser = RaffleNews & { accountId: string };
+
+/** Stores a mail for each entrant who has not won. If mail cannot reach an entrant, the message goes to the log, and nothing is stored. */
+@Controller()
+export class TellEntrantsConsumer {
+  private readonly log = new LogChannel();
+
+  constructor(
+    private readonly queue: RaffleMailQueue,
+    private readonly sales: SaleStore,
+    private readonly channel: Channel,
+    private readonly settings: Settings,
+  ) {}
+
+  @Consume('notification.tell-entrants')
+  async tell(messages: DeliveryOf<'notification.tell-entrants'>[]): Promise<void> {
+    const { reminders } = this.settings;
+    for (const { body } of messages) {
+      const { saleId, entries } = body;
+      const losers = body.losers.map((loser) => ({ ...loser, entries, kind: kindOf(body, loser.number) }));
+      const { mailed = [], logged = [] } = Object.groupBy(losers, ({ accountId }) =>
+        reminders && !this.channel.of(accountId).isInstant ? 'mailed' : 'logged',
+      );
+      if (reminders) {
+        const paced = mailed.map((loser) => ({ ...loser, waitMs: waitMsOf(loser, reminders.perSecond) }));
+        await this.queue.add(saleId, entries, paced);
+      }
+      await this.writeToLog(saleId, logged);
+    }
+  }
+
+  private async writeToLog(saleId: string, losers: readonly Loser[]): Promise<void> {
+    if (losers.length === 0 || this.log.countOnly(losers)) return;
+    const sale = (await this.sales.find([saleId])).get(saleId);
+    if (!sale) throw new Error(`the sale ${saleId} is not known yet`);
+    const { reader } = this.settings;
+    await this.log.deliverAll(
+      losers.map((loser) => {
+        const { kind, accountId } = loser;
+        const letter = raffleLetterOf(loser, sale, reader, null);
+        return { rid: saleId, kind, accountId, language: reader.language, mail: null, letter, body: plainText(letter) };
+      }),
+    );
+  }
+}
+
+function kindOf({ step, withdrawn }: Results, number: number | null): RaffleNews['kind'] {
+  if (withdrawn || number === null) return 'raffle-cancelled';
+  return step === 'drawn' ? 'not-drawn' : 'raffle-over';
+}
+
+/** An entry's number is its turn, so all instances keep one pace without a counter, and those with the best chance hear first. */
+const waitMsOf = ({ number, entries }: Loser, perSecond: number): number =>
+  Math.round(((number ?? Math.random() * entries) / perSecond) * 1_000);
