@@ -100,6 +100,11 @@ const samples: Record<string, readonly [name: string, ...statements: string[]]> 
     `INSERT INTO digest_sale (sale_id, version, state, closes_at) VALUES ($1, 1, 'ENDED', $2)`,
     `INSERT INTO reminder (sale_id, account_id, token) VALUES ($1, 'ann', gen_random_uuid())`,
   ],
+  raffle_mail: [
+    'sale_id',
+    `INSERT INTO digest_sale (sale_id, version, state, closes_at) VALUES ($1, 1, 'ENDED', $2)`,
+    `INSERT INTO raffle_mail (sale_id, account_id, kind, entries, claimed_until) VALUES ($1, 'ann', 'raffle-over', 1, now())`,
+  ],
   digest: [
     'sale_id',
     `INSERT INTO digest_sale (sale_id, version, state, closes_at, done) VALUES ($1, 1, 'ENDED', $2, true)`,
