@@ -60,6 +60,7 @@ export function retentionPage(rules: readonly RetentionRule[]): string {
     '| a sale in Redis, with the idempotency keys of its reservations | a day after its end: `ARCHIVE_AFTER_HOURS` of the order service ([operations.md](../operate/operations.md#after-a-sale)) |',
     '| used challenges, in Redis | until a minute after they expire |',
     '| wishes on a waitlist | until the sale leaves Redis. Those that got an order stay as long as the order, without the person if that is erased |',
+    '| entries of a raffle | as long as the orders of the sale, without the person if that is erased. One that is taken back before the closing is deleted |',
     '| outbox of each service | until the broker has confirmed the message |',
     '| uploaded pictures | 7 days after the last sale, draft, proposed change or shop profile has stopped naming them, or after an upload that is never used ([ADR 0046](../adr/0046-pictures-are-stored-in-postgres.md)) |',
     '| exports of a sale, in Postgres | a day |',

@@ -6,7 +6,7 @@ import { PartnerEntity } from './delivery/partner/account/partner.entity.js';
 import { migrations } from './migrations/migrations.js';
 import { ParkedModule } from './parked/parked.module.js';
 import { PaymentModule, type PaymentConfig } from './payment/payment.module.js';
-import { PurchaseModule } from './purchase/purchase.module.js';
+import { PurchaseModule, type PurchaseConfig } from './purchase/purchase.module.js';
 import { RecordsModule, type RecordsConfig } from './records/records.module.js';
 import { StockModule, type StockConfig } from './stock/stock.module.js';
 
@@ -22,14 +22,19 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
 @Module({})
 export class AppModule {
   static with(
-    config: Pick<Config, 'DATABASE_URL'> & StockConfig & PaymentConfig & DeliveryConfig & RecordsConfig,
+    config: Pick<Config, 'DATABASE_URL'> &
+      StockConfig &
+      PurchaseConfig &
+      PaymentConfig &
+      DeliveryConfig &
+      RecordsConfig,
   ): DynamicModule {
     const secrets = {
       code: config.CODE_KEYS.map(({ secret }) => secret),
       codeFingerprint: [config.CODE_FINGERPRINT_KEY],
     };
     const stock = StockModule.with(config);
-    const purchase = PurchaseModule.with([stock]);
+    const purchase = PurchaseModule.with([stock], config);
     const payment = PaymentModule.with([stock, purchase], config);
     return {
       module: AppModule,

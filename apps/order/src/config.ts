@@ -88,6 +88,11 @@ export const configSchema = z
      * keys last for a day.
      */
     ARCHIVE_AFTER_HOURS: z.coerce.number().min(24).max(8_760).default(24),
+    /**
+     * The least time from the closing of a raffle's list to the round of the beacon that decides its draw. In this time, everybody
+     * can note the list's digest.
+     */
+    RAFFLE_ROUND_DELAY_SECONDS: z.coerce.number().int().min(1).max(3_600).default(60),
   })
   .superRefine((config, context) => {
     for (const fault of providerFaults(config)) context.addIssue({ code: 'custom', ...fault });

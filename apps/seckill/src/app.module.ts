@@ -21,6 +21,7 @@ import { LaneGauges } from './gauges/lane.gauges.js';
 import { RedisGauges } from './gauges/redis.gauges.js';
 import { quicknet } from './waiting-line/beacon/beacon.chain.js';
 import { BeaconClient } from './waiting-line/beacon/beacon.client.js';
+import { BeaconController } from './waiting-line/beacon/beacon.controller.js';
 import { WaitingLineController } from './waiting-line/waiting-line.controller.js';
 import { WaitingLineDraw } from './waiting-line/waiting-line.draw.js';
 import { WaitingLineGauges } from './waiting-line/waiting-line.gauges.js';
@@ -103,6 +104,7 @@ export class AppModule {
         ChallengeController,
         CodeController,
         WaitingLineController,
+        BeaconController,
       ],
       providers: [
         {

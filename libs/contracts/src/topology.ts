@@ -26,6 +26,7 @@ export const queues = {
   'order.place-order': { binds: ['place-order'], prefetch: 256, attempts: 8 },
   'order.book-take-back': { binds: ['book-take-back'], prefetch: 8, attempts: 20 },
   'order.forget-wishes': { binds: ['block-list.changed'], prefetch: 8, attempts: 20 },
+  'order.bar-entries': { binds: ['block-list.changed'], prefetch: 8, attempts: 20 },
   'order.record-line': { binds: ['record-line'], prefetch: 4, attempts: 20 },
   'seckill.sync-stock': { binds: ['sync-stock'], prefetch: 64, attempts: 20 },
   'promotion.note-stock': { binds: ['stock.changed'], prefetch: 8, attempts: 20 },

@@ -11,6 +11,28 @@ export interface BeaconRound {
   signature: string;
 }
 
+/** A round that is announced for a draw, and the time at which the beacon publishes it. */
+export interface NamedRound {
+  chain: string;
+  round: number;
+  atMs: number;
+}
+
+/** When a chain of the beacon publishes its rounds: the first in Unix seconds, and then one every `period` seconds. */
+export interface BeaconTimes {
+  genesis_time: number;
+  period: number;
+}
+
+/** The first round that is published at this time or later. */
+export function roundFrom(
+  { genesis_time: genesis, period }: BeaconTimes,
+  fromMs: number,
+): { round: number; atMs: number } {
+  const round = Math.max(1, Math.ceil((fromMs / 1_000 - genesis) / period) + 1);
+  return { round, atMs: (genesis + (round - 1) * period) * 1_000 };
+}
+
 /** What the draw of a waiting line is computed from. The seed follows from the sale's secret. */
 export const drawSchema = z.object({
   joined: z.int().min(1),

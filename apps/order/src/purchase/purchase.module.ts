@@ -1,5 +1,6 @@
 import { Module, type DynamicModule } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
+import type { Config } from '../config.js';
 import { AnswerWithdrawalController } from './buyer-withdrawal/answer-withdrawal.controller.js';
 import { DeclareWithdrawalController } from './buyer-withdrawal/declare-withdrawal.controller.js';
 import { CodeOwnerStore } from './codes/code-owner.store.js';
@@ -13,6 +14,13 @@ import { Arbiter } from './place-order/arbiter.js';
 import { PlaceOrderConsumer } from './place-order/place-order.consumer.js';
 import { PurchaseSaga } from './place-order/purchase.saga.js';
 import { ServeKeptUnitsJob } from './place-order/serve-kept-units.job.js';
+import { EnterRaffle } from './raffle/enter-raffle.js';
+import { EntryController } from './raffle/entry.controller.js';
+import { GrantUnits } from './raffle/grant-units.js';
+import { RaffleController } from './raffle/raffle.controller.js';
+import { RaffleDraw, roundDelayMsToken } from './raffle/raffle.draw.js';
+import { RaffleJob } from './raffle/raffle.job.js';
+import { TellLosers } from './raffle/tell-losers.js';
 import { StaffOrders } from './staff/staff-orders.js';
 import { SupportLimit } from './staff/support-limit.js';
 import { AccountUsageStore } from './steps/account-usage.store.js';
@@ -30,6 +38,8 @@ import { SetReference } from './view/set-reference.js';
 import { ServeWishes } from './wish/serve-wishes.js';
 import { WishController } from './wish/wish.controller.js';
 import { WishStore } from './wish/wish.store.js';
+
+export type PurchaseConfig = Partial<Pick<Config, 'RAFFLE_ROUND_DELAY_SECONDS'>>;
 
 const exported = [
   Arbiter,
@@ -53,6 +63,8 @@ const exported = [
     SetReference,
     UnpaidController,
     WishController,
+    EntryController,
+    RaffleController,
     DeclareWithdrawalController,
     AnswerWithdrawalController,
   ],
@@ -70,12 +82,18 @@ const exported = [
     WriteOff,
     ServeWishes,
     WishStore,
+    EnterRaffle,
+    RaffleDraw,
+    GrantUnits,
+    TellLosers,
+    RaffleJob,
     AdminActs,
   ],
   exports: exported,
 })
 export class PurchaseModule {
-  static with(imports: DynamicModule[]): DynamicModule {
-    return { module: PurchaseModule, imports };
+  static with(imports: DynamicModule[], config: PurchaseConfig = {}): DynamicModule {
+    const roundDelay = { provide: roundDelayMsToken, useValue: (config.RAFFLE_ROUND_DELAY_SECONDS ?? 60) * 1_000 };
+    return { module: PurchaseModule, imports, providers: [roundDelay] };
   }
 }

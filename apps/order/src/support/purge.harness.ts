@@ -36,6 +36,9 @@ const moreRows = [
   `INSERT INTO sale_total VALUES ($1, 0, now(), '1 second')`,
   `INSERT INTO sale_draw (sale_id, joined, digest) VALUES ($1, 1, '${joinedDigest([pseudonym])}')`,
   `INSERT INTO line_place (sale_id, pseudonym, in_draw) VALUES ($1, '${pseudonym}', true)`,
+  `INSERT INTO raffle (sale_id, telling, told_until) VALUES ($1, 'over', NULL)`,
+  `INSERT INTO raffle_item VALUES ($1, $1 || '-1', 1)`,
+  `INSERT INTO raffle_entry (sale_id, pseudonym, account_id, mailbox, item_id, entered_at) VALUES ($1, '${pseudonym}', 'a', 'a', $1 || '-1', now())`,
   `INSERT INTO old_move (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'PAID'`,
   `INSERT INTO forgiven_order (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'CLOSED'`,
   `INSERT INTO move (sale_id, rid, number, item_id, quantity, kind, cause)

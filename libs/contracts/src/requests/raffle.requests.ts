@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { refuse, type Refusal } from '../errors.js';
 import type { Schema } from '../views/schema.js';
+import type { BeaconRound, BeaconTimes } from '../waiting-line.js';
 import { accountId, actor, itemId, reason, saleId } from './fields.js';
-import { toOrder } from './row.js';
+import { toOrder, toSeckill } from './row.js';
 
 /** An entry without its receipts, which the gateway signs. */
 export type RaffleEntryView = Omit<Schema<'RaffleEntry'>, 'receipt' | 'reservationReceipt'>;
@@ -36,4 +37,8 @@ export const raffleRequests = {
   'get-raffle-list': toOrder({ saleId, page: z.int().min(1) }).outcome<Schema<'RaffleList'>>(),
   /** An operator lets the draw go ahead, with the beacon's round only if it can be fetched now. */
   'draw-raffle': toOrder({ actor, saleId, reason }).outcome<Schema<'Raffle'>>(),
+  /** The configured chain of the beacon, also if no server is configured. */
+  'get-beacon-chain': toSeckill({}).answer<{ chain: BeaconTimes & { hash: string } }>(),
+  /** Null: no server has the round with the right signature. */
+  'get-beacon-round': toSeckill({ chain: z.string(), round: z.int().min(1) }).answer<{ beacon: BeaconRound | null }>(),
 };

@@ -29,13 +29,16 @@ export interface DatabaseOptions {
 }
 
 /** SQL text, or text with a name, which is prepared once per direct connection. */
-export type Statement = string | { name?: string; text: string; values?: unknown[] };
+export type Statement = string | { name?: string; text: string; values?: unknown[]; query_timeout?: number };
 
 export interface TransactionOptions {
   isolation?: 'read committed' | 'repeatable read' | 'serializable';
   /** Most attempts after serialization failures, deadlocks and lock time-outs; default 5. */
   attemptsMax?: number;
 }
+
+/** The server limits statements by itself. If it has not answered this much later, it no longer answers at all. */
+const answerMs = 3_000;
 
 // All our bigints (ids, milliseconds, units) are safe integers. As strings they would compare and add wrongly.
 const int8TypeId = 20;
@@ -74,8 +77,7 @@ export class Database {
       connectionString: options.url,
       application_name: options.applicationName,
       connectionTimeoutMillis: timeouts.connectMs,
-      // The server limits statements by itself. This time-out notices a server that no longer answers.
-      query_timeout: timeouts.statementMs + 3_000,
+      query_timeout: timeouts.statementMs + answerMs,
       idleTimeoutMillis: 30_000,
       keepAlive: true,
       max: options.connectionsMax ?? 10,
@@ -272,6 +274,12 @@ export class Transaction {
       asking,
       () => run(this.client, this.route, statement, values),
     );
+  }
+
+  /** Like {@link query}, for a statement that may take longer than the usual limit. The new limit holds until the transaction ends. */
+  async queryLong<T>(text: string, values: unknown[], timeoutMs: number): Promise<T[]> {
+    await this.query(`SET LOCAL statement_timeout = ${timeoutMs}`);
+    return this.query<T>({ text, values, query_timeout: timeoutMs + answerMs });
   }
 
   /** The same repository, inside this transaction. An injected repository runs each statement alone, on another connection. */

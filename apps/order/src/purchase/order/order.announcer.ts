@@ -112,7 +112,7 @@ export class OrderAnnouncer {
   async tell(
     tx: Transaction,
     orders: readonly OrderRow[],
-    more: Pick<OrderNotice, 'handedOver' | 'replacedBy'> = {},
+    more: Pick<OrderNotice, 'handedOver' | 'replacedBy' | 'won'> = {},
   ): Promise<void> {
     const announced = orders.filter(({ state }) => Object.hasOwn(events, state));
     if (announced.length > 0) tx.afterCommit(() => countOrders(announced));

@@ -42,7 +42,7 @@ export class Arbiter {
    * Decides reservations of one lane in message order. Returns the new orders: PENDING, PAID if the order costs
    * nothing, or CLOSED with a reason. A reservation that has an order already is not decided again, but a STUCK order
    * becomes PENDING. Writes nothing and throws if this service does not have the sale yet, or if a reservation names an
-   * item that the sale does not have.
+   * item that the sale does not have. A raffle refuses every reservation.
    * @param epoch the lane's epoch in which Redis had all these reservations, if it sent them
    */
   async place(
@@ -58,6 +58,7 @@ export class Arbiter {
       if ((await this.sales.holdEpoch(tx, saleId, lane)) === epoch) work.epoch = epoch;
       await this.saga.order.repeat(work, existing);
     }
+    if (isRaffle(work)) return this.refuse(work, lane, fresh, 'order-rejected');
     const unparked = (await this.saga.order.unpark(work, existing)).map(purchaseOf);
     const purchases = await this.decide(work, lane, fresh, 'PENDING');
     await this.payFree(work, [...unparked, ...purchases]);
@@ -75,7 +76,7 @@ export class Arbiter {
     reservations: readonly Reservation[],
   ): Promise<{ parked: string[]; rejected: string[] }> {
     const { work, fresh } = await this.lockReservations(tx, saleId, lane, reservations);
-    const valid = fresh.filter((reservation) => hasValidItems(work, lane, reservation));
+    const valid = isRaffle(work) ? [] : fresh.filter((reservation) => hasValidItems(work, lane, reservation));
     const invalid = fresh.filter((reservation) => !valid.includes(reservation));
     const rows = [
       ...ordersOf(await this.decide(work, lane, valid, 'STUCK')),
@@ -188,6 +189,23 @@ export class Arbiter {
     return reservations.length > 0 ? [] : allotments;
   }
 
+  /**
+   * Makes the orders of the winners of a raffle, which has one lane.
+   * @param choose returns their reservations, while the lane and these items are locked
+   */
+  async grant(
+    tx: Transaction,
+    saleId: string,
+    itemIds: readonly string[],
+    choose: (work: PurchaseWork) => Promise<Reservation[]>,
+  ): Promise<OrderRow[]> {
+    const items = itemIds.map((itemId) => ({ itemId, quantity: 1 }));
+    const work = { ...(await this.lockLanes(tx, saleId, [{ lane: 0, items }])), areWon: true };
+    const purchases = await this.decide(work, 0, await choose(work), 'PENDING');
+    await this.payFree(work, purchases);
+    return ordersOf(purchases);
+  }
+
   /** A sale with a list has one lane. */
   private async giveToWishes(work: PurchaseWork, closed: readonly Purchase[]): Promise<void> {
     const lane = closed[0]?.order.lane ?? 0;
@@ -283,6 +301,8 @@ export class Arbiter {
     return { tx, sale, stock, nowMs: sale.readAtMs };
   }
 }
+
+const isRaffle = ({ sale }: PurchaseWork): boolean => sale.entriesCloseAtMs !== null;
 
 /** Whether every item belongs to the sale, and none is listed twice. */
 const hasValidItems = (work: PurchaseWork, lane: number, { items }: Reservation): boolean =>

@@ -1,27 +1,37 @@
-import { Database, Job, Outbox } from '@floodgate/platform';
+import { Database, Job, Jobs, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { unlessLocked } from '../../stock/ledger/lane-lock.js';
 import { Arbiter } from './arbiter.js';
 
-/** Gives units that were kept for wishes to them: added units, waves, and units that came back during a pause. */
+/**
+ * Gives units that were kept for wishes to them: added units, waves, and units that came back during a pause. Its query also finds
+ * out whether a raffle has work, so that a platform without raffles makes no statement for them.
+ */
 @Injectable()
 export class ServeKeptUnitsJob {
   constructor(
     private readonly database: Database,
     private readonly arbiter: Arbiter,
     private readonly outbox: Outbox,
+    private readonly jobs: Jobs,
   ) {}
 
   @Job({ name: 'serve-kept-units', everyMs: 1_000, watches: ['lane_item', 'sale'] })
-  async run(stopping: AbortSignal): Promise<void> {
-    for (const { saleId, itemIds } of await this.database.query<{ saleId: string; itemIds: string[] }>(keptSql)) {
-      if (stopping.aborted) return;
+  async run(stopping: AbortSignal): Promise<boolean> {
+    const sales = await this.database.query<{ saleId: string; itemIds: string[] | null }>(
+      `${keptSql} UNION ALL (${dueRaffleSql})`,
+    );
+    const hasRaffle = sales.some(({ itemIds }) => itemIds === null);
+    if (hasRaffle) this.jobs.wake('raffles');
+    for (const { saleId, itemIds } of sales) {
+      if (stopping.aborted || itemIds === null) continue;
       const served = this.database.transaction(async (tx) => {
         const allotments = await this.arbiter.serveKept(tx, saleId, itemIds);
         if (allotments.length > 0) await this.outbox.add(tx, 'sync-stock', [{ saleId, lane: 0, rows: [], allotments }]);
       });
       await unlessLocked(served);
     }
+    return hasRaffle;
   }
 }
 
@@ -29,3 +39,9 @@ export class ServeKeptUnitsJob {
 const keptSql = `
 SELECT l.sale_id AS "saleId", array_agg(l.item_id) AS "itemIds" FROM lane_item l JOIN sale s USING (sale_id)
 WHERE l.for_wishes > 0 AND (s.state <> 'PAUSED' OR s.stock_freed) GROUP BY l.sale_id`;
+
+/** An unfinished raffle that takes no more entries, or will stop within ten seconds: the job must not be idle then. */
+const dueRaffleSql = `
+SELECT r.sale_id, NULL FROM raffle r JOIN sale s USING (sale_id) WHERE (r.telling = 'drawn' OR r.told_until IS NOT NULL)
+  AND (s.state IN ('ENDED', 'WITHDRAWN') OR least(s.entries_close_at_ms, s.closes_at_ms) <= extract(epoch FROM clock_timestamp()) * 1000 + 10000)
+LIMIT 1`;

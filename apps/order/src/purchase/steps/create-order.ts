@@ -25,7 +25,7 @@ export class CreateOrder {
     const orders = ordersOf(purchases);
     if (work.epoch === undefined) await this.sync(work, orders);
     else await this.announcer.confirm(work.tx, orders, work.epoch);
-    await this.announcer.tell(work.tx, orders);
+    await this.announcer.tell(work.tx, orders, work.areWon ? { won: true } : {});
   }
 
   /** Sends the state of existing orders to Redis again. Their reservations came again, so Redis may not know it. */

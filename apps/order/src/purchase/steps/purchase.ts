@@ -33,6 +33,8 @@ export interface PurchaseWork {
   cause?: EndCause | undefined;
   /** The new order that gets the rest of the closed one, because staff have these units in their hands. */
   replacedBy?: string;
+  /** The new orders are won in a raffle. */
+  areWon?: boolean;
 }
 
 /** An order in the saga, and what the order has taken so far. An undo gives back exactly this. */

@@ -1,4 +1,4 @@
-import { personOf, pseudonymOf, type PersonalRecords, type Remainders } from '@floodgate/contracts';
+import { mailboxOf, personOf, pseudonymOf, type PersonalRecords, type Remainders } from '@floodgate/contracts';
 import { bindPerson, Database, PersonalData, texts, type Person, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { refundIdSql } from '../../purchase/money/payment-money.js';
@@ -7,6 +7,7 @@ import { OrderAnnouncer } from '../../purchase/order/order.announcer.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { isBurnedSql } from '../../purchase/order/order.transitions.js';
 import { ordersOfPersonSql } from '../../purchase/order/orders-of-person.sql.js';
+import { lockRafflesOf, takeOut } from '../../purchase/raffle/entries.sql.js';
 import { isLetterOfPerson, personalColumns } from './personal-columns.js';
 
 export interface PersonOrder {
@@ -54,7 +55,13 @@ export class PersonStore {
       accountId,
       orders,
       subjects: [...new Set([...rids, ...paymentIds, ...refundIds, ...letterIds])],
-      values: { ...known, paymentIds, letterIds, ...(await linePlacesOf(from, [...spellings])) },
+      values: {
+        ...known,
+        paymentIds,
+        letterIds,
+        mailbox: mailboxOf(accountId),
+        ...(await linePlacesOf(from, [...spellings])),
+      },
     };
   }
 
@@ -76,6 +83,9 @@ export class PersonStore {
   /** @returns what stays, or what prevents the erasure; then nothing was changed */
   erase(before: Buyer, pseudonym: string): Promise<Remainders | Hindrance> {
     return this.database.transaction(async (tx) => {
+      const mailboxes = [mailboxOf(before.accountId)];
+      // No entry of the person can win from here on.
+      const raffles = await lockRafflesOf(tx, mailboxes);
       // A refund that holds an order is complete before its reason is erased. A later one finds the order erased.
       await tx.query(...bindPerson(`SELECT FROM orders o WHERE ${isOfBuyer} ORDER BY rid FOR UPDATE`, before.values));
       const buyer = await this.find(before.accountId, tx);
@@ -83,6 +93,7 @@ export class PersonStore {
       const isSame = buyer.subjects.every((subject) => before.subjects.includes(subject));
       const hindrance = (await this.hindranceOf(buyer, tx)) ?? (isSame ? null : 'settling');
       if (hindrance) return hindrance;
+      for (const saleId of raffles) await takeOut(tx, saleId, mailboxes, 'erased');
       const left = await personalData.erase(tx, { ...buyer.values, pseudonym });
       await tx.query(recountSql, [texts(buyer.orders.map(({ saleId }) => saleId))]);
       // The merchant's systems learn that the orders have changed.

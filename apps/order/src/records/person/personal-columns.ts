@@ -2,8 +2,8 @@ import { erasedText } from '@floodgate/contracts';
 import { isPerson, mentionsPerson, namesPerson, outboxDeclaration, type Declaration } from '@floodgate/platform';
 
 /*
- * Which columns of the schema `orders` have personal data. PersonStore passes `:pseudonym`, `:saleIds`, `:paymentIds`, and the person's
- * pseudonyms in waiting lines. The errors of providers are not personal.
+ * Which columns of the schema `orders` have personal data. PersonStore passes `:pseudonym`, `:saleIds`, `:paymentIds`, `:mailbox`, and the
+ * person's pseudonyms in waiting lines. The errors of providers are not personal.
  */
 
 const erased = `'${erasedText}'`;
@@ -11,6 +11,8 @@ const ofOrders = 't.sale_id = ANY (:saleIds) AND t.rid = ANY (:rids)';
 const ofPayments = 't.payment_id = ANY (:paymentIds)';
 const isOfPartner = `EXISTS (SELECT FROM partner_order p
   WHERE p.sale_id = split_part(t.order_id, '.', 1) AND p.order_id = t.reference AND t.order_id = ANY (p.rids))`;
+/** An entry that has won belongs to the spelling that has its order. */
+const ofMailbox = 't.mailbox = :mailbox AND (t.rid IS NULL OR t.rid = ANY (:rids))';
 const partnerNumber = 'a sales partner asks about its orders, and refunds them, by its own numbers';
 
 /** Whether the dead letter `t` is about the person. */
@@ -47,6 +49,18 @@ const purchases: Declaration = {
         set: { account_id: ':pseudonym', ip_hash: `''` },
         stays: 'the proof of a sale shows which orders came from wishes',
       },
+    ],
+  },
+  // Entries of a list that is not closed are deleted before these rules apply.
+  raffle_entry: {
+    plain: 'sale_id item_id rid out_reason',
+    rules: [
+      {
+        rows: ofMailbox,
+        pseudonyms: 'pseudonym',
+        stays: "the closed list of a raffle cannot change; only the sale's secret connects an entry to the account",
+      },
+      { rows: ofMailbox, set: { account_id: ':pseudonym', mailbox: 'NULL', ip_hash: `''` } },
     ],
   },
   idempotency_key: {
@@ -219,6 +233,8 @@ const sales: Declaration = {
   attempt_tally: { plain: 'sale_id refused missed' },
   sale_total: { plain: 'sale_id' },
   sale_archive: { plain: 'sale_id redis' },
+  raffle: { plain: 'sale_id digest round page_starts beacon telling told_until' },
+  raffle_item: { plain: 'sale_id item_id' },
   sale_draw: { plain: 'sale_id digest beacon' },
   sale_export: { plain: 'export_id sale_id certificate' },
   sale_export_page: {

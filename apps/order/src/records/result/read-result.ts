@@ -26,7 +26,11 @@ export async function readResult(from: Database, sale: SaleCopy): Promise<Result
   const curve = perSecond
     .filter((row) => row.reserved + row.paid > 0)
     .map((row) => ({ second: row.second, reserved: row.reserved, paid: row.paid }));
-  return { saleId, money, orders, waited, attempts, items, curve, advice: adviceFor({ orders, attempts, items }) };
+  // A raffle sells out at its draw, so the time until then says nothing.
+  const advice = adviceFor({ orders, attempts, items }).filter(
+    ({ afterMs }) => sale.entriesCloseAtMs === null || afterMs === undefined,
+  );
+  return { saleId, money, orders, waited, attempts, items, curve, advice };
 }
 
 async function moneyOf(from: Database, { saleId, currency }: SaleCopy): Promise<Result['money']> {

@@ -1,8 +1,9 @@
-import type { View } from '@floodgate/contracts';
+import { mailboxOf, type View } from '@floodgate/contracts';
 import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readLines } from '../../purchase/order/lines.store.js';
 import type { OrderRow } from '../../purchase/order/order.row.js';
+import { findEntries } from '../../purchase/raffle/entries.sql.js';
 import { OrderListStore } from '../../purchase/view/order-list.store.js';
 import { ReportStore } from '../report/report.store.js';
 import { WaitingLineStore } from '../waiting-line/waiting-line.store.js';
@@ -44,10 +45,10 @@ export class StoryStore {
     );
   }
 
-  /** The person's place in the waiting line of a sale, if it had one. */
+  /** The person's place in the waiting line or in the raffle of a sale, if it had one. */
   async inLine(saleId: string, accountId: string): Promise<View.StoryEvent[]> {
     const place = await this.lines.explain(this.database, saleId, accountId);
-    if (!place) return [];
+    if (!place) return this.inRaffle(saleId, accountId);
     const text = `had number ${place.number} in the waiting line, ${place.draw ? 'by the draw' : 'by the time of joining'}`;
     return [{ at: null, saleId, orderId: null, text, about: { kind: 'line', number: place.number } }];
   }
@@ -67,6 +68,22 @@ export class StoryStore {
     });
     const text = 'has no order in this sale. Refused attempts leave no record';
     return [{ at: null, saleId, orderId: null, about: { kind: 'no-order' }, text }, ...soldOut];
+  }
+
+  private async inRaffle(saleId: string, accountId: string): Promise<View.StoryEvent[]> {
+    const [entry] = await findEntries(this.database, [{ saleId, mailbox: mailboxOf(accountId) }]);
+    if (!entry) return [];
+    const [item] = await this.database.query<{ title: string }>(
+      'SELECT title FROM sale_item WHERE sale_id = $1 AND item_id = $2',
+      [saleId, entry.itemId],
+    );
+    const { number, outReason } = entry;
+    const text = [
+      `entered the raffle for ${item?.title ?? entry.itemId}`,
+      ...(number === null ? [] : [`drew number ${number}`]),
+      ...(outReason === null ? [] : [`the entry is out (${outReason})`]),
+    ].join('; ');
+    return [{ at: entry.enteredAt.toISOString(), saleId, orderId: null, text }];
   }
 
   /** The payments of these orders with their refunds, by order. */

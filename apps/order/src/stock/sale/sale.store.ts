@@ -98,10 +98,11 @@ export class SaleStore {
    */
   async copy(tx: Transaction, sale: SaleDocument): Promise<boolean> {
     if (await this.isPurged(tx, sale.saleId)) return false;
+    const isRaffle = sale.mode === 'lottery';
     const inserted = await tx.query(
       `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency,
-         unpaid_max, per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms, needs_all_codes, one_session_per_buyer, shop_name, shipping)
-       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
+         unpaid_max, per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms, needs_all_codes, one_session_per_buyer, shop_name, shipping, entries_close_at_ms)
+       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
       [
         sale.saleId,
         sale.version,
@@ -126,9 +127,11 @@ export class SaleStore {
         sale.activity?.oneSessionPerBuyer ?? false,
         sale.shop?.name ?? null,
         sale.shipping ? JSON.stringify(sale.shipping) : null,
+        isRaffle ? (sale.entriesCloseAtMs ?? sale.closesAtMs) : null,
       ],
     );
     if (inserted.length === 0) return false;
+    if (isRaffle) await tx.query('INSERT INTO raffle (sale_id) VALUES ($1)', [sale.saleId]);
     const items = sale.items.map((item) => {
       const later = laterWaves(item.waves);
       return { ...item, later: later.length > 0 ? JSON.stringify(later) : null, laterUnits: unitsOfWaves(later) };
@@ -170,11 +173,12 @@ export class SaleStore {
       `UPDATE sale SET version = $2, state = $3, ended_at_ms = CASE WHEN $4 THEN coalesce(ended_at_ms, extract(epoch FROM clock_timestamp()) * 1000) END,
          opens_at_ms = coalesce($5::bigint, opens_at_ms), closes_at_ms = coalesce($6::bigint, closes_at_ms),
          payment_window_ms = coalesce($7::bigint, payment_window_ms), versions = coalesce($8::jsonb, versions),
-         collect_by_ms = coalesce($9::bigint, collect_by_ms)
+         collect_by_ms = coalesce($9::bigint, collect_by_ms), entries_close_at_ms = coalesce($10::bigint, entries_close_at_ms)
        WHERE sale_id = $1 AND version < $2 RETURNING sale_id`,
       [
         ...[saleId, version, state, state === 'ENDED' || state === 'WITHDRAWN', opensAtMs ?? null, closesAtMs ?? null],
         ...[paymentWindowMs ?? null, versions && JSON.stringify(versions), change.collectByMs ?? null],
+        change.entriesCloseAtMs ?? null,
       ],
     );
     return rows.length > 0 ? 'applied' : 'outdated';

@@ -1,7 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
+import { roundFrom } from '@floodgate/contracts';
 import { loadConfig } from '@floodgate/platform';
 import { configSchema } from '../../config.js';
-import { isSigned, quicknet, roundFrom } from './beacon.chain.js';
+import { isSigned, quicknet } from './beacon.chain.js';
 
 /** Real rounds of the chain quicknet. The first one is from the documentation: https://docs.drand.love/developer/http-api */
 const recorded: [round: number, signature: string][] = [

@@ -29,15 +29,6 @@ export const quicknet: BeaconChain = {
   schemeID: scheme,
 };
 
-/** The first round that is published at this time or later. */
-export function roundFrom(
-  { genesis_time: genesis, period }: BeaconChain,
-  fromMs: number,
-): { round: number; atMs: number } {
-  const round = Math.max(1, Math.ceil((fromMs / 1_000 - genesis) / period) + 1);
-  return { round, atMs: (genesis + (round - 1) * period) * 1_000 };
-}
-
 /**
  * Whether a round was signed by the chain. The check runs in a worker thread, because it takes 0.4 s of CPU time while other sales may be
  * open.

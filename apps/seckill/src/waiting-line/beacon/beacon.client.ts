@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import type { BeaconRound, WaitingLine } from '@floodgate/contracts';
+import { roundFrom, type BeaconRound, type NamedRound } from '@floodgate/contracts';
 import { createLogger, errorText, OutboundClient } from '@floodgate/platform';
 import { z } from 'zod';
-import { isSigned, roundFrom, type BeaconChain } from './beacon.chain.js';
+import { isSigned, type BeaconChain } from './beacon.chain.js';
 
 /**
  * The time from the closing of the list of buyers to the round. If a process crashes while it closes the list, another process can still do
@@ -22,8 +22,6 @@ export interface BeaconOptions {
   timeoutMs?: number;
 }
 
-type NamedRound = NonNullable<WaitingLine['beacon']>;
-
 /**
  * Gets rounds of the public random beacon drand. A round is a random number that drand publishes at a fixed time and nobody can predict.
  */
@@ -33,6 +31,10 @@ export class BeaconClient {
 
   constructor(private readonly options: BeaconOptions) {
     this.outbound = new OutboundClient({ reach: 'any', timeoutMs: options.timeoutMs ?? 2_000, bytesMax: 4_096 });
+  }
+
+  get chain(): BeaconChain {
+    return this.options.chain;
   }
 
   get isOn(): boolean {

@@ -1,0 +1,155 @@
+import {
+  accept,
+  mailboxOf,
+  pseudonymOf,
+  raffleEntriesMax,
+  refuse,
+  refuseInRaffle,
+  type Answer,
+  type Ask,
+  type Refusal,
+} from '@floodgate/contracts';
+import { Batcher, Database, isoTime, texts, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { countEntries, findEntries, type Entry } from './entries.sql.js';
+import { lockRaffle, readRaffle, refuseMissing, takesNoEntries, type Raffle } from './raffle.row.js';
+import { entryView } from './raffle.views.js';
+
+type Request = Ask<'enter-raffle'>;
+type Result = Answer<'enter-raffle'>;
+
+/**
+ * Takes entries. They are written under the raffle's lock, as the closing is, so each is either in the list or refused. Many entries
+ * share one transaction, so that this lock does not limit their rate.
+ */
+@Injectable()
+export class EnterRaffle {
+  private readonly batcher = new Batcher<Request, Result>((requests) => this.enterAll(requests), {
+    sizeMax: 500,
+    batchesInFlightMax: 2,
+    gathers: true,
+  });
+
+  constructor(private readonly database: Database) {}
+
+  enter(request: Request): Promise<Result> {
+    return this.batcher.ask(request);
+  }
+
+  /** If one sale fails, the batcher repeats the requests of the others, which changes nothing. */
+  private async enterAll(requests: readonly Request[]): Promise<Result[]> {
+    const results = new Map<string, Result[]>();
+    for (const [saleId, some] of Map.groupBy(requests, (request) => request.saleId))
+      results.set(saleId, await this.enterInSale(saleId, some));
+    return requests.map(({ saleId }) => results.get(saleId)!.shift()!);
+  }
+
+  private async enterInSale(saleId: string, requests: readonly Request[]): Promise<Result[]> {
+    // Late entries must not wait for the lock, because the draw holds it for seconds.
+    const seen = await readRaffle(this.database, saleId);
+    const early = seen ? refusalByTime(seen) : await refuseMissing(this.database, saleId);
+    if (early) return requests.map(() => early);
+    return this.database.transaction(async (tx) => {
+      const raffle = (await lockRaffle(tx, saleId))!;
+      const refusal = refusalByTime(raffle);
+      return refusal ? requests.map(() => refusal) : write(tx, raffle, requests);
+    });
+  }
+}
+
+function refusalByTime(raffle: Raffle): Refusal | null {
+  if (raffle.isOver) return refuse('SALE_ENDED', 'The sale has ended.');
+  if (takesNoEntries(raffle)) return refuseInRaffle('entries-closed');
+  if (raffle.nowMs >= raffle.opensAtMs) return null;
+  return refuse('SALE_NOT_OPEN', 'The sale opens later.', { opensAt: isoTime(raffle.opensAtMs) });
+}
+
+/** Decides the requests in their order. A changed entry keeps its address, so a change never breaks a limit. */
+async function write(tx: Transaction, raffle: Raffle, requests: readonly Request[]): Promise<Result[]> {
+  const { saleId, perIp } = raffle;
+  const wanted = requests.map(({ accountId }) => ({ saleId, mailbox: mailboxOf(accountId) }));
+  const known = new Map((await findEntries(tx, wanted)).flatMap((entry) => (entry ? [[entry.mailbox, entry]] : [])));
+  const items = await itemsOf(tx, saleId, requests);
+  const ofAddress = perIp === null ? new Map<string, number>() : await entriesByAddress(tx, saleId, requests);
+  const written = new Map<string, Entry & { ipHash: string }>();
+  const counts: [itemId: string, entries: number][] = [];
+  let total = raffle.entries;
+  const results = requests.map(({ accountId, ipHash, itemId }, at): Result => {
+    if (!items.has(itemId)) return refuse('ITEM_NOT_FOUND', 'The sale has no such item.', { itemId });
+    const { mailbox } = wanted[at]!;
+    const before = written.get(mailbox) ?? known.get(mailbox);
+    if (before?.accountId === accountId && before.itemId === itemId) return accept(entryView(before));
+    if (before) counts.push([before.itemId, -1]);
+    else {
+      const used = ofAddress.get(ipHash) ?? 0;
+      if (perIp !== null && used >= perIp) return limitReached(perIp, 'ip');
+      if (total >= raffleEntriesMax) return limitReached(raffleEntriesMax, 'sale');
+      ofAddress.set(ipHash, used + 1);
+      total++;
+    }
+    counts.push([itemId, 1]);
+    const entry = newEntry(raffle, mailbox, accountId, itemId);
+    written.set(mailbox, { ...entry, ipHash: written.get(mailbox)?.ipHash ?? ipHash });
+    return accept(entryView(entry));
+  });
+  if (written.size > 0) {
+    await store(tx, raffle, [...written.values()]);
+    await countEntries(tx, saleId, counts);
+  }
+  return results;
+}
+
+const newEntry = ({ saleId, ridSecret, nowMs }: Raffle, mailbox: string, accountId: string, itemId: string): Entry => ({
+  ...{ saleId, mailbox, accountId, itemId, pseudonym: pseudonymOf(ridSecret, accountId), enteredAt: new Date(nowMs) },
+  ...{ number: null, ahead: null, rid: null, order: null, outReason: null, isOver: false },
+});
+
+const limitReached = (limit: number, scope: 'sale' | 'ip'): Refusal =>
+  refuse(
+    'LIMIT_REACHED',
+    scope === 'ip' ? 'This raffle takes no more entries from this address.' : 'This raffle is full.',
+    { limit, scope },
+  );
+
+/** Those of the requested items that the sale has. */
+async function itemsOf(tx: Transaction, saleId: string, requests: readonly Request[]): Promise<Set<string>> {
+  const rows = await tx.query<{ itemId: string }>({
+    name: 'raffle-items',
+    text: 'SELECT item_id AS "itemId" FROM sale_item WHERE sale_id = $1 AND item_id = ANY($2)',
+    values: [saleId, texts([...new Set(requests.map(({ itemId }) => itemId))])],
+  });
+  return new Set(rows.map(({ itemId }) => itemId));
+}
+
+async function entriesByAddress(
+  tx: Transaction,
+  saleId: string,
+  requests: readonly Request[],
+): Promise<Map<string, number>> {
+  // The sale's id comes from the subquery: with a constant, Postgres reads all entries of a new sale.
+  const rows = await tx.query<{ ipHash: string; entries: number }>(
+    `SELECT w.ip_hash AS "ipHash", (SELECT count(*) FROM raffle_entry e
+         WHERE e.ip_hash = w.ip_hash AND e.sale_id = w.sale_id AND e.ip_hash <> '' AND e.number IS NULL) AS entries
+     FROM (SELECT $1::text AS sale_id, unnest($2::text[]) AS ip_hash OFFSET 0) AS w`,
+    [saleId, texts([...new Set(requests.map(({ ipHash }) => ipHash))])],
+  );
+  return new Map(rows.map(({ ipHash, entries }) => [ipHash, entries]));
+}
+
+async function store(
+  tx: Transaction,
+  { saleId, nowMs }: Raffle,
+  entries: readonly (Entry & { ipHash: string })[],
+): Promise<void> {
+  const columns = (['pseudonym', 'accountId', 'mailbox', 'ipHash', 'itemId'] as const).map((name) =>
+    texts(entries.map((entry) => entry[name])),
+  );
+  await tx.query({
+    name: 'raffle-enter',
+    text: `INSERT INTO raffle_entry (sale_id, entered_at, pseudonym, account_id, mailbox, ip_hash, item_id)
+      SELECT $1, $2, n.* FROM unnest($3::text[], $4::text[], $5::text[], $6::text[], $7::text[]) AS n
+      ON CONFLICT (mailbox, sale_id) DO UPDATE
+        SET pseudonym = excluded.pseudonym, account_id = excluded.account_id, item_id = excluded.item_id, entered_at = excluded.entered_at`,
+    values: [saleId, new Date(nowMs), ...columns],
+  });
+}

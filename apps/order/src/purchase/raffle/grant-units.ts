@@ -1,0 +1,101 @@
+import { randomBytes } from 'node:crypto';
+import type { Reservation } from '@floodgate/contracts';
+import { crashPoint, Database, numbers, texts, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { freeUnits } from '../../stock/ledger/lane-stock.js';
+import { Arbiter } from '../place-order/arbiter.js';
+import { CheckInventory } from '../steps/check-inventory.js';
+import type { PurchaseWork } from '../steps/purchase.js';
+import { waitsSql } from './entries.sql.js';
+import { lockRaffle } from './raffle.row.js';
+
+/** Orders in one transaction. Payments of earlier winners wait for its lock. */
+const grantsAtOnce = 250;
+/** Redis gives no number to these orders, and expects this one: see sync.lua. */
+const numberInRedis = 1;
+
+interface Winner {
+  pseudonym: string;
+  accountId: string;
+  ipHash: string;
+  itemId: string;
+}
+
+/** Gives each free unit of a drawn raffle to the lowest waiting number that chose its item. A raffle has one lane. */
+@Injectable()
+export class GrantUnits {
+  constructor(
+    private readonly database: Database,
+    private readonly arbiter: Arbiter,
+    private readonly inventory: CheckInventory,
+  ) {}
+
+  /** Makes the next orders. `stopped`: there are units for waiting entries, but the raffle is paused or over. */
+  async grant(saleId: string): Promise<'granted' | 'none' | 'stopped'> {
+    const itemIds = await this.wantedItems(saleId);
+    if (itemIds.length === 0) return 'none';
+    const result = await this.database.transaction(async (tx) => {
+      const raffle = await lockRaffle(tx, saleId);
+      if (!raffle || raffle.isOver || raffle.saleState === 'PAUSED') return 'stopped';
+      const orders = await this.arbiter.grant(tx, saleId, itemIds, (work) => this.choose(work, itemIds));
+      // An entry has only one order, so a refused one would cost its chance.
+      const refused = orders.find(({ state }) => state === 'CLOSED');
+      if (refused) throw new Error(`the order of a winner of raffle ${saleId} was refused: ${refused.reason}`);
+      if (orders.length === 0) return 'none';
+      crashPoint('raffle.before-grant-commit');
+      return 'granted';
+    });
+    if (result === 'granted') crashPoint('raffle.after-grant-commit');
+    return result;
+  }
+
+  /** The items with a free unit and a waiting entry. Most runs find none, and take no lock. */
+  private async wantedItems(saleId: string): Promise<string[]> {
+    const rows = await this.database.query<{ itemId: string }>(
+      `SELECT l.item_id AS "itemId" FROM lane_item l, LATERAL (${nextSql('l', '1')}) AS next
+       WHERE l.sale_id = $1 AND l.allotment > l.held + l.sold + l.burned`,
+      [saleId],
+    );
+    return rows.map(({ itemId }) => itemId);
+  }
+
+  /** Units that the merchant does not really have stay free, and their entries wait until they are delivered. */
+  private async choose(work: PurchaseWork, itemIds: readonly string[]): Promise<Reservation[]> {
+    const { tx, sale, stock, nowMs } = work;
+    // The sale may have ended while this transaction waited for the lane.
+    if (nowMs >= sale.closesAtMs || sale.state === 'ENDED' || sale.state === 'WITHDRAWN') return [];
+    const free = new Map(itemIds.map((itemId) => [itemId, freeUnits(stock.get(0, itemId))]));
+    const winners = await nextEntries(tx, sale.saleId, await this.inventory.existing(work, 0, free));
+    const reservations = winners.map(({ accountId, ipHash, itemId }) => ({
+      rid: `${sale.saleId}.${randomBytes(16).toString('base64url')}`,
+      accountId,
+      ipHash,
+      items: [{ itemId, quantity: 1 }],
+      number: numberInRedis,
+      reservedAtMs: nowMs,
+    }));
+    await tx.query(
+      `UPDATE raffle_entry e SET rid = n.rid
+       FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::text[]) AS m (pseudonym, rid) OFFSET 0) AS n
+       WHERE e.sale_id = n.sale_id AND e.pseudonym = n.pseudonym`,
+      [sale.saleId, texts(winners.map(({ pseudonym }) => pseudonym)), texts(reservations.map(({ rid }) => rid))],
+    );
+    return reservations;
+  }
+}
+
+/** The lowest waiting numbers for these units, lowest first. */
+function nextEntries(tx: Transaction, saleId: string, units: ReadonlyMap<string, number>): Promise<Winner[]> {
+  return tx.query<Winner>(
+    `SELECT next.pseudonym, next.account_id AS "accountId", next.ip_hash AS "ipHash", next.item_id AS "itemId"
+     FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::int[]) AS m (item_id, units) OFFSET 0) AS free,
+       LATERAL (${nextSql('free', 'least(free.units, $4)')}) AS next
+     ORDER BY next.number LIMIT $4`,
+    [saleId, texts([...units.keys()]), numbers([...units.values()]), grantsAtOnce],
+  );
+}
+
+/** The next waiting entries for the sale and the item of the row `item`. */
+const nextSql = (item: string, limit: string): string =>
+  `SELECT * FROM raffle_entry e WHERE e.sale_id = ${item}.sale_id AND e.item_id = ${item}.item_id AND ${waitsSql('e')}
+   ORDER BY e.number LIMIT ${limit}`;

@@ -1,0 +1,70 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { accept, refuse, refuseInRaffle, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
+import { Answers, Database, Jobs } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { AdminActs } from '../../common/admin-acts.js';
+import { noSuchSale } from '../../stock/sale/sale.store.js';
+import { readRaffle, refuseMissing, type Raffle } from './raffle.row.js';
+import { listView, raffleView } from './raffle.views.js';
+
+/** An operator's answer waits this long for the draw. A long list takes more time. */
+const drawnWithinMs = 1_500;
+
+/** Shows raffles and their lists, and lets a draw go ahead without the beacon. */
+@Controller()
+export class RaffleController {
+  constructor(
+    private readonly database: Database,
+    private readonly acts: AdminActs,
+    private readonly jobs: Jobs,
+  ) {}
+
+  @Answers('get-raffle')
+  async get({ saleId }: Ask<'get-raffle'>): Promise<Answer<'get-raffle'>> {
+    const raffle = await readRaffle(this.database, saleId);
+    return raffle ? accept(await raffleView(this.database, raffle)) : refuseMissing(this.database, saleId);
+  }
+
+  @Answers('get-raffle-list')
+  async list({ saleId, page }: Ask<'get-raffle-list'>): Promise<Answer<'get-raffle-list'>> {
+    const raffle = await readRaffle(this.database, saleId);
+    if (!raffle) return refuseMissing(this.database, saleId);
+    const list = await listView(this.database, raffle, page);
+    if (list) return accept(list);
+    return refuse('NOT_FOUND', raffle.closedAt ? 'The list has no such page.' : 'The list is not closed yet.');
+  }
+
+  /** Only stores the permission, so that the job makes the draw also after a crash. The gateway has checked the operator's role. */
+  @Answers('draw-raffle')
+  async goAhead({ actor, saleId, reason }: Ask<'draw-raffle'>): Promise<Answer<'draw-raffle'>> {
+    const raffle = await readRaffle(this.database, saleId);
+    if (!raffle) {
+      const missing = await refuseMissing(this.database, saleId);
+      return missing.code === 'NOT_FOUND' ? missing : noSuchSale();
+    }
+    const refusal = refusalOfDraw(raffle);
+    if (refusal) return refusal;
+    if (!raffle.goAheadAt) await this.allow(raffle, actor.accountId, reason);
+    this.jobs.wake('raffles');
+    await Promise.race([this.jobs.run('raffles'), delay(drawnWithinMs, undefined, { ref: false })]);
+    return accept(await raffleView(this.database, (await readRaffle(this.database, saleId))!));
+  }
+
+  private async allow({ saleId, round }: Raffle, accountId: string, reason: string): Promise<void> {
+    await this.database.transaction(async (tx) => {
+      const allowed = await tx.query(
+        'UPDATE raffle SET go_ahead_at = clock_ms() WHERE sale_id = $1 AND go_ahead_at IS NULL AND drawn_at IS NULL RETURNING 1',
+        [saleId],
+      );
+      if (allowed.length > 0)
+        await this.acts.note(tx, { accountId, action: 'draw-raffle', subject: saleId, reason, after: { round } });
+    });
+  }
+}
+
+function refusalOfDraw({ drawnAt, isOver, round, nowMs }: Raffle): Refusal | null {
+  if (drawnAt) return refuseInRaffle('drawn');
+  if (isOver) return refuseInRaffle('over');
+  if (!round) return refuseInRaffle('not-closed');
+  return nowMs < round.atMs ? refuseInRaffle('round-not-due') : null;
+}

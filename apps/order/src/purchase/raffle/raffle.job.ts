@@ -1,0 +1,68 @@
+import { Database, gaugeFrom, Job } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { GrantUnits } from './grant-units.js';
+import { RaffleDraw } from './raffle.draw.js';
+import { takesNoEntries, unfinishedRaffles, type Raffle } from './raffle.row.js';
+import { TellLosers } from './tell-losers.js';
+
+/** Transactions of one kind for one raffle in one run. Then the other raffles have their turn, and so have the outbox's other messages. */
+const batchesMax = 10;
+/** While a draw waits, the job runs every few seconds at least. So older readings are out of date. */
+const staleMs = 30_000;
+
+const drawWaiting = gaugeFrom(
+  'floodgate_raffle_draw_waiting_seconds',
+  'By how much the draw of a raffle is past the time of its round, or its list past the time to close it.',
+  'sale',
+);
+
+/** Moves raffles on: closing, draw, grants and results. Each step finds its work in the tables, so any instance can continue it. */
+@Injectable()
+export class RaffleJob {
+  constructor(
+    private readonly database: Database,
+    private readonly draws: RaffleDraw,
+    private readonly grants: GrantUnits,
+    private readonly losers: TellLosers,
+  ) {}
+
+  /** `ServeKeptUnitsJob` wakes it while a raffle has work. A raffle that fails does not stop the others. */
+  @Job({ name: 'raffles' })
+  async run(stopping: AbortSignal): Promise<void> {
+    const raffles = await unfinishedRaffles(this.database);
+    showWaiting(raffles);
+    const errors: unknown[] = [];
+    for (const raffle of raffles)
+      if (!stopping.aborted) await this.advance(raffle, stopping).catch((error: unknown) => errors.push(error));
+    if (errors.length > 0) throw errors[0];
+  }
+
+  private async advance(raffle: Raffle, stopping: AbortSignal): Promise<void> {
+    const { saleId } = raffle;
+    if (raffle.isOver) return this.tell(saleId, 'over', stopping);
+    if (!takesNoEntries(raffle)) return;
+    if (!raffle.closedAt) return this.draws.close(saleId);
+    if (!raffle.drawnAt && !(await this.draws.draw(raffle))) return;
+    let result = await this.grants.grant(saleId);
+    for (let batches = 1; result === 'granted' && batches < batchesMax && !stopping.aborted; batches++)
+      result = await this.grants.grant(saleId);
+    // An entry that is about to win must not be told that it has lost.
+    if (result === 'none' && raffle.toldUntil !== null) await this.tell(saleId, 'drawn', stopping);
+  }
+
+  private async tell(saleId: string, step: Raffle['telling'], stopping: AbortSignal): Promise<void> {
+    for (let batches = 0; batches < batchesMax && !stopping.aborted; batches++)
+      if (!(await this.losers.tell(saleId, step))) return;
+  }
+}
+
+function showWaiting(raffles: readonly Raffle[]): void {
+  const readAtMs = performance.now();
+  const waiting = raffles
+    .filter(({ drawnAt, isOver }) => !drawnAt && !isOver)
+    .map(({ saleId, round, entriesCloseAtMs, nowMs }) => {
+      const lateMs = Math.max(0, nowMs - (round?.atMs ?? entriesCloseAtMs));
+      return [{ sale: saleId }, lateMs / 1_000] as const;
+    });
+  drawWaiting.read = () => (performance.now() - readAtMs < staleMs ? waiting : []);
+}

@@ -1,0 +1,79 @@
+import { drawSeed, rafflePageSize, seedHash, type RaffleEntryView, type View } from '@floodgate/contracts';
+import { isoTime, type Database } from '@floodgate/platform';
+import type { Entry } from './entries.sql.js';
+import { takesNoEntries, type Raffle } from './raffle.row.js';
+
+type RaffleView = View.Schema<'Raffle'>;
+
+export function entryView(entry: Entry): RaffleEntryView {
+  const { saleId, itemId, pseudonym, number, outReason } = entry;
+  const state = stateOfEntry(entry);
+  return {
+    saleId,
+    itemId,
+    pseudonym,
+    enteredAt: entry.enteredAt.toISOString(),
+    state,
+    number,
+    ahead: state === 'WAITING' ? entry.ahead : null,
+    outReason,
+    reservationId: entry.rid,
+  };
+}
+
+/** Reads only counters and the ends of indexes, so the cost does not grow with the entries. */
+export async function raffleView(database: Database, raffle: Raffle): Promise<RaffleView> {
+  const { saleId, entries, digest, round, drawnAt, beacon } = raffle;
+  const items = await database.query<View.Schema<'RaffleItem'>>(
+    `SELECT i.item_id AS "itemId", i.quota + i.later_units AS units, coalesce(c.entries, 0) AS entries, l.held AS unpaid, l.sold AS paid,
+       (SELECT max(e.number) FROM raffle_entry e WHERE e.sale_id = i.sale_id AND e.item_id = i.item_id AND e.rid IS NOT NULL) AS "lastNumber"
+     FROM sale_item i JOIN lane_item l USING (sale_id, item_id) LEFT JOIN raffle_item c USING (sale_id, item_id)
+     WHERE i.sale_id = $1 ORDER BY i.item_no`,
+    [saleId],
+  );
+  const seed = drawSeed(raffle.ridSecret);
+  return {
+    saleId,
+    state: stateOfRaffle(raffle),
+    entriesCloseAt: isoTime(raffle.entriesCloseAtMs),
+    entries,
+    seedHash: seedHash(seed),
+    closedAt: raffle.closedAt?.toISOString() ?? null,
+    digest,
+    round: round && { chain: round.chain, round: round.round, at: isoTime(round.atMs) },
+    drawnAt: drawnAt?.toISOString() ?? null,
+    seed: drawnAt ? seed : null,
+    beacon,
+    pages: raffle.pageStarts?.length ?? null,
+    items,
+  };
+}
+
+/** Null: the list is not closed yet, or has fewer pages. */
+export async function listView(
+  database: Database,
+  { saleId, pageStarts }: Raffle,
+  page: number,
+): Promise<View.Schema<'RaffleList'> | null> {
+  const start = pageStarts?.[page - 1];
+  if (!pageStarts || start === undefined) return null;
+  const rows = await database.page<Pick<Entry, 'pseudonym' | 'itemId'>>(
+    'SELECT pseudonym, item_id AS "itemId" FROM raffle_entry WHERE sale_id = $1 AND pseudonym >= $2 ORDER BY pseudonym LIMIT $3',
+    [saleId, start, rafflePageSize],
+  );
+  return { page, pages: pageStarts.length, entries: rows.map(({ pseudonym, itemId }) => [pseudonym, itemId]) };
+}
+
+function stateOfEntry({ rid, outReason, isOver, number }: Entry): RaffleEntryView['state'] {
+  if (rid !== null) return 'WON';
+  if (outReason !== null) return 'OUT';
+  if (isOver) return 'LOST';
+  return number === null ? 'ENTERED' : 'WAITING';
+}
+
+function stateOfRaffle(raffle: Raffle): RaffleView['state'] {
+  if (raffle.isOver) return 'OVER';
+  if (raffle.drawnAt) return 'DRAWN';
+  if (takesNoEntries(raffle)) return 'CLOSED';
+  return raffle.nowMs < raffle.opensAtMs ? 'UPCOMING' : 'OPEN';
+}

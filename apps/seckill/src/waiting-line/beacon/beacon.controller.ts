@@ -1,0 +1,21 @@
+import type { Answer, Ask } from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { BeaconClient } from './beacon.client.js';
+
+/** Gives the order service the beacon for its raffles, so that the beacon is configured and checked in one place. */
+@Controller()
+export class BeaconController {
+  constructor(private readonly beacon: BeaconClient) {}
+
+  @Answers('get-beacon-chain')
+  chain(): Answer<'get-beacon-chain'> {
+    const { hash, genesis_time, period } = this.beacon.chain;
+    return { chain: { hash, genesis_time, period } };
+  }
+
+  @Answers('get-beacon-round')
+  async round(named: Ask<'get-beacon-round'>): Promise<Answer<'get-beacon-round'>> {
+    return { beacon: await this.beacon.get(named) };
+  }
+}
