@@ -46,4 +46,12 @@ export const startMutants: readonly Mutant[] = [
     replace: 'this.busyAtMs',
     test: { path: 'libs/platform/src/jobs/jobs.spec.ts', name: 'becomes idle without changes' },
   },
+  {
+    name: 'warm-up-tally-throws',
+    guard: 'the fake of the warm-up answers the tally of its attempts',
+    file: 'apps/gateway/src/warm-up/warm-up-gateway.ts',
+    find: "name === 'reserve' ?",
+    replace: 'name ?',
+    test: { path: 'apps/gateway/src/warm-up/warm-up-gateway.int-spec.ts', name: 'leaves no trace' },
+  },
 ];
