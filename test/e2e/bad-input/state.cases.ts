@@ -253,7 +253,7 @@ function saleFaults(): [string, Record<string, unknown>, Record<string, unknown>
     ['in two currencies', {}, [{}, { price: { amount: 1, currency: 'USD' } }]],
     ['of a merchant who is not the caller', { merchantId: 'm-else' }, [{}]],
     ['with a payment window of no time', { paymentWindowSeconds: 0 }, [{}]],
-    ['by lottery, which is not built', { mode: 'lottery' }, [{}]],
+    ['as a raffle whose entries never close', { mode: 'lottery' }, [{}]],
     ['with a limit of nothing', { limits: { perAccount: 0 } }, [{}]],
   ];
 }

@@ -6,6 +6,7 @@ import { LostData } from '../sale/draft/lost-data.js';
 import { copiedContent, newDraft } from '../sale/draft/new-draft.js';
 import { invalid } from '../sale/draft/sale-input.js';
 import type { Fault } from '../sale/draft/sale-input.schema.js';
+import { noSession } from '../sale/judge/raffle-faults.js';
 import { pictureWarnings } from '../sale/pictures.js';
 import type { Sale } from '../sale/sale.js';
 import { newSaleId } from '../sale/sale-id.js';
@@ -74,6 +75,7 @@ export class ActivityController {
     const original = await this.sales.find(copyOf);
     if (!original || !isOwner(original, actor))
       return refuseField('/copyOf', 'is no sale of this merchant', `There is no sale ${copyOf} of this merchant.`);
+    if (original.mode === 'lottery') return invalid([{ path: '/copyOf', message: noSession }]);
     const faults: Fault[] = [];
     const sales: Sale[] = [];
     for (const [at, times] of sessions.entries()) {

@@ -48,6 +48,12 @@ const rows = async () => {
 };
 
 describe('a new activity', () => {
+  it('takes no raffle, and no copies of one', async () => {
+    const { id } = await at.draft({ ...hour(1), mode: 'lottery', entriesCloseAt: '2090-01-01T01:30:00.000Z' });
+    for (const members of [{ saleIds: [id] }, { copyOf: id, sessions: [hour(2)] }])
+      expect(await create({ title: 'Drops', ...members })).toMatchObject({ detail: expect.stringContaining('raffle') });
+  });
+
   it('copies a sale to each time, and adds drafts', async () => {
     const original = await at.draft({ title: 'Lamps' });
     const first = await at.draft(hour(9));

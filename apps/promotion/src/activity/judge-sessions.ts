@@ -12,6 +12,7 @@ import {
 import { isoTime } from '@floodgate/platform';
 import { invalid } from '../sale/draft/sale-input.js';
 import { faultsOfSale, judgeSale, textOf } from '../sale/judge/judge-sale.js';
+import { noSession } from '../sale/judge/raffle-faults.js';
 import type { Sale } from '../sale/sale.js';
 import { isInReach, isOwner, judgeAction, type Changes } from '../sale/sale.transitions.js';
 import type { ActivityInput } from './activity-input.js';
@@ -59,6 +60,7 @@ export function judgeMembers(
 
 function whyNot(sale: Sale | undefined, actor: Actor, nowMs: number): string | null {
   if (!sale || !isOwner(sale, actor)) return 'is no sale of this merchant';
+  if (sale.mode === 'lottery') return noSession;
   if (sale.activity) return `belongs to the activity ${sale.activity.id} already`;
   const state = saleStateAt(sale, nowMs);
   return concerned.submit.includes(sale.state) ? null : `is ${state}, and only a draft or a rejected sale can join`;

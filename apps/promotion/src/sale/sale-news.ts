@@ -31,6 +31,7 @@ export class SaleNews {
         closesAtMs: after.closesAtMs,
         paymentWindowMs: after.paymentWindowSeconds * 1_000,
         ...(after.collectByMs === null ? {} : { collectByMs: after.collectByMs }),
+        ...(after.entriesCloseAtMs === null ? {} : { entriesCloseAtMs: after.entriesCloseAtMs }),
         recipient: after.recipient,
         ...changedPrices(after),
         ...(isReworded(before, after) ? { reworded: true } : {}),

@@ -21,7 +21,7 @@ const shown = async (saleId: string): Promise<Record<string, unknown>> => {
 
 const defaults: Record<string, unknown> = { ...saleInput(), ...termDefaults };
 const samples = namesOf(saleTerms)
-  .filter((name) => saleTerms[name].change.DRAFT !== 'refused')
+  .filter((name) => saleTerms[name].change.DRAFT !== 'refused' && name !== 'mode')
   .map((name) => ({ name, value: sampleInputs(saleTerms[name]).find((value) => value !== defaults[name]) }))
   .filter(({ value }) => value !== undefined);
 
@@ -37,6 +37,15 @@ describe('a term', () => {
 
     await update(id, { [name]: defaults[name] ?? null });
     expect((await shown(id))[name]).toBe(defaults[name]);
+  });
+
+  it('of a raffle is stored with its mode, and a copy can name another', async () => {
+    const times = { opensAt: fromNow(minuteMs), closesAt: fromNow(9 * minuteMs) };
+    const [first, other] = [fromNow(2 * minuteMs), fromNow(3 * minuteMs)];
+    const { id } = await at.draft({ ...times, mode: 'lottery', entriesCloseAt: first });
+    expect(await shown(id)).toMatchObject({ mode: 'lottery', entriesCloseAt: first });
+    const copy = await at.client.ask('copy-sale', { actor: merchant, saleId: id, ...times, entriesCloseAt: other });
+    expect(copy).toMatchObject({ value: { mode: 'lottery', entriesCloseAt: other } });
   });
 
   it('of a later release stays when this release changes the sale', async () => {

@@ -114,7 +114,7 @@ describe('a draft', () => {
     });
     expect(outcome).toMatchObject({
       code: 'INVALID_REQUEST',
-      extra: { errors: [{ path: '/title' }, { path: '/mode' }, { path: '/merchantId' }] },
+      extra: { errors: [{ path: '/title' }, { path: '/merchantId' }, { path: '/entriesCloseAt' }] },
     });
   });
 

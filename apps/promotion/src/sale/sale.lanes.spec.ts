@@ -8,6 +8,7 @@ it.each([
   ['one, where an item has few units', [7, 5_000], {}, 8, 1],
   ['one, where addresses have a limit', [5_000], { limits: { perIp: 2 } }, 8, 1],
   ['one, where units that come back are for a list', [5_000], { returns: 'list' }, 8, 1],
+  ['one, where it is a raffle', [5_000], { mode: 'lottery' }, 8, 1],
   ['one by default', [5_000], {}, 1, 1],
 ] as const)('a sale gets %s', (_, quotas, changes, lanesMax, lanes) => {
   const sale = draftSale();

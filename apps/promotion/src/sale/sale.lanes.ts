@@ -8,13 +8,14 @@ const unitsPerLaneMin = 100;
 
 /**
  * The number of lanes that a sale gets at its approval. It is 1 if the sale has a limit per IP address, because a lane counts only its own
- * reservations, or a list for units that come back, because the first on the list may be in another lane than the units.
+ * reservations, or a list for units that come back, because the first on the list may be in another lane than the units. The same
+ * holds for a raffle.
  */
 export function lanesFor(
-  { items, limits, returns }: Pick<Sale, 'items' | 'limits' | 'returns'>,
+  { items, limits, returns, mode }: Pick<Sale, 'items' | 'limits' | 'returns' | 'mode'>,
   lanesMax: number,
 ): number {
-  if (limits.perIp || returns === 'list') return 1;
+  if (limits.perIp || returns === 'list' || mode === 'lottery') return 1;
   const scarcest = Math.min(
     ...items.map(({ quota, waves }) => Math.min(quota, ...(waves ?? []).map(({ units }) => units))),
   );

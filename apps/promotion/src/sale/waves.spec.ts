@@ -144,6 +144,8 @@ describe('waves', () => {
   it('get no more lanes than the smallest one has units for', () => {
     const [one] = draftSale().items;
     const waves = [200, 800].map((units, afterMs) => ({ afterMs, units }));
-    expect(lanesFor({ items: [{ ...one!, quota: 1_000, waves }], limits: {}, returns: 'line' }, 8)).toBe(2);
+    expect(lanesFor({ items: [{ ...one!, quota: 1_000, waves }], limits: {}, returns: 'line', mode: 'race' }, 8)).toBe(
+      2,
+    );
   });
 });

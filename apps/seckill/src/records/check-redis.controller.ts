@@ -4,6 +4,7 @@ import { Controller } from '@nestjs/common';
 import type { Redis } from 'ioredis';
 import { RedisPersistence } from '../stock/redis.persistence.js';
 import { RedisServers } from '../stock/redis.servers.js';
+import { BeaconClient } from '../waiting-line/beacon/beacon.client.js';
 
 /**
  * Returns how Redis is configured, for the checklist before a sale is armed. For a cluster, each value is the worst of its servers. The
@@ -16,6 +17,7 @@ export class CheckRedisController {
   constructor(
     private readonly servers: RedisServers,
     private readonly persistence: RedisPersistence,
+    private readonly beacon: BeaconClient,
   ) {}
 
   @Answers('check-redis')
@@ -33,6 +35,7 @@ export class CheckRedisController {
         maxmemoryPolicy: unlike('noeviction', ({ maxmemoryPolicy }) => maxmemoryPolicy),
         aofEnabled: all.every(({ aofEnabled }) => aofEnabled),
         aofRequired: this.persistence.aofRequired,
+        hasBeacon: this.beacon.isOn,
       });
     } catch (error) {
       this.logger.debug(errorText(error));

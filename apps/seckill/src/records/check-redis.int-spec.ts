@@ -5,8 +5,11 @@ import { hasLogFailed } from '../gauges/redis.gauges.js';
 import { RedisPersistence } from '../stock/redis.persistence.js';
 import { RedisServers } from '../stock/redis.servers.js';
 import { PrivateRedis } from '../support/private.redis.js';
+import { quicknet } from '../waiting-line/beacon/beacon.chain.js';
+import { BeaconClient } from '../waiting-line/beacon/beacon.client.js';
 import { CheckRedisController } from './check-redis.controller.js';
 
+const noBeacon = new BeaconClient({ urls: [], chain: quicknet });
 let server: PrivateRedis;
 let redis: Redis;
 beforeAll(async () => {
@@ -23,8 +26,8 @@ it.each([
   ['false', false],
 ])('a Redis without an append-only file is a fault unless the setting accepts it: %s', async (setting, isFault) => {
   const persistence = new RedisPersistence(configSchema.shape.REDIS_AOF_REQUIRED.parse(setting));
-  expect(await new CheckRedisController(new RedisServers(redis), persistence).check()).toMatchObject({
-    value: { aofEnabled: false, aofRequired: isFault },
+  expect(await new CheckRedisController(new RedisServers(redis), persistence, noBeacon).check()).toMatchObject({
+    value: { aofEnabled: false, aofRequired: isFault, hasBeacon: false },
   });
   expect(hasLogFailed(new Map([['aof_enabled', '0']]), persistence)).toBe(isFault);
 });

@@ -118,6 +118,8 @@ export interface RedisCheck {
   aofEnabled: boolean;
   /** False if the operator accepts a Redis without an append-only file. Absent in the answers of older services, which require one. */
   aofRequired?: boolean;
+  /** Whether seckill can get the rounds of a beacon. Absent in the answers of older services. */
+  hasBeacon?: boolean;
 }
 
 /** The counters of one lane in Redis, for the audit. */

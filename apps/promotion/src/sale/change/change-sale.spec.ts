@@ -43,6 +43,8 @@ const patches = {
   closesAtMs: { closesAt: iso(closesAtMs + minuteMs) },
   audience: { audience: { accounts: ['ann', 'bob'] } },
   opensAtMs: { opensAt: iso(opensAtMs + minuteMs) },
+  entriesCloseAtMs: { entriesCloseAt: iso(closesAtMs - minuteMs) },
+  mode: { mode: 'lottery', entriesCloseAt: iso(closesAtMs - minuteMs) },
   limits: { limits: { perAccount: 9 } },
   collectByMs: { payment: 'at-pickup', collectBy: iso(closesAtMs + minuteMs) },
   shipping: { shipping: { fee: price } },
@@ -70,6 +72,8 @@ const every = fields.flatMap((field) =>
 describe('a change of a sale', () => {
   it.each(every)('of the field %s in the state %s: %s', (field, state, effect) => {
     const { sale, nowMs } = saleIn(state);
+    if (field === 'entriesCloseAtMs')
+      Object.assign(sale, { mode: 'lottery', entriesCloseAtMs: opensAtMs + 9 * minuteMs });
     const outcome = editSale(sale, patchOf(field), merchant, nowMs);
     if (effect === 'refused') {
       expect(outcome.ok).toBe(false);

@@ -22,11 +22,24 @@ export class CopyController {
    * `create-sale`.
    */
   @Answers('copy-sale')
-  async copy({ actor, saleId, opensAt, closesAt, collectBy, key }: Ask<'copy-sale'>): Promise<Answer<'copy-sale'>> {
+  async copy({
+    actor,
+    saleId,
+    opensAt,
+    closesAt,
+    collectBy,
+    entriesCloseAt,
+    key,
+  }: Ask<'copy-sale'>): Promise<Answer<'copy-sale'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const original = await this.sales.find(saleId);
     if (!original || !isOwner(original, actor)) return notFound();
-    const times = { opensAt, closesAt, ...(collectBy === undefined ? {} : { collectBy }) };
+    const times = {
+      opensAt,
+      closesAt,
+      ...(collectBy === undefined ? {} : { collectBy }),
+      ...(entriesCloseAt === undefined ? {} : { entriesCloseAt }),
+    };
     const content = copiedContent(original, times);
     if (!content.ok) return content;
     const request = keyedRequest(key, [actor.accountId, 'copy-sale', saleId], Object.values(times));

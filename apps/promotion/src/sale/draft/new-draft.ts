@@ -41,7 +41,7 @@ export function newDraft(content: SaleContent, actor: Actor, original?: Sale): S
 /** The content of a copy: everything that the merchant has set in the sale, but with new times. Refuses like `create-sale`. */
 export function copiedContent(
   original: Sale,
-  times: { opensAt: string; closesAt: string; collectBy?: string | undefined },
+  times: { opensAt: string; closesAt: string; collectBy?: string | undefined; entriesCloseAt?: string | undefined },
 ): Outcome<SaleContent> {
   const input = inputOf(original);
   // The copy has the units that the merchant has planned: as before any passed between sessions, and with all waves, also if staff have

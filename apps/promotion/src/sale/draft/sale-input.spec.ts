@@ -171,7 +171,7 @@ describe('the body of a sale', () => {
     ],
     ['half a unit', { items: [{ ...first, quota: 0.5 }] }, '/items/0/quota'],
     ['a quota as text', { items: [{ ...first, quota: '5' }] }, '/items/0/quota'],
-    ['a lottery', { mode: 'lottery' }, '/mode'],
+    ['an unknown mode', { mode: 'auction' }, '/mode'],
     ['an audience of strange names', { audience: { accounts: ['a\nb'] } }, '/audience/accounts/0'],
     ['a picture puzzle', { challenge: 'picture' }, '/challenge'],
   ])('refuses %s, and the error has the path of the field', (_what, changes, path) => {
@@ -199,7 +199,7 @@ describe('the body of a sale', () => {
       closesAt: '2020-01-01T00:00:00.000Z',
       extra: 1,
     });
-    expect(faults.sort()).toEqual(['/closesAt', '/extra', '/merchantId', '/mode', '/title']);
+    expect(faults.sort()).toEqual(['/closesAt', '/entriesCloseAt', '/extra', '/merchantId', '/title']);
   });
 
   it('may require a proof of work', () => {

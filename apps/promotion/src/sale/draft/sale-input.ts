@@ -36,8 +36,8 @@ export function readSaleInput(raw: unknown, merchantId: string, stored?: SaleInp
 }
 
 /**
- * Replaces top-level fields of a draft, and checks the result like a new body. If the opening moves, waves and `collectBy` move with it,
- * unless the patch names them.
+ * Replaces top-level fields of a draft, and checks the result like a new body. If the opening moves, waves, `entriesCloseAt` and
+ * `collectBy` move with it, unless the patch names them.
  * @param draft the stored draft, converted by {@link inputOf}
  */
 export function readSalePatch(draft: SaleInput, patch: unknown, merchantId: string): Outcome<SaleContent> {
@@ -49,7 +49,12 @@ export function readSalePatch(draft: SaleInput, patch: unknown, merchantId: stri
   const movedByMs = Date.parse(String(others['opensAt'])) - Date.parse(draft.opensAt) || 0;
   const items = moveWaves(draft.items, movedByMs);
   const isPickup = (others['payment'] ?? draft.payment) === 'at-pickup';
-  const moved = { ...movedTimes(draft, movedByMs), ...(isPickup ? {} : { collectBy: undefined }) };
+  const isRaffle = (others['mode'] ?? draft.mode) === 'lottery';
+  const moved = {
+    ...movedTimes(draft, movedByMs),
+    ...(isPickup ? {} : { collectBy: undefined }),
+    ...(isRaffle ? {} : { entriesCloseAt: undefined }),
+  };
   return readSaleInput({ ...draft, ...moved, items, ...others, ...given }, merchantId, draft);
 }
 

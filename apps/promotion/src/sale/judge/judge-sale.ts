@@ -37,6 +37,7 @@ export function faultsOfSale(sale: Sale, sessions: readonly Sale[], before = sal
     merchantId: before.merchantId,
     stored: inputOf(before),
     currency: drafts.includes(before.state) ? undefined : currencyOf(before),
+    isSession: sale.activity !== undefined,
     sessions: sale.activity?.oneSessionPerBuyer ? sessions.filter(({ id }) => id !== sale.id) : undefined,
   });
 }

@@ -4,6 +4,7 @@ import type { Fault, SaleInput } from '../draft/sale-input.schema.js';
 import type { Sale } from '../sale.js';
 import { variantFaults } from '../variants.js';
 import { waveFaults } from '../waves.js';
+import { raffleFaults } from './raffle-faults.js';
 
 /** What a sale must agree with, besides itself. */
 export interface Surroundings {
@@ -12,6 +13,8 @@ export interface Surroundings {
   stored?: SaleInput | undefined;
   /** The currency in which the sale was approved. */
   currency?: string | undefined;
+  /** Whether it belongs to an activity. */
+  isSession?: boolean;
   /** The other sessions, if the sale's activity allows each buyer one session. */
   sessions?: readonly Sale[] | undefined;
 }
@@ -23,9 +26,9 @@ export interface Surroundings {
  */
 export function saleFaults(
   sale: Partial<SaleInput>,
-  { merchantId, stored, currency, sessions }: Surroundings,
+  { merchantId, stored, currency, sessions, isSession = false }: Surroundings,
 ): Fault[] {
-  const faults = unbuiltFaults(sale);
+  const faults: Fault[] = [];
   if (sale.merchantId !== undefined && sale.merchantId !== merchantId)
     faults.push({ path: '/merchantId', message: 'must be the account that asks' });
   if (sale.opensAt && sale.closesAt && Date.parse(sale.closesAt) <= Date.parse(sale.opensAt))
@@ -35,6 +38,7 @@ export function saleFaults(
     faults.push({ path: '/items', message: `the currency of an approved sale cannot change: it is ${currency}` });
   return [
     ...faults,
+    ...raffleFaults(sale, isSession),
     ...pickupFaults(sale),
     ...shippingFaults(sale),
     ...itemFaults(sale.items ?? []),
@@ -43,10 +47,6 @@ export function saleFaults(
     ...(sessions ? sessionFaults(sale, sessions) : []),
   ];
 }
-
-/** Features of the public API that do not exist yet are refused, so that a merchant's choice is never accepted and then ignored. */
-export const unbuiltFaults = ({ mode }: Partial<Pick<SaleInput, 'mode'>>): Fault[] =>
-  mode === 'lottery' ? [{ path: '/mode', message: 'lottery is not built yet' }] : [];
 
 /** Orders keep their units until then, and the sale stays in Redis for as long. */
 const collectLaterMaxMs = 90 * 86_400_000;

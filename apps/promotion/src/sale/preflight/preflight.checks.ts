@@ -1,11 +1,11 @@
 import { laterWaves, moneyText, unitsOfWaves } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { ClockReading, Facts } from './preflight.facts.js';
-import { unbuiltFaults } from '../judge/sale-faults.js';
 import { idOfItem, type Sale, type SaleItem } from '../sale.js';
 import { named, placeOf } from './item-names.js';
 import { partlyPayable, unpayable } from './payable-prices.js';
 import { providerResults, uncheckedProviders } from './provider-checks.js';
+import { modeNote, raffleFault, raffleWarning } from './raffle-check.js';
 import { unlikelyDate } from './unlikely-date.js';
 
 export interface Check {
@@ -96,11 +96,9 @@ export const checks: readonly Check[] = [
   {
     check: 'features',
     when: 'before',
-    fault: (sale) =>
-      unbuiltFaults(sale)
-        .map(({ message }) => message)
-        .join(', ') || null,
-    fine: () => 'Asks for nothing that is not built.',
+    fault: (sale, _facts, nowMs) => raffleFault(sale, nowMs),
+    fine: modeNote,
+    warning: raffleWarning,
   },
   {
     check: 'codes',
