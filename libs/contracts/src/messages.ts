@@ -72,7 +72,11 @@ export const laneLoadSchema = z.object({
   state: z.enum(['ARMED', 'PAUSED', 'ENDED', 'WITHDRAWN']),
   opensAtMs: timeMs,
   closesAtMs: timeMs,
-  perAccount: z.int().min(1).nullable(),
+  /**
+   * 0 in a raffle, so that nobody can reserve. A field of its own would be ignored by earlier releases, which would sell the raffle as a
+   * race.
+   */
+  perAccount: z.int().min(0).nullable(),
   perIp: z.int().min(1).nullable(),
   /** How many reservations of one person may be open or abandoned. Absent: any number. */
   unpaidMax: z.int().min(1).optional(),

@@ -42,6 +42,24 @@ describe("a partner's order", () => {
     expect(await stage.sql('SELECT FROM partner_task WHERE order_id = $1 AND NOT needs_callback', one.id)).toEqual([]);
   });
 
+  it('is never sold in a raffle, in which Redis admits nobody', async () => {
+    const { order, sale } = await stage.selling({ mode: 'lottery', entriesCloseAtMs: Date.now() + 600_000 });
+    expect(await order().preOrder()).toMatchObject({ state: 'REFUSED', reason: 'ITEM_NOT_FOUND' });
+    expect(await order().issue()).toMatchObject({ state: 'FAILED', reason: 'ITEM_NOT_FOUND' });
+    const { saleId } = sale;
+    const attempt = {
+      rid: `${saleId}.r`,
+      accountId: 'ann',
+      ipHash: '',
+      gate: 'readmitted',
+      items: `${saleId}-1:1`,
+    } as const;
+    const vector = { saleId, lane: 0, deadlineAtMs: Date.now() + 60_000, attempts: [attempt] };
+    expect(await stage.services.order.service.client.ask('reserve', vector)).toMatchObject({
+      results: [{ word: 'limit-reached', limit: 0 }],
+    });
+  });
+
   it('cannot be changed by a call with other vouchers', async () => {
     const one = (await stage.selling()).order();
     await one.preOrder();

@@ -3,7 +3,7 @@
 -- Reservations in Redis stay; recount.lua and sync.lua count each of them once under the new load.
 --
 -- KEYS[1] sale   KEYS[2] stock   KEYS[3] buyer   KEYS[4] ip   KEYS[5] admitted   KEYS[6] allotment
--- ARGV[1] epoch   ARGV[2] version   ARGV[3] state   ARGV[4] opensAtMs   ARGV[5] closesAtMs   ARGV[6] perAccount ('' none)   ARGV[7] perIp ('' none)
+-- ARGV[1] epoch   ARGV[2] version   ARGV[3] state   ARGV[4] opensAtMs   ARGV[5] closesAtMs   ARGV[6] perAccount ('' none, 0 raffle)   ARGV[7] perIp ('' none)
 -- ARGV[8] lane   ARGV[9] lanes of the sale   ARGV[10] unpaidMax ('' none)
 -- ARGV[11..] per item: itemId, allotment, version of the allotment, perAccount ('' none)
 -- Returns { word, load }
@@ -15,11 +15,14 @@ local lane, lanes, unpaidMax = tonumber(ARGV[8]), ARGV[9], ARGV[10]
 local FIRST, WIDTH = 11, 4
 
 local runId = string.match(redis.call('INFO', 'server'), 'run_id:(%w+)')
-local sale = redis.call('HMGET', saleKey, 'epoch', 'selling', 'runId', 'load', 'version')
+local sale = redis.call('HMGET', saleKey, 'epoch', 'selling', 'runId', 'load', 'version', 'perAccount')
 local laneEpoch, selling, laneRunId, laneLoad, laneVersion = sale[1], sale[2], sale[3], sale[4], sale[5]
 
 if laneEpoch and tonumber(laneEpoch) > tonumber(epoch) then return { 'older', laneLoad } end
 if laneEpoch == epoch and selling == '1' then return { laneRunId == runId and 'selling' or 'restarted', laneLoad } end
+
+-- A raffle stays one, also if an earlier release of the order service loads it as a race.
+if sale[6] == '0' then perAccount = '0' end
 
 -- The name contains the time, because a Redis that has lost all data counts from 1 again. Readers would confuse the new load with the lost
 -- one.

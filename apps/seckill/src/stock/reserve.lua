@@ -140,6 +140,7 @@ local function hasTooManyUnpaid(person, gate)
   return gate == 'clear' and not string.find(person, '^partner:') and readUnits(used, buyerKey, person .. '|#unpaid') >= unpaidMax
 end
 
+-- In a raffle, perAccount is 0: Postgres makes the orders of its winners, and only an operator can take units here.
 local function limitRefusal(list, total, person, ipHash, gate)
   if perAccount and readUnits(used, buyerKey, person) + total > perAccount then return 'limit-reached|sale|' .. sale[6] end
   for _, item in ipairs(list) do

@@ -225,7 +225,8 @@ export class SaleStore {
     const rows = await from.query<Omit<LaneLoad, 'unpaidMax'> & { loadedEpoch: number; unpaidMax: number | null }>(
       `SELECT l.sale_id AS "saleId", l.lane, s.lanes, l.epoch, l.loaded_epoch AS "loadedEpoch", s.version,
          CASE WHEN s.state IN ('PAUSED', 'ENDED', 'WITHDRAWN') THEN s.state ELSE 'ARMED' END AS state,
-         s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs", s.per_account AS "perAccount", s.per_ip AS "perIp",
+         s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs", s.per_ip AS "perIp",
+         CASE WHEN s.entries_close_at_ms IS NULL THEN s.per_account ELSE 0 END AS "perAccount",
          s.unpaid_max AS "unpaidMax",
          (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', li.allotment - li.written_off, 'allotmentVersion', li.allotment_version, 'perAccount', i.per_account) ORDER BY i.item_no)
             FROM lane_item li JOIN sale_item i USING (sale_id, item_id) WHERE li.sale_id = l.sale_id AND li.lane = l.lane) AS items
