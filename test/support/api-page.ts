@@ -40,6 +40,7 @@ const features: Readonly<Record<string, RegExp>> = {
   Accounts: /^\/v1\/(login|me|dev)/,
   Sales: /^\/v1\/admin\/(sales|shop|pictures)/,
   Activities: /^\/v1\/admin\/activities/,
+  Raffles: /\/raffle\b/,
   'Stock and audiences': /^\/v1\/admin\/(inventory|.*\/(stock|audience))/,
   'Running a sale': /^\/v1\/admin\/(live|lines|rehearsals|sales\/.*\/(rehearsal|pause|resume|close|withdraw))/,
   'Orders for staff': /^\/v1\/admin\/(order|parcels|refunds|sales\/.*\/(orders|sold-items))/,

@@ -87,6 +87,11 @@ import { ParcelController } from './admin/parcels/parcel.controller.js';
 import { Parcels } from './status/parcels.js';
 import { Services } from './services.js';
 import { PartnerController } from './partner/partner.controller.js';
+import { Entrants } from './raffle/entrants.js';
+import { EntryChecks } from './raffle/entry-checks.js';
+import { RaffleEntryController } from './raffle/raffle-entry.controller.js';
+import { RaffleController } from './raffle/raffle.controller.js';
+import { Raffles } from './raffle/raffles.js';
 import { ReminderController } from './remind/reminder.controller.js';
 import { StopLinkController } from './remind/stop-link.controller.js';
 import { ReservationController } from './reservation/reservation.controller.js';
@@ -120,6 +125,8 @@ import { BrowserHeaders } from './http/server-headers.js';
 const controllers = [
   ReservationController,
   WishController,
+  RaffleController,
+  RaffleEntryController,
   ReminderController,
   StopLinkController,
   EntryTokenController,
@@ -181,6 +188,9 @@ const providers = [
   SaleSearch,
   BoardKeeper,
   RecentLanes,
+  Raffles,
+  Entrants,
+  EntryChecks,
   WaitingLines,
   Turns,
   WaitingLineClient,

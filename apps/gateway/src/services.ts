@@ -14,6 +14,8 @@ const timeoutsMs: Partial<Record<RequestName, number>> = {
   'erase-account': 15_000,
   'get-sale-report': 15_000,
   'get-sale-result': 60_000,
+  'draw-raffle': 60_000,
+  'get-raffle-list': 10_000,
   'check-provider': 45_000,
   'compare-settlement': 15_000,
   'get-settlement': 10_000,
@@ -41,7 +43,14 @@ const timeoutsMs: Partial<Record<RequestName, number>> = {
 };
 
 /** Requests that every buyer makes, and that the gateway does not combine into batches itself. */
-const bundled = new Set<RequestName>(['start-payment', 'check-payment', 'use-payment-page', 'get-order']);
+const bundled = new Set<RequestName>([
+  'start-payment',
+  'check-payment',
+  'use-payment-page',
+  'get-order',
+  'enter-raffle',
+  'get-raffle-entry',
+]);
 
 /** Sends requests to the other services. A missing answer becomes a refusal. */
 @Injectable()

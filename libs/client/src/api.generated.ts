@@ -27,7 +27,7 @@ export interface components {
             priceFrom?: components["schemas"]["Money"];
             /** @description True: each item has a tax rate above 0, which its price includes. */
             inclTax?: boolean;
-            /** @description Nothing can be reserved now. */
+            /** @description No unit is free now. In a raffle, winners have all units. */
             soldOut?: boolean;
             /** @description Unpaid orders hold units, which may become free again. */
             mayReturn?: boolean;

@@ -67,7 +67,8 @@ const written: Record<string, Row> = {
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
     getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
-    listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder`,
+    listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
+    getRaffleEntry enterRaffle withdrawRaffleEntry`,
   ),
 
   // Sales.

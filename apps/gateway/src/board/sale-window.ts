@@ -28,13 +28,28 @@ export const publicState = (document: SaleDocument, lanes: readonly LaneSnapshot
  */
 export function refusalIfClosed(document: SaleDocument, lanes: readonly LaneSnapshot[], nowMs: number): Refusal | null {
   const state = newestState(document, lanes);
-  if (state === 'WITHDRAWN' || state === 'ENDED' || nowMs >= document.closesAtMs) return ended();
+  if (hasEnded(document, state, nowMs)) return ended();
   if (state === 'PAUSED') return refuse('SALE_PAUSED', 'The sale is paused.');
-  if (nowMs < document.opensAtMs)
-    return refuse('SALE_NOT_OPEN', 'The sale opens later.', { opensAt: isoTime(document.opensAtMs) });
+  if (nowMs < document.opensAtMs) return notOpen(document);
   if (lanes.length === 0 || lanes.some((lane) => !lane.selling))
     return refuse('UNAVAILABLE', 'The sale cannot sell at the moment.');
   return null;
 }
+
+/** The refusal before the opening and after the end, or null. It is for raffles, whose entries need neither Redis nor a sale without a pause. */
+export function refusalOutsideWindow(
+  document: SaleDocument,
+  lanes: readonly LaneSnapshot[],
+  nowMs: number,
+): Refusal | null {
+  if (hasEnded(document, newestState(document, lanes), nowMs)) return ended();
+  return nowMs < document.opensAtMs ? notOpen(document) : null;
+}
+
+const hasEnded = ({ closesAtMs }: SaleDocument, state: StoredSaleState, nowMs: number): boolean =>
+  state === 'WITHDRAWN' || state === 'ENDED' || nowMs >= closesAtMs;
+
+const notOpen = ({ opensAtMs }: SaleDocument): Refusal =>
+  refuse('SALE_NOT_OPEN', 'The sale opens later.', { opensAt: isoTime(opensAtMs) });
 
 export const ended = (): Refusal => refuse('SALE_ENDED', 'The sale has ended.');

@@ -29,6 +29,7 @@ export class Sales {
   refusalForAll(saleId: string): Refusal | null {
     const document = this.catalogue.get(saleId);
     if (document?.archived) return ended();
+    if (document?.mode === 'lottery') return onlyByDraw();
     const nowMs = this.clock.nowMs();
     if (!document || nowMs === null || isNearBoundary(document, nowMs)) return null;
     const lanes = this.sellingLanes(document);
@@ -68,11 +69,12 @@ export class Sales {
   }
 
   /**
-   * The refusal for a sale that certainly has no lane in Redis. Null if it may have a lane: only Redis knows whether an
-   * attempt is a replay.
+   * The refusal for a raffle, and for a sale that certainly has no lane in Redis. Null if it may have a lane: only Redis
+   * knows whether an attempt is a replay.
    */
   refusalWithoutLanes(document: SaleDocument): Refusal | null {
     if (document.archived) return ended();
+    if (document.mode === 'lottery') return onlyByDraw();
     const nowMs = this.clock.nowMs();
     if (nowMs === null) return refuse('UNAVAILABLE', 'The platform is starting.');
     if (this.board.sale(document.saleId)) return null;
@@ -117,6 +119,9 @@ export class Sales {
     return lanes?.every((lane) => lane.selling) ? lanes : null;
   }
 }
+
+const onlyByDraw = (): Refusal =>
+  refuse('NOT_ELIGIBLE', 'This sale is a raffle. Nobody can reserve: enter the raffle instead.');
 
 const isNearBoundary = ({ opensAtMs, closesAtMs }: SaleDocument, nowMs: number): boolean =>
   Math.abs(nowMs - opensAtMs) <= boundaryMs || Math.abs(nowMs - closesAtMs) <= boundaryMs;

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { personOf, type Block } from '@floodgate/contracts';
+import { mailboxOf, personOf, type Block } from '@floodgate/contracts';
 
 interface Entry {
   version: number;
@@ -13,6 +13,8 @@ export class BlockList {
   /** All changes up to this version are known. Null before the first listing. */
   version: number | null = null;
   private readonly entries = new Map<string, Entry>();
+  /** The people among the entries whose address has a `+tag`, by their mailbox. */
+  private readonly tagged = new Map<string, Set<string>>();
 
   apply(entries: readonly Block[]): void {
     for (const { accountId, version, blocked, untilMs } of entries) {
@@ -20,6 +22,8 @@ export class BlockList {
       const known = this.entries.get(person);
       if (!known || version > known.version)
         this.entries.set(person, { version, blocked, untilMs: untilMs ?? Infinity });
+      const mailbox = mailboxOf(person);
+      if (mailbox !== person) this.tagged.set(mailbox, (this.tagged.get(mailbox) ?? new Set<string>()).add(person));
     }
   }
 
@@ -29,12 +33,20 @@ export class BlockList {
     return entry !== undefined && entry.blocked && nowMs < entry.untilMs;
   }
 
+  /** Whether any spelling of the account's mailbox is blocked. They share one entry in a raffle. */
+  isMailboxBlocked(accountId: string, nowMs: number): boolean {
+    const mailbox = mailboxOf(accountId);
+    return [mailbox, ...(this.tagged.get(mailbox) ?? [])].some((person) => this.isBlocked(person, nowMs));
+  }
+
   /** Drops expired and lifted blocks, up to {@link version} only: otherwise a late message could restore one. */
   forgetPast(nowMs: number): void {
     if (this.version === null) return;
     for (const [person, { version, blocked, untilMs }] of this.entries) {
       if (version <= this.version && (!blocked || untilMs < nowMs - keptAfterEndMs)) this.entries.delete(person);
     }
+    for (const [mailbox, people] of this.tagged)
+      if (!people.values().some((person) => this.entries.has(person))) this.tagged.delete(mailbox);
   }
 }
 

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { isRehearsal, isVirtualBuyer, refuse, type SaleDocument } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { BoardKeeper } from '../board/board-keeper.js';
-import { refusalIfClosed } from '../board/sale-window.js';
+import { refusalIfClosed, refusalOutsideWindow } from '../board/sale-window.js';
 import { Sales } from '../board/sales.js';
 import type { Answer, DirectCall } from '../openapi/operation.decorator.js';
 import { isRefusal } from '../services.js';
@@ -37,8 +37,11 @@ export class IssueEntryToken {
       await this.keeper.refreshSale(saleId);
     const nowMs = await this.sales.nowForEntry(document);
     if (nowMs === null) return refuse('UNAVAILABLE', 'The platform is starting.');
-    const joins = body?.join === true;
-    const closed = refusalIfClosed(document, this.sales.board.trustedLanes(document) ?? [], nowMs);
+    // A raffle has no waiting line. Its token only shows that the challenge is solved.
+    const isRace = document.mode === 'race';
+    const joins = isRace && body?.join === true;
+    const lanes = this.sales.board.trustedLanes(document) ?? [];
+    const closed = (isRace ? refusalIfClosed : refusalOutsideWindow)(document, lanes, nowMs);
     const joinsEarly = joins && closed?.code === 'SALE_NOT_OPEN';
     const refusal =
       (joinsEarly ? null : closed) ??
@@ -46,7 +49,7 @@ export class IssueEntryToken {
         ? null
         : await this.solutions.refusal(body?.solution, saleId, actor.accountId, nowMs));
     if (refusal) return refusal;
-    if (joinsEarly || this.waitingLine.mustWait(saleId, joins))
+    if (joinsEarly || (isRace && this.waitingLine.mustWait(saleId, joins)))
       return this.giveNumber(document, actor.accountId, request.headers.authorization);
     const expiresMs = Math.min(nowMs + entryTokenLifeMs, document.closesAtMs);
     const token = this.turns.issue(document, actor.accountId, expiresMs, null);

@@ -12,8 +12,8 @@ const everyMs = 250;
 const sentForMs = 86_400_000;
 
 /**
- * The mail addresses in the tokens of buyers. Only those of buyers with an order or a reminder leave this process: the
- * notification service gets them for its mails.
+ * The mail addresses in the tokens of buyers. Only those of buyers with an order, a reminder or an entry in a raffle leave
+ * this process: the notification service gets them for its mails.
  */
 @Injectable()
 export class MailAddresses implements OnApplicationBootstrap {
@@ -46,7 +46,7 @@ export class MailAddresses implements OnApplicationBootstrap {
     return this.seen.get(accountId) ?? null;
   }
 
-  /** Notes that these accounts have orders, so that their addresses are sent. */
+  /** Notes that these accounts have orders, or may win one in a raffle, so that their addresses are sent. */
   haveOrdered(accountIds: readonly string[]): void {
     for (const accountId of accountIds) {
       const mail = this.seen.get(accountId);

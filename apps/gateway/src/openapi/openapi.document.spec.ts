@@ -49,6 +49,8 @@ describe('the OpenAPI document and the routes', () => {
       'getLiveness',
       'getLogin',
       'getPrices',
+      'getRaffle',
+      'getRaffleList',
       'getReadiness',
       'getReminderOffer',
       'getSale',

@@ -11,6 +11,7 @@ import {
   type AttemptResult,
   type BuyerAttempt,
   type ItemQuantity,
+  type RaffleEntryView,
   type Refusal,
   type SaleDocument,
 } from '@floodgate/contracts';
@@ -49,7 +50,15 @@ export class Receipts {
   }
 
   write({ rid, accountId, items, number, reservedAtMs }: ReceiptContent): string {
-    const text = `rc1.${writePart([rid, accountId, items.split(',').sort().join(), number, reservedAtMs])}`;
+    return this.signed(`rc1.${writePart([rid, accountId, items.split(',').sort().join(), number, reservedAtMs])}`);
+  }
+
+  /** The receipt of an entry in a raffle begins with `re1`. */
+  writeForEntry({ saleId, pseudonym, itemId, enteredAt }: RaffleEntryView): string {
+    return this.signed(`re1.${writePart([saleId, pseudonym, itemId, Date.parse(enteredAt)])}`);
+  }
+
+  private signed(text: string): string {
     return `${text}.${sign(text, this.key)}`;
   }
 }

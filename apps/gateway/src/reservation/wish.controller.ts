@@ -49,6 +49,8 @@ export class WishController {
     accountId: string,
     items: readonly ItemQuantity[],
   ): Promise<Refusal | null> {
+    if (document.mode === 'lottery')
+      return refuse('NO_WISHES', 'This sale is a raffle. Units that come back go to the next numbers.');
     if (document.returns !== 'list')
       return refuse('NO_WISHES', 'This sale has no list. Units that come back are on sale again.');
     const notReady = await this.eligibility.ready(document, accountId);

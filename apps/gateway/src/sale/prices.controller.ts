@@ -23,7 +23,8 @@ export class PricesController {
     if (clock.nowMs() === null || !catalogue.isLoaded) return starting();
     const { merchantId, skuIds } = call.query;
     const open = [...catalogue.all()].filter(
-      (sale) => sale.merchantId === merchantId && !sale.audience && this.sales.sellsForSure(sale),
+      (sale) =>
+        sale.merchantId === merchantId && !sale.audience && sale.mode === 'race' && this.sales.sellsForSure(sale),
     );
     const items = skuIds.map((skuId) => ({ skuId, offer: this.offerOf(skuSchema.parse(skuId), open) }));
     return sendTagged(call, tagged({ items }), { 'cache-control': 'public, max-age=1' });

@@ -64,7 +64,8 @@ export class LiveSales {
         isCalling: line.calling,
         stillMs: line.stillSince === null ? 0 : nowMs - Date.parse(line.stillSince),
       },
-      refused,
+      // A raffle refuses all reservations, which is no fault.
+      refused: document.mode === 'lottery' ? {} : refused,
       reservations: this.reservationsOf(saleId),
     });
     return {

@@ -214,7 +214,7 @@ components:
           { type: integer, description: Counts the variants of a product as one. Absent if that is `itemCount`. }
         priceFrom: { $ref: 'common.yaml#/components/schemas/Money', description: The lowest price. }
         inclTax: { type: boolean, description: 'True: each item has a tax rate above 0, which its price includes.' }
-        soldOut: { type: boolean, description: Nothing can be reserved now. }
+        soldOut: { type: boolean, description: 'No unit is free now. In a raffle, winners have all units.' }
         mayReturn: { type: boolean, description: 'Unpaid orders hold units, which may become free again.' }
         nextUnitsAt: { $ref: 'common.yaml#/components/schemas/NextUnitsAt' }
         mode: { $ref: 'sales.yaml#/components/schemas/SaleMode' }

@@ -74,7 +74,7 @@ paths:
         `Retry-After` of 5 to 60 s.
 
         With `join` it also joins the sale's waiting line, before and after the opening: the token is then valid for the whole wait.
-        See `docs/build/waiting-room.md`.
+        See `docs/build/waiting-room.md`. A raffle has no line, and gives tokens also during a pause.
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
       requestBody:

@@ -53,7 +53,7 @@ components:
               - { $ref: '#/components/schemas/Problem' }
               - { type: object, properties: { code: { type: string, enum: [FORBIDDEN, CHALLENGE_FAILED] } } }
     ReservationForbidden:
-      description: Wrong role; token forged, expired, or another account's or sale's; account blocked; account not in the audience.
+      description: Wrong role; token forged, expired, or another account's or sale's; account blocked; account not in the audience; a reservation in a raffle.
       x-codes: [FORBIDDEN, ENTRY_TOKEN_INVALID, BUYER_BLOCKED, NOT_ELIGIBLE]
       content:
         application/problem+json:

@@ -10,11 +10,20 @@ paths:
       description: Caches may keep the answer for a second. `NOT_FOUND` if the sale is no raffle.
       security: []
       x-roles: []
-      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/SaleId' }
+        - { $ref: 'common.yaml#/components/parameters/IfNoneMatch' }
       responses:
         '200':
           description: The raffle.
+          headers:
+            ETag: { $ref: 'common.yaml#/components/headers/WeakETag' }
+            Cache-Control: { $ref: 'common.yaml#/components/headers/CacheControl' }
           content: { application/json: { schema: { $ref: '#/components/schemas/Raffle' } } }
+        '304':
+          description: Unchanged since the given ETag.
+          headers:
+            ETag: { $ref: 'common.yaml#/components/headers/WeakETag' }
         '404': { $ref: '#/components/responses/RaffleNotFound' }
 
   /v1/sales/{saleId}/raffle/list/{page}:
@@ -32,6 +41,8 @@ paths:
       responses:
         '200':
           description: Up to 10,000 entries, sorted by pseudonym.
+          headers:
+            Cache-Control: { $ref: 'common.yaml#/components/headers/CacheControl' }
           content: { application/json: { schema: { $ref: '#/components/schemas/RaffleList' } } }
         '404': { $ref: '#/components/responses/RaffleNotFound' }
 
@@ -53,7 +64,8 @@ paths:
       description: |-
         An entry is for one unit of one item. Entries are taken from `opensAt` until `entriesCloseAt`, also during a pause. All
         spellings of a mail address (capitals, `+tag`) share one entry, which belongs to the account that entered last. Audience
-        and block list apply as for buying. `limits.perIp` bounds the entries from one address. A raffle takes 1,000,000 entries.
+        and block list apply as for buying. `limits.perIp` bounds the entries from one address, and each call counts as
+        an attempt for the sale's rate limits. A raffle takes 1,000,000 entries.
       x-roles: [buyer]
       parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
       requestBody:

@@ -1,0 +1,44 @@
+import { Injectable } from '@nestjs/common';
+import { accept, packItems, type Ask, type Outcome, type RaffleEntryView, type Schema } from '@floodgate/contracts';
+import { MailAddresses } from '../identity/mail-addresses.js';
+import { Receipts } from '../reservation/reserve-items.js';
+import { Services } from '../services.js';
+
+type Entry = Schema<'RaffleEntry'>;
+
+/** Asks the order service about entries, signs their receipts, and has the entrants' addresses kept for the mails about the draw. */
+@Injectable()
+export class Entrants {
+  constructor(
+    private readonly services: Services,
+    private readonly receipts: Receipts,
+    private readonly addresses: MailAddresses,
+  ) {}
+
+  async enter(ask: Ask<'enter-raffle'>): Promise<Outcome<Entry>> {
+    const entry = await this.services.ask('enter-raffle', ask);
+    return entry.ok ? accept(this.handOut(entry.value, ask.accountId)) : entry;
+  }
+
+  /** A winner also gets the receipt that every reservation has. */
+  async find({ saleId, accountId }: Ask<'get-raffle-entry'>): Promise<Outcome<Entry>> {
+    const found = await this.services.ask('get-raffle-entry', { saleId, accountId });
+    if (!found.ok) return found;
+    const { order } = found.value;
+    const entry = this.handOut(found.value.entry, accountId);
+    const { reservationId: rid, itemId } = entry;
+    if (rid === null || order === null) return accept(entry);
+    const items = packItems([{ itemId, quantity: 1 }]);
+    return accept({ ...entry, reservationReceipt: this.receipts.write({ rid, accountId, items, ...order }) });
+  }
+
+  withdraw(ask: Ask<'withdraw-raffle-entry'>): Promise<Outcome<null>> {
+    return this.services.ask('withdraw-raffle-entry', ask);
+  }
+
+  private handOut(entry: RaffleEntryView, accountId: string): Entry {
+    // A winner's order is made days later, when no gateway has the token with the address any more.
+    this.addresses.haveOrdered([accountId]);
+    return { ...entry, receipt: this.receipts.writeForEntry(entry) };
+  }
+}

@@ -1,0 +1,50 @@
+import { Controller } from '@nestjs/common';
+import { accept, refuse } from '@floodgate/contracts';
+import { SaleCatalogue } from '../board/sale-catalogue.js';
+import { ClientAddresses } from '../limits/client-address.js';
+import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { isRefusal } from '../services.js';
+import { EntryChecks } from './entry-checks.js';
+import { Entrants } from './entrants.js';
+
+/** A buyer's entry in a raffle. */
+@Controller()
+export class RaffleEntryController {
+  constructor(
+    private readonly catalogue: SaleCatalogue,
+    private readonly checks: EntryChecks,
+    private readonly addresses: ClientAddresses,
+    private readonly entrants: Entrants,
+  ) {}
+
+  @Operation('enterRaffle')
+  async enterRaffle({ path, body, actor: { accountId }, request }: Call<'enterRaffle'>): Promise<Answer> {
+    const document = await this.catalogue.find(path.saleId);
+    if (isRefusal(document)) return document;
+    const refusal = await this.checks.refusal(document, accountId, body);
+    if (refusal) return refusal;
+    const { saleId, limits, ridSecret } = document;
+    const ipHash = limits.perIp === null ? '' : this.addresses.hashOf(request, ridSecret);
+    const entry = await this.entrants.enter({ saleId, accountId, ipHash, itemId: body.itemId });
+    return isUnknownSale(entry) ? refuse('UNAVAILABLE', 'The raffle cannot take entries at the moment.') : entry;
+  }
+
+  @Operation('getRaffleEntry')
+  async getRaffleEntry({ path: { saleId }, actor: { accountId } }: Call<'getRaffleEntry'>): Promise<Answer> {
+    const entry = await this.entrants.find({ saleId, accountId });
+    return this.isBeforeArming(saleId, entry) ? refuse('NOT_FOUND', 'This account has no entry.') : entry;
+  }
+
+  @Operation('withdrawRaffleEntry')
+  async withdrawRaffleEntry({ path: { saleId }, actor: { accountId } }: Call<'withdrawRaffleEntry'>): Promise<Answer> {
+    const answer = await this.entrants.withdraw({ saleId, accountId });
+    return this.isBeforeArming(saleId, answer) ? accept(null) : answer;
+  }
+
+  /** The order service learns of a sale when it is armed. Until then, nobody has entered. */
+  private isBeforeArming(saleId: string, answer: Answer): boolean {
+    return isUnknownSale(answer) && this.catalogue.get(saleId)?.mode === 'lottery';
+  }
+}
+
+const isUnknownSale = (answer: Answer): boolean => !answer.ok && answer.code === 'SALE_NOT_FOUND';

@@ -1,0 +1,215 @@
+import { gunzipSync } from 'node:zlib';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
+import {
+  accept,
+  audienceHash,
+  drawSeed,
+  hash32,
+  packHashes,
+  refuse,
+  seedHash,
+  type RaffleEntryView,
+  type SaleDocument,
+  type Schema,
+} from '@floodgate/contracts';
+import { eventually } from '@floodgate/platform/testing';
+import { WaitingLines } from '../board/waiting-lines.js';
+import { BlockList } from '../entry/block-list.js';
+import { MailAddresses } from '../identity/mail-addresses.js';
+import { readPart } from '../identity/signature.js';
+import { callOperation } from '../testing/contract.js';
+import { FakeClient } from '../testing/fake.client.js';
+import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+
+const aRaffle = (saleId: string, changes: Partial<SaleDocument> = {}): SaleDocument =>
+  aSale({ saleId, mode: 'lottery', entriesCloseAtMs: Date.now() + hour / 2, ...changes });
+const open = aRaffle('open', { limits: { perAccount: null, perIp: 2 } });
+const sales = [
+  open,
+  aRaffle('paused', { state: 'PAUSED' }),
+  aRaffle('withdrawn', { state: 'WITHDRAWN' }),
+  aRaffle('upcoming', { opensAtMs: Date.now() + hour / 4 }),
+  aRaffle('unarmed', { state: 'APPROVED' }),
+  aRaffle('private', { audience: { byCode: false } }),
+  aRaffle('puzzle', { challenge: 'proof-of-work' }),
+  aRaffle('limited', { limits: { perAccount: null, perIp: null, attemptsPerMinute: 1 } }),
+  aSale({ saleId: 'race' }),
+];
+const at = '2030-01-01T00:00:00.000Z';
+const entry: RaffleEntryView = {
+  ...{ saleId: 'open', itemId: 'open-1', pseudonym: 'ab'.repeat(16), enteredAt: at, state: 'ENTERED' },
+  ...{ number: null, ahead: null, outReason: null, reservationId: null },
+};
+const raffle: Schema<'Raffle'> = {
+  ...{ saleId: 'old', state: 'OVER', entriesCloseAt: at, entries: 1, seedHash: 'aa', closedAt: at, digest: 'bb' },
+  ...{ round: null, drawnAt: at, seed: 'cc', beacon: null, pages: 1, items: [] },
+};
+const unknown = refuse('SALE_NOT_FOUND', 'There is no such sale.');
+
+const client = new FakeClient()
+  .on('list-published', () => ({ sales, next: null }))
+  .on('get-sale', () => refuse('NOT_FOUND', 'There is no such sale.'))
+  .on('list-audience', () => ({ hashes: packHashes([audienceHash(open.ridSecret, 'member')]), next: null }))
+  .on('note-addresses', () => ({ noted: true }))
+  .on('enter-raffle', ({ saleId }) => (saleId === 'unarmed' ? unknown : accept(entry)))
+  .on('withdraw-raffle-entry', () => unknown)
+  .on('get-raffle', ({ saleId }) => (saleId === 'old' ? accept(raffle) : unknown));
+let gateway: Gateway;
+beforeAll(async () => {
+  gateway = await startBuyersGateway(client);
+  await gateway.catalogue.refresh();
+});
+beforeEach(() => {
+  client.asked.length = 0;
+  const lanes = sales.map((sale) => aLane(sale, { admitted: [hash32('winner')] }));
+  gateway.board.applyWhole({ atMs: Date.now(), lanes }, gateway.board.gapCount);
+});
+afterAll(() => gateway.close());
+
+const call = (id: string, saleId: string, account = 'ann', body?: object) =>
+  callOperation(gateway.app, id, { path: { saleId }, headers: bearer(account, 'buyer'), body });
+const enter = (saleId: string, account = 'ann', more = {}) =>
+  call('enterRaffle', saleId, account, { itemId: `${saleId}-1`, ...more });
+const outcomeOf = async (...args: Parameters<typeof enter>) => (await enter(...args)).json.code ?? 'entered';
+const tokenFor = (saleId: string, accountId: string, expiresMs = Date.now() + hour) =>
+  gateway.entryTokens.issue({ saleId, accountId, notBeforeMs: 0, expiresMs });
+
+describe('an entry', () => {
+  it('gets a signed receipt, and the mail address is kept for the draw', async () => {
+    gateway.app.get(MailAddresses).see('ann', 'ann@buyers.example');
+    const { receipt, ...shown } = (await enter('open')).json;
+    expect(shown).toEqual(entry);
+    expect(readPart(receipt.split('.')[1])).toEqual(['open', entry.pseudonym, 'open-1', Date.parse(at)]);
+    expect(client.bodies('enter-raffle')).toEqual([
+      { saleId: 'open', accountId: 'ann', itemId: 'open-1', ipHash: expect.stringMatching(/^[0-9a-f]+$/) },
+    ]);
+    await eventually(() => expect(client.count('note-addresses')).toBe(1));
+  });
+
+  it.each([
+    ['paused', 'entered'],
+    ['upcoming', 'SALE_NOT_OPEN'],
+    ['withdrawn', 'SALE_ENDED'],
+    ['unarmed', 'UNAVAILABLE'],
+    ['race', 'NOT_FOUND'],
+    ['none', 'SALE_NOT_FOUND'],
+  ])('in the sale "%s": %s', async (saleId, outcome) => {
+    expect(await outcomeOf(saleId)).toBe(outcome);
+  });
+
+  it('needs an item of the sale, and counts for its rate limit', async () => {
+    expect(await outcomeOf('limited', 'ann', { itemId: 'open-1' })).toBe('ITEM_NOT_FOUND');
+    expect([await outcomeOf('limited'), await outcomeOf('limited')]).toEqual(['entered', 'RATE_LIMITED']);
+  });
+
+  it('is only for the audience', async () => {
+    expect([await outcomeOf('private'), await outcomeOf('private', 'member')]).toEqual(['NOT_ELIGIBLE', 'entered']);
+  });
+
+  it('is refused while any spelling of the mailbox is blocked', async () => {
+    const blocks = gateway.app.get(BlockList);
+    const block = (accountId: string, version = 1, blocked = true) =>
+      blocks.apply([{ accountId, version, blocked, untilMs: null }]);
+    block('Bob+bot@b.example');
+    block('cid@b.example');
+    blocks.forgetPast(Date.now());
+    for (const account of ['bob@b.example', 'BOB+2@b.example', 'cid+1@b.example'])
+      expect(await outcomeOf('open', account)).toBe('BUYER_BLOCKED');
+    block('bob+bot@b.example', 2, false);
+    expect(await outcomeOf('open', 'bob@b.example')).toBe('entered');
+  });
+
+  it('needs a valid entry token of the account if the sale has a challenge', async () => {
+    for (const entryToken of [undefined, tokenFor('puzzle', 'bob'), tokenFor('puzzle', 'ann', 1)])
+      expect(await outcomeOf('puzzle', 'ann', { entryToken })).toBe('ENTRY_TOKEN_INVALID');
+    expect(await outcomeOf('puzzle', 'ann', { entryToken: tokenFor('puzzle', 'ann') })).toBe('entered');
+  });
+
+  it('that has won has the receipt of its reservation, if the order is the caller’s', async () => {
+    const won = { ...entry, state: 'WON', number: 3, reservationId: 'open.r' } as const;
+    client.on('get-raffle-entry', ({ accountId }) =>
+      accept({ entry: won, order: accountId === 'ann' ? { number: 7, reservedAtMs: 9 } : null }),
+    );
+    const { reservationReceipt } = (await call('getRaffleEntry', 'open')).json;
+    expect(readPart(reservationReceipt.split('.')[1])).toEqual(['open.r', 'ann', 'open-1:1', 7, 9]);
+    expect((await call('getRaffleEntry', 'open', 'other')).json).toEqual({ ...won, receipt: expect.any(String) });
+  });
+
+  it('does not exist before the arming', async () => {
+    client.on('get-raffle-entry', () => unknown);
+    expect((await call('getRaffleEntry', 'unarmed')).json.code).toBe('NOT_FOUND');
+    expect((await call('withdrawRaffleEntry', 'unarmed')).status).toBe(204);
+    expect((await call('withdrawRaffleEntry', 'none')).json.code).toBe('SALE_NOT_FOUND');
+  });
+});
+
+describe('a raffle', () => {
+  it('refuses reservations and wishes, also of a winner', async () => {
+    const items = [{ itemId: 'open-1', quantity: 1 }];
+    for (const account of ['ann', 'winner']) {
+      const { json } = await callOperation(gateway.app, 'createReservation', {
+        path: { saleId: 'open' },
+        headers: { ...bearer(account, 'buyer'), 'idempotency-key': 'a-long-enough-key' },
+        body: { entryToken: tokenFor('open', account), items },
+      });
+      expect(json).toMatchObject({ code: 'NOT_ELIGIBLE', detail: expect.stringContaining('raffle') });
+    }
+    expect((await call('createWish', 'open', 'ann', { items })).json.code).toBe('NO_WISHES');
+  });
+
+  it('has no waiting line, and gives entry tokens during a pause', async () => {
+    const times = { atMs: Date.now(), drawAtMs: 1, opensAtMs: 2, closesAtMs: open.closesAtMs };
+    const counts = { joined: 9, counter: 0, validFrom: 1, last: 9, perSecond: 0, unitsPerNumber: 1 };
+    // An earlier release of the gateway has made this line.
+    gateway.app
+      .get(WaitingLines)
+      .apply([{ saleId: 'paused', version: 1, ...times, ...counts, draw: null, stopped: null }]);
+    expect((await call('createEntryToken', 'upcoming', 'ann', { join: true })).json.code).toBe('SALE_NOT_OPEN');
+    expect((await call('createEntryToken', 'paused', 'ann', { join: true })).json).toMatchObject({ line: null });
+    expect(client.count('join-line')).toBe(0);
+  });
+
+  it('sets no price on the pages of a shop', async () => {
+    const { json } = await callOperation(gateway.app, 'getPrices', { query: '?merchantId=merchant&skuIds=sku-1' });
+    expect(json.items[0].offer.saleId).toBe('race');
+  });
+
+  it('is read once for many pages, also after it has left the catalogue', async () => {
+    const answers = await Promise.all([call('getRaffle', 'old'), call('getRaffle', 'old')]);
+    expect([...answers, await call('getRaffle', 'old')].map(({ json }) => json)).toEqual([raffle, raffle, raffle]);
+    expect(client.count('get-raffle')).toBe(1);
+  });
+
+  it('shows the hash of its seed before the arming, and a race is none', async () => {
+    const shown = { entries: 0, seedHash: seedHash(drawSeed(open.ridSecret)), seed: null };
+    expect((await call('getRaffle', 'upcoming')).json).toMatchObject({ state: 'UPCOMING', ...shown });
+    expect((await call('getRaffle', 'withdrawn')).json.state).toBe('OVER');
+    expect((await call('getRaffle', 'race')).json.code).toBe('NOT_FOUND');
+    expect((await call('getRaffle', 'none')).json.code).toBe('SALE_NOT_FOUND');
+  });
+
+  it('has a list whose pages are read once, and sent with or without gzip', async () => {
+    const list: Schema<'RaffleList'> = { page: 1, pages: 1, entries: [[entry.pseudonym, 'open-1']] };
+    client.on('get-raffle-list', ({ page }) => (page === 1 ? accept(list) : refuse('NOT_FOUND', 'No such page.')));
+    const get = (page: string) => callOperation(gateway.app, 'getRaffleList', { path: { saleId: 'old', page } });
+    expect((await get('1')).json).toEqual(list);
+    const compressed = await gateway.app.inject({
+      url: '/v1/sales/old/raffle/list/1',
+      headers: { 'accept-encoding': 'gzip' },
+    });
+    expect(JSON.parse(gunzipSync(compressed.rawPayload).toString())).toEqual(list);
+    expect(client.count('get-raffle-list')).toBe(1);
+    expect([(await get('2')).status, (await get('0')).status, (await get('1e1')).status]).toEqual([404, 400, 400]);
+  });
+
+  it('is shown only to staff who may see the sale, and drawn by an operator', async () => {
+    const path = { id: 'old' };
+    const other = await callOperation(gateway.app, 'getAdminRaffle', { path, headers: bearer('other', 'merchant') });
+    expect([other.status, client.count('get-raffle')]).toEqual([404, 0]);
+    client.on('draw-raffle', ({ saleId }) => (saleId === 'old' ? accept(raffle) : unknown));
+    const given = { headers: bearer('olga', 'operator'), body: { reason: 'drand is down' } };
+    expect((await callOperation(gateway.app, 'drawRaffleWithoutBeacon', { path, ...given })).json).toEqual(raffle);
+    expect(client.bodies('draw-raffle')).toMatchObject([{ actor: { accountId: 'olga' }, reason: 'drand is down' }]);
+    expect((await callOperation(gateway.app, 'drawRaffleWithoutBeacon', given)).json.code).toBe('NOT_FOUND');
+  });
+});
