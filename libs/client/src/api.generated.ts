@@ -2519,6 +2519,8 @@ export interface components {
             at: components["schemas"]["Timestamp"];
             opensAt: components["schemas"]["Timestamp"];
             closesAt: components["schemas"]["Timestamp"];
+            /** @description Only for a raffle. `getAdminRaffle` has its state, because `condition` is about reservations. */
+            entriesCloseAt?: components["schemas"]["Timestamp"];
             state: components["schemas"]["SaleState"];
             condition: components["schemas"]["SaleCondition"];
             /** @description The units of all items together. */

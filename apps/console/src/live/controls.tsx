@@ -3,12 +3,14 @@ import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
 import { say } from '../parts/notice.js';
+import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live.texts.js';
 
 /** Pause, resume and end. Those that harm somebody first say whom, in present numbers. */
 export function Controls({ sale }: { sale: LiveSale }): JSX.Element | null {
   const t = useLiveTexts();
+  const raffle = useRaffleTexts();
   const { run, fault } = useAction();
   const { title, state } = sale;
   const path = { id: sale.saleId };
@@ -20,7 +22,7 @@ export function Controls({ sale }: { sale: LiveSale }): JSX.Element | null {
     <>
       {state === 'OPEN' ? (
         <Confirm title={t.pauseAsk(title)} action={t.pause} isDangerous onConfirm={() => run('pauseSale', { path })}>
-          <p>{t.pauseSays(sale)}</p>
+          <p>{sale.entriesCloseAt ? raffle.pauseHint : t.pauseSays(sale)}</p>
         </Confirm>
       ) : (
         <button class="primary" onClick={() => void resume()}>
@@ -29,6 +31,7 @@ export function Controls({ sale }: { sale: LiveSale }): JSX.Element | null {
       )}
       <Confirm title={t.endAsk(title)} action={t.end} isDangerous onConfirm={() => run('closeSale', { path })}>
         <p>{t.endSays(sale)}</p>
+        {sale.entriesCloseAt && <p>{raffle.endHint}</p>}
       </Confirm>
       <Fault fault={fault} />
     </>

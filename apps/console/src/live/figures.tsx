@@ -1,26 +1,37 @@
 import { formatCount, formatMoney } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLanguage } from '../parts/values.js';
+import { sumOf, type Raffle } from '../sales/raffle/raffle-stage.js';
+import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
 import type { LiveSale } from './live-sale.js';
 import { shortTime, useLiveTexts } from './live.texts.js';
 
 /** The four figures that say how a sale goes. The wall view shows the same ones. */
-export function Figures({ sale }: { sale: LiveSale }): JSX.Element {
+export function Figures({ sale, raffle }: { sale: LiveSale; raffle: Raffle | null }): JSX.Element {
   const t = useLiveTexts();
+  const words = useRaffleTexts();
   const language = useLanguage();
-  const { units, perSecond, orders, undecidedMs } = sale;
+  const { units, perSecond, orders, undecidedMs, entriesCloseAt } = sale;
   return (
     <dl class="live-figures">
       <Figure title={t.left} value={formatCount(units.left)} more={t.of(units.quota)}>
         <meter aria-label={t.left} max={Math.max(1, units.quota)} value={units.left} />
       </Figure>
-      <Figure title={t.orders} value={formatCount(perSecond.orders)} more={t.reservations(perSecond.reservations)} />
+      {entriesCloseAt ? (
+        <Figure title={words.live.entries} value={raffle ? formatCount(raffle.entries) : '–'} more="" />
+      ) : (
+        <Figure title={t.orders} value={formatCount(perSecond.orders)} more={t.reservations(perSecond.reservations)} />
+      )}
       <Figure
         title={t.paid}
         value={orders ? formatCount(orders.paid) : '–'}
         more={orders ? `${t.ofOrders(orders.ordered)} · ${formatMoney(orders.amount, language)}` : ''}
       />
-      <Figure title={t.undecided} value={shortTime(undecidedMs)} more={t.oldest} isLate={undecidedMs >= 5_000} />
+      {entriesCloseAt ? (
+        <Figure title={words.live.unpaid} value={raffle ? formatCount(sumOf(raffle, 'unpaid')) : '–'} more="" />
+      ) : (
+        <Figure title={t.undecided} value={shortTime(undecidedMs)} more={t.oldest} isLate={undecidedMs >= 5_000} />
+      )}
     </dl>
   );
 }

@@ -32,7 +32,7 @@ export function Items({ sale, isOperator }: { sale: LiveSale; isOperator: boolea
     { title: t.item, show: ({ title }) => <b>{title}</b> },
     { title: t.itemLeft, isNumber: true, show: (item) => <Stock item={item} /> },
     { title: t.unpaid, isNumber: true, show: ({ unpaid }) => (unpaid > 0 ? formatCount(unpaid) : '') },
-    { title: t.soldOutIn, show: (item) => <SoldOutIn item={item} nowMs={sale.atMs} /> },
+    !sale.entriesCloseAt && { title: t.soldOutIn, show: (item) => <SoldOutIn item={item} nowMs={sale.atMs} /> },
     mayAdd && { title: t.stock, show: (item) => <AddUnits saleId={sale.saleId} item={item} /> },
   ];
   return (

@@ -6,6 +6,7 @@ import { useAnswer } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { Time } from '../parts/values.js';
+import { useRaffle } from '../sales/raffle/use-raffle.js';
 import { SaleSteering } from '../sales/steering/sale-steering.js';
 import { Cause } from './cause.js';
 import { Clock } from './clock.js';
@@ -69,13 +70,16 @@ function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element 
   const t = useLiveTexts();
   const { sale, fault, heardMs } = useLiveSale(saleId);
   const ageMs = useAge(heardMs);
+  const read = useRaffle(sale?.entriesCloseAt ? saleId : null);
+  const raffle = read.fault ? null : read.value;
   if (fault) return <Fault fault={fault} onRetry={() => location.reload()} />;
   if (!sale) return <p role="status">{t.connecting}</p>;
   if (place.query['view'] === 'wall')
-    return <Wall sale={sale} ageMs={ageMs} onLeave={() => place.go({ view: null })} />;
+    return <Wall {...{ sale, raffle, ageMs }} onLeave={() => place.go({ view: null })} />;
   const isOperator = may(me, 'closeSale');
   const listed = sales.find(({ id }) => id === saleId);
   const isBefore = sale.condition.why === 'opening';
+  const isRacing = !isBefore && !sale.entriesCloseAt;
   return (
     <div class={ageMs > 0 ? 'live old' : 'live'}>
       <div class="head">
@@ -95,13 +99,13 @@ function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element 
           ))}
         </nav>
       )}
-      <Sentence sale={sale} ageMs={ageMs} />
+      <Sentence {...{ sale, raffle, ageMs }} />
       <Cause sale={sale} />
       {isBefore && <Preflight saleId={saleId} />}
-      {!isBefore && <Figures sale={sale} />}
+      {!isBefore && <Figures {...{ sale, raffle }} />}
       <div class="live-parts">
-        {!isBefore && <Curves sale={sale} />}
-        {!isBefore && <Refusals sale={sale} />}
+        {isRacing && <Curves sale={sale} />}
+        {isRacing && <Refusals sale={sale} />}
         <Line sale={sale} isOperator={isOperator} />
       </div>
       <Items sale={sale} isOperator={isOperator} />

@@ -4,6 +4,9 @@ import { addressOf } from '../frame/place.js';
 import { useLanguage } from '../parts/values.js';
 import { useShortage } from '../sales/code-shortage.js';
 import { useOutlookTexts } from '../sales/outlook.texts.js';
+import { stageOf, type Raffle, type Stage } from '../sales/raffle/raffle-stage.js';
+import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
+import { useStageText } from '../sales/raffle/use-raffle.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live.texts.js';
 import { sentences, type ConditionName } from './sentence.texts.js';
@@ -29,6 +32,16 @@ function toneOf({ condition: { is, why } }: LiveSale): Tone {
   return is === 'over' || why === 'opening' || why === 'sold-out' ? 'calm' : 'warn';
 }
 
+/** The other conditions are about reservations, which a raffle does not have. */
+const trueOfRaffles: readonly ConditionName[] = [
+  'waiting opening',
+  'still not-armed',
+  'still no-news',
+  'over ended',
+  'over withdrawn',
+];
+const stageTones: Partial<Record<Stage, Tone>> = { open: 'good', drawn: 'good', paused: 'warn', late: 'bad' };
+
 /** From this age on, the page says how old its numbers are. */
 const oldMs = 2_500;
 
@@ -42,24 +55,39 @@ export function useAge(heardMs: number): number {
   return nowMs - heardMs < oldMs ? 0 : nowMs - heardMs;
 }
 
+interface Props {
+  sale: LiveSale;
+  /** Null in a race, and while it cannot be read. */
+  raffle: Raffle | null;
+  ageMs: number;
+}
+
 /** Says in one sentence whether the sale sells, and why not; or that this is not known, because the connection is lost. */
-export function Sentence({ sale, ageMs }: { sale: LiveSale; ageMs: number }): JSX.Element {
+export function Sentence({ sale, raffle, ageMs }: Props): JSX.Element {
   const t = useLiveTexts();
   const language = useLanguage();
   const outlook = useOutlookTexts();
+  const words = useRaffleTexts();
+  const stageText = useStageText();
   const { is, why } = sale.condition;
   const { value: shortage, fault } = useShortage(is === 'over' ? null : sale.saleId);
   const missing = shortage?.items[0]?.missing;
   const isPlain = is === 'selling' && (why === null || why === 'quiet');
+  const isOfRaffle = sale.entriesCloseAt !== undefined && !trueOfRaffles.includes(nameOf(sale));
+  const stage = raffle && stageOf(raffle, sale.state, sale.atMs);
   const said = (): [tone: Tone, what: string, reason: string] => {
     if (ageMs > 0) return ['warn', t.lost, t.old(ageMs)];
+    if (isOfRaffle && !stage) return ['calm', words.title, words.unknown];
+    if (isOfRaffle && stage)
+      return [missing ? 'bad' : (stageTones[stage] ?? 'calm'), ...stageText(stage, raffle, sale)];
     if (isPlain && missing) return ['bad', outlook.sellingShort, ''];
     // The page cannot say that all is well before it knows that the codes are there.
     if (nameOf(sale) === 'selling' && !shortage) return ['calm', outlook.selling, fault ? outlook.unchecked : ''];
     return [missing && toneOf(sale) === 'calm' ? 'warn' : toneOf(sale), ...sentences[language][nameOf(sale)](sale)];
   };
   const [tone, what, reason] = said();
-  const sign = ageMs > 0 ? 'away' : tone !== 'bad' && (why === 'opening' || why === 'quiet') ? 'clock' : tone;
+  const isWaiting = isOfRaffle ? tone === 'calm' : why === 'opening' || why === 'quiet';
+  const sign = ageMs > 0 ? 'away' : tone !== 'bad' && isWaiting ? 'clock' : tone;
   return (
     <div class={`live-sentence ${tone}`}>
       <svg viewBox="0 0 24 24" aria-hidden="true">
@@ -68,7 +96,11 @@ export function Sentence({ sale, ageMs }: { sale: LiveSale; ageMs: number }): JS
       <div>
         {/* Screen readers say when the sentence changes, but not each second of a countdown. */}
         <strong aria-live={why === 'opening' ? 'off' : 'polite'}>{what}</strong>
-        {reason && <p>{reason}</p>}
+        {reason && (
+          <p>
+            {reason} {isOfRaffle && <a href={addressOf('sales', [sale.saleId])}>{words.live.more}</a>}
+          </p>
+        )}
         {missing && (
           <p>
             <b>{outlook.missing(missing)}</b> · {outlook.consequence}{' '}

@@ -2,6 +2,7 @@ import { formatCount } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { useKeys } from '../parts/keys.js';
+import type { Raffle } from '../sales/raffle/raffle-stage.js';
 import { Clock } from './clock.js';
 import { SoldOutIn, useUrgentItems } from './items.js';
 import type { LiveSale } from './live-sale.js';
@@ -13,13 +14,14 @@ const itemsShown = 4;
 
 interface Props {
   sale: LiveSale;
+  raffle: Raffle | null;
   /** See `useAge`. */
   ageMs: number;
   onLeave: () => void;
 }
 
 /** For a screen on the wall: no controls, and digits that people read from the other end of the room. */
-export function Wall({ sale, ageMs, onLeave }: Props): JSX.Element {
+export function Wall({ sale, raffle, ageMs, onLeave }: Props): JSX.Element {
   const t = useLiveTexts();
   const items = useUrgentItems(sale, itemsShown);
   useKeys({ Escape: { does: t.leave, press: onLeave } });
@@ -34,14 +36,14 @@ export function Wall({ sale, ageMs, onLeave }: Props): JSX.Element {
         <h1>{sale.title}</h1>
         <Clock sale={sale} />
       </div>
-      <Sentence sale={sale} ageMs={ageMs} />
-      <Figures sale={sale} />
+      <Sentence {...{ sale, raffle, ageMs }} />
+      <Figures {...{ sale, raffle }} />
       <ul>
         {items.map((item) => (
           <li key={item.id}>
             <span>{item.title}</span>
             <b>{formatCount(item.left)}</b>
-            <SoldOutIn item={item} nowMs={sale.atMs} />
+            {!sale.entriesCloseAt && <SoldOutIn item={item} nowMs={sale.atMs} />}
           </li>
         ))}
       </ul>

@@ -7,6 +7,7 @@ import type { PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
 import { Fault } from '../parts/fault.js';
 import { useLanguage } from '../parts/values.js';
+import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
 import { Demand } from './demand.js';
 import { FirstMinutes } from './first-minutes.js';
 import { namesOf, type Names } from './item-names.js';
@@ -40,16 +41,23 @@ function LoadedResult({ sale }: { sale: Sale }): JSX.Element | null {
   // A sale that was withdrawn before its first order has no result.
   if (fault?.status === 404 || (isWithdrawn && result?.orders.reserved === 0)) return null;
   if (!result) return fault ? <Fault fault={fault} onRetry={reload} /> : <p role="status">{t.loading}</p>;
+  // A raffle has no attempts and no speed. Its own section has the entries and the products.
+  const isRaffle = sale.mode === 'lottery';
+  const advice = result.advice.filter(({ kind }) => !isRaffle || kind === 'unpaid' || kind === 'unsold');
   return (
     <section class="sale-result" aria-label={t.title}>
       <Money result={result} />
       {result.orders.open > 0 && <p class="notice">{t.open(result.orders.open)}</p>}
-      {!isWithdrawn && result.advice.length > 0 && <NextTime advice={result.advice} names={names} />}
-      <div class="result-pair">
-        <Demand result={result} />
-        {result.curve.length > 0 && <FirstMinutes curve={result.curve} />}
-      </div>
-      <ResultItems result={result} names={names} />
+      {!isWithdrawn && advice.length > 0 && <NextTime {...{ advice, names, isRaffle }} />}
+      {!isRaffle && (
+        <>
+          <div class="result-pair">
+            <Demand result={result} />
+            {result.curve.length > 0 && <FirstMinutes curve={result.curve} />}
+          </div>
+          <ResultItems result={result} names={names} />
+        </>
+      )}
     </section>
   );
 }
@@ -81,15 +89,21 @@ function Money({ result: { money, items } }: { result: Result }): JSX.Element {
   );
 }
 
-function NextTime({ advice, names }: { advice: Result['advice']; names: Names }): JSX.Element {
+function NextTime({
+  advice,
+  names,
+  isRaffle,
+}: Pick<Result, 'advice'> & { names: Names; isRaffle: boolean }): JSX.Element {
   const t = useResultTexts();
+  const raffle = useRaffleTexts();
+  const texts = isRaffle ? { ...t.advice, ...raffle.advice } : t.advice;
   return (
     <section class="card result-advice">
       <h2>{t.nextTime}</h2>
       <ul>
         {advice.map(({ kind, count, itemId = '', afterMs = 0 }) => {
           const item = names.get(itemId)?.name ?? itemId;
-          const [happened, next] = t.advice[kind]({ count, item, time: t.duration(afterMs) });
+          const [happened, next] = texts[kind]({ count, item, time: t.duration(afterMs) });
           return (
             <li key={`${kind} ${itemId}`}>
               <b>{happened}</b>

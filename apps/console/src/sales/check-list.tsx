@@ -7,6 +7,7 @@ import { reworded } from '../parts/words.js';
 import { isUnchecked, productsIn } from './check-facts.js';
 import './check-list.css';
 import { useCheckTexts } from './checks.texts.js';
+import { raffleWarnings } from './raffle/raffle.texts.js';
 
 /** A row of the preflight. A warning of a sale is one with `ok` and `warning`. */
 export type CheckRow = Schemas['Preflight']['rows'][number];
@@ -34,7 +35,11 @@ function Check({ row }: { row: CheckRow }): JSX.Element {
   const products = productsIn(said).map(({ sku, row: line, short }) =>
     short ? t.short(sku, short.has, short.needs) : t.product(sku, line),
   );
-  const more = row.check === 'lost-data' ? reworded(platformPhrases, said, language) : products.join(t.comma);
+  const explained: Record<string, string | null> = {
+    'lost-data': reworded(platformPhrases, said, language),
+    features: raffleWarnings.flatMap((phrase) => reworded([phrase], said, language) ?? []).join(' '),
+  };
+  const more = explained[row.check] ?? products.join(t.comma);
   return (
     <li class={`is-${state}`}>
       <span aria-hidden="true">{state === 'good' ? '✓' : '!'}</span>

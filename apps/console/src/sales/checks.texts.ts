@@ -24,7 +24,11 @@ const english: Readonly<Record<string, Sentences>> = {
     'A payment provider has not passed its test. Contact your platform team.',
   ],
   limits: ['Purchase limits are set', 'The purchase limits could not be applied. Copy the sale, and submit the copy.'],
-  features: ['All settings are supported', 'This sale uses a setting that is not supported.'],
+  features: [
+    'All settings are supported',
+    'Entries have already closed. Choose new dates.',
+    'Check this raffle. It can still open.',
+  ],
   codes: [
     'No voucher codes are missing',
     'Add the missing voucher codes.',
@@ -53,7 +57,7 @@ const chinese: typeof english = {
   payments: ['所有价格均可支付', '没有支付渠道支持这些价格，请修改。', '部分支付渠道不支持这些价格。'],
   'payment-providers': ['支付渠道已配置', '有支付渠道尚未通过测试，请联系平台团队。'],
   limits: ['限购已设置', '限购设置未能生效，请复制活动后重新提交。'],
-  features: ['所有设置均受支持', '此活动使用了不受支持的设置。'],
+  features: ['所有设置均受支持', '报名截止时间已过，请重新设置时间。', '请检查此抽签活动，但不影响开始。'],
   codes: ['兑换码齐全', '请添加缺少的兑换码。', '兑换码少于可售数量。请补充，否则未获得兑换码的买家将被退款。'],
   audience: ['有买家可以购买', '目前无人可以购买，请添加受邀账号或邀请码。'],
   inventory: ['实际库存充足', '可售数量超过了实际库存。'],

@@ -5,15 +5,16 @@ import type { PageProps } from '../frame/page.js';
 import { useAction } from '../parts/action.js';
 import { Dialog } from '../parts/confirm.js';
 import { Submit } from '../parts/form.js';
-import { isoOf } from '../parts/local-time.js';
 import { say } from '../parts/notice.js';
 import { keepWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales.texts.js';
 import { Times } from './terms/sale-fields.js';
-import { emptyForm, formFaults } from './terms/sale-form.js';
+import { emptyForm, fieldsOf, formFaults } from './terms/sale-form.js';
+import { paymentHoursOf } from './terms/terms.js';
+import { withUsualTimes } from './terms/usual-times.js';
 
 interface Props extends Pick<PageProps, 'place'> {
-  sale: Pick<Schemas['Sale'], 'id' | 'title'>;
+  sale: Pick<Schemas['Sale'], 'id' | 'title' | 'mode' | 'paymentWindowSeconds'>;
 }
 
 /** Makes a new draft of an earlier sale. It asks only for the new times. */
@@ -21,13 +22,19 @@ export function CopySale({ sale, place }: Props): JSX.Element {
   const t = useSalesTexts();
   const { run, isBusy, fault } = useAction();
   const [isOpen, setOpen] = useState(false);
-  const [times, setTimes] = useState(emptyForm);
+  const [times, setTimes] = useState({
+    ...emptyForm,
+    title: sale.title,
+    mode: sale.mode,
+    paymentHours: paymentHoursOf(sale),
+  });
   const [wasTried, setTried] = useState(false);
-  const { opensAt, closesAt } = formFaults(times, Date.now());
+  const faults = formFaults(times, Date.now());
   const copy = async (): Promise<void> => {
     setTried(true);
-    if (opensAt || closesAt) return;
-    const body = { opensAt: isoOf(times.opensAt), closesAt: isoOf(times.closesAt) };
+    if (Object.keys(faults).length > 0) return;
+    const { opensAt, entriesCloseAt, closesAt } = fieldsOf(times);
+    const body = { opensAt, closesAt, ...(entriesCloseAt && { entriesCloseAt }) };
     const answer = keepWarnings(await run('copySale', { path: { id: sale.id }, body }));
     if (!answer.ok) return;
     setOpen(false);
@@ -40,7 +47,11 @@ export function CopySale({ sale, place }: Props): JSX.Element {
       {isOpen && (
         <Dialog title={t.copyTitle(sale.title)} onClose={() => setOpen(false)}>
           <p>{t.copyHint}</p>
-          <Times values={times} faults={wasTried ? { opensAt, closesAt } : {}} onChange={setTimes} />
+          <Times
+            values={times}
+            faults={wasTried ? faults : {}}
+            onChange={(next) => setTimes(withUsualTimes(times, next))}
+          />
           <Submit action={t.copy} onClick={copy} {...{ isBusy, fault }} />
         </Dialog>
       )}

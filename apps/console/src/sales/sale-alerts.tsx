@@ -6,6 +6,7 @@ import { AddCodes } from './add-codes.js';
 import { isOver, type ShortageAnswer } from './code-shortage.js';
 import './outlook.css';
 import { useOutlookTexts } from './outlook.texts.js';
+import { useRaffleTexts } from './raffle/raffle.texts.js';
 import { useSalesTexts } from './sales.texts.js';
 import { StateChip } from './state-chip.js';
 
@@ -14,9 +15,13 @@ const shownMax = 5;
 /** For lists: the state of a sale, and what needs attention. */
 export function SaleAlerts({ sale, missing }: { sale: Schemas['SaleSummary']; missing?: number }): JSX.Element {
   const t = useOutlookTexts();
+  const raffle = useRaffleTexts();
+  const { state, entriesCloseAt } = sale;
+  const isClosed = (state === 'OPEN' || state === 'PAUSED') && Date.parse(entriesCloseAt ?? '') <= Date.now();
   return (
     <span class="sale-alerts">
-      <StateChip state={sale.state} />
+      <StateChip state={state} />
+      {entriesCloseAt && <span class="chip muted">{isClosed ? raffle.listedClosed : raffle.title}</span>}
       {missing !== undefined && <span class="chip bad">{t.missing(missing)}</span>}
       {sale.proposal && !isOver(sale) && <span class="chip warn">{t.changeWaits}</span>}
     </span>

@@ -4,7 +4,7 @@ import { Facts, type FactRow } from '../parts/facts.js';
 import { Time } from '../parts/values.js';
 import './outlook.css';
 import { useOutlookTexts } from './outlook.texts.js';
-import { fieldNames } from './terms/sale-form.js';
+import { fieldNames, isIn } from './terms/sale-form.js';
 import { formFields } from './terms/terms.js';
 import { useTermTexts } from './terms/terms.texts.js';
 
@@ -38,7 +38,7 @@ function useSettings(sale: Sale): FactRow[] {
   const { form, facts, fields } = useTermTexts();
   const rows = fieldNames.flatMap((name): FactRow[] => {
     const { input, fact, read, onlyFor } = formFields[name];
-    if (fact || (onlyFor && !sale.items.some(({ kind }) => kind === onlyFor))) return [];
+    if (fact || !isIn(sale.mode, name) || (onlyFor && !sale.items.some(({ kind }) => kind === onlyFor))) return [];
     const value = read(sale);
     if (typeof value === 'boolean') return [[form[name].label, value ? t.yes : t.no]];
     return input === 'count' && typeof value === 'string' ? [[form[name].label, value || facts.noLimit]] : [];

@@ -7,6 +7,7 @@ import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Field } from '../parts/field.js';
 import { timeText, useLanguage } from '../parts/values.js';
+import { useRaffleTexts } from './raffle/raffle.texts.js';
 import { useSalesTexts } from './sales.texts.js';
 import { ChangeTable } from './terms/change-table.js';
 
@@ -22,6 +23,7 @@ interface Props extends Pick<PageProps, 'me'> {
 export function Approval({ sale, me }: Props): JSX.Element {
   const t = useSalesTexts();
   const language = useLanguage();
+  const raffle = useRaffleTexts();
   const { run } = useAction();
   const [reason, setReason] = useState('');
   const shown = { path: { id: sale.id }, query: { version: sale.version } };
@@ -36,6 +38,7 @@ export function Approval({ sale, me }: Props): JSX.Element {
       <div class="row">
         <Confirm title={t.approveTitle(sale.title)} action={t.approve} isPrimary onConfirm={approve} done={t.approved}>
           <p>{t.approveHint(timeText(sale.opensAt, language), unitsOf(sale), value)}</p>
+          {sale.entriesCloseAt && <p>{raffle.approveHint(timeText(sale.entriesCloseAt, language))}</p>}
         </Confirm>
         <Confirm title={t.rejectTitle(sale.title)} action={t.reject} onConfirm={reject} done={t.rejected}>
           <Field label={t.reason}>

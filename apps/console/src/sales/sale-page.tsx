@@ -15,6 +15,8 @@ import { SaleSessions } from '../sessions/sale-sessions.js';
 import { SaleWaves } from '../waves/sale-waves.js';
 import { PreviewLink } from './publish/preview-page.js';
 import { isShareable, ShareSale } from './publish/share-sale.js';
+import { useRaffleTexts } from './raffle/raffle.texts.js';
+import { SaleRaffle } from './raffle/sale-raffle.js';
 import { isOver, needsCodes, useShortage } from './code-shortage.js';
 import { CopySale } from './copy-sale.js';
 import { MissingCodes } from './sale-alerts.js';
@@ -27,6 +29,8 @@ import { keepWarnings } from './sale-warnings.js';
 import { useSalesTexts } from './sales.texts.js';
 import { StateChip, type SaleState } from './state-chip.js';
 import { SaleSteering } from './steering/sale-steering.js';
+import { isTime } from './terms/form-field.js';
+import { fieldNames, isIn } from './terms/sale-form.js';
 import { formFields } from './terms/terms.js';
 import { useTermTexts } from './terms/terms.texts.js';
 
@@ -48,13 +52,14 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
   const isApprover = may(me, 'approveSale', sale) && state === 'SUBMITTED';
   const mayAddCodes = isOwn && isOneOf([...editable, 'SUBMITTED'], state);
   const isShort = Boolean(shortage.value?.items.length);
+  const isRunningRaffle = sale.mode === 'lottery' && isOneOf(['OPEN', 'PAUSED'], state);
   return (
     <>
       <div class="head">
         <h1>{sale.title}</h1>
         <StateChip state={state} />
       </div>
-      {(isOwn || !isApprover) && !(isShort && isOneOf(['APPROVED', 'ARMED', 'OPEN'], state)) && (
+      {(isOwn || !isApprover) && !isRunningRaffle && !(isShort && isOneOf(['APPROVED', 'ARMED', 'OPEN'], state)) && (
         <p class="next-step">{t.next[state]}</p>
       )}
       {sale.rejectionReason && (
@@ -68,6 +73,7 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       {isApprover && <Approval {...{ sale, me }} />}
       {!isOver(sale) && <Proposal {...{ sale, me }} />}
       <SaleResult {...{ sale, me }} />
+      {sale.mode === 'lottery' && <SaleRaffle {...{ sale, me }} />}
       {isShareable(sale) && <ShareSale {...{ sale, me }} />}
       <SaleChecks sale={sale} isChecked={mayCheck && isOneOf(beforeOpening, state)} />
       <Terms sale={sale} />
@@ -88,11 +94,15 @@ function Terms({ sale }: { sale: Sale }): JSX.Element {
   const t = useSalesTexts();
   const { facts } = useTermTexts();
   const language = useLanguage();
-  const rows: FactRow[] = [
-    [t.opens, <Time key="opens" iso={sale.opensAt} />],
-    [t.closes, <Time key="closes" iso={sale.closesAt} />],
-    ...Object.values(formFields).flatMap(({ fact }) => (fact ? [fact(sale, facts, language)] : [])),
-  ];
+  const { times } = useRaffleTexts();
+  const names = sale.mode === 'lottery' ? times : { ...times, opensAt: t.opens, closesAt: t.closes };
+  const rows = fieldNames
+    .filter((name) => isIn(sale.mode, name))
+    .flatMap((name): FactRow[] => {
+      const { fact } = formFields[name];
+      if (!isTime(name)) return fact ? [fact(sale, facts, language)] : [];
+      return [[names[name], sale[name] && <Time key={name} iso={sale[name]} />]];
+    });
   return <Facts rows={rows} />;
 }
 

@@ -62,12 +62,13 @@ function useTitle(task: Task): string {
 
 function useDetail(task: Task): string {
   const t = useStartTexts();
-  const { newOpening } = useTaskTexts();
+  const { newOpening, noRandomness } = useTaskTexts();
   const { checks, other } = useCheckTexts();
   const { consequence } = useOutlookTexts();
   const language = useLanguage();
   if ('count' in task) return task.since ? t.since(timeText(task.since, language)) : '';
   if (task.kind === 'codes-missing') return consequence;
+  if (task.kind === 'draw-waits') return noRandomness;
   const { opensAt, closesAt, rejectionReason, proposal } = task.sale;
   if (task.kind === 'ended') return t.ended(timeText(closesAt, language));
   const opens = t.opens(timeText(opensAt, language));

@@ -12,6 +12,7 @@ const sale = (id: string, state: string, opensIn = 24): object => ({
   opensAt: at(opensIn),
   merchantId: 'ann',
 });
+const closedRaffle = (id: string): object => ({ ...sale(id, 'OPEN', -9), entriesCloseAt: at(-1) });
 const page = (...items: object[]): object => ({ items, nextCursor: null });
 
 const answers: Record<string, object> = {
@@ -108,8 +109,33 @@ describe('the work that waits', () => {
     expect(work.asked.filter((name) => name === 'listSoldOrders')).toEqual([]);
   });
 
+  it('for operators and its merchant: a draw that waits for the beacon, also behind many drawn raffles', async () => {
+    const closed = { state: 'CLOSED', closedAt: at(-1), drawnAt: null };
+    const raffles = {
+      ...Object.fromEntries(['a', 'b', 'c'].map((id) => [id, { state: 'DRAWN', drawnAt: at(-1) }])),
+      late: { ...closed, round: { at: at(-0.5) } },
+      soon: { ...closed, round: { at: at(0) } },
+      'no beacon': { ...closed, round: null },
+    };
+    const given = {
+      ...answers,
+      listAdminSales: page(...Object.keys(raffles).map(closedRaffle)),
+      ...Object.fromEntries(
+        Object.entries(raffles).map(([saleId, raffle]) => [`getAdminRaffle ${saleId}`, { saleId, ...raffle }]),
+      ),
+    };
+    const waiting = async (role: keyof typeof allowed): Promise<string[]> =>
+      kinds(await workOf([role], given)).filter((kind) => kind.startsWith('draw-waits'));
+    await waiting('operator');
+    expect(await waiting('operator')).toEqual(['draw-waits late', 'draw-waits no beacon']);
+    expect(await waiting('merchant')).toHaveLength(2);
+    expect(await waiting('approver')).toEqual([]);
+  });
+
   it('needs at most 18 requests, however many sales there are', async () => {
-    const sales = page(...Array.from({ length: 100 }, (_, id) => sale(`S${id}`, 'APPROVED')));
+    const sales = page(
+      ...Array.from({ length: 100 }, (_, id) => (id % 2 ? closedRaffle(`S${id}`) : sale(`S${id}`, 'APPROVED'))),
+    );
     const { asked } = await workOf(['merchant', 'approver', 'operator'], { ...answers, listAdminSales: sales });
     expect(asked.length).toBeLessThanOrEqual(18);
   });

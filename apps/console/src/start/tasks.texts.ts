@@ -9,7 +9,11 @@ const number = (count: number, isMore: boolean): string => `${isMore ? '超过 '
 /** Tasks about what has gone wrong, or will. */
 export const useTaskTexts = textsOf({
   en: {
-    sentences: { 'change-to-approve': (sale: string) => `A change of ${sale} waits for your approval` },
+    sentences: {
+      'change-to-approve': (sale: string) => `A change of ${sale} waits for your approval`,
+      'draw-waits': (sale: string) => `The draw of ${sale} is delayed`,
+    },
+    noRandomness: 'Its public random number has not arrived, so there are no winners yet.',
     short: (sale: string, missing: number) => `${sale} needs ${counted(missing, 'more code')}`,
     newOpening: (time: string) => `New opening: ${time}`,
     counts: {
@@ -21,6 +25,7 @@ export const useTaskTexts = textsOf({
     },
     actions: {
       'change-to-approve': 'Review change',
+      'draw-waits': 'View raffle',
       'codes-missing': 'Add codes',
       'no-address': 'View orders',
       'refunds-failed': 'View refunds',
@@ -28,7 +33,11 @@ export const useTaskTexts = textsOf({
     },
   },
   'zh-CN': {
-    sentences: { 'change-to-approve': (sale) => `“${sale}”有一项修改等待您审批` },
+    sentences: {
+      'change-to-approve': (sale) => `“${sale}”有一项修改等待您审批`,
+      'draw-waits': (sale) => `“${sale}”的抽签已延迟`,
+    },
+    noRandomness: '尚未获取到公开随机数，因此还没有中签者。',
     short: (sale, missing) => `“${sale}”还缺 ${formatCount(missing)} 个兑换码`,
     newOpening: (time) => `新的开始时间：${time}`,
     counts: {
@@ -38,6 +47,7 @@ export const useTaskTexts = textsOf({
     },
     actions: {
       'change-to-approve': '审核修改',
+      'draw-waits': '查看抽签',
       'codes-missing': '添加兑换码',
       'no-address': '查看订单',
       'refunds-failed': '查看退款',

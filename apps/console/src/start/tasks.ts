@@ -3,6 +3,7 @@ import type { QueryOf } from '@floodgate/contracts/api';
 import type { Call } from '../frame/api.js';
 import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
+import { isDrawLate } from '../sales/raffle/raffle-stage.js';
 
 type Sale = Schemas['SaleSummary'];
 type Order = Schemas['OrderDocument'];
@@ -17,7 +18,7 @@ interface Count {
 
 /** Something that waits for somebody. */
 export type Task =
-  | { kind: 'rejected' | 'to-approve' | 'change-to-approve' | 'ended'; sale: Sale }
+  | { kind: 'rejected' | 'to-approve' | 'change-to-approve' | 'draw-waits' | 'ended'; sale: Sale }
   | { kind: 'codes-missing'; sale: Pick<Sale, 'id' | 'title'>; missing: number }
   | { kind: 'not-ready'; sale: Sale; checks: Check[] }
   | ({
@@ -41,8 +42,11 @@ export interface Work {
   fault: Refusal | null;
 }
 
-/** The next openings whose checks are read. */
+/** The sales about which one more request asks: raffles that should be drawn, and then the next openings. */
 const checkedMax = 5;
+const rafflesMax = 3;
+/** Raffles that are known to be drawn. They run for days, and would take the requests of the others. */
+const drawn = new Set<string>();
 /** A refund takes seconds, unless its provider does not answer. */
 const refundLateMs = 3_600_000;
 const endedMax = 5;
@@ -55,8 +59,14 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
   const isOwn = (sale: { merchantId: string }): boolean => may(me, 'updateSale', sale);
   const upcoming = byOpening(sales, 'APPROVED', 'ARMED').filter(({ opensAt }) => Date.parse(opensAt) > nowMs);
   const short = shortages.items.filter(isOwn);
-  const checked = upcoming.filter((sale) => may(me, 'closeSale') || isOwn(sale)).slice(0, checkedMax);
+  const isWatched = (sale: Sale): boolean => may(me, 'closeSale') || isOwn(sale);
+  const raffles = byOpening(sales, 'OPEN', 'PAUSED')
+    .filter((sale) => isWatched(sale) && Date.parse(sale.entriesCloseAt ?? '') <= nowMs && !drawn.has(sale.id))
+    .slice(0, rafflesMax);
+  const checked = upcoming.filter(isWatched).slice(0, checkedMax - raffles.length);
+  const draws = await lateDraws(call, raffles, nowMs);
   const tasks: Task[] = [
+    ...draws.tasks,
     ...short.map(({ saleId: id, title, missing }): Task => ({ kind: 'codes-missing', sale: { id, title }, missing })),
     ...counted('dead-letters', letters),
     ...counted(
@@ -98,7 +108,7 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
       .toReversed()
       .map((sale): Task => ({ kind: 'ended', sale })),
   ];
-  return { tasks, next: upcoming[0] ?? null, fault };
+  return { tasks, next: upcoming[0] ?? null, fault: fault ?? draws.fault };
 }
 
 /** The first page of each list in which this person can have tasks. */
@@ -184,6 +194,18 @@ function counted<Row>(
 ): Task[] {
   const since = items.flatMap((row) => timeOf(row) ?? []).toSorted()[0] ?? null;
   return items.length > 0 ? [{ kind, count: items.length, isMore: nextCursor !== null, since }] : [];
+}
+
+/** The raffles whose draw waits for the beacon. */
+async function lateDraws(call: Call, sales: readonly Sale[], nowMs: number): Promise<Omit<Work, 'next'>> {
+  const answers = await Promise.all(sales.map(({ id }) => call('getAdminRaffle', { path: { id } })));
+  const raffles = answers.flatMap((answer) => (answer.ok ? answer.value : []));
+  for (const { saleId, drawnAt } of raffles) if (drawnAt) drawn.add(saleId);
+  const late = sales.filter(({ id }) => raffles.some((raffle) => raffle.saleId === id && isDrawLate(raffle, nowMs)));
+  return {
+    tasks: late.map((sale) => ({ kind: 'draw-waits', sale })),
+    fault: answers.find((answer) => !answer.ok) ?? null,
+  };
 }
 
 /** Sales that open soon, and lack something. @param short the sales whose missing codes are a task already */

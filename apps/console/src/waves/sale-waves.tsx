@@ -17,7 +17,8 @@ export function SaleWaves({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.
   const [isOpen, setOpen] = useState(false);
   const hasWaves = sale.items.some(({ waves }) => waves);
   const mayEdit = may(me, 'updateSale', sale) && ['DRAFT', 'REJECTED', 'APPROVED'].includes(sale.state);
-  if (!hasWaves && !mayEdit) return null;
+  // Waves give late buyers a chance, which they have in a raffle anyway.
+  if (!hasWaves && (!mayEdit || sale.mode === 'lottery')) return null;
   const productsOf = (titles: readonly string[]): string => {
     if (titles.length === sale.items.length && titles.length > 1) return t.all;
     return titles.length > titlesMax ? t.some(titles.length) : titles.join(', ');

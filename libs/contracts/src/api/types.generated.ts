@@ -2516,6 +2516,8 @@ export interface Schemas {
         at: Schemas["Timestamp"];
         opensAt: Schemas["Timestamp"];
         closesAt: Schemas["Timestamp"];
+        /** @description Only for a raffle. `getAdminRaffle` has its state, because `condition` is about reservations. */
+        entriesCloseAt?: Schemas["Timestamp"];
         state: Schemas["SaleState"];
         condition: Schemas["SaleCondition"];
         /** @description The units of all items together. */

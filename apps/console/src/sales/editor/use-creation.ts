@@ -55,7 +55,7 @@ export function useCreation({ assortment, form }: NewSale, { me, place }: PagePr
     if (!areProductsReady) return 'products';
     if (Object.keys(found).length > 0) return 'form';
     const items = itemsFrom([...products.values()], form.kind);
-    const body = { ...fieldsOf(form), merchantId: me.merchantId, mode: 'race', items } as const;
+    const body = { ...fieldsOf(form), merchantId: me.merchantId, items };
     const answer = keepWarnings(await run('createSale', { body }));
     if (!answer.ok) {
       const cells = refusedCells(answer, list);

@@ -9,6 +9,7 @@ import { Input, Select } from '../../parts/field.js';
 import { Form, Submit } from '../../parts/form.js';
 import { say } from '../../parts/notice.js';
 import { useLanguage } from '../../parts/values.js';
+import { useRaffleTexts } from '../raffle/raffle.texts.js';
 import './steering.css';
 import { useSteeringTexts } from './steering.texts.js';
 
@@ -35,8 +36,15 @@ export function AddUnits({ saleId }: { saleId: string }): JSX.Element {
   );
 }
 
-function UnitsForm({ sale: { id, items }, onClose }: { sale: Schemas['Sale']; onClose: () => void }): JSX.Element {
+function UnitsForm({
+  sale: { id, items, mode },
+  onClose,
+}: {
+  sale: Schemas['Sale'];
+  onClose: () => void;
+}): JSX.Element {
   const t = useSteeringTexts();
+  const raffle = useRaffleTexts();
   const language = useLanguage();
   const { run, isBusy, fault, forget } = useAction();
   const [at, setAt] = useState(0);
@@ -83,7 +91,8 @@ function UnitsForm({ sale: { id, items }, onClose }: { sale: Schemas['Sale']; on
       />
       {item.kind === 'voucher' && <p class="notice warn">{t.needsCodes}</p>}
       <p>
-        {isNumber && <b>{t.total(item.quota, item.quota + delta, formatMoney(item.price, language))}</b>} {t.final}
+        {isNumber && <b>{t.total(item.quota, item.quota + delta, formatMoney(item.price, language))}</b>}{' '}
+        {mode === 'lottery' ? raffle.addedUnits : t.final}
       </p>
       <Submit action={t.add} isBusy={isBusy} fault={available === null ? fault : null} other={[t.cancel, onClose]} />
     </Form>

@@ -6,6 +6,7 @@ import { useAction } from '../../parts/action.js';
 import { Confirm } from '../../parts/confirm.js';
 import { Fault } from '../../parts/fault.js';
 import { say } from '../../parts/notice.js';
+import { useRaffleTexts } from '../raffle/raffle.texts.js';
 import { AddUnits } from './add-units.js';
 import { useSteeringTexts } from './steering.texts.js';
 
@@ -17,6 +18,7 @@ interface Props {
 /** The buttons that recall a submitted sale, or pause, resume and add units to a running one. */
 export function SaleSteering({ sale, me }: Props): JSX.Element {
   const t = useSteeringTexts();
+  const raffle = useRaffleTexts();
   const { id, state, title } = sale;
   const path = { id };
   const maySteer = may(me, 'pauseSale', sale);
@@ -30,7 +32,7 @@ export function SaleSteering({ sale, me }: Props): JSX.Element {
           onConfirm={(run) => run('pauseSale', { path })}
           done={t.paused}
         >
-          <p>{t.pauseHint}</p>
+          <p>{sale.mode === 'lottery' ? raffle.pauseHint : t.pauseHint}</p>
         </Confirm>
       )}
       {state === 'PAUSED' && maySteer && <Resume sale={sale} me={me} />}

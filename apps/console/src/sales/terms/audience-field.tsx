@@ -15,6 +15,8 @@ const rowsMax = 20_000;
 
 interface Props {
   label: string;
+  /** Shown while everybody can buy. */
+  advice?: string;
   /** One account in each line. Null: everybody can buy. */
   value: string | null;
   fault: string | undefined;
@@ -22,7 +24,7 @@ interface Props {
 }
 
 /** Who may buy: everybody, or accounts that are typed or come from a file. */
-export function AudienceField({ label, value, fault, onChange }: Props): JSX.Element {
+export function AudienceField({ label, advice, value, fault, onChange }: Props): JSX.Element {
   const t = useAudienceTexts();
   const [isOpen, setOpen] = useState(false);
   const add = (accounts: readonly string[]): void => {
@@ -41,6 +43,7 @@ export function AudienceField({ label, value, fault, onChange }: Props): JSX.Ele
         />
         {label}
       </label>
+      {value === null && advice && <p class="notice warn">{advice}</p>}
       {value !== null && (
         <>
           <Field label={t.accounts(accountLines(value).length)} hint={t.hint} fault={fault}>

@@ -4,13 +4,16 @@ import type { TermTexts } from './terms.texts.js';
 
 export type Sale = Schemas['Sale'];
 /** What the form sends to the API. */
-export type Terms = Omit<Schemas['SaleInput'], 'items' | 'merchantId' | 'mode'>;
+export type Terms = Omit<Schemas['SaleInput'], 'items' | 'merchantId'>;
 type Term = keyof Terms & keyof Sale;
 
 export type FormFault =
   | 'missing'
   | 'past'
   | 'before-opening'
+  | 'entries-before-opening'
+  | 'before-draw'
+  | 'no-hours'
   | 'no-number'
   | 'over-hundred'
   | 'no-address'
@@ -18,13 +21,15 @@ export type FormFault =
 
 /** Everything that the console knows about one field of a sale, besides its texts. `Value` is what people type or choose. */
 export interface FormField<Value> {
-  /** Counts that follow each other stand side by side, and so do the two times of the period. */
+  /** Counts that follow each other stand side by side, and so do the times of the period. */
   input: 'line' | 'lines' | 'count' | 'period' | 'choice' | 'switch' | 'shipping' | 'audience';
   attributes?: { maxLength?: number; class?: string; spellcheck?: boolean };
   /** Most merchants never change it, so it is behind "More settings". */
   isRare?: boolean;
   /** The form has it only for sales of this kind, or only for new sales. */
   onlyFor?: Schemas['SaleItem']['kind'] | 'new';
+  /** Only sales of this mode have it. The others send `otherwise`, if there is such a value. */
+  only?: { mode: Sale['mode']; otherwise?: Value };
   /** Its value in a new sale. */
   empty: Value;
   read: (sale: Sale) => Value;
@@ -48,12 +53,16 @@ export const accountLines = (text: string): string[] =>
     .map((line) => line.trim())
     .filter(Boolean);
 
-/** The opening or the closing. */
-export const periodEnd = (term: 'opensAt' | 'closesAt'): FormField<string> => ({
+const timeNames = ['opensAt', 'entriesCloseAt', 'closesAt'] as const;
+export type TimeName = (typeof timeNames)[number];
+export const isTime = (name: string): name is TimeName => timeNames.some((time) => time === name);
+
+/** One of the sale's times. */
+export const periodEnd = (term: TimeName): FormField<string> => ({
   input: 'period',
   empty: '',
-  read: (sale) => localTime(sale[term]),
-  send: (local) => ({ [term]: isoOf(local) }),
+  read: ({ [term]: iso }) => (iso ? localTime(iso) : ''),
+  send: (local) => (local ? { [term]: isoOf(local) } : {}),
   fault: required,
 });
 

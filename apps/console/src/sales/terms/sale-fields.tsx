@@ -1,16 +1,18 @@
 import type { JSX } from 'preact';
 import { Field, Input } from '../../parts/field.js';
-import { localTime } from '../../parts/local-time.js';
 import { useLanguage } from '../../parts/values.js';
 import { PictureField } from '../../pictures/picture-field.js';
 import { useFaultTexts } from '../editor/fault.texts.js';
+import { useRaffleTexts } from '../raffle/raffle.texts.js';
 import { AudienceField } from './audience-field.js';
 import { useFixed } from './fixed-fields.js';
+import type { TimeName } from './form-field.js';
 import { lengthText } from './length-text.js';
-import { fieldNames, type FormFaults } from './sale-form.js';
+import { fieldNames, isIn, type FormFaults } from './sale-form.js';
 import { ShippingFields } from './shipping-fields.js';
 import { formFields, type FieldName, type FormValues } from './terms.js';
 import { useTermTexts, type FieldTexts } from './terms.texts.js';
+import { roundsOf, withUsualTimes } from './usual-times.js';
 
 interface Props {
   values: FormValues;
@@ -18,8 +20,6 @@ interface Props {
   faults: FormFaults;
   onChange: (values: FormValues) => void;
 }
-
-const hourMs = 3_600_000;
 
 /** `GMT+1, Europe/Berlin`: the zone in which people read and type times here. */
 function zoneText(language: string): string {
@@ -29,18 +29,23 @@ function zoneText(language: string): string {
 }
 
 /** The title, times, limits and pictures of a sale. */
-export function SaleFields({ isNew = true, ...props }: Props & { isNew?: boolean }): JSX.Element {
+export function SaleFields({ isNew = true, values, faults, onChange }: Props & { isNew?: boolean }): JSX.Element {
   const t = useTermTexts();
+  // Buyers know the times of an approved sale, so none of them moves by itself.
+  const { isApproved } = useFixed();
+  const change = (next: FormValues): void => onChange(isApproved ? next : withUsualTimes(values, next));
+  const props = { values, faults, onChange: change };
   const names = fieldNames.filter((name) => {
     const { onlyFor } = formFields[name];
-    return !onlyFor || (onlyFor === 'new' ? isNew : onlyFor === props.values.kind);
+    return isIn(values.mode, name) && (!onlyFor || (onlyFor === 'new' ? isNew : onlyFor === values.kind));
   });
-  const usual = names.filter((name) => !formFields[name].isRare);
-  const rare = names.filter((name) => formFields[name].isRare);
+  // Only an audience protects a raffle from people with many accounts.
+  const rare = names.filter((name) => formFields[name].isRare && !(name === 'audience' && values.mode === 'lottery'));
+  const usual = names.filter((name) => !rare.includes(name));
   return (
     <div class="card sale-fields">
       <Rows names={usual} {...props} />
-      <details open={rare.some((name) => props.faults[name]) || undefined}>
+      <details open={rare.some((name) => faults[name]) || undefined}>
         <summary>{t.more}</summary>
         <Rows names={rare} {...props} />
       </details>
@@ -75,11 +80,14 @@ function Rows({ names, ...props }: Props & { names: readonly FieldName[] }): JSX
 function SaleField({ name, values, faults, onChange }: Props & { name: FieldName }): JSX.Element {
   const { label, hint, placeholder, options = {} }: FieldTexts = useTermTexts().form[name];
   const words = useFaultTexts();
+  const raffle = useRaffleTexts();
+  const isRaffle = values.mode === 'lottery';
   const { input, attributes } = formFields[name];
   const set = (next: FormValues[FieldName]): void => onChange({ ...values, [name]: next });
   if (name === 'audience') {
     const fault = faults[name] && words.fields[faults[name]];
-    return <AudienceField {...{ label, fault }} value={values[name] ?? null} onChange={set} />;
+    const texts = isRaffle ? { label: raffle.onlyInvited, advice: raffle.manyAccounts } : { label };
+    return <AudienceField {...texts} fault={fault} value={values[name] ?? null} onChange={set} />;
   }
   if (name === 'pictures') {
     const fault = faults[name] && words.fields[faults[name]];
@@ -106,6 +114,7 @@ function SaleField({ name, values, faults, onChange }: Props & { name: FieldName
             <span>{text}</span>
           </label>
         ))}
+        {name === 'mode' && <small>{raffle.modeHints[values.mode]}</small>}
       </fieldset>
     );
   const Tag = input === 'lines' ? 'textarea' : 'input';
@@ -121,37 +130,34 @@ function SaleField({ name, values, faults, onChange }: Props & { name: FieldName
   );
 }
 
-/** The opening and closing times, in the zone of this device. */
+/** The times of the sale, in the zone of this device. */
 export function Times({ values, faults, onChange }: Props): JSX.Element {
   const t = useTermTexts();
+  const raffle = useRaffleTexts();
   const words = useFaultTexts();
   const language = useLanguage();
   const fixed = useFixed();
-  const lengthMs = new Date(values.closesAt).getTime() - new Date(values.opensAt).getTime();
-  const time = (name: 'opensAt' | 'closesAt') => {
-    const fault = faults[name] && words.fields[faults[name]];
-    return {
+  const isRaffle = values.mode === 'lottery';
+  const openUntil = (name: TimeName): string | false => {
+    const lengthMs = new Date(values[name]).getTime() - new Date(values.opensAt).getTime();
+    return lengthMs > 0 && t.lasts(lengthText(lengthMs, language));
+  };
+  const time = (name: TimeName) =>
+    ({
       type: 'datetime-local',
       name,
-      label: t.form[name].label,
+      label: isRaffle ? raffle.times[name] : t.form[name].label,
       value: values[name],
-      fault,
+      fault: faults[name] && words.fields[faults[name]],
       disabled: fixed.field(name),
-    } as const;
-  };
-  // Most sales are short, so an hour is a good beginning.
-  const open = (opensAt: string): void =>
-    onChange({ ...values, opensAt, closesAt: values.closesAt || (opensAt && hourAfter(opensAt)) });
+      onText: (text: string) => onChange({ ...values, [name]: text }),
+    }) as const;
+  const rounds = roundsOf(values);
   return (
-    <div class="beside">
-      <Input {...time('opensAt')} hint={t.zone(zoneText(language))} onText={open} />
-      <Input
-        {...time('closesAt')}
-        hint={lengthMs > 0 && t.lasts(lengthText(lengthMs, language))}
-        onText={(closesAt) => onChange({ ...values, closesAt })}
-      />
+    <div class="beside times">
+      <Input {...time('opensAt')} hint={t.zone(zoneText(language))} />
+      {isRaffle && <Input {...time('entriesCloseAt')} hint={openUntil('entriesCloseAt')} />}
+      <Input {...time('closesAt')} hint={isRaffle ? rounds > 0 && raffle.rounds(rounds) : openUntil('closesAt')} />
     </div>
   );
 }
-
-const hourAfter = (local: string): string => localTime(new Date(new Date(local).getTime() + hourMs).toISOString());

@@ -1,12 +1,14 @@
 import { describe, expect, it } from '@jest/globals';
 import { localTime } from '../../parts/local-time.js';
 import type { Sale } from './form-field.js';
-import { emptyForm, fieldNames, fieldsOf, formFaults, formOf } from './sale-form.js';
+import { changedFields, emptyForm, fieldNames, fieldsOf, formFaults, formOf } from './sale-form.js';
 import { formFields, type FormValues } from './terms.js';
+import { roundsOf, withUsualTimes } from './usual-times.js';
 
 const nowMs = Date.parse('2030-01-01T09:00:00Z');
 const at = (minutes: number): string => localTime(new Date(nowMs + minutes * 60_000).toISOString());
 const form: FormValues = { ...emptyForm, title: ' Autumn ', opensAt: at(60), closesAt: at(120) };
+const raffle = { mode: 'lottery', entriesCloseAt: at(90) } as const;
 
 describe('the form of a sale', () => {
   it('sends times with their zone, and no limits for empty fields', () => {
@@ -33,12 +35,50 @@ describe('the form of a sale', () => {
     [{ unpaidReservations: '101' }, { unpaidReservations: 'over-hundred' }],
     [{ shipping: { ...emptyForm.shipping, isOn: true, fee: '4.90', currency: 'JPY' } }, { shipping: 'no-number' }],
     [{ pictures: 'a.jpg' }, { pictures: 'no-address' }],
+    [{ ...raffle, paymentMinutes: '', perAccount: 'two' }, {}],
+    [{ ...raffle, entriesCloseAt: '' }, { entriesCloseAt: 'missing' }],
+    [{ ...raffle, entriesCloseAt: at(60) }, { entriesCloseAt: 'entries-before-opening' }],
+    [{ ...raffle, entriesCloseAt: at(120) }, { closesAt: 'before-draw' }],
+    [{ ...raffle, paymentHours: '25' }, { paymentHours: 'no-hours' }],
+    [{ ...raffle, paymentHours: '0' }, { paymentHours: 'no-hours' }],
   ])('with %j has the faults %j', (change: Partial<FormValues>, faults) => {
     expect(formFaults({ ...form, ...change }, nowMs)).toEqual(faults);
   });
 
   it('accepts the opening of a sale that has opened', () => {
     expect(formFaults({ ...form, opensAt: at(-60) }, nowMs, true)).toEqual({});
+  });
+});
+
+describe('the form of a raffle', () => {
+  const hours = (count: number): string => at(60 + count * 60);
+  const typed = (...changes: Partial<FormValues>[]): FormValues =>
+    changes.reduce<FormValues>((before, change) => withUsualTimes(before, { ...before, ...change }), emptyForm);
+
+  it('sends nothing that a raffle refuses, also if it was a race before', () => {
+    const race = { ...form, wishes: true, lateOrders: true };
+    expect(changedFields(race, { ...race, ...raffle })).toEqual({
+      ...{ mode: 'lottery', entriesCloseAt: '2030-01-01T10:30:00.000Z', paymentWindowSeconds: 12 * 3_600 },
+      ...{ returns: 'line', latePayment: 'refund', limits: expect.objectContaining({ unpaidReservations: null }) },
+    });
+    expect(fieldsOf({ ...form, ...raffle, mode: 'race' })).not.toHaveProperty('entriesCloseAt');
+  });
+
+  it('suggests three days for entries, and an end after four rounds', () => {
+    const usual = typed({ opensAt: hours(0) }, { mode: 'lottery' });
+    expect(usual).toMatchObject({ entriesCloseAt: hours(72), closesAt: hours(120) });
+    expect(roundsOf(usual)).toBe(4);
+    expect(typed(usual, { entriesCloseAt: hours(5) }, { paymentHours: '' }, { paymentHours: '2' }).closesAt).toBe(
+      hours(13),
+    );
+    expect(typed(usual, { mode: 'race' }).closesAt).toBe(hours(1));
+  });
+
+  it('keeps the times that somebody has chosen', () => {
+    const chosen = { entriesCloseAt: hours(5), closesAt: hours(6) };
+    expect(
+      typed({ mode: 'lottery', opensAt: hours(0) }, chosen, { opensAt: hours(1), paymentHours: '2' }),
+    ).toMatchObject(chosen);
   });
 });
 
@@ -49,6 +89,7 @@ const changes: Partial<FormValues>[] = [
   { perAccount: '1', perIp: '2', attemptsPerMinute: '3', totalAttemptsPerMinute: '4', unpaidReservations: '' },
   { shipping: { isOn: true, fee: '4.90', freeFrom: '50.00', taxRate: '7.7', countries: ['CH'], currency: 'CHF' } },
   { shipping: { isOn: true, fee: '500', freeFrom: '', taxRate: '', countries: [], currency: 'JPY' } },
+  { ...raffle, paymentHours: '0.5' },
   { audience: '' },
   { audience: 'ann@shop.example\nbob' },
   ...switches.map((name) => ({ [name]: !emptyForm[name] })),

@@ -13,10 +13,13 @@ export const useTermTexts = textsOf({
   en: {
     form: {
       title: { label: 'Title', hint: 'Buyers see it first.' },
+      mode: { label: 'Who gets the units?', options: { race: 'First come, first served', lottery: 'Raffle' } },
       opensAt: { label: 'Opens' },
+      entriesCloseAt: { label: 'Entries close' },
       closesAt: { label: 'Closes' },
       perAccount: { label: 'Limit per buyer', placeholder: 'no limit' },
       paymentMinutes: { label: 'Minutes to pay' },
+      paymentHours: { label: 'Hours to pay', hint: 'Up to 24. After that, the unit goes to the next number.' },
       unpaidReservations: {
         label: 'Unpaid reservations',
         hint: 'Maximum per buyer. Prevents hoarding.',
@@ -49,6 +52,8 @@ export const useTermTexts = textsOf({
     more: 'More settings',
     /** On the page of a sale. */
     facts: {
+      mode: 'Type',
+      modes: { race: 'First come, first served', lottery: 'Raffle' },
       perAccount: 'Limit per buyer',
       unpaid: 'Unpaid reservations',
       noLimit: 'no limit',
@@ -64,6 +69,8 @@ export const useTermTexts = textsOf({
       imageUrls: 'Pictures',
       opensAt: 'Opens',
       closesAt: 'Closes',
+      mode: 'Type',
+      entriesCloseAt: 'Entries close',
       collectBy: 'Collect by',
       shipping: 'Shipping',
       audience: 'Audience',
@@ -95,6 +102,8 @@ export const useTermTexts = textsOf({
       options: 'Options',
     },
     values: {
+      race: 'first come, first served',
+      lottery: 'raffle',
       refund: 'refund',
       reacquire: 'accept while stock lasts',
       release: 'the order ends',
@@ -117,10 +126,13 @@ export const useTermTexts = textsOf({
   'zh-CN': {
     form: {
       title: { label: '标题', hint: '买家首先看到它。' },
+      mode: { label: '发售方式', options: { race: '先到先得', lottery: '抽签' } },
       opensAt: { label: '开始时间' },
+      entriesCloseAt: { label: '报名截止' },
       closesAt: { label: '结束时间' },
       perAccount: { label: '每位买家限购件数', placeholder: '不限' },
       paymentMinutes: { label: '付款时限（分钟）' },
+      paymentHours: { label: '付款时限（小时）', hint: '最多 24 小时。超时后，商品顺延给下一个号码。' },
       unpaidReservations: {
         label: '允许的未付款次数',
         hint: '达到此次数的买家不能再抢购，可防止囤货。',
@@ -145,6 +157,8 @@ export const useTermTexts = textsOf({
     lasts: (duration) => `持续 ${duration}`,
     more: '更多设置',
     facts: {
+      mode: '发售方式',
+      modes: { race: '先到先得', lottery: '抽签' },
       perAccount: '每位买家限购',
       unpaid: '未付款次数',
       noLimit: '不限',
@@ -159,6 +173,8 @@ export const useTermTexts = textsOf({
       imageUrls: '图片',
       opensAt: '开始时间',
       closesAt: '结束时间',
+      mode: '发售方式',
+      entriesCloseAt: '报名截止',
       shipping: '配送',
       collectBy: '取货截止时间',
       audience: '受众',
@@ -190,6 +206,8 @@ export const useTermTexts = textsOf({
       options: '规格',
     },
     values: {
+      race: '先到先得',
+      lottery: '抽签',
       refund: '退款',
       reacquire: '如有剩余仍可成交',
       release: '订单结束',

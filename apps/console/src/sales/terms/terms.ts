@@ -1,10 +1,14 @@
 import type { Schemas } from '@floodgate/client';
 import { isAccount } from '../../spreadsheet/lists/accounts.js';
 import { accountLines, field, limit, periodEnd, required, toggle, wholeNumber, type FormField } from './form-field.js';
+import { lengthText } from './length-text.js';
 import { shippingField } from './shipping-field.js';
 
 const linesOf = (text: string): string[] => text.split(/\s+/).filter(Boolean);
 const isPicture = (url: string): boolean => /^(?:https:\/\/\S+|\/\S*)$/i.test(url);
+const isHours = (text: string): boolean => /^\d+(?:\.\d+)?$/.test(text.trim()) && +text >= 0.01 && +text <= 24;
+export const paymentHoursOf = ({ paymentWindowSeconds }: { paymentWindowSeconds: number }): string =>
+  String(Math.max(1, Math.round(paymentWindowSeconds / 36)) / 100);
 
 /** The fields of a sale, in the sequence of the form. A new one needs a row here, and its texts in terms.texts.ts. */
 const rows = {
@@ -16,25 +20,54 @@ const rows = {
     send: (text) => ({ title: text.trim() }),
     fault: required,
   }),
+  mode: field<Schemas['SaleMode']>({
+    input: 'choice',
+    empty: 'race',
+    read: ({ mode }) => mode,
+    send: (mode) => ({ mode }),
+    fact: ({ mode }, t) => [t.mode, t.modes[mode]],
+  }),
   opensAt: periodEnd('opensAt'),
+  entriesCloseAt: field({ ...periodEnd('entriesCloseAt'), only: { mode: 'lottery' } }),
   closesAt: periodEnd('closesAt'),
   perAccount: field({
     ...limit('perAccount'),
+    only: { mode: 'race', otherwise: '' },
     fact: ({ limits }, t) => [t.perAccount, limits.perAccount ?? t.noLimit],
   }),
   paymentMinutes: field<string>({
     input: 'count',
+    only: { mode: 'race' },
     empty: '10',
     read: (sale) => String(Math.max(1, Math.round(sale.paymentWindowSeconds / 60))),
     send: (text) => ({ paymentWindowSeconds: Number(text) * 60 }),
     fault: (text) => required(text) ?? (Number(text) > 1_440 ? 'no-number' : wholeNumber(text)),
     fact: (sale, t) => [t.payment, t.minutes(Math.round(sale.paymentWindowSeconds / 6) / 10)],
   }),
+  // Winners may get their mail at night.
+  paymentHours: field<string>({
+    input: 'count',
+    only: { mode: 'lottery' },
+    empty: '12',
+    read: paymentHoursOf,
+    send: (text) => ({ paymentWindowSeconds: Math.round(Number(text) * 3_600) }),
+    fault: (text) => required(text) ?? (isHours(text) ? null : 'no-hours'),
+    fact: (sale, t, language) => [t.payment, lengthText(Math.max(60, sale.paymentWindowSeconds) * 1_000, language)],
+  }),
   unpaidReservations: field({
     ...limit('unpaidReservations'),
+    only: { mode: 'race', otherwise: '' },
     empty: '3',
     fault: (text) => wholeNumber(text) ?? (Number(text) > 100 ? 'over-hundred' : null),
     fact: ({ limits }, t) => [t.unpaid, limits.unpaidReservations ?? t.noLimit],
+  }),
+  audience: field<string | null>({
+    input: 'audience',
+    isRare: true,
+    empty: null,
+    read: ({ audience }) => audience?.accounts.join('\n') ?? null,
+    send: (text) => ({ audience: typeof text === 'string' ? { accounts: [...new Set(accountLines(text))] } : null }),
+    fault: (text) => (accountLines(text ?? '').every(isAccount) ? null : 'no-account'),
   }),
   // The API gets it with each item.
   kind: field<Schemas['SaleItem']['kind']>({
@@ -66,20 +99,12 @@ const rows = {
     send: (text) => ({ imageUrls: linesOf(text) }),
     fault: (text) => (linesOf(text).every(isPicture) ? null : 'no-address'),
   }),
-  audience: field<string | null>({
-    input: 'audience',
-    isRare: true,
-    empty: null,
-    read: ({ audience }) => audience?.accounts.join('\n') ?? null,
-    send: (text) => ({ audience: typeof text === 'string' ? { accounts: [...new Set(accountLines(text))] } : null }),
-    fault: (text) => (accountLines(text ?? '').every(isAccount) ? null : 'no-account'),
-  }),
   perIp: field({ ...limit('perIp'), isRare: true }),
   attemptsPerMinute: field({ ...limit('attemptsPerMinute'), isRare: true }),
   totalAttemptsPerMinute: field({ ...limit('totalAttemptsPerMinute'), isRare: true }),
   retry: field({ ...toggle('afterDecline', 'retry', 'release'), empty: true }),
-  wishes: toggle('returns', 'list', 'line'),
-  lateOrders: toggle('latePayment', 'reacquire', 'refund'),
+  wishes: field({ ...toggle('returns', 'list', 'line'), only: { mode: 'race', otherwise: false } }),
+  lateOrders: field({ ...toggle('latePayment', 'reacquire', 'refund'), only: { mode: 'race', otherwise: false } }),
   challenge: toggle('challenge', 'proof-of-work', 'none'),
   allCodes: field({ ...toggle('codes', 'all', null), onlyFor: 'voucher' }),
 };
@@ -98,5 +123,5 @@ export const shownAs: Readonly<
   ...Object.fromEntries(typedFields.map(([name]) => [name, 'text'])),
   ...{ deliveryNote: 'text', imageUrl: 'text', opensAt: 'time', closesAt: 'time', collectBy: 'time' },
   ...{ price: 'money', listPrice: 'money', audience: 'audience', waves: 'waves', product: 'text', options: 'options' },
-  shipping: 'shipping',
+  ...{ shipping: 'shipping', entriesCloseAt: 'time' },
 };

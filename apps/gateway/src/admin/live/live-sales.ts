@@ -37,7 +37,7 @@ export class LiveSales {
 
   /** The sale with all of its items. */
   look(document: SaleDocument): LiveSaleView {
-    const { saleId, title, opensAtMs, closesAtMs } = document;
+    const { saleId, title, opensAtMs, closesAtMs, entriesCloseAtMs } = document;
     const nowMs = this.sales.clock.nowOrLocalMs();
     const lanes = document.archived ? [] : this.sales.board.lanesOf(saleId);
     const state = publicState(document, lanes, nowMs);
@@ -74,6 +74,7 @@ export class LiveSales {
       at: isoTime(nowMs),
       opensAt: isoTime(opensAtMs),
       closesAt: isoTime(closesAtMs),
+      ...(entriesCloseAtMs ? { entriesCloseAt: isoTime(entriesCloseAtMs) } : {}),
       state,
       condition,
       units,

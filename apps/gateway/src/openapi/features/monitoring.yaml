@@ -115,6 +115,9 @@ components:
         at: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        entriesCloseAt:
+          $ref: 'common.yaml#/components/schemas/Timestamp'
+          description: Only for a raffle. `getAdminRaffle` has its state, because `condition` is about reservations.
         state: { $ref: 'common.yaml#/components/schemas/SaleState' }
         condition: { $ref: '#/components/schemas/SaleCondition' }
         units:

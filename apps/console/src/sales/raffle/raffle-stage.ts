@@ -1,0 +1,33 @@
+import type { Schemas } from '@floodgate/client';
+
+export type Raffle = Schemas['Raffle'];
+/** What a raffle does now. `closed`: its draw is due soon. `late`: the draw waits for the beacon. */
+export type Stage = 'upcoming' | 'open' | 'closed' | 'late' | 'drawn' | 'paused' | 'sold' | 'over' | 'undrawn';
+
+/** The platform fetches a round and draws the numbers within this time. */
+const drawMs = 30_000;
+
+export const sumOf = ({ items }: Raffle, name: 'units' | 'unpaid' | 'paid'): number =>
+  items.reduce((sum, item) => sum + item[name], 0);
+
+/** Whether the beacon's round is overdue. A closed list without a round has no beacon to wait for. */
+export function isDrawLate({ state, closedAt, round }: Raffle, nowMs: number): boolean {
+  if (state !== 'CLOSED' || closedAt === null) return false;
+  return round === null || nowMs >= Date.parse(round.at) + drawMs;
+}
+
+export function stageOf(raffle: Raffle, saleState: Schemas['SaleState'], nowMs: number): Stage {
+  switch (raffle.state) {
+    case 'UPCOMING':
+      return 'upcoming';
+    case 'OPEN':
+      return saleState === 'PAUSED' ? 'paused' : 'open';
+    case 'CLOSED':
+      return isDrawLate(raffle, nowMs) ? 'late' : 'closed';
+    case 'DRAWN':
+      if (sumOf(raffle, 'paid') >= sumOf(raffle, 'units')) return 'sold';
+      return saleState === 'PAUSED' ? 'paused' : 'drawn';
+    case 'OVER':
+      return raffle.drawnAt ? 'over' : 'undrawn';
+  }
+}
