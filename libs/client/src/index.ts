@@ -14,6 +14,14 @@ export { orderNumber } from './order/order-number.js';
 export type { OrderFacts, OrderStatus } from './order/order-status.js';
 export { orderTitle } from './order/order-title.js';
 export { refundText } from './order/reservation-texts.js';
+export {
+  checkRaffleResult,
+  raffleCheckSteps,
+  type RaffleCheck,
+  type RaffleCheckOptions,
+  type RaffleCheckStep,
+} from './raffle/check.js';
+export { enterRaffle, getRaffle, getRaffleEntry, withdrawRaffleEntry } from './raffle/raffle.js';
 export { getReceipt } from './receipt.js';
 export { getRecipient, setRecipient } from './recipient.js';
 export { getReminder, getReminderOffer, removeReminder, setReminder } from './reminders.js';

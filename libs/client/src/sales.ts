@@ -50,9 +50,12 @@ export async function getSale(client: Client, id: string): Promise<Result<Sale &
     return { ...item, ...left, soldOut: left.remaining === 0 };
   });
   const asOf = new Date(client.clock.now()).toISOString();
-  const { state, endedAt, opensAt, closesAt } = stock.value;
+  const { state, endedAt, opensAt, closesAt, entriesCloseAt } = stock.value;
   // The merchant may have moved the sale since the description was cached. Older gateways send the times only there.
-  const times = opensAt && closesAt ? { opensAt, closesAt, endedAt: endedAt ?? null } : {};
+  const times =
+    opensAt && closesAt
+      ? { opensAt, closesAt, endedAt: endedAt ?? null, ...(entriesCloseAt && { entriesCloseAt }) }
+      : {};
   const pace = lookAgainMs === undefined ? {} : { lookAgainMs };
   return { ok: true, value: { ...description.value, ...times, ...pace, state, items, asOf } };
 }

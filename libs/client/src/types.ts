@@ -18,6 +18,9 @@ export type LinePlace = Schemas['LinePlace'];
 /** A buyer's wish for units that come back. */
 export type UnpaidReservations = Schemas['UnpaidReservations'];
 export type Wish = Schemas['Wish'];
+export type Raffle = Schemas['Raffle'];
+/** A buyer's entry in a raffle, and its result. */
+export type RaffleEntry = Schemas['RaffleEntry'];
 /** A buyer's request for a mail before a sale opens. */
 export type Reminder = Schemas['Reminder'];
 export type Order = Schemas['Order'];

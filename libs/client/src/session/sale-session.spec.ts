@@ -18,6 +18,7 @@ describe("a sale's session", () => {
   let payment: string;
   /** The sale refuses accounts that have not entered the code. */
   let isPrivate: boolean;
+  let mode: 'race' | 'lottery';
   /** By how much the device's clock is ahead of the platform's. */
   let aheadMs: number;
   /** The title and the price of the sale, as the merchant has set them, and the answer that a cache keeps. */
@@ -36,6 +37,7 @@ describe("a sale's session", () => {
     offline = false;
     payment = 'none';
     isPrivate = false;
+    mode = 'race';
     aheadMs = 0;
     description = { title: 'Lamps' };
     cached = null;
@@ -86,7 +88,7 @@ describe("a sale's session", () => {
     };
     const items = [{ id: 'I1', remaining, soldOut: remaining === 0 }];
     const state = Date.now() - aheadMs < opensAtMs ? 'ARMED' : 'OPEN';
-    const sale = { id: 'S1', state, challenge: 'none', items, ...times };
+    const sale = { id: 'S1', state, mode, challenge: 'none', items, ...times };
     if (path.endsWith('/description')) return { ...sale, ...(cached ??= description) };
     return { ...sale, ...description, ...(description.revision === undefined ? {} : { lookAgainMs: 1_200 }) };
   }
@@ -108,6 +110,21 @@ describe("a sale's session", () => {
     }
     check();
   }
+
+  it('in a raffle, it asks about once a minute, joins no line, and offers nothing to reserve', async () => {
+    [mode, opensAtMs] = ['lottery', Date.now() + minute];
+    const { client, sent } = scriptedClient(gateway, { tabs: tabs() });
+    const session = openSale(client, 'S1');
+    session.subscribe(() => {});
+    await after(2 * minute);
+    expect(session.view).toMatchObject({ phase: 'open', canReserve: null });
+    remaining = 0;
+    await after(3 * minute);
+    expect(session.view).toMatchObject({ phase: 'open', sale: { items: [{ remaining: 0 }] } });
+    expect(sent.filter(({ path }) => /entry-token|line/.test(path))).toEqual([]);
+    expect(sent.filter(({ path }) => path.endsWith('/stock')).length).toBeLessThanOrEqual(6);
+    session.close();
+  });
   const states = ({ view }: SaleSession): (string | undefined)[] => view.reservations.map(({ state }) => state);
 
   it('opens and ends on time, and shows in between that the sale is sold out', async () => {

@@ -48,6 +48,9 @@ const lookMs: Partial<Record<SalePhase, number>> = {
   paused: 3_000,
 };
 
+/** The pause in a raffle, whose pages stay open for days and show no stock. */
+const raffleLookMs = 60_000;
+
 /** Returns the session of a sale. While it has subscribers, it loads the sale, joins its line, and follows the buyer's reservations. */
 export const openSale = (client: Client, saleId: string): SaleSession => new Session(client, saleId);
 
@@ -178,6 +181,10 @@ class Session implements SaleSession {
     this.prepared = '';
   }
 
+  private isRaffle(): boolean {
+    return this.view.sale?.mode === 'lottery';
+  }
+
   private set(changes: Partial<SaleView>): void {
     this.view = { ...this.view, ...changes };
     for (const callback of this.subscribers.values()) callback();
@@ -211,7 +218,8 @@ class Session implements SaleSession {
     const isWaiting = this.stockPhase === 'upcoming' || waits(this.view.place);
     const pauseMs = lookMs[this.stockPhase === 'open' && isWaiting ? 'sold-out' : this.stockPhase];
     const soonMs = (isWaiting && answer.ok && answer.value.lookAgainMs) || Infinity;
-    if (pauseMs !== undefined) this.lookIn(Math.min(pauseMs, soonMs) * (1 + Math.random() / 2));
+    if (pauseMs !== undefined)
+      this.lookIn((this.isRaffle() ? raffleLookMs : Math.min(pauseMs, soonMs)) * (1 + Math.random() / 2));
   }
 
   private async notLoaded(answer: Refusal): Promise<void> {
@@ -234,6 +242,8 @@ class Session implements SaleSession {
     const { clock } = this.client;
     const before = this.stockPhase;
     const next = (this.stockPhase = phaseOf(sale, clock.isKnown ? clock.now() : null));
+    // A raffle has no line, and nobody reserves in it.
+    if (this.isRaffle()) return this.set({ phase: next });
     if (next !== before) {
       // What was loaded before the opening is old. All pages load it again, but not at the same moment.
       if (before === 'upcoming') this.lookIn(lookMs.open! * Math.random());
@@ -271,7 +281,7 @@ class Session implements SaleSession {
     this.prepared = wanted;
     this.stopTimes();
     const stops = [
-      prepareEntry(this.client, sale),
+      ...(this.isRaffle() ? [] : [prepareEntry(this.client, sale)]),
       ...[opensAt, closesAt].map((time) => this.client.clock.at(Date.parse(time), this.setPhase)),
     ];
     this.stopTimes = () => stops.forEach((stop) => stop());

@@ -19,7 +19,7 @@ export interface SaleView {
   readonly isLoggedIn: boolean;
   /**
    * What `reserve` does now. `now`: it reserves at once. `at-turn`: it reserves when the buyer's number is called, also if nothing is left at
-   * the moment. Null: the sale does not sell.
+   * the moment. Null: the sale does not sell, or is a raffle.
    */
   readonly canReserve: 'now' | 'at-turn' | null;
   /** Whether the sale has refused the account because it is not invited. Then an invitation code can help (`enterCode`). */
@@ -41,7 +41,7 @@ export interface SaleView {
 /**
  * `upcoming`: before the opening. `open`: the buyer can reserve. `sold-out`: no unit is left, but unpaid ones may return, and
  * the sale may release more ({@link nextUnitsAt}).
- * `paused`: by the operator. `ended`: only what is reserved can still be paid.
+ * `paused`: by the operator. `ended`: only what is reserved can still be paid. A raffle is never `sold-out`; `getRaffle` has its state.
  */
 export type SalePhase = 'loading' | 'upcoming' | 'open' | 'sold-out' | 'paused' | 'ended';
 
@@ -53,11 +53,11 @@ export const nextUnitsAt = ({ items }: Pick<Sale, 'items'>): string | null =>
  * @param nowMs the platform's time, so that the sale opens on time and not only with the next answer. Null while it is unknown: then the
  * state in the answer decides, because the device's clock may be wrong
  */
-export function phaseOf({ state, opensAt, closesAt, items }: Sale, nowMs: number | null): SalePhase {
+export function phaseOf({ state, mode, opensAt, closesAt, items }: Sale, nowMs: number | null): SalePhase {
   if (state === 'ENDED' || state === 'WITHDRAWN' || (nowMs !== null && nowMs >= Date.parse(closesAt))) return 'ended';
   if (nowMs === null ? state === 'APPROVED' || state === 'ARMED' : nowMs < Date.parse(opensAt)) return 'upcoming';
   if (state === 'PAUSED') return 'paused';
-  return items.every(({ soldOut }) => soldOut) ? 'sold-out' : 'open';
+  return mode !== 'lottery' && items.every(({ soldOut }) => soldOut) ? 'sold-out' : 'open';
 }
 
 /**

@@ -1,0 +1,51 @@
+import type { Client } from '../client.js';
+import { entryToken, untilOpening } from '../entry/entry.js';
+import type { Result } from '../http/refusal.js';
+import { retry } from '../http/retry.js';
+import type { Raffle, RaffleEntry } from '../types.js';
+import { noteCommitments } from './commitments.js';
+
+export const rafflePath = (saleId: string): string => `/v1/sales/${encodeURIComponent(saleId)}/raffle`;
+
+/** The first token may be a kept one that has expired. */
+const tokensMax = 2;
+
+/**
+ * The state of a raffle, and the values of its draw. The client stores what the platform publishes before the draw, so that
+ * `checkRaffleResult` notices a later change.
+ */
+export async function getRaffle(client: Client, saleId: string): Promise<Result<Raffle>> {
+  const answer = await client.request<Raffle>(rafflePath(saleId), { anonymous: true });
+  if (answer.ok) noteCommitments(client, answer.value);
+  return answer;
+}
+
+/** Enters the buyer for one unit of an item, or changes the entry to this item. It solves the sale's puzzle, if there is one. */
+export async function enterRaffle(client: Client, saleId: string, itemId: string): Promise<Result<RaffleEntry>> {
+  let token: string | undefined;
+  for (let tokens = 0; ; tokens++) {
+    const body = { itemId, entryToken: token };
+    const answer = await retry(
+      client,
+      () => client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`, { method: 'PUT', body }),
+      { waitFor: (refusal) => untilOpening(client, refusal) },
+    );
+    if (answer.ok || answer.code !== 'ENTRY_TOKEN_INVALID' || tokens === tokensMax) return answer;
+    const next = await entryToken(client, saleId, token);
+    if (!next.ok) return next;
+    token = next.value;
+  }
+}
+
+/**
+ * The buyer's entry, or null. If it has `WON`, `reservationId` is the order to pay: call `refresh` of the sale's session, so that it shows
+ * the order.
+ */
+export async function getRaffleEntry(client: Client, saleId: string): Promise<Result<RaffleEntry | null>> {
+  const answer = await client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`);
+  return !answer.ok && answer.code === 'NOT_FOUND' ? { ok: true, value: null } : answer;
+}
+
+/** Takes the buyer's entry back. After the entries have closed, this is final. */
+export const withdrawRaffleEntry = (client: Client, saleId: string): Promise<Result<unknown>> =>
+  retry(client, () => client.request(`${rafflePath(saleId)}/entry`, { method: 'DELETE' }));
