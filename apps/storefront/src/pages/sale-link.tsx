@@ -1,4 +1,5 @@
 import { formatMoney, type Client, type SalePhase, type SaleSummary } from '@floodgate/client';
+import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { Countdown, ShortCountdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
@@ -24,7 +25,7 @@ export function withCurrentSessions(sales: readonly SaleSummary[]): SaleSummary[
 export const phaseOf = (sale: SaleSummary): Exclude<SalePhase, 'loading'> => {
   if (isOver(sale)) return 'ended';
   if (sale.state === 'PAUSED') return 'paused';
-  return isOpen(sale) ? (sale.soldOut ? 'sold-out' : 'open') : 'upcoming';
+  return isOpen(sale) ? (sale.soldOut && sale.mode !== 'lottery' ? 'sold-out' : 'open') : 'upcoming';
 };
 
 interface Props {
@@ -38,6 +39,14 @@ export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
   const { t, time, language } = useWords();
   const phase = phaseOf(sale);
   const { clock } = client;
+  const isRaffle = sale.mode === 'lottery';
+  const raffle = useLater(isRaffle, () => import('../sale/raffle/raffle-summary.js'));
+  const { chip, left } = isRaffle
+    ? (raffle?.raffleSummary(sale, phase, clock, language) ?? {})
+    : {
+        chip: phase === 'sold-out' && sale.nextUnitsAt ? t.moreAt(time(sale.nextUnitsAt)) : t.phases[phase],
+        left: (phase === 'open' || phase === 'sold-out') && { label: t.endsIn, time: sale.closesAt },
+      };
   // Older gateways do not send these fields.
   const offer = [
     sale.priceFrom && t.fromPrice(formatMoney(sale.priceFrom, language)),
@@ -48,9 +57,7 @@ export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
     <li class={`card ${phase} ${isHero ? 'hero' : ''}`}>
       <Picture url={sale.imageUrl} title={sale.title} base={client.url} isFirst={isHero} />
       <div class="about-sale">
-        <p class="chip">
-          {phase === 'sold-out' && sale.nextUnitsAt ? t.moreAt(time(sale.nextUnitsAt)) : t.phases[phase]}
-        </p>
+        <p class="chip">{chip}</p>
         <h2 dir="auto">
           <a href={linkTo.sale(sale.id)}>{sale.title}</a>
         </h2>
@@ -61,9 +68,7 @@ export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
           ) : (
             <ShortCountdown clock={clock} label={t.opensIn} time={sale.opensAt} />
           ))}
-        {(phase === 'open' || phase === 'sold-out') && (
-          <ShortCountdown clock={clock} label={t.endsIn} time={sale.closesAt} />
-        )}
+        {left && <ShortCountdown clock={clock} {...left} />}
         {phase === 'ended' && <p class="terms">{t.endedAt(time(sale.endedAt ?? sale.closesAt))}</p>}
       </div>
     </li>

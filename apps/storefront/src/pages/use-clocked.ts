@@ -6,7 +6,10 @@ export function useClocked(clock: ServerClock, sales: SaleSummary[] | null): Sal
   const [, setTurn] = useState(0);
   // The device's clock may be wrong. Until the platform's time is known, the states of the answer count.
   const nowMs = clock.isKnown ? clock.now() : 0;
-  const times = sales?.flatMap(({ opensAt, closesAt }) => [Date.parse(opensAt), Date.parse(closesAt)]) ?? [];
+  const times =
+    sales?.flatMap(({ opensAt, closesAt, entriesCloseAt = closesAt }) =>
+      [opensAt, entriesCloseAt, closesAt].map(Date.parse),
+    ) ?? [];
   const nextMs = Math.min(...times.filter((ms) => ms > nowMs));
   useEffect(
     () => (Number.isFinite(nextMs) ? clock.at(nextMs, () => setTurn((turn) => turn + 1)) : undefined),

@@ -9,16 +9,18 @@ import type { Purchase } from './use-purchase.js';
 interface Props {
   logins: Logins;
   phase: SalePhase;
-  acceptsCodes: boolean;
+  acceptsCodes?: boolean;
+  /** Why to log in, if not in order to buy. */
+  reason?: string;
   purchase: Pick<Purchase, 'needsLogin' | 'later' | 'forgetLogin'>;
 }
 
 /** The login in the page; above the page, if the buyer has pressed a button that needs it. */
-export function SaleLogin({ logins, phase, acceptsCodes, purchase }: Props): JSX.Element {
+export function SaleLogin({ logins, phase, acceptsCodes, purchase, reason: own }: Props): JSX.Element {
   const { t } = useWords();
   const usual = acceptsCodes ? t.logInForCode : phase === 'upcoming' ? t.logInEarly : t.logInToBuy;
-  const reason = phase === 'ended' ? t.logInToPay : usual;
-  const pressed = purchase.later ? t.logInForTurn : t.logInToReserve;
+  const reason = own ?? (phase === 'ended' ? t.logInToPay : usual);
+  const pressed = own ?? (purchase.later ? t.logInForTurn : t.logInToReserve);
   if (logins instanceof ShopLogin) return <ShopLoginCard logins={logins} reason={reason} />;
   if (purchase.needsLogin) return <LoginSheet logins={logins} reason={pressed} onClose={purchase.forgetLogin} />;
   return <LoginForm logins={logins} reason={reason} />;

@@ -14,7 +14,7 @@ import { ReservationList } from './reservation-list.js';
 import { SaleLogin, useAccount } from './sale-login.js';
 import { SaleStatus } from './sale-status.js';
 import { beginSteps, tellStates, type TellStep } from './sale-steps.js';
-import { usePurchase } from './use-purchase.js';
+import { usePurchase, type Purchase } from './use-purchase.js';
 import { useWish } from './use-wish.js';
 
 interface Props {
@@ -33,14 +33,15 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   // A login loads the reservations of its account.
   const account = useAccount(logins, session.refresh, view.sale);
   useMailLanguage(client, account, logins instanceof ShopLogin);
-  const { isLoggedIn } = logins;
   const purchase = usePurchase(session, view, { saleId, logins, account, tell, isPaidInShop });
   const onServed = (reservationId: string): void => {
     beginSteps(reservationId);
     tell('reserved', { reservationId });
     void session.refresh();
   };
-  const wishing = useWish(client, view.sale, { isLoggedIn, onServed });
+  const wishing = useWish(client, view.sale, { isLoggedIn: logins.isLoggedIn, onServed });
+  const isRaffle = view.sale?.mode === 'lottery';
+  const raffle = useLater(isRaffle, () => import('./raffle/raffle-panel.js'));
   const wish = useLater(!!wishing?.waiting, () => import('./wish-card.js'));
   const card = useLater(view.place !== null, () => import('./line-card.js'));
   const acceptsCodes = view.sale?.acceptsCodes === true;
@@ -51,13 +52,11 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   useEffect(() => tellStates(view.reservations, tell), [view.reservations]);
   const { sale, phase, reservations } = view;
   useTellShown(sale, tell);
-  if (!sale || phase === 'loading') return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
+  if (!sale || phase === 'loading' || (isRaffle && !raffle))
+    return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
+  if (raffle && isRaffle)
+    return <raffle.RafflePanel {...{ session, view, sale, logins, account, purchase, tell, onServed }} />;
   const place = shownPlace(view);
-  // The line shows the kept choice: it is what the page reserves at the turn.
-  const withChoice = {
-    ...view,
-    wanted: purchase.isAsked && view.phase !== 'upcoming' && purchase.later ? purchase.chosen : null,
-  };
   const line = { stopWanting: purchase.clear, recallPlace: session.recallPlace };
   return (
     <>
@@ -76,7 +75,12 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
         />
         {unpaid && limit && account && <unpaid.UnpaidNotice key={account} {...{ client, saleId, limit, view }} />}
         {place && card && (
-          <card.LineCard {...{ place, sale }} view={withChoice} session={line} pictureBase={client.url} />
+          <card.LineCard
+            {...{ place, sale }}
+            view={withChoice(view, purchase)}
+            session={line}
+            pictureBase={client.url}
+          />
         )}
         {wish && wishing?.waiting && <wish.WishCard wish={wishing.waiting} sale={sale} onRemove={wishing.remove} />}
         <WithReminder {...{ logins, sale, phase, account }}>
@@ -96,6 +100,12 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
     </>
   );
 }
+
+/** The line shows the kept choice: it is what the page reserves at the turn. */
+const withChoice = (view: SaleView, { isAsked, later, chosen }: Purchase): SaleView => ({
+  ...view,
+  wanted: isAsked && view.phase !== 'upcoming' && later ? chosen : null,
+});
 
 /** Tells the page around the panel which sale it shows. */
 function useTellShown(sale: SaleView['sale'], tell: TellStep): void {

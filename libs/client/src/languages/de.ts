@@ -742,3 +742,108 @@ export const reminderMails = {
   unknown: 'Dieser Link ist ungültig',
   unknownHint: 'Die Aktion ist vorbei, oder der Link ist unvollständig. Öffnen Sie ihn bitte erneut aus der E-Mail.',
 };
+
+const entries = counted('Teilnahme', 'Teilnahmen');
+
+export const raffle = {
+  stages: {
+    upcoming: 'Verlosung startet bald',
+    open: 'Verlosung läuft',
+    closed: 'Teilnahme beendet',
+    drawn: 'Ausgelost',
+    over: 'Verlosung beendet',
+  },
+  closesIn: 'Teilnahme endet in',
+  oneEntry: 'Eine Teilnahme pro Person',
+  closesAt: (time: string) => `Teilnahmeschluss: ${time}`,
+  winnersPay: (duration: string) => `Zahlungsfrist bei Gewinn: ${duration}`,
+  how: 'Wer ausgelost wird, darf kaufen. Die Teilnahme ist kostenlos, und früh dabei zu sein bringt keinen Vorteil.',
+  paused: 'Die Verlosung pausiert. Danach sind die nächsten Nummern an der Reihe.',
+  units: (count: number) => `${number(count)} Stück`,
+  entries,
+
+  logIn: 'Melden Sie sich an, um an der Verlosung teilzunehmen.',
+  logInToSee: 'Sie haben teilgenommen? Melden Sie sich an, um Ihr Ergebnis zu sehen.',
+  enter: 'Teilnehmen',
+  entering: 'Einen Moment …',
+  change: 'Zu diesem Artikel wechseln',
+  isEntered: 'Sie nehmen hierfür teil',
+  withdraw: 'Teilnahme zurückziehen',
+  withdrawHint: 'Nach dem Teilnahmeschluss können Sie nicht erneut teilnehmen.',
+  keep: 'Dabei bleiben',
+  saveReceipt: 'Beleg speichern',
+  refusals: {
+    closed: 'Der Teilnahmeschluss ist vorbei.',
+    hasOrder: 'Sie haben gewonnen. Wenn Sie den Artikel nicht möchten, stornieren Sie die Bestellung.',
+    over: 'Diese Verlosung ist beendet.',
+    perAddress: (limit: number) => `Ihr Internetanschluss hat die Grenze von ${entries(limit)} erreicht.`,
+    full: 'Diese Verlosung nimmt keine weiteren Teilnahmen an.',
+  },
+
+  entered: 'Sie nehmen teil',
+  enteredHint: (time: string) =>
+    `Bis ${time} können Sie Ihre Teilnahme ändern oder zurückziehen. Danach wird ausgelost. Sie können diese Seite schließen.`,
+  withdrawn: 'Sie haben Ihre Teilnahme zurückgezogen',
+  enterAgain: 'Bis zum Teilnahmeschluss können Sie erneut teilnehmen.',
+  closed: 'Die Ziehung steht bevor',
+  drawAt: (time: string) =>
+    `Die Teilnahmeliste steht fest. Die Ziehung nutzt einen öffentlichen Zufallswert, der erst noch erscheint (${time}).`,
+  drawLate: 'Die Teilnahmeliste steht fest. Die Ziehung folgt, sobald ihr öffentlicher Zufallswert vorliegt.',
+  number: (own: number, all: number) => `Sie haben Nummer ${number(own)} von ${number(all)}.`,
+  granting: 'Die Nummern sind gezogen',
+  grantingHint: 'Die niedrigsten Nummern kommen zuerst an die Reihe. Ihr Ergebnis erscheint hier.',
+  waiting: 'Bisher nicht ausgelost',
+  lastNumber: (last: number) => `Dieser Artikel ging an die Nummern bis ${number(last)}.`,
+  unpaid: (count: number) => `${notPaid(count)}. Was nicht rechtzeitig bezahlt wird, geht an die nächsten Nummern.`,
+  noneUnpaid: 'Es steht keine Zahlung mehr aus. Wird ein Stück frei, geht es an die nächste Nummer.',
+  won: 'Sie haben gewonnen',
+  yoursUntil: (time: string) =>
+    `Der Artikel ist bis ${time} für Sie reserviert. Ohne Zahlung geht er dann an die nächste Nummer.`,
+  otherSpelling:
+    'Die Bestellung gehört dem Konto, das zuletzt teilgenommen hat. Melden Sie sich mit dieser Schreibweise Ihrer E-Mail-Adresse an.',
+  orderEnded: 'Sie haben gewonnen, aber Ihre Bestellung ist beendet',
+  lost: 'Diesmal nicht ausgelost',
+  lostHint: 'Die Verlosung ist beendet. Danke für Ihre Teilnahme.',
+  noDraw: 'Die Verlosung endete ohne Ziehung',
+  out: 'Sie nehmen nicht mehr teil',
+  outReasons: {
+    withdrawn: 'Sie haben Ihre Teilnahme zurückgezogen.',
+    blocked: 'Ihr Konto kann nicht teilnehmen. Bitte wenden Sie sich an den Shop.',
+    erased: 'Ihre persönlichen Daten wurden gelöscht.',
+  },
+  notEntered: 'Sie haben nicht teilgenommen',
+
+  values: 'Werte der Ziehung',
+  pseudonym: 'Ihr Eintrag in der Liste',
+  digest: 'Prüfsumme der Liste',
+  seedHash: 'Prüfsumme des Startwerts',
+  seed: 'Startwert',
+  round: 'Runde der Zufallsquelle',
+  randomness: 'Zufallswert',
+  atDrand: (round: number) => `Runde ${round} bei drand vergleichen`,
+  noBeacon:
+    'Diese Ziehung fand ohne die öffentliche Zufallsquelle statt. Die Plattform hätte das Ergebnis vorher kennen können. Dass die Ziehung fair war, lässt sich daher nicht beweisen.',
+
+  check: 'Mein Ergebnis prüfen',
+  checking: 'Wird geprüft …',
+  passed: (own: number) => `Geprüft: Auch Ihr Browser errechnet Nummer ${number(own)}.`,
+  proves:
+    'Das beweist, dass Ihre Teilnahme in der veröffentlichten Liste steht und Ihre Nummer aus dieser Liste, dem Startwert und einem öffentlichen Zufallswert folgt.',
+  provesWithoutBeacon:
+    'Das beweist, dass Ihre Teilnahme in der veröffentlichten Liste steht und Ihre Nummer aus dieser Liste und den Werten der Plattform folgt.',
+  provesNot:
+    'Es beweist nicht, dass jede Teilnahme von einer anderen Person stammt: Wer viele Konten hat, hat viele Chancen.',
+  unverified:
+    'Die Signatur des Zufallswerts wurde nicht geprüft, weil diese Seite den Schlüssel seiner Quelle nicht kennt.',
+  failed: 'Die Prüfung ist fehlgeschlagen.',
+  failures: {
+    unchanged: 'Eine Prüfsumme oder die Runde hat sich geändert, seit dieser Browser sie zuerst gesehen hat.',
+    seed: 'Der Startwert passt nicht zu seiner veröffentlichten Prüfsumme.',
+    beacon: 'Der Zufallswert stammt nicht aus der Runde, die über die Ziehung entscheiden musste.',
+    list: 'Die Teilnahmeliste passt nicht zu ihrer veröffentlichten Prüfsumme.',
+    entry: 'In der veröffentlichten Liste fehlt Ihre Teilnahme mit dem gewählten Artikel.',
+    number: 'Ihre Nummer folgt nicht aus der Liste und den Werten der Ziehung.',
+  },
+  failedHint: 'Speichern Sie Ihren Beleg und wenden Sie sich an den Shop.',
+  notChecked: 'Die Daten für die Prüfung konnten nicht geladen werden. Bitte versuchen Sie es erneut.',
+};

@@ -1,5 +1,5 @@
 import { formatMoney, refusalText, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { InclTax } from '../incl-tax.js';
 import { allowanceOf } from '../limits.js';
@@ -15,6 +15,8 @@ export interface Buying {
   sale: Sale;
   purchase: Purchase;
   wishing: Wishing | null;
+  /** What a raffle shows instead of the stock and the button of an item. */
+  rows?: Record<'stock' | 'buy', (item: SaleItem | undefined) => ComponentChildren>;
 }
 
 interface Props extends Buying {
@@ -92,7 +94,7 @@ export function BuyRow(props: Props): JSX.Element {
 }
 
 /** The chosen variant with its price: on a phone, the button is in view before the price is. */
-function Picked({ item }: { item: SaleItem }): JSX.Element | null {
+export function Picked({ item }: { item: SaleItem }): JSX.Element | null {
   const { language } = useWords();
   if (!item.options?.[0]) return null;
   return (

@@ -19,7 +19,7 @@ interface Props extends Buying {
 
 /** One product with its pictures, price, options and button: as a card in a list, or as a product page. */
 export function ProductCard({ variants, pictureBase, isFirst, isPage, ...buying }: Props): JSX.Element {
-  const { view, sale, purchase } = buying;
+  const { view, sale, purchase, rows } = buying;
   const { t } = useWords();
   const shown = useVariant(variants, purchase.chosen);
   const model = pictured(variants, shown.values);
@@ -43,7 +43,7 @@ export function ProductCard({ variants, pictureBase, isFirst, isPage, ...buying 
       <div class="item-text">
         <h2 dir="auto">{title}</h2>
         <Price item={item} />
-        {!isOver && <Stock item={shown.item} />}
+        {rows ? rows.stock(shown.item) : !isOver && <Stock item={shown.item} />}
         {!isPage && about[0] && (
           <details class="about">
             <summary>{t.details}</summary>
@@ -55,7 +55,7 @@ export function ProductCard({ variants, pictureBase, isFirst, isPage, ...buying 
         <div class="options">
           <Options variants={variants} shown={shown} />
         </div>
-        {!isOver && <BuyRow {...buying} item={shown.item} hasOthers={!isPage} />}
+        {rows ? rows.buy(shown.item) : !isOver && <BuyRow {...buying} item={shown.item} hasOthers={!isPage} />}
       </div>
       {isPage && about[0] && <div class="about">{about}</div>}
     </li>

@@ -1,0 +1,68 @@
+import type { Raffle, Sale, SaleItem } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { isBinding } from '../../terms/binding.js';
+import { TermsNote } from '../../terms/terms-note.js';
+import { useWords } from '../../texts/words.js';
+import { Picked } from '../product/buy-row.js';
+import { isOneProduct } from '../product/products.js';
+import { RaffleRefusal } from './raffle-refusal.js';
+import { useRaffleTexts } from './raffle-texts.js';
+import { itemOf, type Stage } from './stage.js';
+import type { Entering } from './use-entry.js';
+
+interface Props {
+  /** Undefined if the product does not come in the picked combination. */
+  item: SaleItem | undefined;
+  stage: Stage;
+}
+
+/** The units and entries of an item. It has a row in every state, so that the options do not move under the buyer's finger. */
+export function Chances(props: Props & { raffle: Raffle | null; entry: Entering['entry'] }): JSX.Element {
+  const { item, stage, raffle, entry } = props;
+  const t = useRaffleTexts();
+  const { unavailable } = useWords().t;
+  if (!item) return <p class="stock">{unavailable}</p>;
+  const { units = item.quota, entries = 0 } = itemOf(raffle, item.id) ?? {};
+  // The count may be older than the buyer's own entry.
+  const count = Math.max(entries, entry?.itemId === item.id ? 1 : 0);
+  return (
+    <p class="stock">{[t.units(units), ...(raffle && stage !== 'upcoming' ? [t.entries(count)] : [])].join(' · ')}</p>
+  );
+}
+
+/** The button that enters the raffle for an item, and why the last press failed. */
+export function EnterRow({ item, stage, sale, entering }: Props & { sale: Sale; entering: Entering }): JSX.Element {
+  const t = useRaffleTexts();
+  const usual = useWords().t;
+  const { entry, press, enter } = entering;
+  const own = item && press?.itemId === item.id ? press : null;
+  function button(): { text: string; onClick?: () => void } {
+    if (!item) return { text: usual.unavailable };
+    if (stage === 'upcoming') return { text: usual.notYet };
+    if (own?.isBusy) return { text: t.entering };
+    if (entry?.itemId === item.id) return { text: t.isEntered };
+    return { text: entry ? t.change : t.enter, onClick: () => enter(item.id) };
+  }
+  const { text, onClick } = button();
+  // A winner who pays at the counter presses no other button.
+  const binds = !!item && !!onClick && isBinding(sale, item.price.amount);
+  const isOrder = binds && item.price.amount > 0;
+  const label = isOrder ? usual.orderToPay : text;
+  return (
+    <div class="row buy">
+      {item && isOneProduct(sale.items) && <Picked item={item} />}
+      {/* One element in all states, and never `disabled`: it would lose the keyboard's focus. */}
+      <button
+        key="main"
+        class={`main ${onClick ? 'primary' : ''}`}
+        aria-disabled={!onClick}
+        aria-label={item && `${label}: ${item.title}`}
+        onClick={onClick}
+      >
+        {label}
+      </button>
+      {binds && <TermsNote shop={sale.shop} lead={isOrder ? text : undefined} />}
+      {own?.refusal && <RaffleRefusal refusal={own.refusal} />}
+    </div>
+  );
+}

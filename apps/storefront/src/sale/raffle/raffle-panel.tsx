@@ -1,0 +1,123 @@
+import type { Sale, SaleSession, SaleView } from '@floodgate/client';
+import { useLater } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
+import type { Logins } from '../../login/logins.js';
+import { addStyles } from '../../look/styles.js';
+import { WithReminder } from '../../remind/with-reminder.js';
+import { useWords } from '../../texts/words.js';
+import { Dock } from '../dock.js';
+import { OutdatedNotice } from '../outdated-notice.js';
+import { ProductList } from '../product/product-list.js';
+import { ReservationCard } from '../reservation-card.js';
+import { ReservationList } from '../reservation-list.js';
+import { SaleLogin } from '../sale-login.js';
+import type { TellStep } from '../sale-steps.js';
+import type { Purchase } from '../use-purchase.js';
+import { Chances, EnterRow } from './enter-row.js';
+import { EntryCard } from './entry-card.js';
+import { RaffleStatus } from './raffle-status.js';
+import { useRaffleTexts } from './raffle-texts.js';
+import css from './raffle.css?inline';
+import { takesEntries, type Stage } from './stage.js';
+import { useEntry, type Entering } from './use-entry.js';
+import { useRaffle } from './use-raffle.js';
+
+addStyles(css);
+
+interface Props {
+  session: SaleSession;
+  view: SaleView;
+  sale: Sale;
+  logins: Logins;
+  account: string | null | undefined;
+  purchase: Purchase;
+  tell: TellStep;
+  /** Called with the reservation that the entry wins while the page is open. */
+  onServed: (reservationId: string) => void;
+}
+
+/** A whole raffle: its state, the buyer's entry and order, and the items. */
+export function RafflePanel(props: Props): JSX.Element {
+  const { view, sale, logins, account, purchase, tell } = props;
+  const { client } = logins;
+  const { phase, reservations } = view;
+  const t = useRaffleTexts();
+  const { loading } = useWords().t;
+  const watched = useRaffle(client, sale, phase);
+  const entering = useEntry({ saleId: sale.id, logins, account, tell }, watched);
+  const { raffle, stage } = watched;
+  const { entry, needsLogin, forgetLogin } = entering;
+  useWin(entering, props);
+  // Items without a free unit still take entries and may still come back.
+  const offered = useMemo(() => ({ ...sale, items: sale.items.map((item) => ({ ...item, soldOut: false })) }), [sale]);
+  if (raffle === undefined)
+    return (
+      <p class="empty" role="status">
+        {loading}
+      </p>
+    );
+  const reason = takesEntries(stage) ? t.logIn : t.logInToSee;
+  return (
+    <>
+      <OutdatedNotice refusal={view.outdated ?? watched.outdated ?? entering.outdated} />
+      <section class="sale raffle" data-stage={stage}>
+        <RaffleStatus {...{ sale, stage, phase, client }} hasEntry={!!entry} />
+        <EntryCard key={account} {...{ sale, view, raffle, stage, entering, client }} />
+        <ReservationList reservations={reservations} nowMs={client.clock.now()}>
+          {(reservation) => <ReservationCard key={reservation.id} {...{ reservation, sale, client, view, purchase }} />}
+        </ReservationList>
+        <WithReminder {...{ logins, sale, phase, account }}>
+          {account === null && (
+            <SaleLogin {...{ logins, phase, reason }} purchase={{ needsLogin, forgetLogin, later: null }} />
+          )}
+        </WithReminder>
+        <Invitation {...props} {...{ stage, entering }} />
+        <ProductList
+          // A product starts with the variant of the entry, which is known later than the sale.
+          key={entry === undefined}
+          view={view}
+          sale={offered}
+          purchase={{ ...purchase, chosen: entry ? [{ itemId: entry.itemId, quantity: 1 }] : [] }}
+          wishing={null}
+          pictureBase={client.url}
+          rows={{
+            stock: (item) => <Chances {...{ item, raffle, stage, entry }} />,
+            buy: (item) => takesEntries(stage) && <EnterRow {...{ item, sale, stage, entering }} />,
+          }}
+        />
+        <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
+      </section>
+    </>
+  );
+}
+
+/** Loads the order of an entry that has won. */
+function useWin({ entry }: Entering, { session, view, onServed }: Props): void {
+  const hasWaited = useRef(false);
+  const won = entry?.reservationId;
+  useEffect(() => {
+    if (won && hasWaited.current) onServed(won);
+    else if (won && view.reservations.length === 0) void session.refresh();
+    hasWaited.current = won === null;
+  }, [won]);
+}
+
+/** The field for an invitation code, for a buyer who may need one to enter. */
+function Invitation(props: Props & { stage: Stage; entering: Entering }): JSX.Element | null {
+  const { session, sale, logins, account, stage, entering } = props;
+  const { entry, press, enter } = entering;
+  const isRefused = press?.refusal?.code === 'NOT_ELIGIBLE';
+  const isOffered = takesEntries(stage) && (isRefused || (sale.acceptsCodes === true && entry === null));
+  const code = useLater(isOffered, () => import('../code-form.js'));
+  if (!code || !isOffered || !account) return null;
+  return (
+    <code.CodeForm
+      key={account}
+      {...{ session, account, isRefused }}
+      client={logins.client}
+      saleId={sale.id}
+      onAdmitted={() => void (press?.itemId && enter(press.itemId))}
+    />
+  );
+}
