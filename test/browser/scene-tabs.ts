@@ -52,7 +52,11 @@ export class SceneTabs {
       for (const storage of [localStorage, sessionStorage]) storage.clear();
       Object.assign(localStorage, stored);
     }, gateway.stored);
-    await Promise.all([page.emulateMedia({ colorScheme }), page.setViewportSize(viewport), page.mouse.move(0, 0)]);
+    await Promise.all([
+      page.emulateMedia({ colorScheme, media: 'screen' }),
+      page.setViewportSize(viewport),
+      page.mouse.move(0, 0),
+    ]);
     this.current = { page, gateway };
     this.errors = [];
     await page.goto(gatewayUrl + place);
