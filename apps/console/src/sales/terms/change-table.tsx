@@ -73,9 +73,9 @@ export function ChangeTable({ changes }: { changes: readonly Change[] }): JSX.El
         {
           title: t.after,
           show: (change) => (
-            <>
+            <div>
               {shown(change, change.to, true)} <MovedBy change={change} />
-            </>
+            </div>
           ),
         },
       ]}
