@@ -16,7 +16,8 @@ const shownMs = { plain: 6_000, undo: 12_000 };
 
 /** Shows a short notice at the edge of the page. @param options.undo adds the button "Undo" */
 export function say(text: string, { undo }: { undo?: () => unknown } = {}): void {
-  notices.value = [...notices.value.slice(-2), { id: ++last, text, undo }];
+  const others = notices.value.filter((notice) => notice.undo || notice.text !== text);
+  notices.value = [...others.slice(-2), { id: ++last, text, undo }];
 }
 
 /** Puts a text into the clipboard, and then shows a notice. */
