@@ -19,11 +19,10 @@ export default function OrdersPage({ me, place }: PageProps): JSX.Element {
   if (first === 'file') return <CourierFile place={place} />;
   if (first === 'exports') return <Exports place={place} />;
   if (first === 'slips') return <Slips me={me} place={place} />;
-  // On a phone, the order takes the place of the list.
-  if (first && isNarrow) return <OrderPanel key={first} id={first} me={me} place={place} />;
+  // On a phone, the order takes the place of the list. It keeps its place in the tree, so a form survives turning a tablet.
   return (
     <div class={`orders ${first ? 'with-order' : ''}`}>
-      <OrderList me={me} place={place} />
+      {!(first && isNarrow) && <OrderList me={me} place={place} />}
       {first && <OrderPanel key={first} id={first} me={me} place={place} />}
     </div>
   );
