@@ -4,7 +4,7 @@ import { useLanguage } from '../parts/values.js';
 import { sumOf, type Raffle } from '../sales/raffle/raffle-stage.js';
 import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
 import type { LiveSale } from './live-sale.js';
-import { shortTime, useLiveTexts } from './live.texts.js';
+import { useLiveTexts } from './live.texts.js';
 
 /** The four figures that say how a sale goes. The wall view shows the same ones. */
 export function Figures({ sale, raffle }: { sale: LiveSale; raffle: Raffle | null }): JSX.Element {
@@ -30,7 +30,7 @@ export function Figures({ sale, raffle }: { sale: LiveSale; raffle: Raffle | nul
       {entriesCloseAt ? (
         <Figure title={words.live.unpaid} value={raffle ? formatCount(sumOf(raffle, 'unpaid')) : '–'} more="" />
       ) : (
-        <Figure title={t.undecided} value={shortTime(undecidedMs)} more={t.oldest} isLate={undecidedMs >= 5_000} />
+        <Figure title={t.undecided} value={t.shortTime(undecidedMs)} more={t.oldest} isLate={undecidedMs >= 5_000} />
       )}
     </dl>
   );

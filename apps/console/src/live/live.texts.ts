@@ -3,8 +3,10 @@ import { textsOf } from '@floodgate/pages';
 import type { LiveSale } from './live-sale.js';
 
 /** `7 s`, `3 min`, `2 h`: short, because it stands beside large digits. */
-export const shortTime = (ms: number): string =>
-  ms < 50 ? '0 s' : ms < 10_000 ? `${(ms / 1_000).toFixed(ms < 9_950 ? 1 : 0)} s` : about(ms / 1_000);
+const shortTime =
+  (second: string, longer: (seconds: number) => string) =>
+  (ms: number): string =>
+    ms < 50 ? `0 ${second}` : ms < 9_950 ? `${(ms / 1_000).toFixed(1)} ${second}` : longer(ms / 1_000);
 
 export const peopleWait = (count: number): string =>
   count === 1 ? '1 person is waiting' : `${n(count)} people are waiting`;
@@ -19,7 +21,7 @@ const inUnits =
         ? `${Math.round(seconds / 60)} ${minute}`
         : `${Math.round(seconds / 3_600)} ${hour}`;
 export const about = inUnits('s', 'min', 'h');
-const aboutInChinese = inUnits('秒', '分钟', '小时');
+export const aboutInChinese = inUnits('秒', '分钟', '小时');
 
 /** Why attempts are refused. The key is the code, for limits with the scope. */
 const refusalsEnglish: Partial<Record<string, string>> = {
@@ -76,6 +78,7 @@ export const useLiveTexts = textsOf({
   en: {
     refusal: reasonIn(refusalsEnglish),
     about: (seconds: number) => `about ${about(seconds)}`,
+    shortTime: shortTime('s', about),
     sales: 'Sales',
     openFor: (time: string) => `open for ${time}`,
     wall: 'Wall view',
@@ -156,6 +159,7 @@ export const useLiveTexts = textsOf({
   'zh-CN': {
     refusal: reasonIn(refusalsChinese),
     about: (seconds) => `约 ${aboutInChinese(seconds)}`,
+    shortTime: shortTime('秒', aboutInChinese),
     sales: '活动',
     openFor: (time) => `已开售 ${time}`,
     wall: '大屏',
@@ -164,7 +168,7 @@ export const useLiveTexts = textsOf({
     lost: '连接已断开',
     old: (ms) => `以下为 ${aboutInChinese(ms / 1_000)}前的数字。页面会自动重新连接。`,
     left: '剩余件数',
-    of: (quota) => `共 ${n(quota)}`,
+    of: (quota) => `（共 ${n(quota)}）`,
     orders: '订单/秒',
     reservations: (count) => `预订 ${n(count)}`,
     paid: '已付款订单',

@@ -1,6 +1,6 @@
 import { formatCount as n, formatDuration, type Language } from '@floodgate/client';
 import type { LiveSale } from './live-sale.js';
-import { about, peopleWait } from './live.texts.js';
+import { about, aboutInChinese, peopleWait } from './live.texts.js';
 
 const waitingIn = ({ line }: LiveSale): number => line?.waiting ?? 0;
 const openIn = ({ orders }: LiveSale): number => orders?.open ?? 0;
@@ -80,7 +80,7 @@ const chinese: Record<ConditionName, Sentence> = {
   selling: () => ['正常销售中', '一切正常。'],
   'selling late-orders': ({ undecidedMs }) => [
     '销售中，但订单生成延迟',
-    `最早的预订已等待订单 ${about(undecidedMs / 1_000)}。`,
+    `最早的预订已等待订单 ${aboutInChinese(undecidedMs / 1_000)}。`,
   ],
   'selling crowded': () => ['销售已达上限', '买家数量超出平台处理能力，部分买家被提示稍后重试。'],
   'selling quiet': () => ['已开售，但无人购买', '最近十秒没有任何购买尝试到达平台。'],
@@ -100,11 +100,11 @@ const chinese: Record<ConditionName, Sentence> = {
   'still redis': () => ['销售停滞：正在加载库存', '预订暂时中断。库存恢复后会自动继续销售。'],
   'still postgres': ({ undecidedMs }) => [
     '销售停滞：订单未处理',
-    `预订已等待${about(undecidedMs / 1_000)}。处理完之前会拒绝新的预订。`,
+    `预订已等待 ${aboutInChinese(undecidedMs / 1_000)}。处理完之前会拒绝新的预订。`,
   ],
   'still line': (sale) => [
     '销售停滞：没有叫号',
-    `${n(waitingIn(sale))} 人在等待，队伍已 ${about(stillMs(sale) / 1_000)} 没有移动。`,
+    `${n(waitingIn(sale))} 人在等待，队伍已 ${aboutInChinese(stillMs(sale) / 1_000)}没有移动。`,
   ],
   'still refused': () => ['销售停滞：无人成功', '最近十秒的所有尝试都被拒绝，原因见下方。'],
   'over ended': (sale) => [

@@ -124,7 +124,9 @@ function WordQuestion({ cells, rules, onChange }: KindProps): JSX.Element {
       <label>
         <span>
           <b>{t.factor(word)}</b>
-          {answer !== undefined && !offered.includes(answer) && <small>{meaning(first)}</small>}
+          {answer !== undefined && !offered.includes(answer) && (
+            <small>{`${shownText(first.cell)} → ${meaning(first)}`}</small>
+          )}
         </span>
         <input
           type="number"

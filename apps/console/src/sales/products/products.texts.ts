@@ -44,7 +44,7 @@ export const useProductTexts = textsOf({
     asCards: 'Edit pictures and variants',
     fromFile: 'Import a file',
     faults: faults({
-      missing: 'Please fill this in.',
+      missing: 'This is required.',
       repeated: 'Another product has this already.',
       'no-number': 'Enter a number.',
       'below-price': 'Enter more than the price.',
