@@ -5,6 +5,8 @@ import { about, aboutInChinese, peopleWait } from './live.texts.js';
 const waitingIn = ({ line }: LiveSale): number => line?.waiting ?? 0;
 const openIn = ({ orders }: LiveSale): number => orders?.open ?? 0;
 const stillMs = ({ line, atMs }: LiveSale): number => (line?.stillSince ? atMs - Date.parse(line.stillSince) : 0);
+/** A sale is quiet after ten seconds without an attempt. It must have been open for so long. */
+const isFresh = ({ atMs, opensAt }: LiveSale): boolean => atMs - Date.parse(opensAt) < 10_000;
 
 /** What a sentence says: what the sale does, and why, in present numbers. */
 type Sentence = (sale: LiveSale) => [what: string, why: string];
@@ -19,7 +21,10 @@ const english = {
     'Selling at full capacity',
     'Demand is very high. Some buyers are asked to try again in a moment.',
   ],
-  'selling quiet': () => ['Open, but no buyers right now', 'No one has tried to buy in the last ten seconds.'],
+  'selling quiet': (sale) =>
+    isFresh(sale)
+      ? ['Just opened', 'The first figures arrive in a moment.']
+      : ['Open, but no buyers right now', 'No one has tried to buy in the last ten seconds.'],
   'waiting opening': ({ units, atMs, opensAt }) => [
     `Opens in ${formatDuration(Date.parse(opensAt) - atMs, 'en')}`,
     `${n(units.left)} units of ${n(units.items)} ${units.items === 1 ? 'item' : 'items'} are ready.`,
@@ -83,7 +88,8 @@ const chinese: Record<ConditionName, Sentence> = {
     `最早的预订已等待订单 ${aboutInChinese(undecidedMs / 1_000)}。`,
   ],
   'selling crowded': () => ['销售已达上限', '买家数量超出平台处理能力，部分买家被提示稍后重试。'],
-  'selling quiet': () => ['已开售，但无人购买', '最近十秒没有任何购买尝试到达平台。'],
+  'selling quiet': (sale) =>
+    isFresh(sale) ? ['刚刚开售', '数据即将显示。'] : ['已开售，但无人购买', '最近十秒没有任何购买尝试到达平台。'],
   'waiting opening': ({ units, atMs, opensAt }) => [
     `${formatDuration(Date.parse(opensAt) - atMs, 'zh-CN')} 后开售`,
     `${n(units.items)} 种商品共 ${n(units.left)} 件已就绪。`,
