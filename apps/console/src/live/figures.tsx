@@ -3,6 +3,7 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useLanguage } from '../parts/values.js';
 import { sumOf, type Raffle } from '../sales/raffle/raffle-stage.js';
 import { useRaffleTexts } from '../sales/raffle/raffle.texts.js';
+import { useMoney } from './live-money.js';
 import type { LiveSale } from './live-sale.js';
 import { useLiveTexts } from './live.texts.js';
 
@@ -11,6 +12,7 @@ export function Figures({ sale, raffle }: { sale: LiveSale; raffle: Raffle | nul
   const t = useLiveTexts();
   const words = useRaffleTexts();
   const language = useLanguage();
+  const money = useMoney(sale);
   const { units, perSecond, orders, undecidedMs, entriesCloseAt } = sale;
   return (
     <dl class="live-figures">
@@ -25,8 +27,12 @@ export function Figures({ sale, raffle }: { sale: LiveSale; raffle: Raffle | nul
       <Figure
         title={t.paid}
         value={orders ? formatCount(orders.paid) : '–'}
-        more={orders ? `${t.ofOrders(orders.ordered)} · ${formatMoney(orders.amount, language)}` : ''}
-      />
+        more={orders && money ? `${t.ofOrders(orders.ordered)} · ${formatMoney(money.kept, language)}` : ''}
+      >
+        {money && money.refunded.amount > 0 && (
+          <small class="refunded">{t.refunded(formatMoney(money.refunded, language))}</small>
+        )}
+      </Figure>
       {entriesCloseAt ? (
         <Figure title={words.live.unpaid} value={raffle ? formatCount(sumOf(raffle, 'unpaid')) : '–'} more="" />
       ) : (

@@ -48,12 +48,22 @@ export const selling: LiveSaleView = {
   },
 };
 
+const euros = (amount: number) => ({ amount, currency: 'EUR' });
+/** One order was refunded in full, and one in part. */
+export const report = {
+  'GET /v1/admin/sales/S/report': {
+    refunded: euros(1_000),
+    money: { taken: euros(5_315_926), returned: euros(4_990), waiting: euros(1_000) },
+  },
+};
+
 const summary = { id: 'S', title: selling.title, state: 'OPEN', opensAt: selling.opensAt };
 /** An operator who follows this sale. */
 const follow = (sale: object | (() => object), listed: object = summary): Scene => ({
   roles: ['operator'],
   at: '#/live',
   answers: {
+    ...report,
     'GET /v1/admin/sales': ({ query }) => ({
       items: query.get('state') === (listed as typeof summary).state ? [listed] : [],
       nextCursor: null,
@@ -91,7 +101,10 @@ const planned = {
 };
 
 export const scenes: Scenes = {
-  selling: { ...follow(() => fast), shows: '.live-soon' },
+  selling: {
+    ...follow(() => fast),
+    shows: '.live:has(.live-soon) dd:has-text("53,099.36") .refunded:has-text("59.90")',
+  },
   still: follow(still),
   'pause-dialog': {
     ...follow(selling),

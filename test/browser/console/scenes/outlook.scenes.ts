@@ -1,6 +1,6 @@
 import { expect } from '@jest/globals';
 import { events, inMinutes, type Scenes } from '../scene.js';
-import { selling } from './live.scenes.js';
+import { report, selling } from './live.scenes.js';
 import { orderOf, pageOf } from './orders.scenes.js';
 import { item, ofSale, sale } from './sales.scenes.js';
 
@@ -89,7 +89,7 @@ export const scenes: Scenes = {
   live: {
     roles: ['merchant'],
     at: '#/live/S',
-    answers: { ...shortage('S'), 'GET /v1/admin/sales': pageOf([]), 'GET /v1/admin/live': events(selling) },
+    answers: { ...shortage('S'), ...report, 'GET /v1/admin/sales': pageOf([]), 'GET /v1/admin/live': events(selling) },
     shows: '.live-sentence.bad a',
   },
   refunded: {
