@@ -1,6 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { pointsOf, scaleFor } from './curve.js';
 import { byUrgency, joined, soldOutIn, type LiveEvent, type LiveItem, type LiveSale } from './live-sale.js';
+import { sentences } from './sentence.texts.js';
 
 const startMs = Date.parse('2026-11-27T10:00:00.000Z');
 const item = (id: string, left: number, quota = 100) => ({ id, title: id, left, unpaid: 0, quota });
@@ -16,6 +17,12 @@ const event = (atMs: number, changes: Partial<LiveEvent>): LiveEvent =>
 const play = (...events: LiveEvent[]): LiveSale => events.reduce<LiveSale | null>(joined, null)!;
 
 describe('the live page', () => {
+  it('says that no buyer comes only when the sale has been open for ten seconds', () => {
+    const opensAt = new Date(startMs).toISOString();
+    const said = (atMs: number) => sentences.en['selling quiet'](play(event(atMs, { opensAt })))[0];
+    expect([said(9_999), said(10_000)]).toEqual(['Just opened', 'Open, but no buyers right now']);
+  });
+
   it('keeps the items that an event leaves out', () => {
     const before = play(event(0, { course: [], items: [item('a', 5), item('b', 7)] }));
     const after = joined(before, event(500, { items: [item('b', 6)] }));
