@@ -17,6 +17,7 @@ const actions: Readonly<Record<string, readonly [english: string, chinese: strin
   'create-key': ['Created an API key', '创建 API 密钥'],
   delete: ['Deleted a draft', '删除草稿'],
   'discard-dead-letter': ['Discarded a failed message', '丢弃失败消息'],
+  'draw-raffle': ['Allowed a draw without the public random number', '允许不使用公开随机数抽签'],
   'end-rehearsal': ['Ended a rehearsal', '结束演练'],
   'erase-person': ['Erased personal data', '删除个人数据'],
   'export-person': ['Exported personal data', '导出个人数据'],

@@ -110,12 +110,12 @@ describe('the work that waits', () => {
   });
 
   it('for operators and its merchant: a draw that waits for the beacon, also behind many drawn raffles', async () => {
-    const closed = { state: 'CLOSED', closedAt: at(-1), drawnAt: null };
+    const closed = { state: 'CLOSED', entriesCloseAt: at(-1), drawnAt: null };
     const raffles = {
       ...Object.fromEntries(['a', 'b', 'c'].map((id) => [id, { state: 'DRAWN', drawnAt: at(-1) }])),
       late: { ...closed, round: { at: at(-0.5) } },
       soon: { ...closed, round: { at: at(0) } },
-      'no beacon': { ...closed, round: null },
+      'no round': { ...closed, round: null },
     };
     const given = {
       ...answers,
@@ -127,7 +127,7 @@ describe('the work that waits', () => {
     const waiting = async (role: keyof typeof allowed): Promise<string[]> =>
       kinds(await workOf([role], given)).filter((kind) => kind.startsWith('draw-waits'));
     await waiting('operator');
-    expect(await waiting('operator')).toEqual(['draw-waits late', 'draw-waits no beacon']);
+    expect(await waiting('operator')).toEqual(['draw-waits late', 'draw-waits no round']);
     expect(await waiting('merchant')).toHaveLength(2);
     expect(await waiting('approver')).toEqual([]);
   });

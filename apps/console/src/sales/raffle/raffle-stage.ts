@@ -10,11 +10,9 @@ const drawMs = 30_000;
 export const sumOf = ({ items }: Raffle, name: 'units' | 'unpaid' | 'paid'): number =>
   items.reduce((sum, item) => sum + item[name], 0);
 
-/** Whether the beacon's round is overdue. A closed list without a round has no beacon to wait for. */
-export function isDrawLate({ state, closedAt, round }: Raffle, nowMs: number): boolean {
-  if (state !== 'CLOSED' || closedAt === null) return false;
-  return round === null || nowMs >= Date.parse(round.at) + drawMs;
-}
+/** Whether the beacon's round is overdue, or the naming of that round. */
+export const isDrawLate = ({ state, round, entriesCloseAt }: Raffle, nowMs: number): boolean =>
+  state === 'CLOSED' && nowMs >= Date.parse(round?.at ?? entriesCloseAt) + drawMs;
 
 export function stageOf(raffle: Raffle, saleState: Schemas['SaleState'], nowMs: number): Stage {
   switch (raffle.state) {

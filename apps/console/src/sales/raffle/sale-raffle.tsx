@@ -41,6 +41,7 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
   if (!raffle) return fault?.status === 404 && isOver(sale) ? null : <Fault fault={fault} onRetry={reload} />;
   const stage = stageOf(raffle, sale.state, Date.now());
   const [what, next] = stageText(stage, raffle, sale);
+  const isOperator = may(me, 'drawRaffleWithoutBeacon');
   const isDrawn = raffle.drawnAt !== null;
   const count = (value: number, isKnown = true) => (isKnown ? formatCount(value) : null);
   return (
@@ -49,7 +50,8 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
       <div class={stage === 'late' ? 'notice warn' : 'card'}>
         <h2 aria-live="polite">{what}</h2>
         <p>{next}</p>
-        {stage === 'late' && (may(me, 'drawRaffleWithoutBeacon') ? <GoAhead sale={sale} /> : <p>{t.askTeam}</p>)}
+        {stage === 'late' && !isOperator && <p>{t.askTeam}</p>}
+        {stage === 'late' && isOperator && raffle.round && <GoAhead sale={sale} />}
         {isDrawn && !raffle.beacon && <p class="notice warn">{t.unproven}</p>}
         <Proof raffle={raffle} />
       </div>
