@@ -1,11 +1,11 @@
 import { execFile } from 'node:child_process';
-import { createHash } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { copyFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { Answer, View } from '@floodgate/contracts';
+import { itemId, type Answer, type SaleDocument, type View } from '@floodgate/contracts';
 import { genesisHash } from '../records/proof/entry-hash.js';
-import { OrderHarness, type Placed } from './order.harness.js';
+import { OrderHarness, price, type Placed } from './order.harness.js';
 
 const verifier = path.resolve(import.meta.dirname, '../../../../tools/verify.mjs');
 
@@ -68,9 +68,11 @@ export class SaleExportHarness {
   }
 
   /** Runs the verifier in this process, which is faster. Returns its findings, one per line. */
-  async findingsOf(dir: string): Promise<string> {
-    const { verify } = (await import(verifier)) as { verify: (dir: string) => Promise<{ findings: string[] }> };
-    return (await verify(dir)).findings.join('\n');
+  async findingsOf(dir: string, earlier?: string): Promise<string> {
+    const { verify } = (await import(verifier)) as {
+      verify: (dir: string, earlier?: string) => Promise<{ findings: string[] }>;
+    };
+    return (await verify(dir, earlier)).findings.join('\n');
   }
 
   /**
@@ -132,6 +134,22 @@ export async function exportableSale(at: OrderHarness): Promise<ExportedOrders> 
   }
   await at.database.transaction((tx) => at.arbiter.closeOrders(tx, sale.saleId, [closed.rid], 'payment-timeout'));
   return { open, paid, refunded, burned, closed, refused };
+}
+
+/** An approved sale with `quota` units of each of two items. */
+export function saleOfTwoItems(at: OrderHarness, changes: Partial<SaleDocument>, quota: number): Promise<SaleDocument> {
+  const saleId = randomBytes(5).toString('hex');
+  const same = {
+    title: 'Item',
+    imageUrl: null,
+    kind: 'goods',
+    price,
+    listPrice: null,
+    quota,
+    perAccount: null,
+  } as const;
+  const items = [1, 2].map((nth) => ({ ...same, itemId: itemId(saleId, nth), skuId: `sku-${saleId}-${nth}` }));
+  return at.sale({ saleId, items, ...changes });
 }
 
 /** Pays an order with a payment that the provider has captured. */

@@ -1,4 +1,5 @@
 import type { Reservation, SaleDocument } from '@floodgate/contracts';
+import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { PersonStore } from '../../records/person/person.store.js';
 import { StockBooking } from '../../stock/stock-change/stock.booking.js';
@@ -274,6 +275,20 @@ describe('a wish', () => {
     expect((await persons.read(eve))['orders.wish']).toMatchObject([{ sale_id: sale, account_id: 'eve' }]);
     expect(await persons.erase(eve, 'person-1')).toEqual({ kept: [], underPseudonym: [] });
     expect(await wishes.find(at.database, sale, 'eve')).toBeNull();
+  });
+
+  it('gets its number only after the wish before it is committed', async () => {
+    const { sale } = await soldOut(1);
+    const { later } = await at.tx(async (tx) => {
+      await wishes.add(tx, sale, { accountId: 'ann', ipHash: '', items: [{ itemId: `${sale}-1`, quantity: 1 }] });
+      const adding = wish(sale, 'bob');
+      const waiting = 'SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))';
+      await eventually(async () => expect(await tx.query(waiting)).toHaveLength(1), 3_000);
+      await wishes.add(tx, sale, { accountId: 'eve', ipHash: '', items: [{ itemId: `${sale}-1`, quantity: 1 }] });
+      return { later: adding };
+    });
+    await later;
+    expect(await wishes.placeOf(at.database, sale, (await wishes.find(at.database, sale, 'bob'))!)).toBe(3);
   });
 
   it('of a blocked account is deleted, whatever the spelling', async () => {

@@ -82,6 +82,17 @@ describe('a purged sale', () => {
     expect(codes).toEqual([{ code: `${sale.saleId}.used`, length: 0, owner: 'purged' }]);
   });
 
+  it('is proven by an export from the time when wishes still waited', async () => {
+    const { saleId } = await harness.ended();
+    await sql('UPDATE wish SET in_sequence = true WHERE sale_id = $1', saleId);
+    const { proof } = await harness.export(saleId);
+    await sql('DELETE FROM wish WHERE sale_id = $1', saleId);
+    expect([Object.keys(proof.files), await harness.outcome({ saleId, proof })]).toEqual([
+      expect.arrayContaining(['wishes.ndjson']),
+      'purging',
+    ]);
+  });
+
   it('stays purged if messages about it are repeated', async () => {
     const sale = await harness.ended();
     await harness.purge(sale);

@@ -1,0 +1,324 @@
+import { hash, randomBytes } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import {
+  drawKey,
+  drawSeed,
+  pseudonymOf,
+  raffleDigest,
+  raffleNumbers,
+  type Answer,
+  type Ask,
+  type ItemQuantity,
+  type SaleDocument,
+} from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
+import { eventually } from '@floodgate/platform/testing';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { Controller } from '@nestjs/common';
+import { GrantUnits } from '../../purchase/raffle/grant-units.js';
+import { RaffleDraw } from '../../purchase/raffle/raffle.draw.js';
+import { readRaffle } from '../../purchase/raffle/raffle.row.js';
+import { WishStore } from '../../purchase/wish/wish.store.js';
+import { accepted } from '../../support/accepted.js';
+import type { OrderHarness } from '../../support/order.harness.js';
+import {
+  linesOf,
+  saleOfTwoItems,
+  SaleExportHarness,
+  type Export,
+  type Row,
+} from '../../support/sale-export.harness.js';
+import { PersonStore } from '../person/person.store.js';
+
+const quicknet = '52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971';
+const signature = 'ab'.repeat(48);
+const randomness = hash('sha256', Buffer.from(signature, 'hex'), 'hex');
+
+@Controller()
+class FakeSeckill {
+  @Answers('get-beacon-chain')
+  chain(): Answer<'get-beacon-chain'> {
+    return { chain: { hash: 'cd'.repeat(32), genesis_time: 0, period: 3 } };
+  }
+
+  @Answers('get-beacon-round')
+  round({ chain, round }: Ask<'get-beacon-round'>): Answer<'get-beacon-round'> {
+    return { beacon: { chain, round, randomness, signature } };
+  }
+}
+
+let harness: SaleExportHarness;
+let at: OrderHarness;
+let sale: SaleDocument;
+/** The exports of one raffle, from its start to its end. */
+let dirs: Record<'empty' | 'open' | 'closed' | 'drawn', string>;
+const accounts = Array.from({ length: 16 }, (_, nth) => `entrant-${nth}`);
+const itemOf = (account: string): string => sale.items[accounts.indexOf(account) % 2]!.itemId;
+
+/** The entries and their numbers by the functions of the contracts, sorted by pseudonym. */
+function expectedEntries() {
+  const list = accounts
+    .map((accountId) => ({ accountId, pseudonym: pseudonymOf(sale.ridSecret, accountId), itemId: itemOf(accountId) }))
+    .sort((one, other) => (one.pseudonym < other.pseudonym ? -1 : 1));
+  const key = drawKey(drawSeed(sale.ridSecret), { digest: raffleDigest(list), beacon: { randomness } });
+  const numbers = raffleNumbers(
+    key,
+    list.map(({ pseudonym }) => pseudonym),
+  );
+  return list.map((entry) => ({ ...entry, number: numbers.get(entry.pseudonym)! }));
+}
+
+async function erase(accountId: string): Promise<void> {
+  const persons = at.service.get(PersonStore);
+  jest.spyOn(persons, 'hindranceOf').mockResolvedValueOnce(null);
+  await persons.erase(await persons.find(accountId), `person-${randomBytes(16).toString('hex')}`);
+}
+
+/** Of the first item's entries, the lowest is withdrawn, and the second is erased. The third wins, does not pay, and is erased. */
+async function draw(): Promise<void> {
+  const { saleId } = sale;
+  const [withdrawn, erased, unpaid] = expectedEntries()
+    .filter(({ itemId }) => itemId === sale.items[0]!.itemId)
+    .sort((one, other) => one.number - other.number)
+    .map(({ accountId }) => accountId);
+  accepted(await at.service.client.ask('withdraw-raffle-entry', { saleId, accountId: withdrawn! }));
+  await erase(erased!);
+  await eventually(async () => {
+    const raffle = (await readRaffle(at.database, saleId))!;
+    await at.service.get(RaffleDraw).draw({ ...raffle, nowMs: raffle.round!.atMs });
+    expect(raffle.drawnAt).not.toBeNull();
+  });
+  await at.service.get(GrantUnits).grant(saleId);
+  const { entry } = accepted(await at.service.client.ask('get-raffle-entry', { saleId, accountId: unpaid! }));
+  await at.database.transaction(async (tx) => {
+    await at.arbiter.closeOrders(tx, saleId, [entry.reservationId!], 'payment-timeout');
+    // This reservation is refused, so it has an order without an entry.
+    await at.arbiter.place(tx, saleId, 0, [at.reserved(sale).reservation]);
+  });
+  await at.service.get(GrantUnits).grant(saleId);
+  await erase(unpaid!);
+}
+
+beforeAll(async () => {
+  harness = await SaleExportHarness.start();
+  at = await harness.at.withSeckill(FakeSeckill);
+  sale = await saleOfTwoItems(at, { mode: 'lottery', entriesCloseAtMs: Date.now() + 300_000 }, 2);
+  const { saleId } = sale;
+  const empty = await harness.exported(saleId);
+  const enter = (accountId: string) =>
+    at.service.client.ask('enter-raffle', { saleId, accountId, ipHash: '', itemId: itemOf(accountId) });
+  (await Promise.all(accounts.map(enter))).forEach(accepted);
+  const open = await harness.exported(saleId);
+  await at.database.query('UPDATE sale SET entries_close_at_ms = opens_at_ms + 1 WHERE sale_id = $1', [saleId]);
+  await eventually(async () => {
+    await at.service.get(RaffleDraw).close(saleId);
+    expect((await readRaffle(at.database, saleId))!.closedAt).not.toBeNull();
+  });
+  const closed = await harness.exported(saleId);
+  await draw();
+  dirs = { empty, open, closed, drawn: await harness.exported(saleId) };
+}, 60_000);
+afterAll(() => harness.stop());
+
+const textOf = (dir: string): string =>
+  readdirSync(dir)
+    .map((file) => readFileSync(path.join(dir, file), 'utf8'))
+    .join('');
+const certificateOf = (dir: string): string => path.join(dir, 'certificate.json');
+const forged = (change: (made: Export) => void, from = dirs.drawn): string => harness.forged(change, { from });
+
+describe('the export of a raffle', () => {
+  it.each(['empty', 'open', 'closed'] as const)('is verified before the draw, and has no seed: %s', async (stage) => {
+    expect(await harness.findingsOf(dirs[stage])).toBe('');
+    expect(textOf(dirs[stage])).toContain('"format":"floodgate-certificate/5"');
+    expect(textOf(dirs[stage])).not.toContain(drawSeed(sale.ridSecret));
+  });
+
+  it('is verified after the draw, continues the closed list, and counts the entries that are out', async () => {
+    const { code, text } = await harness.verify(dirs.drawn, '--earlier', certificateOf(dirs.closed));
+    expect([code, text]).toEqual([0, expect.stringMatching(/raffle of 16 entries, list [0-9a-f]{64}/)]);
+    expect(text).toMatch(/taken on trust: (1 withdrawn, 1 erased|1 erased, 1 withdrawn)\n/);
+    expect(linesOf(dirs.drawn, 'orders.ndjson')).toHaveLength(6);
+    expect(textOf(dirs.drawn)).not.toMatch(/entrant-|person-/);
+  });
+
+  it('has the numbers from Postgres that the contracts compute', () => {
+    expect(linesOf(dirs.drawn, 'entries.ndjson')).toMatchObject(
+      expectedEntries().map(({ pseudonym, itemId, number }) => ({ account: pseudonym, itemId, number })),
+    );
+  });
+
+  it('says so if the draw went ahead without the beacon', async () => {
+    const { saleId } = await at.sale({ mode: 'lottery', entriesCloseAtMs: Date.now() + 300_000 });
+    await at.database.query(
+      'UPDATE raffle SET closed_at = now(), entries = 0, digest = $2, drawn_at = now() WHERE sale_id = $1',
+      [saleId, raffleDigest([])],
+    );
+    const { code, text } = await harness.verify(await harness.exported(saleId));
+    expect([code, text]).toEqual([0, expect.stringContaining('WITHOUT the public beacon, so it cannot be proven')]);
+  });
+});
+
+/** The entries of the first item that are not out, lowest number first: three winners, then three losers. */
+const queueOf = ({ entries }: Export): Row[] =>
+  entries
+    .filter((entry) => entry['itemId'] === sale.items[0]!.itemId && !entry['out'])
+    .sort((one, other) => one['number'] - other['number']);
+const raffleOf = ({ certificate }: Export): Row => certificate['raffle'];
+const orderOf = ({ orders }: Export, entry: Row): Row => orders.find((order) => order['id'] === entry['orderId'])!;
+
+/** Two entries of the queue exchange their orders, with everything that names their accounts. */
+function exchange(made: Export, from: number, to: number): void {
+  const [one, other] = [queueOf(made)[from]!, queueOf(made)[to]!];
+  [one['orderId'], other['orderId']] = [other['orderId'], one['orderId']];
+  for (const entry of [one, other]) if (entry['orderId']) orderOf(made, entry)['account'] = entry['account'];
+}
+
+/** Removes an entry, and closes the gap in the numbers. */
+function remove(made: Export, removed: Row): void {
+  made.entries = made.entries.filter((entry) => entry !== removed);
+  for (const entry of made.entries) if (entry['number'] > removed['number']) entry['number'] -= 1;
+  raffleOf(made)['entries'] = made.entries.length;
+}
+
+const digestAgain = (made: Export): string =>
+  (raffleOf(made)['digest'] = raffleDigest(
+    made.entries.map((e) => ({ pseudonym: e['account'], itemId: e['itemId'] })),
+  ));
+
+const forgeries: Record<string, [(made: Export) => unknown, RegExp]> = {
+  'a winner is exchanged for a loser': [(made) => exchange(made, 0, 5), /serves number \d+, while number \d+ waited/],
+  'a number is skipped': [
+    (made) => exchange(made, 2, 3),
+    /^entry \d+ of the ledger serves number \d+, while .* waited$/,
+  ],
+  'a number won only after a higher one': [
+    (made) => exchange(made, 1, 2),
+    /^entry \d+ of the ledger serves .* waited$/,
+  ],
+  'an order has another buyer than its entry': [
+    (made) => (orderOf(made, queueOf(made)[1]!)['account'] = queueOf(made)[5]!['account']),
+    /^order \S+ is not of the account of its entry/,
+  ],
+  'an order has no entry': [(made) => (queueOf(made)[2]!['orderId'] = null), /^order \S+ got units without an entry/],
+  'a loser has an order that does not exist': [(made) => (queueOf(made)[3]!['orderId'] = 'x'), /has order x, which is/],
+  'an entry is removed': [(made) => remove(made, queueOf(made)[3]!), /^the list of the raffle is not the one/],
+  'an entry is removed, also from the digest': [
+    (made) => [remove(made, queueOf(made)[3]!), digestAgain(made)],
+    /^the key of the raffle does not follow/,
+  ],
+  'an entry is hidden in the line of another one': [
+    (made) => {
+      const [first, second] = made.entries as [Row, Row];
+      second['account'] = `${first['account']} ${first['itemId']}\n${second['account']}`;
+      remove(made, first);
+    },
+    /is not of an account and an item of the sale/,
+  ],
+  'the choice of a loser is changed': [
+    (made) => (queueOf(made)[5]!['itemId'] = sale.items[1]!.itemId),
+    /the list of the raffle is not the one/,
+  ],
+  'two losers exchange their numbers': [
+    (made) => {
+      const [one, other] = queueOf(made).slice(3) as [Row, Row];
+      [one['number'], other['number']] = [other['number'], one['number']];
+    },
+    /has a smaller ticket than the number before it/,
+  ],
+  'a loser has no number': [(made) => (queueOf(made)[3]!['number'] = 17), /has number 17, which is taken or does not/],
+  'the seed is another one': [(made) => (raffleOf(made)['seed'] = 'ef'.repeat(32)), /does not have the hash/],
+  'the seed has another spelling': [(made) => (raffleOf(made)['seed'] += 'x'), /does not have the hash/],
+  'the round is not the named one': [(made) => (raffleOf(made)['beacon'].round += 1), /not named at the closing/],
+  'the round is not after the closing': [
+    (made) => (raffleOf(made)['closedAt'] = raffleOf(made)['round'].at),
+    /^round \d+ of the beacon was known before/,
+  ],
+  'the randomness is not that of the signature': [
+    (made) => (raffleOf(made)['beacon'].signature = 'ac'.repeat(48)),
+    /^the randomness of the draw is not/,
+  ],
+  'the draw is hidden': [
+    (made) => (raffleOf(made)['key'] = null),
+    /^an entry has a number or an order before the draw$/,
+  ],
+};
+
+describe('a forged raffle whose files match its certificate is rejected', () => {
+  it.each(Object.entries(forgeries))('if %s', async (_, [change, finding]) => {
+    expect(await harness.findingsOf(forged(change))).toMatch(finding);
+  });
+
+  it('if an old round of the public beacon has a later time', async () => {
+    const dir = forged((made) => {
+      for (const name of ['round', 'beacon']) Object.assign(raffleOf(made)[name], { chain: quicknet, round: 1_000 });
+    });
+    expect((await harness.verify(dir)).text).toContain('- round 1000 of the beacon was known before');
+  });
+
+  it('if its list is not that of an earlier certificate', async () => {
+    const dir = forged((made) => {
+      made.entries[0]!['account'] = '0'.repeat(32);
+      digestAgain(made);
+    }, dirs.closed);
+    expect(await harness.findingsOf(dir)).toBe('');
+    expect(await harness.findingsOf(dir, certificateOf(dirs.closed))).toBe(
+      'the raffle has another digest than in the earlier certificate',
+    );
+  });
+});
+
+describe('the export of a waitlist', () => {
+  let dir: string;
+  // Units come back one at a time. So `two` and `both` are rightly passed by, and `other` waits for another item.
+  beforeAll(async () => {
+    const list = await saleOfTwoItems(at, { returns: 'list' }, 3);
+    const { saleId } = list;
+    const [first, second] = list.items.map(({ itemId }) => ({ itemId, quantity: 1 }));
+    const orders = [await at.order(list), await at.order(list), await at.order(list)];
+    const wishes = at.service.get(WishStore);
+    const wish = (accountId: string, ...items: ItemQuantity[]) =>
+      wishes.add(at.database, saleId, { accountId, ipHash: '', items });
+    const close = (nth: number) =>
+      at.database.transaction((tx) => at.arbiter.closeOrders(tx, saleId, [orders[nth]!.rid], 'payment-timeout'));
+    await wish('two', { ...first!, quantity: 2 });
+    await wish('both', first!, second!);
+    await wish('other', second!);
+    await at.database.transaction(async (tx) => {
+      // An instance of an earlier release commits its wish after a higher number was served.
+      const sql = `INSERT INTO wish (sale_id, account_id, ip_hash, items, item_id) VALUES ($1, 'slow', '', $2, $3)`;
+      await tx.query(sql, [saleId, JSON.stringify([first]), first!.itemId]);
+      for (const account of ['erased', 'changed', 'ann', 'bob']) await wish(account, first!);
+      await wish('changed', second!);
+      await erase('erased');
+      await close(0);
+      await close(1);
+    });
+    await wish('later', first!);
+    dir = await harness.exported(saleId);
+  });
+
+  it('is verified although wishes that did not fit were passed by, and keeps the format of older verifiers', async () => {
+    const served = linesOf(dir, 'wishes.ndjson').map((wish) => wish['orderId'] !== null);
+    expect(served).toEqual([false, false, false, true, true, false, false]);
+    expect(await harness.findingsOf(dir)).toBe('');
+    expect(textOf(dir)).toContain('"format":"floodgate-certificate/1"');
+  });
+
+  it.each<[string, (wishes: Row[]) => unknown, RegExp]>([
+    [
+      'a wish is passed over',
+      (wishes) => ([wishes[4]!['orderId'], wishes[6]!['orderId']] = [null, wishes[4]!['orderId']]),
+      /^entry \d+ of the ledger serves wish 7, while wish 5 waited$/,
+    ],
+    ['two wishes have one order', (wishes) => (wishes[4]!['orderId'] = wishes[3]!['orderId']), /^wish 5 has order /],
+    [
+      'an order has other units than its wish',
+      (wishes) => (wishes[3]!['items'] = wishes[2]!['items']),
+      /^wish 4 has order /,
+    ],
+  ])('is rejected if %s', async (_, change, finding) => {
+    expect(await harness.findingsOf(forged(({ wishes }) => change(wishes), dir))).toMatch(finding);
+  });
+});
