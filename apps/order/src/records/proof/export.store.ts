@@ -42,9 +42,9 @@ const sources = {
     FROM ledger_seal s JOIN ledger e USING (sale_id, seq) WHERE s.sale_id = $1 ORDER BY s.number`,
   orders: `SELECT rid AS id, lane, account_id AS "accountId", items, state, reason, amount::float8 AS amount, currency, number::float8 AS number, version,
       reserved_at AS "reservedAt", created_at AS "createdAt", paid_at AS "paidAt", missing, CASE WHEN NOT w.got_kept_units THEN w.made_at END AS "wishedAt",
-      CASE WHEN w.got_kept_units THEN w.made_at END AS "waitedSince", shipping::float8 AS shipping, e.pseudonym AS "erasedWinner"
+      CASE WHEN w.got_kept_units THEN w.made_at END AS "waitedSince", shipping::float8 AS shipping,
+      (SELECT jsonb_object_agg(e.rid, e.pseudonym) FROM raffle_entry e WHERE e.sale_id = $1 AND e.rid IS NOT NULL AND e.mailbox IS NULL) ->> o.rid AS "erasedWinner"
     FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, got_kept_units FROM wish WHERE sale_id = $1 AND rid IS NOT NULL) AS w ON w.wished = o.rid
-      LEFT JOIN (SELECT rid AS won, pseudonym FROM raffle_entry WHERE sale_id = $1 AND rid IS NOT NULL AND mailbox IS NULL) AS e ON e.won = o.rid
     WHERE sale_id = $1 ORDER BY rid`,
   payments: `SELECT p.payment_id AS id, p.rid AS "orderId", p.provider, p.amount::float8 AS amount, p.currency, p.state, p.pays AS "isOrders",
       EXISTS (SELECT FROM refund r WHERE r.payment_id = p.payment_id AND r.state = 'WAITING')
