@@ -2725,6 +2725,14 @@ export interface components {
                 /** @description The item. */
                 title?: string;
             };
+            /** @description The person's entry in a raffle, for pages in other languages. */
+            raffleEntry?: {
+                /** @description The item. */
+                title: string;
+                /** @description Null before the draw. */
+                number: number | null;
+                isOut: boolean;
+            };
         };
         Story: {
             accountId: string;

@@ -50,6 +50,16 @@ describe('the answer to a buyer', () => {
     expect(answerFor(order({}), reader, true)).toMatch(/Only the address is missing/);
   });
 
+  it('tells the loser of a raffle the number, and not when the product sold out', () => {
+    const events = [
+      { at, raffleEntry: { title: 'Kettle', number: 812, isOut: false } },
+      { at, about: { kind: 'sold-out' as const, title: 'Kettle' } },
+    ].map((event) => ({ saleId: 'S', orderId: null, text: '', ...event }));
+    const answer = answerWithoutOrder(events, 'Autumn', reader);
+    expect(answer).toMatch(/raffle for Kettle. Your number is 812/);
+    expect(answer).not.toMatch(/sold out/);
+  });
+
   it('explains why somebody got nothing', () => {
     const events = [
       { at: null, about: { kind: 'line' as const, number: 5210 } },

@@ -3,6 +3,7 @@ import { remaining, standingOf, type Order, type Standing } from '../orders/orde
 import { itemsText } from '../orders/story.texts.js';
 
 type Story = Schemas['Story'];
+export type RaffleEntry = NonNullable<Schemas['StoryEvent']['raffleEntry']>;
 
 /** How the buyer reads times. */
 export interface Reader {
@@ -58,6 +59,10 @@ const english = {
   kept: (f: Facts) => `your order of ${f.items} is paid.`,
   noOrder: (sale: string) => `you have no order in “${sale}”.`,
   line: (number: number) => `Your number in the waiting line was ${number}.`,
+  entered: ({ title, number, isOut }: RaffleEntry) =>
+    isOut
+      ? `Your entry in the raffle for ${title} is no longer valid.`
+      : `You entered the raffle for ${title}. ${number === null ? 'No numbers have been drawn.' : `Your number is ${number}, and lower numbers come first.`}`,
   soldOut: (item: string, at: string) => `${item} was sold out on ${at}.`,
   neverSoldOut: (item: string) => `${item} was not sold out.`,
 };
@@ -93,6 +98,10 @@ const chinese: typeof english = {
   kept: (f) => `您的订单（${f.items}）已付款。`,
   noOrder: (sale) => `您在“${sale}”中没有订单。`,
   line: (number) => `您的排队号码是 ${number}。`,
+  entered: ({ title, number, isOut }) =>
+    isOut
+      ? `您对 ${title} 的抽签报名已失效。`
+      : `您报名了 ${title} 的抽签。${number === null ? '目前未进行抽签。' : `您的号码是 ${number}，号码较小者优先。`}`,
   soldOut: (item, at) => `${item} 于 ${at} 售罄。`,
   neverSoldOut: (item) => `${item} 没有售罄。`,
 };
@@ -167,6 +176,9 @@ export function answerFor(order: Order, reader: Reader, needsRecipient = false):
 export function answerWithoutOrder(events: Story['events'], sale: string, reader: Reader): string {
   const t = words[reader.language];
   const time = timeFor(reader);
+  // In a raffle, the number explains the result, and not the time at which a product sold out.
+  const entry = events.find(({ raffleEntry }) => raffleEntry)?.raffleEntry;
+  if (entry) return letter([t.noOrder(sale), t.entered(entry)], null, reader);
   const told = events.flatMap(({ at, about }) => {
     if (about?.kind === 'line') return [t.line(about.number ?? 0)];
     if (about?.kind === 'sold-out' && at) return [t.soldOut(about.title ?? '', time(at))];

@@ -163,7 +163,7 @@ function SaleChoice({
   const t = useSupportTexts();
   const { value: sales } = useAnswer('listAdminSales', { query: { brief: true, limit: 100 } });
   const saleId = place.query['saleId'] ?? '';
-  const told = story.events.filter(({ orderId, about }) => orderId === null && about);
+  const told = story.events.filter(({ orderId, about, raffleEntry }) => orderId === null && (about ?? raffleEntry));
   const title = sales?.items.find(({ id }) => id === saleId)?.title ?? saleId;
   const titles = (sales?.items ?? []).map((sale) => [sale.id, sale.title] as const);
   const choose = (id: string): void => place.go([story.accountId], { saleId: id });
@@ -173,9 +173,10 @@ function SaleChoice({
       {saleId && told.length > 0 && (
         <div class="told">
           <ul>
-            {told.map(({ at, about }, index) => (
+            {told.map(({ at, about, raffleEntry }, index) => (
               <li key={index}>
                 {at && <Time iso={at} withSeconds />} {about && explained(t.explained, about)}
+                {raffleEntry && t.entered(raffleEntry)}
               </li>
             ))}
           </ul>

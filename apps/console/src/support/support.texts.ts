@@ -1,4 +1,5 @@
 import { textsOf } from '@floodgate/pages';
+import type { RaffleEntry } from './answer.texts.js';
 
 export const useSupportTexts = textsOf({
   en: {
@@ -27,6 +28,8 @@ export const useSupportTexts = textsOf({
       'sold-out': (item: string) => `${item} was sold out for the first time.`,
       'never-sold-out': (item: string) => `${item} was never sold out.`,
     },
+    entered: ({ title, number, isOut }: RaffleEntry) =>
+      `Entered the raffle for ${title}${number === null ? '' : `, and drew number ${number}`}.${isOut ? ' The entry can no longer win.' : ''}`,
     copyKey: 'Copy the newest answer',
     unpaid: {
       title: (sale: string) => `Unpaid reservations in “${sale}”`,
@@ -66,6 +69,8 @@ export const useSupportTexts = textsOf({
       'sold-out': (item) => `${item} 首次售罄。`,
       'never-sold-out': (item) => `${item} 从未售罄。`,
     },
+    entered: ({ title, number, isOut }) =>
+      `报名了 ${title} 的抽签${number === null ? '' : `，号码为 ${number}`}。${isOut ? '该报名已失效。' : ''}`,
     copyKey: '复制最新的答复',
     unpaid: {
       title: (sale) => `“${sale}”中的未付款订单`,

@@ -2722,6 +2722,14 @@ export interface Schemas {
             /** @description The item. */
             title?: string;
         };
+        /** @description The person's entry in a raffle, for pages in other languages. */
+        raffleEntry?: {
+            /** @description The item. */
+            title: string;
+            /** @description Null before the draw. */
+            number: number | null;
+            isOut: boolean;
+        };
     };
     Story: {
         accountId: string;

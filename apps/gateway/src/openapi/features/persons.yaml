@@ -110,6 +110,14 @@ components:
             kind: { type: string, enum: [line, no-order, sold-out, never-sold-out] }
             number: { type: integer, description: The place in the waiting line. }
             title: { type: string, description: The item. }
+        raffleEntry:
+          type: object
+          required: [title, number, isOut]
+          description: The person's entry in a raffle, for pages in other languages.
+          properties:
+            title: { type: string, description: The item. }
+            number: { type: [integer, 'null'], description: Null before the draw. }
+            isOut: { type: boolean }
     Story:
       type: object
       required: [accountId, events]

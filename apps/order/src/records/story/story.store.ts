@@ -78,12 +78,13 @@ export class StoryStore {
       [saleId, entry.itemId],
     );
     const { number, outReason } = entry;
+    const raffleEntry = { title: item?.title ?? entry.itemId, number, isOut: outReason !== null };
     const text = [
-      `entered the raffle for ${item?.title ?? entry.itemId}`,
+      `entered the raffle for ${raffleEntry.title}`,
       ...(number === null ? [] : [`drew number ${number}`]),
       ...(outReason === null ? [] : [`the entry is out (${outReason})`]),
     ].join('; ');
-    return [{ at: entry.enteredAt.toISOString(), saleId, orderId: null, text }];
+    return [{ at: entry.enteredAt.toISOString(), saleId, orderId: null, text, raffleEntry }];
   }
 
   /** The payments of these orders with their refunds, by order. */
