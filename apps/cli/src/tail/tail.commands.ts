@@ -1,9 +1,6 @@
 import { command, type Command } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
-import { Failure } from '../failure.js';
 import { checkedId } from '../gateway/checked-input.js';
-import type { Gateway } from '../gateway/gateway.client.js';
-import type { Raffle } from '../raffle/raffle-text.js';
 import { isOver, sampleFrame, sampleLine, sampleOf, type Sample } from './funnel.js';
 import { watch } from '../output/watch.js';
 
@@ -30,11 +27,11 @@ export const tailCommands: readonly Command[] = [
       const { gateway, args, options } = call;
       const query = { saleId: checkedId(args[0]) };
       const { every, count } = options;
-      const readRaffle = raffleReader(gateway, query.saleId);
       let last: Sample | null = null;
       return watch(call, { everySeconds: every, ...(count ? { looksMax: count } : {}) }, async () => {
-        const live = sampleOf(await gateway.firstEvent('streamLiveSale', { query }));
-        const [sample, before] = [{ ...live, ...(await readRaffle()) }, last];
+        const live = await gateway.firstEvent('streamLiveSale', { query });
+        const raffle = live.entriesCloseAt ? { raffle: await gateway.call('getRaffle', { path: query }) } : {};
+        const [sample, before] = [{ ...sampleOf(live), ...raffle }, last];
         last = sample;
         return {
           value: sample,
@@ -46,17 +43,3 @@ export const tailCommands: readonly Command[] = [
     },
   }),
 ];
-
-/** Reads the sale's raffle. It adds nothing to a sample if the sale is no raffle, or the raffle cannot be read at the moment. */
-function raffleReader(gateway: Gateway, id: string): () => Promise<{ raffle?: Raffle }> {
-  let isRace = false;
-  return async () => {
-    try {
-      return isRace ? {} : { raffle: await gateway.call('getRaffle', { path: { saleId: id } }) };
-    } catch (error) {
-      if (!(error instanceof Failure)) throw error;
-      isRace = error.problem?.code === 'NOT_FOUND';
-      return {};
-    }
-  };
-}
