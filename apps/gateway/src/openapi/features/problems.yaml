@@ -4,7 +4,7 @@ info: { title: Refusals, version: 1.0.0 }
 components:
   responses:
     InvalidRequest:
-      description: Malformed, with unknown fields, or for a feature that does not exist yet.
+      description: Malformed, or with unknown fields.
       x-codes: [INVALID_REQUEST]
       content:
         application/problem+json:

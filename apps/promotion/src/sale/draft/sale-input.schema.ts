@@ -41,7 +41,7 @@ const ignoredInSale = {
   units: ignored,
 } satisfies Record<Exclude<keyof SaleSummaryView, keyof typeof saleFields>, typeof ignored>;
 
-/** The request body of a sale in the public API, including features that do not exist yet. */
+/** The request body of a sale in the public API. */
 export const saleInputSchema = z.strictObject({ ...saleFields, ...ignoredInSale });
 export type SaleInput = z.infer<typeof saleInputSchema>;
 
