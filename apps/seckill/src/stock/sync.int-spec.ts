@@ -132,6 +132,12 @@ describe('a reservation that Redis does not know', () => {
     expect(await lane.decide(lane.attempt('bob', 'k'))).toMatchObject({ results: [{ number: 2 }] });
   });
 
+  it('is not counted in `behind` if it is the first order of a raffle', async () => {
+    await redis.hset(lane.keys.sale, 'perAccount', 0);
+    const row = lane.row(lane.attempt('ada', 'k'), 1, 'open', { number: 1 });
+    expect(await lane.sync(row)).toMatchObject({ adopted: 1, behind: 0 });
+  });
+
   it('is counted in `behind`, each time, if Redis has not given its number yet', async () => {
     await lane.decide(lane.attempt('bob', 'k'));
     for (const account of ['ada', 'eve']) {

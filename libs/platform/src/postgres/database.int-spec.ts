@@ -166,6 +166,11 @@ describe('Postgres', () => {
     expect(await open('statement_timeout=9000')).toBe('direct');
   });
 
+  it('gives a long statement its own time-out', async () => {
+    const shown = await database.transaction((tx) => tx.queryLong('SHOW statement_timeout', [], 60_000));
+    expect(shown).toEqual([{ statement_timeout: '1min' }]);
+  });
+
   it('reads bigint as a number', async () => {
     expect(await units('b')).toBe(2);
   });

@@ -1,9 +1,9 @@
-import { accept, mailboxOf, refuse, refuseInRaffle, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, mailboxOf, refuse, refuseInRaffle, type Answer, type Ask, type Block } from '@floodgate/contracts';
 import { Answers, Batcher, Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { EnterRaffle } from './enter-raffle.js';
 import { findEntries, lockRafflesOf, takeOut, type Entry } from './entries.sql.js';
-import { lockRaffle, refuseMissing } from './raffle.row.js';
+import { lockRaffle, readRaffle, refuseMissing } from './raffle.row.js';
 import { entryView } from './raffle.views.js';
 
 /** Buyers make, see and take back their entries. All spellings of a mail address share one entry. */
@@ -44,13 +44,19 @@ export class EntryController {
     });
   }
 
-  /** Blocked accounts may not buy, so their entries get nothing. */
+  /** Blocked accounts may not buy, so their entries get nothing. A block that ends before the entries do costs no entry. */
   @Consume('order.bar-entries')
   async bar([message]: DeliveryOf<'order.bar-entries'>[]): Promise<void> {
-    const mailboxes = message!.body.entries.flatMap(({ accountId, blocked }) => (blocked ? mailboxOf(accountId) : []));
-    if (mailboxes.length === 0) return;
+    const blocks = message!.body.entries.filter(({ blocked }) => blocked);
+    if (blocks.length === 0) return;
     await this.database.transaction(async (tx) => {
-      for (const saleId of await lockRafflesOf(tx, mailboxes)) await takeOut(tx, saleId, mailboxes, 'blocked');
+      for (const saleId of await lockRafflesOf(tx, mailboxesOf(blocks))) {
+        const { nowMs, entriesCloseAtMs } = (await readRaffle(tx, saleId))!;
+        const lasting = blocks.filter(({ untilMs }) => (untilMs ?? Infinity) > Math.max(nowMs, entriesCloseAtMs));
+        await takeOut(tx, saleId, mailboxesOf(lasting), 'blocked');
+      }
     });
   }
 }
+
+const mailboxesOf = (blocks: readonly Block[]): string[] => blocks.map(({ accountId }) => mailboxOf(accountId));

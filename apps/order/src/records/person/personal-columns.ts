@@ -61,6 +61,12 @@ const purchases: Declaration = {
         stays: "the closed list of a raffle cannot change; only the sale's secret connects an entry to the account",
       },
       { rows: ofMailbox, set: { account_id: ':pseudonym', mailbox: 'NULL', ip_hash: `''` } },
+      {
+        rows: 't.mailbox = :mailbox',
+        keeps: 'mailbox',
+        because: 'another spelling of the address has won with this entry; erase that account too',
+        isExported: false,
+      },
     ],
   },
   idempotency_key: {

@@ -101,7 +101,7 @@ export class ExportStore {
   async raffle(tx: Transaction, saleId: string): Promise<RaffleRecord | null> {
     const [raffle] = await tx.query<RaffleRecord>(
       `SELECT s.entries_close_at_ms::float8 AS "entriesCloseAtMs", r.closed_at AS "closedAt", r.entries, r.digest, r.round, r.drawn_at AS "drawnAt", r.beacon
-       FROM sale s JOIN raffle r USING (sale_id) WHERE sale_id = $1`,
+       FROM sale s JOIN raffle r USING (sale_id) WHERE sale_id = $1 AND s.entries_close_at_ms IS NOT NULL`,
       [saleId],
     );
     return raffle ?? null;

@@ -105,6 +105,14 @@ describe('a draw with the public beacon', () => {
     expect(drawn.draw).toEqual({ joined: 3, digest, beacon: { chain: testChain.hash, ...signedRound(round) } });
   });
 
+  it('gives the order service the chain and its rounds, for raffles', async () => {
+    const { hash, genesis_time, period } = testChain;
+    expect(await seckill.client.ask('get-beacon-chain', {})).toEqual({ chain: { hash, genesis_time, period } });
+    expect(await seckill.client.ask('get-beacon-round', { chain: hash, round: 1_000 }, { timeoutMs: 20_000 })).toEqual({
+      beacon: { chain: hash, ...signedRound(1_000) },
+    });
+  }, 30_000);
+
   it('uses no beacon if no server answers, so that it ends before the opening', async () => {
     const { draw, atMs, opensAtMs } = await waitingLineWhen(unanswered!, isDrawn);
     expect(draw).toEqual({ joined: 3, digest, beacon: null });
