@@ -21,7 +21,7 @@ const running = {
       "The demo. Starts the platform on fresh data, measures how fast the machine sells, plays a sale with virtual buyers, and prints the report and the verdict. It also prints the address of the sale's page, where you can watch and buy: some units are kept for you, and the verdict includes your orders. The platform runs until Ctrl-C.",
     options: {
       '--once': 'Ends after the verdict.',
-      '--scenario NAME': 'Plays `first-week` (default), `internal-sale`, `one-unit`, `crowd` or `bots`.',
+      '--scenario NAME': 'Plays `first-week` (default), `internal-sale`, `one-unit`, `crowd`, `bots` or `raffle`.',
       '--seed N': 'Repeats a run: the same seed makes the same attempts.',
       '--report FILE': 'Writes the report as JSON.',
       '--observe': observe,

@@ -5,6 +5,9 @@ import { press } from './buyers/press.js';
 import { Progress } from './report/progress.js';
 import { Purchases } from './buyers/purchase.js';
 import { QueueDepth } from './report/queue-depth.js';
+import { playRaffle } from './raffle/play-raffle.js';
+import { raffleReport } from './raffle/raffle-report.js';
+import { readProof } from './raffle/read-proof.js';
 import { readRecords, visitorsHaveFinished } from './verdict/records.js';
 import { shop } from './plan/presentation.js';
 import { makeReport, type Report } from './report/report.js';
@@ -48,27 +51,30 @@ export async function holdSale(
   note(
     `sale ${sale.id}: ${sale.items.length} items, ${sale.items.reduce((sum, item) => sum + item.quota, 0)} units; approved and armed, opens at ${new Date(sale.opensAtMs).toISOString()}`,
   );
+  const isRaffle = scenario.attempts.rule === 'enter-raffle';
   if (visitors) {
-    note(`watch it, and buy in it: ${stage.run.gatewayUrl}/sale/${sale.id}`);
-    note(`a shoe in eight sizes: ${stage.run.gatewayUrl}/sale/${await makeShoeSale(stage, scenario, staff)}`);
+    const page = (id: string): string => `${stage.run.gatewayUrl}/sale/${id}`;
+    note(`${isRaffle ? 'enter it, and check your result' : 'watch it, and buy in it'}: ${page(sale.id)}`);
+    if (!isRaffle) note(`a shoe in eight sizes: ${page(await makeShoeSale(stage, scenario, staff))}`);
   }
   const progress = new Progress(stage.tally, process.stdout, note);
   const depth = new QueueDepth(stage.run.rabbitmq.url);
   progress.queueDepth = () => depth.current;
   const siege = besiege?.({ stage, sale, entry });
   try {
-    const line =
-      scenario.attempts.rule === 'wait-in-line'
-        ? await playLine({ stage, sale }, progress)
-        : await playRush({ stage, sale, entry }, progress);
+    const line = scenario.attempts.rule === 'wait-in-line' ? await playLine({ stage, sale }, progress) : undefined;
+    const draw = isRaffle ? await playRaffle({ stage, sale, staff }, progress) : undefined;
+    if (!line && !draw) await playRush({ stage, sale, entry }, progress);
     await siege?.end();
     progress.phase = 'all buyers have finished; waiting until no messages are under way';
     if (visitors) await visitorsHaveFinished(stage, sale);
     const records = await readRecords(stage, sale, staff.auditor);
     const { attempts, purchases } = stage;
     const { perAccount } = scenario.sale;
-    const judgement = judge({ items: stage.itemsOf(sale), perAccount, visitors, line, attempts, purchases }, records);
-    return makeReport(name, stage, sale, { records, judgement, startedAtMs, line });
+    const raffle = draw && { ...draw, ...(await readProof(sale.id, staff.auditor)) };
+    const history = { items: stage.itemsOf(sale), perAccount, visitors, line, raffle, attempts, purchases };
+    const outcome = { records, judgement: judge(history, records), startedAtMs, line };
+    return makeReport(name, stage, sale, { ...outcome, raffle: raffle && raffleReport(raffle, history.items) });
   } finally {
     siege?.stop();
     progress.stop();
@@ -80,7 +86,7 @@ export async function holdSale(
  * Open loop: each attempt is sent when it is due, whether or not earlier ones were answered. Resolves when all buyers have
  * finished.
  */
-async function playRush({ stage, sale, entry }: Scene, progress: Progress): Promise<undefined> {
+async function playRush({ stage, sale, entry }: Scene, progress: Progress): Promise<void> {
   const { plan, tally, pauses } = stage;
   progress.phase = 'before the opening';
   await entry.prepare(plan.buyers);

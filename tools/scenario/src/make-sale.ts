@@ -1,7 +1,7 @@
 import type { SaleState, View } from '@floodgate/contracts';
 import type { InputOf } from '@floodgate/contracts/api';
 
-import { pictureOf, shopTitle } from './plan/presentation.js';
+import { lookOf } from './plan/presentation.js';
 import type { Scenario } from './plan/scenario-file.js';
 import { shoeSale } from './plan/shoe-sale.js';
 import { Caller, signedIn } from './caller.js';
@@ -108,9 +108,12 @@ function saleInput(stage: Stage, scenario: Offer, opensAtMs: number): InputOf<'c
   return {
     title: scenario.title,
     merchantId: accounts.merchant,
-    mode: 'race',
+    mode: sale.entriesCloseAfterSeconds === undefined ? 'race' : 'lottery',
     opensAt: new Date(opensAtMs).toISOString(),
     closesAt: new Date(opensAtMs + sale.closesAfterSeconds * 1000).toISOString(),
+    ...(sale.entriesCloseAfterSeconds !== undefined && {
+      entriesCloseAt: new Date(opensAtMs + sale.entriesCloseAfterSeconds * 1000).toISOString(),
+    }),
     paymentWindowSeconds: sale.paymentWindowSeconds,
     limits: Object.fromEntries(Object.entries(limits).filter(([, limit]) => limit !== null)),
     challenge: sale.challenge,
@@ -125,8 +128,7 @@ function saleInput(stage: Stage, scenario: Offer, opensAtMs: number): InputOf<'c
       .toSorted((a, b) => Number(a.weight > 0) - Number(b.weight > 0))
       .map((item) => ({
         skuId: skuOf(item.sku, opensAtMs),
-        title: shopTitle(item.title),
-        imageUrl: pictureOf(item.title),
+        ...lookOf(item),
         kind: 'goods',
         price: { amount: item.price, currency: sale.currency },
         quota: item.quota,

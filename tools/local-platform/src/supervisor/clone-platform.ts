@@ -9,6 +9,7 @@ import { requireKnownFormat } from './instance-check.js';
 import { Ownership } from './ownership.js';
 import { Platform } from './platform.js';
 import { onlyHere, type Reach } from './reach.js';
+import { quickDraws } from './services.js';
 
 const gatewayPort = 8080;
 
@@ -54,6 +55,7 @@ export class ClonePlatform {
       // The virtual buyers of a demo use only one payment provider.
       secondSandbox: !isDemo,
       mailbox: !isDemo,
+      overrides: () => Promise.resolve(isDemo ? { order: quickDraws } : {}),
       wallets,
       brokerPages: isObserved,
       reach,

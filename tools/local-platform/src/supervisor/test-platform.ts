@@ -8,7 +8,7 @@ import { inPostgres } from '../infra/in-servers.js';
 import type { InfraUrls } from '../infra/private-infra.js';
 import { floodgateDir } from './clone-platform.js';
 import { Platform, type PlatformOptions, type RestoreAddresses } from './platform.js';
-import type { AppName } from './services.js';
+import { quickDraws, type AppName } from './services.js';
 
 /** Recorded data of another platform. */
 export interface PlatformData {
@@ -110,7 +110,7 @@ export const crashDirOf = (stateDir: string): string => path.join(stateDir, 'cra
  */
 export function sharedSettings(stateDir: string): AppEnv {
   const apps: readonly AppName[] = [...messagingApps, 'sandbox-payment'];
-  const env: AppEnv = { promotion: { SALE_LANES: '4' }, order: { CRASH_DIR: crashDirOf(stateDir) } };
+  const env: AppEnv = { promotion: { SALE_LANES: '4' }, order: { ...quickDraws, CRASH_DIR: crashDirOf(stateDir) } };
   // Log as much as possible, because even these logs must contain no secrets.
   const talkative = Object.fromEntries(apps.map((app) => [app, { ...env[app], LOG_LEVEL: 'debug' }]));
   return withRetryDelays(talkative, shortRetryDelaysMs);

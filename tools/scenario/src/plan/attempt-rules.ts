@@ -126,6 +126,17 @@ function squeeze(timesMs: readonly number[], gapMaxMs: number): number[] {
   );
 }
 
+/** Makes one entry for each buyer. Items are chosen by their weight. */
+export function enterRaffle(rule: Rule<'enter-raffle'>, { items, chance }: PlanInput): Press[] {
+  const popularity = cumulate(items.map(({ weight }) => weight));
+  return Array.from({ length: rule.buyers }, (_, slot) => ({
+    atMs: Math.floor((slot / rule.buyers) * rule.seconds * 1000),
+    key: `entry-${slot + 1}`,
+    buyer: `entrant-${slot + 1}`,
+    items: pickItems(slot, 1, popularity, chance),
+  }));
+}
+
 function withSameKeyAgain(presses: Press[], rule: Rule<'rush'>['sameKeyAgain'], chance: Chance): Press[] {
   const repeated = presses.filter((press) => chance.happens(`again|${press.key}`, rule.share));
   return [

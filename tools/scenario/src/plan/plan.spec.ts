@@ -167,7 +167,7 @@ describe.each(scenarioNames())('the plan of the scenario %s', (name) => {
 
 describe('the scenario names', () => {
   it('begin with the default', () =>
-    expect(scenarioNames()).toEqual(['first-week', 'bots', 'crowd', 'internal-sale', 'one-unit']));
+    expect(scenarioNames()).toEqual(['first-week', 'bots', 'crowd', 'internal-sale', 'one-unit', 'raffle']));
   it('refuse an unknown name', () =>
     expect(() => loadScenario('second-week')).toThrow('there is no scenario second-week'));
 });

@@ -1,5 +1,5 @@
 import { parseDemand, productsInDemand } from './demand.js';
-import { joinLine, pressEverybody, pressInRush, replayLines, type Press } from './attempt-rules.js';
+import { enterRaffle, joinLine, pressEverybody, pressInRush, replayLines, type Press } from './attempt-rules.js';
 import { Chance, cumulate } from './random.js';
 import type { Scenario } from './scenario-file.js';
 import { offerItems, type OfferedItem } from './stock-rules.js';
@@ -83,6 +83,8 @@ function pressesOf(scenario: Scenario, input: Parameters<typeof replayLines>[1])
       return pressEverybody(rule, input);
     case 'wait-in-line':
       return joinLine(rule, input);
+    case 'enter-raffle':
+      return enterRaffle(rule, input);
   }
 }
 

@@ -1,3 +1,5 @@
+import type { OfferedItem } from './stock-rules.js';
+
 /** The pictures in `apps/storefront/public/pictures`, and the words in a title for which each is shown. The first match counts. */
 const pictures: readonly (readonly [name: string, words: RegExp])[] = [
   ['lantern', /lantern|lamp/],
@@ -13,12 +15,18 @@ const pictures: readonly (readonly [name: string, words: RegExp])[] = [
   ['card', /card|paper|notebook|wrap|sticker|pen|tissue|tape|frame|magnet/],
 ];
 
+/** The fields of a sale's item that buyers see. */
+export const lookOf = ({ title, variant }: OfferedItem) =>
+  variant
+    ? { product: title, options: [{ name: 'Size', value: variant.size }], imageUrl: `/pictures/${variant.picture}.svg` }
+    : { title: shopTitle(title), imageUrl: pictureOf(title) };
+
 /** The title of the data, which is in capitals, as a shop writes it. */
-export const shopTitle = (title: string): string =>
+const shopTitle = (title: string): string =>
   title === title.toUpperCase() ? title.charAt(0) + title.slice(1).toLowerCase() : title;
 
 /** A picture that fits the title. The gateway serves it with the storefront. */
-export function pictureOf(title: string): string {
+function pictureOf(title: string): string {
   const [name] = pictures.find(([, words]) => words.test(title.toLowerCase())) ?? ['gift'];
   return `/pictures/${name}.svg`;
 }

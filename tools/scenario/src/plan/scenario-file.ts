@@ -36,6 +36,14 @@ const stockSchema = z.discriminatedUnion('rule', [
     unitsEach: z.int().min(1),
     perAccount: z.int().min(1),
   }),
+  /** One product in several sizes, without the data. `picture` is a name in `apps/storefront/public/pictures`. */
+  z.strictObject({
+    rule: z.literal('sizes'),
+    product: z.string().min(1),
+    picture: z.string().min(1),
+    price: z.int().min(1),
+    unitsBySize: z.record(z.string(), z.int().min(1)),
+  }),
 ]);
 
 const attemptsSchema = z.discriminatedUnion('rule', [
@@ -93,6 +101,8 @@ const attemptsSchema = z.discriminatedUnion('rule', [
     /** The share of buyers who open the sale on another device too. */
     secondDeviceShare: share,
   }),
+  /** Every buyer enters a raffle for one item, within `seconds` from the opening. The sale needs `entriesCloseAfterSeconds`. */
+  z.strictObject({ rule: z.literal('enter-raffle'), buyers: z.int().min(1), seconds: positive }),
 ]);
 
 const switches = z.record(z.string(), z.union([z.boolean(), z.number()]));
@@ -142,6 +152,8 @@ export const scenarioSchema = z.strictObject({
     currency: z.string().length(3),
     opensInSeconds: positive,
     closesAfterSeconds: positive,
+    /** Makes the sale a raffle. It is closed as soon as all units are paid. */
+    entriesCloseAfterSeconds: positive.optional(),
     /** Long enough for a payer on a busy machine, short enough for every reservation to end within the run. */
     paymentWindowSeconds: z.int().min(1),
     perAccount: z.int().min(1).nullable(),

@@ -9,6 +9,8 @@ export interface OfferedItem {
   quota: number;
   perAccount: number;
   weight: number;
+  /** Only for a size of a product. `title` is then the product's. */
+  variant?: { size: string; picture: string };
 }
 
 type Rule<Name> = Extract<Scenario['stock'], { rule: Name }>;
@@ -22,6 +24,8 @@ export function offerItems(rule: Scenario['stock'], products: readonly ProductDe
       return spreadUnits(rule, products);
     case 'most-wanted':
       return mostWanted(rule, products);
+    case 'sizes':
+      return sizes(rule);
   }
 }
 
@@ -68,6 +72,13 @@ function mostWanted(rule: Rule<'most-wanted'>, products: readonly ProductDemand[
       perAccount: rule.perAccount,
       weight: product.demand,
     }));
+}
+
+function sizes({ product: title, picture, price, unitsBySize }: Rule<'sizes'>): OfferedItem[] {
+  return Object.entries(unitsBySize).map(([size, quota], at) => ({
+    ...{ sku: `SIZE-${at + 1}`, title, variant: { size, picture } },
+    ...{ price, quota, perAccount: 1, weight: quota },
+  }));
 }
 
 /** Adds `units` to the quotas in proportion to weight^power. Left-over units go to the largest remainders. */

@@ -16,11 +16,11 @@ const keptItem: OfferedItem = {
 const opensInSeconds = 15;
 
 /**
- * The same sale, in which people can buy beside the virtual buyers. In a sale with a waiting line, they buy the same item as the virtual
- * buyers, and wait like them.
+ * The same sale, in which people can buy beside the virtual buyers. In a raffle or a sale with a waiting line, they want the same items as the
+ * virtual buyers, and have the same chances.
  */
 export function withVisitors(scenario: Scenario, plan: Plan): { scenario: Scenario; plan: Plan } {
   const sale = { ...scenario.sale, opensInSeconds: Math.max(opensInSeconds, scenario.sale.opensInSeconds) };
-  const kept = scenario.attempts.rule === 'wait-in-line' ? [] : [keptItem];
+  const kept = ['wait-in-line', 'enter-raffle'].includes(scenario.attempts.rule) ? [] : [keptItem];
   return { scenario: { ...scenario, sale }, plan: { ...plan, items: [...plan.items, ...kept] } };
 }

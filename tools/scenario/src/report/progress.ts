@@ -14,6 +14,8 @@ export class Progress {
   queueDepth: () => number | null = () => null;
   /** The state of the waiting line; null if there is none. */
   line: () => string | null = () => null;
+  /** Replaces the counts of attempts, in a sale in which buyers do not reserve. */
+  entries: () => string | null = () => null;
   private drawn = 0;
   private readonly startedAtMs = Date.now();
   private readonly timer: NodeJS.Timeout;
@@ -57,9 +59,10 @@ export class Progress {
       .toSorted((a, b) => b[1] - a[1])
       .map(([code, count]) => `${code} ${count}`)
       .join(', ');
+    const attempts = `attempts ${tally.attempts}, accepted ${tally.accepted}, waiting ${tally.waiting}${tally.unknown > 0 ? `, unknown ${tally.unknown}` : ''}`;
     return [
       `  ${((Date.now() - this.startedAtMs) / 1000).toFixed(0).padStart(3)} s  ${this.phase}`,
-      `  attempts ${tally.attempts}, accepted ${tally.accepted}, waiting ${tally.waiting}${tally.unknown > 0 ? `, unknown ${tally.unknown}` : ''}`,
+      `  ${this.entries() ?? attempts}`,
       ...(line === null ? [] : [`  ${line}`]),
       `  refused: ${refused || 'none'}`,
       `  queued ${states.QUEUED}, ordered ${states.ORDERED}, paid ${states.PAID + states.FULFILLED}, released ${states.RELEASED}${depth === null ? '' : `, queue depth ${depth}`}`,

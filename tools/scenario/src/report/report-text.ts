@@ -1,4 +1,5 @@
 import { hoardingLine } from '../hoarding/hoarding-report.js';
+import { raffleRows } from '../raffle/raffle-report.js';
 import { bySize, number } from './counts.js';
 import { lineRows } from './line-report.js';
 import type { Report, SiegeReport } from './report.js';
@@ -18,11 +19,7 @@ export function reportLines(report: Report): string[] {
       .join(', ') || 'none';
   const rows: [string, string][] = [
     ['sale', `${report.sale} (${report.scenario}, seed ${report.seed})`],
-    [
-      'attempts',
-      `${number(report.attempts)} requests for ${number(details.keys)} keys in ${report.seconds} s, at most ${number(details.peakPerSecond.due)} due and ${number(details.peakPerSecond.sent)} sent in one second`,
-    ],
-    ['accepted', number(report.accepted)],
+    ...(details.raffle ? [] : attemptRows(report)),
     ['refused', bySize(report.refused) || 'none'],
     ['unknown', `${number(report.unknown.seen)} seen, ${number(report.unknown.resolved)} resolved`],
     [
@@ -55,6 +52,7 @@ export function reportLines(report: Report): string[] {
     ],
   ];
   if (details.line) rows.push(...lineRows(details.line));
+  if (details.raffle) rows.push(...raffleRows(details.raffle));
   if (details.siege) rows.push(...siegeRows(details.siege));
   if (details.siege?.hoarding) rows.push(['hoarding', hoardingLine(details.siege.hoarding)]);
   return [
@@ -67,6 +65,14 @@ export function reportLines(report: Report): string[] {
     '',
   ];
 }
+
+const attemptRows = ({ details, ...report }: Report): [string, string][] => [
+  [
+    'attempts',
+    `${number(report.attempts)} requests for ${number(details.keys)} keys in ${report.seconds} s, at most ${number(details.peakPerSecond.due)} due and ${number(details.peakPerSecond.sent)} sent in one second`,
+  ],
+  ['accepted', number(report.accepted)],
+];
 
 function siegeRows({ sales, p99, timesTraffic, answers }: SiegeReport): [string, string][] {
   return [

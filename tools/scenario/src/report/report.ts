@@ -5,6 +5,7 @@ import { repositoryRoot } from '@floodgate/local-platform/config.js';
 import type { FaultKind, SeenLine } from '../verdict/evidence.js';
 import type { BotKind } from '../bots/bot-requests.js';
 import { isUncertain, outcomeOf } from '../buyers/history.js';
+import type { RaffleReport } from '../raffle/raffle-report.js';
 import type { Records } from '../verdict/records.js';
 import type { StagedSale, Stage } from '../stage.js';
 import type { Judgement, Verdict } from '../verdict/verdict.js';
@@ -47,6 +48,8 @@ export interface Report extends Record<FaultKind, number> {
     peakPerSecond: { due: number; sent: number };
     /** Only for sales with a waiting line. */
     line?: LineReport;
+    /** Only for raffles. */
+    raffle?: RaffleReport;
     /** Only for scenarios with bots. */
     siege?: SiegeReport;
     findings: string[];
@@ -98,9 +101,9 @@ export function makeReport(
   name: string,
   stage: Stage,
   sale: StagedSale,
-  outcome: { records: Records; judgement: Judgement; startedAtMs: number; line: SeenLine | undefined },
+  outcome: { records: Records; judgement: Judgement; startedAtMs: number; line?: SeenLine; raffle?: RaffleReport },
 ): Report {
-  const { records, judgement, startedAtMs, line } = outcome;
+  const { records, judgement, startedAtMs, line, raffle } = outcome;
   const keys = [...stage.attempts.values()].map((attempt) => ({
     outcome: outcomeOf(attempt),
     doubted: attempt.exchanges.some(isUncertain),
@@ -144,6 +147,7 @@ export function makeReport(
         sent: peak(exchanges.map(({ sentAtMs }) => sentAtMs)),
       },
       ...(line ? { line: lineReport(line, stage, sale) } : {}),
+      ...(raffle ? { raffle } : {}),
       findings: judgement.findings.slice(0, 200),
     },
   };

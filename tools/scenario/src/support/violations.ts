@@ -1,6 +1,6 @@
-import { seedHash } from '@floodgate/contracts';
+import { raffleDigest, seedHash } from '@floodgate/contracts';
 
-import type { FaultKind } from '../verdict/evidence.js';
+import type { FaultKind, SeenRaffle } from '../verdict/evidence.js';
 import {
   accepted,
   addAnswers,
@@ -16,6 +16,20 @@ import {
   setOrder,
   type SaleRecords,
 } from './fake-sale.js';
+
+const ranked = ['c', 'a', 'b'].map((pseudonym, at) => ({ pseudonym, itemId: 'S-1', number: at + 1 }));
+const wins = (...accounts: string[]) => ({ orders: accounts.map((account) => ({ account, createdAt: '' })) });
+
+/** Adds a raffle that has no fault but these changes. */
+const raffleWith = (changes: Partial<SeenRaffle>) => (sale: SaleRecords) => {
+  sale.raffle = {
+    promised: { seedHash: seedHash('ab'), digest: raffleDigest([1, 2, 0].map((at) => ranked[at]!)) },
+    ...{ seed: 'ab', round: null, drawnAtMs: 0, ranked, verifier: ['verified'], ...wins('c', 'a') },
+    entrants: new Map(ranked.map((entry) => [entry.pseudonym, entry])),
+    ...changes,
+  };
+};
+const told = (itemId: string, number: number) => raffleWith({ entrants: new Map([['b', { itemId, number }]]) });
 
 /** Changes with exactly one violation each, and the faults that the checker must report. */
 export const violations: {
@@ -206,4 +220,15 @@ export const violations: {
     },
     found: { unexplained: 1 },
   },
+  { name: 'a raffle with another seed', apply: raffleWith({ seed: 'cd' }), found: { unexplained: 1 } },
+  {
+    name: 'a raffle with another list',
+    apply: raffleWith({ ranked: [...ranked, { pseudonym: 'd', itemId: 'S-1', number: 4 }] }),
+    found: { unexplained: 1 },
+  },
+  { name: 'an entry that is listed with another item', apply: told('S-2', 3), found: { lost: 1 } },
+  { name: 'an entry that was told another number', apply: told('S-1', 1), found: { unexplained: 1 } },
+  { name: 'a skipped number', apply: raffleWith(wins('c', 'b')), found: { lost: 1 } },
+  { name: 'an entry with two orders', apply: raffleWith(wins('c', 'c')), found: { duplicated: 1 } },
+  { name: 'a rejected export', apply: raffleWith({ verifier: ['NOT verified'] }), found: { unexplained: 1 } },
 ];

@@ -2,6 +2,7 @@ import type { View } from '@floodgate/contracts';
 import { isRefusal, isUncertain, outcomeOf, type Purchase } from '../buyers/history.js';
 import { fault, type Evidence, type Fault, type Rule } from './evidence.js';
 import { lineRules } from './line-rules.js';
+import { raffleRules } from './raffle-rules.js';
 
 const isPaid = (order: View.OrderView): boolean => order.state === 'PAID' || order.state === 'FULFILLED';
 /** A paid order may only be released if an operator withdrew the sale. */
@@ -23,6 +24,7 @@ export const rules: readonly Rule[] = [
   paidOrdersAreCaptured,
   lastViewMatchesOrder,
   ...lineRules,
+  ...raffleRules,
 ];
 
 export function* eachKeyHasOneReservation({ attempts }: Evidence): Iterable<Fault> {

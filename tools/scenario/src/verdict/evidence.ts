@@ -1,5 +1,5 @@
 import type { SaleLine } from '@floodgate/client';
-import type { View } from '@floodgate/contracts';
+import type { ListedEntry, View } from '@floodgate/contracts';
 import type { Attempt, Purchase } from '../buyers/history.js';
 
 export const faultKinds = ['oversold', 'lost', 'duplicated', 'unexplained'] as const;
@@ -49,6 +49,27 @@ export interface SeenLine {
   looks: readonly { atMs: number; line: SaleLine }[];
 }
 
+/** What the buyers have learned about the draw of a raffle. */
+export interface SeenDraw {
+  /** The seed's hash as it was published at the opening, and the list's digest at the closing. */
+  promised: { seedHash: string | null; digest: string | null };
+  seed: string;
+  /** The round of the beacon, if one took part. */
+  round: number | null;
+  drawnAtMs: number;
+  /** The public list, sorted by the numbers that the player has computed from it. */
+  ranked: readonly (ListedEntry & { number: number })[];
+  /** The virtual buyers' entries by pseudonym. `number` is the one that the buyer was told; null: the buyer has not asked. */
+  entrants: ReadonlyMap<string, { itemId: string; number: number | null }>;
+}
+
+/** The orders in a sale's export, whose `account` is a pseudonym, and the lines that the verifier has printed. */
+export interface SeenProof {
+  orders: readonly { account: string; createdAt: string }[];
+  verifier: string[];
+}
+export type SeenRaffle = SeenDraw & SeenProof;
+
 /** The records to compare: the buyers' answers and the platform's data. */
 export interface Evidence {
   items: readonly CheckedItem[];
@@ -63,6 +84,8 @@ export interface Evidence {
   visitors?: boolean;
   /** Only for a sale with a waiting line. */
   line?: SeenLine;
+  /** Only for a raffle. */
+  raffle?: SeenRaffle;
   attempts: ReadonlyMap<string, Attempt>;
   purchases: ReadonlyMap<string, Purchase>;
   orders: readonly View.OrderView[];

@@ -1,0 +1,124 @@
+import { drawKey, raffleNumbers, type ListedEntry } from '@floodgate/contracts';
+import type { AnswerOf } from '@floodgate/contracts/api';
+
+import { mapAtOnce } from '../buyers/at-once.js';
+import { codeOf } from '../buyers/http-client.js';
+import { Purchases } from '../buyers/purchase.js';
+import { Caller } from '../caller.js';
+import { waitForOpening, type Staff } from '../make-sale.js';
+import type { Press } from '../plan/attempt-rules.js';
+import { number } from '../report/counts.js';
+import type { Progress } from '../report/progress.js';
+import type { StagedSale, Stage } from '../stage.js';
+import type { SeenDraw } from '../verdict/evidence.js';
+
+type Raffle = AnswerOf<'getRaffle'>;
+
+interface Scene {
+  stage: Stage;
+  sale: StagedSale;
+  staff: Staff;
+  /** The virtual buyers who have entered, by pseudonym. */
+  entrants: Map<string, { press: Press; itemId: string; number: number | null }>;
+}
+
+const everyMs = 300;
+/** A beacon whose round is this late will not publish it. */
+const beaconMs = 60_000;
+
+/** Plays buyers who enter a raffle, and pay if they win. Resolves when all units are paid and the raffle is over. */
+export async function playRaffle(setting: Omit<Scene, 'entrants'>, progress: Progress): Promise<SeenDraw> {
+  const scene: Scene = { ...setting, entrants: new Map() };
+  const { stage, sale, staff, entrants } = scene;
+  const purchases = new Purchases(stage, sale);
+  progress.entries = () => `entries ${number(entrants.size)}, winners ${number(stage.purchases.size)}`;
+  progress.phase = 'before the opening';
+  await waitForOpening(stage, sale);
+  const { seedHash } = await raffleWhen(scene, () => true);
+  progress.phase = 'buyers enter';
+  await mapAtOnce(stage.plan.presses, 128, (press) => enter(scene, press));
+  progress.phase = 'all buyers have entered; the list closes soon';
+  const closed = await raffleWhen(scene, ({ digest }) => digest !== null);
+  progress.phase = 'the list is closed, and its digest is public; the draw waits';
+  const { seed, beacon, digest, drawnAt, pages } = await draw(scene, closed);
+  if (seed === null || digest === null || drawnAt === null) throw new Error('stopped');
+  progress.phase = 'drawn; winners pay, and unpaid units go to the next numbers';
+  const list = await readList(scene, pages ?? 0);
+  const numbers = raffleNumbers(
+    drawKey(seed, { digest, beacon }),
+    list.map(({ pseudonym }) => pseudonym),
+  );
+  const ranked = list
+    .map((entry) => ({ ...entry, number: numbers.get(entry.pseudonym)! }))
+    .toSorted((one, other) => one.number - other.number);
+  const queues = [...Map.groupBy(ranked, ({ itemId }) => itemId).values()];
+  const closeWhenSold = async (): Promise<void> => {
+    const isSold = ({ items }: Raffle): boolean => items.every(({ paid, units }) => paid === units);
+    const { state } = await raffleWhen(scene, (raffle) => raffle.state === 'OVER' || isSold(raffle));
+    if (state !== 'OVER') await staff.operator.move('closeSale', sale.id, 'ENDED');
+  };
+  await Promise.all([closeWhenSold(), ...queues.map((queue) => awaitTurns(scene, queue, purchases))]);
+  await purchases.end();
+  const promised = { seedHash, digest: closed.digest };
+  return { promised, seed, round: beacon?.round ?? null, drawnAtMs: Date.parse(drawnAt), ranked, entrants };
+}
+
+function raffleWhen({ stage, sale }: Scene, isReached: (raffle: Raffle) => boolean, withinMs?: number) {
+  const read = () => new Caller(stage).call('getRaffle', { path: { saleId: sale.id } });
+  return stage.pauses.poll(read, isReached, { everyMs, withinMs });
+}
+
+async function enter({ stage, sale, entrants }: Scene, press: Press): Promise<void> {
+  const dueAtMs = sale.opensAtMs + press.atMs;
+  if (dueAtMs > Date.now()) await stage.pauses.sleep(dueAtMs - Date.now());
+  const itemId = sale.items[press.items[0]!.item]!.id;
+  const buyer = new Caller(stage, stage.as(press.buyer));
+  const answer = await buyer.ask('enterRaffle', { path: { saleId: sale.id }, body: { itemId } });
+  stage.tally.attempts++;
+  stage.tally.recordLatency(Date.now() - dueAtMs);
+  if (answer.status === 200) return void entrants.set(String(answer.body.pseudonym), { press, itemId, number: null });
+  stage.tally.refuse(codeOf(answer));
+  const refusal = { word: codeOf(answer), sentAtMs: answer.sentAtMs, answeredAtMs: Date.now() };
+  stage.attemptOf(press, sale).exchanges.push(refusal);
+}
+
+/** Waits for the draw. On a platform without a beacon, an operator lets it go ahead. */
+async function draw(scene: Scene, { round }: Raffle): Promise<Raffle> {
+  const isDrawn = ({ drawnAt }: Raffle): boolean => drawnAt !== null;
+  const waited = await raffleWhen(scene, isDrawn, round ? Date.parse(round.at) + beaconMs - Date.now() : 0);
+  if (isDrawn(waited)) return waited;
+  const input = { path: { id: scene.sale.id }, body: { reason: 'This platform has no public beacon.' } };
+  const goAhead = () => scene.staff.operator.ask('drawRaffleWithoutBeacon', input);
+  // It is refused until the time of the round.
+  await scene.stage.pauses.poll(goAhead, ({ status }) => status !== 409, { everyMs: 1_000 });
+  return raffleWhen(scene, isDrawn);
+}
+
+async function readList({ stage, sale }: Scene, pages: number): Promise<ListedEntry[]> {
+  const list: ListedEntry[] = [];
+  for (let page = 1; page <= pages; page++) {
+    const { entries } = await new Caller(stage).call('getRaffleList', {
+      path: { saleId: sale.id, page: String(page) },
+    });
+    list.push(...entries.map(([pseudonym, itemId]) => ({ pseudonym, itemId })));
+  }
+  return list;
+}
+
+/**
+ * Virtual buyers get no mails. Instead, the one who is next for an item looks at the own entry, until it has won or the raffle is over.
+ * @param queue the entries for one item, by number
+ */
+async function awaitTurns({ stage, sale, entrants }: Scene, queue: ListedEntry[], purchases: Purchases): Promise<void> {
+  for (const entrant of queue.flatMap(({ pseudonym }) => entrants.get(pseudonym) ?? [])) {
+    const buyer = new Caller(stage, stage.as(entrant.press.buyer));
+    const read = () => buyer.call('getRaffleEntry', { path: { saleId: sale.id } });
+    const entry = await stage.pauses.poll(read, ({ state }) => state !== 'WAITING', { everyMs });
+    entrant.number = entry.number;
+    const rid = entry.reservationId;
+    if (rid === null) return;
+    const attempt = stage.attemptOf(entrant.press, sale);
+    attempt.exchanges.push({ word: 'ACCEPTED', rid, sentAtMs: Date.now(), answeredAtMs: Date.now() });
+    purchases.begin(attempt, rid);
+  }
+}
