@@ -1,0 +1,156 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { armFileOf, crashPoints } from '@floodgate/platform';
+import pg from 'pg';
+import { MailServer } from '../../apps/notification/src/support/mail.server.js';
+import { BeaconServer, testChain } from '../../apps/seckill/src/support/beacon.server.js';
+import { quickDraws } from '../../tools/local-platform/src/supervisor/services.js';
+import { crashDirOf } from '../../tools/local-platform/src/supervisor/test-platform.js';
+import { loadScenario, type Scenario } from '../../tools/scenario/src/plan/scenario-file.js';
+import { play } from '../../tools/scenario/src/play.js';
+import type { Report } from '../../tools/scenario/src/report/report.js';
+import { Api } from '../support/api.js';
+import { startBrowser } from '../support/browser.js';
+import { eventually } from '../support/eventually.js';
+import { startPlatform, type Platform } from '../support/platform.js';
+import { buttonOf, logIn, shows } from '../support/storefront.js';
+
+const entries = 100_000;
+const unitsBySize = { 40: 150, 41: 200, 42: 300, 43: 200, 44: 150 };
+const units = 1_000;
+/** All buyers enter as fast as the platform takes them. */
+const entriesSeconds = 200;
+/** Mails to so many losers are awaited. The others wait for their turn in the queue. */
+const mailedLosers = 2_000;
+/** After a crash, a mail that was being sent is sent again. This is the default of `SMTP_CONNECTIONS`. */
+const repeatedMailsMax = 5;
+const patiently = { timeoutMs: 900_000 };
+
+/** In the order of a raffle's steps. */
+const points = Object.keys(crashPoints).filter((point) => point.startsWith('raffle.'));
+
+describe('promise: the units of a large raffle go to the lowest numbers, although services die during the draw and the grants', () => {
+  let platform: Platform;
+  let beacon: BeaconServer;
+  let mail: MailServer;
+  let sql: pg.Client;
+  let report: Report;
+  beforeAll(async () => {
+    [beacon, mail] = await Promise.all([BeaconServer.start(), MailServer.start()]);
+    platform = await startPlatform({
+      serviceEnv: async (_urls, stateDir) => ({
+        order: { ...quickDraws, CRASH_DIR: crashDirOf(stateDir) },
+        seckill: { BEACON_URLS: beacon.url, BEACON_CHAIN: JSON.stringify(testChain) },
+        notification: {
+          ...{ SMTP_URL: mail.url, MAIL_FROM: 'shop@shop.example', BUYER_MAIL: '{accountId}@buyers.example' },
+          REMINDERS_PER_SECOND: '100',
+        },
+      }),
+    });
+    sql = new pg.Client({ connectionString: platform.run.postgres.url });
+    await sql.connect();
+  });
+  afterAll(async () => {
+    await sql?.end();
+    await platform?.stop();
+    await Promise.all([beacon?.stop(), mail?.stop()]);
+  });
+
+  const pidOf = (service: string): number => platform.run.services.find(({ name }) => name === service)!.pid;
+  const column = async (select: string): Promise<any[]> =>
+    (await sql.query({ text: select, rowMode: 'array' })).rows.map(([value]) => value);
+
+  /** Each new process of the order service finds the next crash point in the file, and deletes it. */
+  async function crashOrder(): Promise<void> {
+    const file = armFileOf(crashDirOf(platform.stateDir), 'order');
+    mkdirSync(path.dirname(file), { recursive: true });
+    for (const point of points) {
+      writeFileSync(file, point);
+      if (point === points[0]) process.kill(pidOf('order'), 'SIGUSR2');
+      await eventually(() => expect(existsSync(file)).toBe(false), patiently);
+    }
+  }
+
+  async function killAt(service: string, firstRow: string): Promise<void> {
+    await eventually(async () => expect(await column(`SELECT 1 FROM ${firstRow} LIMIT 1`)).toEqual([1]), patiently);
+    process.kill(pidOf(service), 'SIGKILL');
+  }
+
+  it(
+    'a fifth of the winners do not pay: all units are sold in the sequence of the public list, the audit is clean, and the export verifies',
+    async () => {
+      const { scenario, csv } = loadScenario('raffle');
+      const large: Scenario = {
+        ...scenario,
+        sale: { ...scenario.sale, entriesCloseAfterSeconds: entriesSeconds, paymentWindowSeconds: 60 },
+        stock: { rule: 'sizes', product: 'Trail Runner', picture: 'shoe-ember-side', price: 7_900, unitsBySize },
+        attempts: { rule: 'enter-raffle', buyers: entries, seconds: 1 },
+      };
+      const reportFile = path.join(platform.stateDir, 'report.json');
+      const lines: string[] = [];
+      const note = (line: string): void => void lines.push(line);
+      const options = { name: 'raffle', run: platform.run, reportFile, signal: new AbortController().signal, note };
+      await Promise.all([
+        play({ scenario: large, csv }, options),
+        crashOrder(),
+        killAt('seckill', 'orders.raffle WHERE closed_at IS NOT NULL'),
+        killAt('gateway', 'orders.orders'),
+        killAt('notification', 'notification.raffle_mail'),
+      ]).finally(() => console.log(lines.slice(-25).join('\n')));
+
+      report = JSON.parse(readFileSync(reportFile, 'utf8')) as Report;
+      const { raffle, findings } = report.details;
+      expect({ findings, verdict: report.verdict }).toEqual({ findings: [], verdict: 'clean' });
+      expect(report.units).toEqual({ quota: units, sold: units, available: 0 });
+      expect(raffle).toMatchObject({ entries, skipped: 0, round: beacon.asked.at(-1) });
+      expect(report.orders.released / raffle!.winners).toBeCloseTo(0.2, 1);
+      expect(raffle!.grantsSeconds).toBeLessThanOrEqual(60);
+      const passages = readFileSync(path.join(crashDirOf(platform.stateDir), 'passages.log'), 'utf8');
+      expect(passages.match(/\S+(?= \d+ killed)/g)).toEqual(points);
+    },
+    patiently.timeoutMs,
+  );
+
+  it('each winner gets one mail, and each loser has one about the end, which is sent or waits for its turn', async () => {
+    const accounts = (rows: string) => column(`SELECT account_id FROM ${rows} ORDER BY account_id COLLATE "C"`);
+    const winners = await accounts('orders.orders');
+    const losers = await accounts('orders.raffle_entry WHERE rid IS NULL');
+    expect(winners.length + losers.length).toBe(entries);
+    const mailed = (subject: string): string[] =>
+      mail.mails.filter(({ text }) => text.includes(`Subject: ${subject}`)).map(({ to }) => to[0]!.split('@')[0]!);
+    const inTime = { timeoutMs: 150_000 };
+    await eventually(() => expect(new Set(mailed('The raffle is over')).size).toBeGreaterThan(mailedLosers), inTime);
+    const queued = await accounts(
+      `notification.raffle_mail WHERE kind = 'raffle-over' AND state IN ('waiting', 'sent')`,
+    );
+    expect(queued.join() === losers.join()).toBe(true);
+
+    const [won, notYet, over] = [
+      mailed('You won the raffle'),
+      mailed('You have not won yet'),
+      mailed('The raffle is over'),
+    ];
+    expect([...new Set(won)].toSorted()).toEqual(winners);
+    expect(new Set(over).intersection(new Set(winners)).size).toBe(0);
+    expect(notYet.length).toBeGreaterThan(0);
+    const repeats = (all: string[]): number => all.length - new Set(all).size;
+    expect(repeats(won) + repeats(notYet)).toBeLessThanOrEqual(repeatedMailsMax);
+    expect(repeats(over)).toBe(0);
+  });
+
+  it("a loser's browser computes the same number from the whole list", async () => {
+    const [loser] = await column(`SELECT account_id FROM orders.raffle_entry WHERE number = ${entries / 2}`);
+    const browser = await startBrowser();
+    try {
+      const page = await (await logIn(browser, new Api(platform.run).buyer(loser))).newPage();
+      await page.goto(`${platform.run.gatewayUrl}/sale/${report.sale}`);
+      await shows(page, 'Not drawn this time');
+      await buttonOf(page, 'Check my result').click();
+      await shows(page, `your browser also gets number ${(entries / 2).toLocaleString('en-GB')}.`);
+      expect(await page.locator('.check').getAttribute('data-check')).toBe('passed');
+    } finally {
+      await browser.close();
+    }
+  });
+});
