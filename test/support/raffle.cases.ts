@@ -34,7 +34,8 @@ export function raffleCases(stage: () => RaffleStage): Record<'raffle show' | 'r
       await ended(2, `raffle draw ${id} --yes`);
       await ended(1, `${draw} --yes`, { roles: ['merchant'] });
       const patiently = { timeoutMs: 2 * entriesOpenMs };
-      await eventually(async () => expect(await out(`${draw} --yes`)).toContain('drawn without the beacon'), patiently);
+      expect(await eventually(() => out(`${draw} --yes`), patiently)).toMatch(/drawn without the beacon|has begun/);
+      await eventually(async () => expect(await out(`raffle show ${id}`)).toMatch(/^seed +[0-9a-f]{64}$/m));
       expect((await ended(1, `${draw} --yes`)).err).toContain('drawn already');
       await eventually(async () =>
         expect(await out(`tail ${id} --count 1`)).toMatch(/open 1 .* raffle with 2 entries: drawn without the beacon/),

@@ -11,7 +11,7 @@ const empty: Raffle = {
 
 it.each<[Partial<Raffle>, string]>([
   [{ state: 'CLOSED', round }, `waits for round 7 of the beacon, due at ${at}`],
-  [{ state: 'CLOSED' }, 'waits for the beacon, which has named no round'],
+  [{ state: 'CLOSED' }, 'takes no more entries, and waits for the closing of its list'],
   [{ state: 'DRAWN', round, drawnAt: at, beacon }, 'drawn with round 7 of the beacon'],
   [{ state: 'OVER', round, drawnAt: at }, 'over; drawn without the beacon, so nobody can prove that the draw was fair'],
   [{ state: 'OVER', round }, 'ended before the draw'],

@@ -10,7 +10,7 @@ export function raffleStatus(raffle: Raffle): string {
   if (state === 'CLOSED')
     return round
       ? `waits for round ${round.round} of the beacon, due at ${round.at}`
-      : 'waits for the beacon, which has named no round';
+      : 'takes no more entries, and waits for the closing of its list';
   if (drawnAt === null) return 'ended before the draw';
   const drawn = raffle.beacon
     ? `drawn with round ${raffle.beacon.round} of the beacon`
