@@ -11,7 +11,7 @@ export const sequenceMutants: readonly Mutant[] = [
         'nobody gets units while a lower number waits',
         'if (passed) report',
         'if (false) report',
-        'if a number is skipped',
+        'a number is skipped',
       ],
       [
         'sequence-ignores-ledger',
