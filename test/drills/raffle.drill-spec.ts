@@ -85,7 +85,7 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
         ...scenario,
         sale: { ...scenario.sale, entriesCloseAfterSeconds: entriesSeconds, paymentWindowSeconds: 60 },
         stock: { rule: 'sizes', product: 'Trail Runner', picture: 'shoe-ember-side', price: 7_900, unitsBySize },
-        attempts: { rule: 'enter-raffle', buyers: entries, seconds: 1 },
+        attempts: { rule: 'enter-raffle', buyers: entries, seconds: 1, beacon: true },
       };
       const reportFile = path.join(platform.stateDir, 'report.json');
       const lines: string[] = [];

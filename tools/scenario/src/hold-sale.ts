@@ -51,7 +51,8 @@ export async function holdSale(
   note(
     `sale ${sale.id}: ${sale.items.length} items, ${sale.items.reduce((sum, item) => sum + item.quota, 0)} units; approved and armed, opens at ${new Date(sale.opensAtMs).toISOString()}`,
   );
-  const isRaffle = scenario.attempts.rule === 'enter-raffle';
+  const rule = scenario.attempts;
+  const isRaffle = rule.rule === 'enter-raffle';
   if (visitors) {
     const page = (id: string): string => `${stage.run.gatewayUrl}/sale/${id}`;
     note(`${isRaffle ? 'enter it, and check your result' : 'watch it, and buy in it'}: ${page(sale.id)}`);
@@ -62,8 +63,8 @@ export async function holdSale(
   progress.queueDepth = () => depth.current;
   const siege = besiege?.({ stage, sale, entry });
   try {
-    const line = scenario.attempts.rule === 'wait-in-line' ? await playLine({ stage, sale }, progress) : undefined;
-    const draw = isRaffle ? await playRaffle({ stage, sale, staff }, progress) : undefined;
+    const line = rule.rule === 'wait-in-line' ? await playLine({ stage, sale }, progress) : undefined;
+    const draw = isRaffle ? await playRaffle({ stage, sale, staff, hasBeacon: rule.beacon }, progress) : undefined;
     if (!line && !draw) await playRush({ stage, sale, entry }, progress);
     await siege?.end();
     progress.phase = 'all buyers have finished; waiting until no messages are under way';

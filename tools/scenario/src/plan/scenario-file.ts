@@ -102,7 +102,13 @@ const attemptsSchema = z.discriminatedUnion('rule', [
     secondDeviceShare: share,
   }),
   /** Every buyer enters a raffle for one item, within `seconds` from the opening. The sale needs `entriesCloseAfterSeconds`. */
-  z.strictObject({ rule: z.literal('enter-raffle'), buyers: z.int().min(1), seconds: positive }),
+  z.strictObject({
+    rule: z.literal('enter-raffle'),
+    buyers: z.int().min(1),
+    seconds: positive,
+    /** Whether the platform has a beacon. Otherwise an operator lets the draw go ahead. */
+    beacon: z.boolean(),
+  }),
 ]);
 
 const switches = z.record(z.string(), z.union([z.boolean(), z.number()]));

@@ -18,13 +18,12 @@ interface Scene {
   stage: Stage;
   sale: StagedSale;
   staff: Staff;
+  hasBeacon: boolean;
   /** The virtual buyers who have entered, by pseudonym. */
   entrants: Map<string, { press: Press; itemId: string; number: number | null }>;
 }
 
 const everyMs = 300;
-/** A beacon whose round is this late will not publish it. */
-const beaconMs = 60_000;
 
 /** Plays buyers who enter a raffle, and pay if they win. Resolves when all units are paid and the raffle is over. */
 export async function playRaffle(setting: Omit<Scene, 'entrants'>, progress: Progress): Promise<SeenDraw> {
@@ -38,10 +37,12 @@ export async function playRaffle(setting: Omit<Scene, 'entrants'>, progress: Pro
   progress.phase = 'buyers enter';
   await mapAtOnce(stage.plan.presses, 128, (press) => enter(scene, press));
   progress.phase = 'all buyers have entered; the list closes soon';
-  const closed = await raffleWhen(scene, ({ digest }) => digest !== null);
-  progress.phase = 'the list is closed, and its digest is public; the draw waits';
-  const { seed, beacon, digest, drawnAt, pages } = await draw(scene, closed);
-  if (seed === null || digest === null || drawnAt === null) throw new Error('stopped');
+  const closed = await raffleWhen(scene, ({ digest, state }) => digest !== null || state === 'OVER');
+  progress.phase = `the list is closed; ${scene.hasBeacon ? 'the draw waits for the beacon' : 'there is no beacon, so an operator lets the draw go ahead'}`;
+  if (!scene.hasBeacon) await goAhead(scene);
+  const drawn = await raffleWhen(scene, ({ state }) => state === 'DRAWN' || state === 'OVER');
+  const { seed, beacon, digest, drawnAt, pages } = drawn;
+  if (seed === null || digest === null || drawnAt === null) throw new Error('the raffle was not drawn');
   progress.phase = 'drawn; winners pay, and unpaid units go to the next numbers';
   const list = await readList(scene, pages ?? 0);
   const numbers = raffleNumbers(
@@ -63,9 +64,9 @@ export async function playRaffle(setting: Omit<Scene, 'entrants'>, progress: Pro
   return { promised, seed, round: beacon?.round ?? null, drawnAtMs: Date.parse(drawnAt), ranked, entrants };
 }
 
-function raffleWhen({ stage, sale }: Scene, isReached: (raffle: Raffle) => boolean, withinMs?: number) {
+function raffleWhen({ stage, sale }: Scene, isReached: (raffle: Raffle) => boolean) {
   const read = () => new Caller(stage).call('getRaffle', { path: { saleId: sale.id } });
-  return stage.pauses.poll(read, isReached, { everyMs, withinMs });
+  return stage.pauses.poll(read, isReached, { everyMs });
 }
 
 async function enter({ stage, sale, entrants }: Scene, press: Press): Promise<void> {
@@ -82,16 +83,11 @@ async function enter({ stage, sale, entrants }: Scene, press: Press): Promise<vo
   stage.attemptOf(press, sale).exchanges.push(refusal);
 }
 
-/** Waits for the draw. On a platform without a beacon, an operator lets it go ahead. */
-async function draw(scene: Scene, { round }: Raffle): Promise<Raffle> {
-  const isDrawn = ({ drawnAt }: Raffle): boolean => drawnAt !== null;
-  const waited = await raffleWhen(scene, isDrawn, round ? Date.parse(round.at) + beaconMs - Date.now() : 0);
-  if (isDrawn(waited)) return waited;
-  const input = { path: { id: scene.sale.id }, body: { reason: 'This platform has no public beacon.' } };
-  const goAhead = () => scene.staff.operator.ask('drawRaffleWithoutBeacon', input);
-  // It is refused until the time of the round.
-  await scene.stage.pauses.poll(goAhead, ({ status }) => status !== 409, { everyMs: 1_000 });
-  return raffleWhen(scene, isDrawn);
+/** An operator lets the draw go ahead. That is refused until the time of the round. */
+async function goAhead({ stage, sale, staff }: Scene): Promise<void> {
+  const input = { path: { id: sale.id }, body: { reason: 'This platform has no public beacon.' } };
+  const ask = () => staff.operator.ask('drawRaffleWithoutBeacon', input);
+  await stage.pauses.poll(ask, ({ body }) => body.reason !== 'round-not-due', { everyMs });
 }
 
 async function readList({ stage, sale }: Scene, pages: number): Promise<ListedEntry[]> {

@@ -24,7 +24,7 @@ export function raffleReport(raffle: SeenRaffle, items: readonly CheckedItem[]):
   return {
     entries: raffle.ranked.length,
     round: raffle.round,
-    grantsSeconds: Math.round((grantedAtMs - raffle.drawnAtMs) / 100) / 10,
+    grantsSeconds: Math.ceil((grantedAtMs - raffle.drawnAtMs) / 100) / 10,
     winners,
     skipped: turns.flat().length - winners,
     verifier: raffle.verifier,
