@@ -44,4 +44,12 @@ export const walkMutants: readonly Mutant[] = [
     replace: 'move.causeId !== null ||',
     test,
   },
+  {
+    name: 'walk-highest-number-wins',
+    guard: 'each free unit of a raffle goes to the lowest waiting number',
+    file: 'apps/order/src/purchase/raffle/grant-units.ts',
+    find: 'ORDER BY e.number LIMIT',
+    replace: 'ORDER BY e.number DESC LIMIT',
+    test,
+  },
 ];

@@ -98,6 +98,21 @@ export interface Wish {
   isWaiting: boolean;
 }
 
+/** An entry in a raffle. */
+export interface Entry {
+  readonly name: string;
+  /** A mail address in lower case, without a tag. */
+  readonly mailbox: string;
+  /** The spelling that has entered last, with its pseudonym and its choice. */
+  buyer: string;
+  pseudonym: string;
+  product: Product;
+  /** Null before the draw, and if it is deleted. */
+  number: number | null;
+  /** It was taken back or blocked if it is `deleted`, or `out` of the closed list. */
+  state: 'waiting' | 'won' | 'deleted' | 'out';
+}
+
 /** A partner's order for which vouchers are held. */
 export interface PreOrder {
   readonly name: string;
@@ -112,6 +127,9 @@ export interface Books {
   readonly orders: Order[];
   readonly wishes: Wish[];
   readonly preOrders: PreOrder[];
+  /** Whether the list of the raffle is open, closed or drawn. Null in a race. */
+  raffle: 'open' | 'closed' | 'drawn' | null;
+  readonly entries: Entry[];
 }
 
 export const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);

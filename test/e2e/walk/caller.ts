@@ -25,7 +25,7 @@ export interface Request {
   query?: Record<string, string>;
   /** A string is sent as CSV. */
   body?: unknown;
-  /** The act sends it to be refused, so 400 is no fault. */
+  /** The act sends it to be refused, so 400 and 403 are no faults. */
   isInvalid?: boolean;
 }
 
@@ -98,7 +98,7 @@ export class Caller {
       awaited(body.code !== 'SALE_PAUSED', rule, detail);
       const isAccepted = status < 300;
       demand(
-        isAccepted || [404, 409, 425].includes(status) || (status === 400 && request.isInvalid === true),
+        isAccepted || [404, 409, 425].includes(status) || ([400, 403].includes(status) && request.isInvalid === true),
         rule,
         detail,
       );

@@ -3,6 +3,7 @@ import { cancel, deleteWish, giveRecipient, lookAtWish } from './acts/buyer.acts
 import { codesOf, collectAgain, hasGoodsToShip, redeem, ship } from './acts/delivery.acts.js';
 import { returnMoney } from './acts/money.acts.js';
 import { cancelPreOrder, returnAll } from './acts/partner.acts.js';
+import { takeEntryBack } from './acts/raffle.acts.js';
 import { finishRefusedRefunds } from './acts/refusal.acts.js';
 import { passesUnitsOn, uploadAgain, vouchers } from './acts/sale.acts.js';
 import { isOver, takesOwnMoney } from './books.js';
@@ -20,6 +21,7 @@ import {
 import { freeOf, hasEnded, payerOf, usable } from './fate.js';
 import { compareAudit, compareProof } from './proofs.js';
 import { handOver, payOnline, reserve, type Scene } from './purchase.js';
+import { compareEntries, serveEntries, waitingEntries } from './raffle.js';
 import { compareTax } from './tax.js';
 import { awaited, demand, Fault } from './waiting.js';
 import type { World } from './world.js';
@@ -30,6 +32,7 @@ type Phase = (scene: Scene, story: string[]) => Promise<void>;
 export const closingPhases: readonly Phase[] = [
   finishRefusedRefunds,
   serveWishes,
+  serveEntries,
   endOpenOrders,
   settleMoney,
   compareOrders,
@@ -45,6 +48,7 @@ export const closingPhases: readonly Phase[] = [
   compareOrders,
   compareLists,
   compareEvents,
+  compareEntries,
 ];
 
 /** An audit has no verdict while messages of any sale are under way, so these wait until all walks have ended. */
@@ -89,6 +93,7 @@ async function serveWishes(scene: Scene): Promise<void> {
 async function endOpenOrders(scene: Scene): Promise<void> {
   const { wishes, preOrders, orders } = scene.books;
   for (const wish of wishes) if (wish.isWaiting) await deleteWish(scene, wish);
+  if (openSessions(scene).length > 0) for (const entry of waitingEntries(scene)) await takeEntryBack(scene, entry);
   for (const preOrder of preOrders) if (preOrder.isOpen) await cancelPreOrder(scene, preOrder);
   for (const order of orders) if (order.state === 'unpaid') await cancel(scene, order, 'buyer');
 }
@@ -111,7 +116,7 @@ async function uploadCodesAgain(scene: Scene): Promise<void> {
 /** New buyers buy until nothing is left. They must get all units that are free by the books, and no other. */
 async function sellTheRest(scene: Scene, story: string[]): Promise<void> {
   const { caller, cast, books } = scene;
-  const selling = openSessions(scene);
+  const selling = books.raffle ? [] : openSessions(scene);
   for (const session of selling) {
     const { items } = await caller.read(cast.auditor, 'auditSale', { at: [session.id] });
     for (const [product, itemId] of session.itemIds) {

@@ -33,6 +33,7 @@ const choices = {
   /** Where buyers pay. `in turn`: each order has the next provider. */
   provider: ['in turn', 'in turn', ...realProviders],
   unpaidReservations: [null, 1, 2],
+  mode: ['race', 'race', 'race', 'race', 'lottery'],
 } as const;
 
 export type Features = { readonly [Name in keyof typeof choices]: (typeof choices)[Name][number] };
@@ -65,13 +66,18 @@ export const anyFeatures = fc
   .record(
     Object.fromEntries(Object.entries(choices).map(([name, values]) => [name, fc.constantFrom<unknown>(...values)])),
   )
-  .map((drawn) => allowed(drawn as Features));
+  .map((drawn) => allowed(allowedInMode(drawn as Features)));
 
 /** Names the products, and the features that are not the plain ones. */
 export function describeFeatures({ products, units, ...others }: Features): string {
   const special = Object.entries(others).filter(([name, value]) => value !== plainFeatures[name as keyof Features]);
   return [`${units} units of ${products.join(', ')}`, ...special.map((feature) => feature.join(': '))].join('; ');
 }
+
+const allowedInMode = (features: Features): Features =>
+  features.mode === 'race'
+    ? features
+    : { ...features, sessions: 'one', returns: 'line', latePayment: 'refund', unpaidReservations: null };
 
 function allowed(features: Features): Features {
   const hasVouchers = features.products.some((name) => catalogue[name].kind === 'voucher');

@@ -27,6 +27,11 @@ const onTwoDevices = (habit: string, die = 0): ScriptedAct[] => [
   [`the buyer opens % on a computer and a phone, and ${habit}`, /paid$/, die],
 ];
 
+const winners = (count: number): ScriptedAct => [
+  'the entrants of % wait until no unit is free',
+  new RegExp(`^${count} have won$`),
+];
+
 /** Reaches each situation of situations.ts with one provider. */
 const moneyAt = (provider: RealProvider): Script => ({
   name: `money at ${provider}`,
@@ -100,6 +105,30 @@ export const scripts: readonly Script[] = [
       buy('1 lamp, 1 ticket'),
       buy('1 lamp, 1 ticket'),
       ['the merchant ships %', /^shipped$/],
+      ['an operator withdraws %', /^done$/],
+    ],
+  },
+  {
+    name: 'a raffle',
+    features: { mode: 'lottery', products: ['ticket'], units: 2, partner: true },
+    acts: [
+      ['more buyers enter % than it has units', /^6 entries$/],
+      ['more buyers enter % than it has units', /^6 entries$/],
+      ['the buyer takes % back', /deleted$/, 1],
+      ['an operator blocks a spelling of %, and lifts the block', /deleted$/, 2],
+      ['the buyer enters again, with another spelling and any product, and so changes %', /^ticket$/, 2],
+      ['the time to enter % is over', /closed$/],
+      ['the buyer takes % back', /out$/],
+      ['an operator lets the draw of % go ahead', /^done$/],
+      ['an operator blocks a spelling of %, and lifts the block', /out$/, 1],
+      ['the buyer or the support cancels %', /released/],
+      winners(3),
+      ['the buyer pays %', /paid$/],
+      refundAll,
+      ['an operator changes the stock of %', /^1 ticket, done$/],
+      ['a buyer tries to get past the draw of %', /403.*409.*409/],
+      ['the partner sells a %', /^FAILED/],
+      winners(5),
       ['an operator withdraws %', /^done$/],
     ],
   },

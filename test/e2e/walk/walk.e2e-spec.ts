@@ -26,7 +26,7 @@ describe('promise: whatever people do, no unit is sold twice, and every cent is 
     platform = await startPlatform({
       secondSandbox: true,
       wallets: true,
-      serviceEnv: () => Promise.resolve({ order }),
+      serviceEnv: () => Promise.resolve({ order: { ...order, RAFFLE_ROUND_DELAY_SECONDS: '1' } }),
       retryDelaysMs: [kills ? 10_000 : 1_000],
       privateServers: kills ? ['rabbitmq'] : [],
     });

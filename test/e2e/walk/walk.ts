@@ -1,9 +1,11 @@
 import fc from 'fast-check';
 import type { Act, Subject } from './acts/act.js';
 import { acts } from './acts/acts.js';
+import { raffleActs } from './acts/raffle.acts.js';
 import { Caller, type Repetition, type Stage } from './caller.js';
 import { closingPhases, provingPhases, runPhases } from './ending.js';
 import { anyFeatures, describeFeatures, plainFeatures, type Features } from './features.js';
+import { learnWinners } from './raffle.js';
 import type { Script, ScriptedAct } from './scripts.js';
 import type { Reached } from './situations.js';
 import { demand, Fault } from './waiting.js';
@@ -70,6 +72,7 @@ class Step implements fc.AsyncCommand<World, Run> {
     });
     story.push(lines.join('\n    at the same moment '));
     for (const result of results) if (result.status === 'rejected') throw result.reason;
+    await learnWinners({ ...world, caller: new Caller(stage) });
   }
 
   /** The second act. Acts on the same subject come first, because they race. */
@@ -83,11 +86,15 @@ class Step implements fc.AsyncCommand<World, Run> {
   }
 }
 
-/** An act of a script. It is never skipped, and its result must be the one that the script is about. */
-function scriptedStep([does, result, die = 0]: ScriptedAct): fc.AsyncCommand<World, Run> {
+function actThat(does: string): Act {
   const act = acts.find((one) => one.does === does);
   if (!act) throw new Error(`no act has the words "${does}"`);
-  const step = new Step({ act, subjectDie: 0, die }, 'once', []);
+  return act;
+}
+
+/** An act of a script. It is never skipped, and its result must be the one that the script is about. */
+function scriptedStep([does, result, die = 0]: ScriptedAct): fc.AsyncCommand<World, Run> {
+  const step = new Step({ act: actThat(does), subjectDie: 0, die }, 'once', []);
   return {
     check: () => true,
     async run(world, run) {
@@ -110,20 +117,49 @@ function subjectOf(world: World, { act, subjectDie }: Draw): Subject {
   return subjects.at(-1 - (Math.max(0, subjectDie - 5) % subjects.length))!;
 }
 
-const anyDraw = fc.record({
-  act: fc.oneof(...acts.map((act) => ({ weight: act.weight * 10, arbitrary: fc.constant(act) }))),
-  subjectDie: fc.nat(17),
-  die: fc.nat(59),
-});
 const anyRepetition = fc.constantFrom<Repetition>('once', 'once', 'once', 'once', 'twice', 'twice at once');
-const anyOthers = fc.option(fc.array(anyDraw, { minLength: 4, maxLength: 4 }), { freq: 2, nil: [] });
-const anyStep = fc.tuple(anyDraw, anyRepetition, anyOthers).map((parts) => new Step(...parts));
+
+function stepOf(anyAct: fc.Arbitrary<Act>): fc.Arbitrary<Step> {
+  const anyDraw = fc.record({ act: anyAct, subjectDie: fc.nat(17), die: fc.nat(59) });
+  const anyOthers = fc.option(fc.array(anyDraw, { minLength: 4, maxLength: 4 }), { freq: 2, nil: [] });
+  return fc.tuple(anyDraw, anyRepetition, anyOthers).map((parts) => new Step(...parts));
+}
+
+const anyStep = stepOf(fc.oneof(...acts.map((act) => ({ weight: act.weight * 10, arbitrary: fc.constant(act) }))));
+const stepsOf = (minLength: number, maxLength: number, ...some: Act[]): fc.Arbitrary<Step[]> =>
+  fc.array(stepOf(fc.constantFrom(...some)), { minLength, maxLength });
+
+/** Most acts need orders, so a walk of a raffle first goes through its stages, and some winners pay. */
+function anyRaffleStart(): fc.Arbitrary<Step[]> {
+  const { enter, change, takeBack, block, bypass, close, draw } = raffleActs;
+  const stock = actThat('an operator changes the stock of %');
+  return fc
+    .tuple(
+      stepsOf(1, 1, enter),
+      stepsOf(0, 5, change, change, takeBack, block, bypass, stock),
+      stepsOf(1, 1, close),
+      stepsOf(0, 2, takeBack, block, bypass, stock),
+      stepsOf(1, 1, draw),
+      stepsOf(
+        1,
+        5,
+        actThat('the buyer pays %'),
+        actThat('the buyer or the support cancels %'),
+        actThat('the buyer pays %'),
+      ),
+    )
+    .map((stages) => stages.flat());
+}
 
 /** A new one for each walk, because the arbitrary of commands stores which steps were played. */
 export const anyPlan = (): fc.Arbitrary<Plan> =>
   fc
-    .tuple(fc.commands<World, Run, false>([anyStep], { maxCommands: stepsMax, size: 'max' }), anyFeatures)
-    .map(([steps, features]) => [features, steps] as const);
+    .tuple(
+      fc.commands<World, Run, false>([anyStep], { maxCommands: stepsMax, size: 'max' }),
+      anyFeatures,
+      anyRaffleStart(),
+    )
+    .map(([steps, features, start]) => [features, features.mode === 'race' ? steps : [...start, ...steps]] as const);
 
 /** Opens a sale, plays the steps, and compares the books with the platform, except with audit and verifier. */
 export async function walk(stage: Stage, [features, steps]: Plan): Promise<Outcome> {

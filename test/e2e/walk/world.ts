@@ -19,6 +19,7 @@ export interface World {
   readonly books: Books;
   readonly dashboards: Dashboards;
   readonly stripe: StripeAccount;
+  readonly postgresUrl: string;
   readonly reached: Reached[];
 }
 
@@ -49,9 +50,11 @@ export async function openWorld(stage: Stage, features: Features, reached: Reach
     ...{ units: 0, codes: [], resellsCodes: false },
   }));
   const sessions: Session[] = [];
-  const books = { products, sessions, orders: [], wishes: [], preOrders: [] };
+  const raffle = features.mode === 'lottery' ? 'open' : null;
+  const books: Books = { products, sessions, orders: [], wishes: [], preOrders: [], raffle, entries: [] };
   const { platform, stripe } = stage;
-  const world = { name, features, cast, books, dashboards: new Dashboards(platform, stripe), stripe, reached };
+  const [dashboards, postgresUrl] = [new Dashboards(platform, stripe), platform.run.postgres.url];
+  const world = { name, features, cast, books, dashboards, stripe, postgresUrl, reached };
   const caller = new Caller({ ...stage, patienceMs: openingPatienceMs });
 
   if (features.terms)
@@ -93,7 +96,7 @@ export function uploadCodes(
 
 async function draft(caller: Caller, world: World, opensAtMs: number): Promise<Session> {
   const { name, features, cast, books } = world;
-  const { units, payment, returns, latePayment, afterDecline, recipient, codes, unpaidReservations } = features;
+  const { mode, units, payment, returns, latePayment, afterDecline, recipient, codes, unpaidReservations } = features;
   const waveUnits = features.waves && books.sessions.length === 0 ? 1 : 0;
   const waves = [
     { at: timeOf(opensAtMs), units: units - waveUnits },
@@ -112,10 +115,11 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
     ...(features.tax && { taxRate: shippingTaxRate }),
   };
   const body = {
-    ...{ title: 'Walk', merchantId: name, mode: 'race', limits: { unpaidReservations }, challenge: 'none', items },
+    ...{ title: 'Walk', merchantId: name, mode, limits: { unpaidReservations }, challenge: 'none', items },
     ...{ opensAt: timeOf(opensAtMs), closesAt: timeOf(opensAtMs + hourMs), paymentWindowSeconds: 1_800 },
     ...{ payment, returns, latePayment, afterDecline, recipient, shipping },
     ...(payment === 'at-pickup' && { collectBy: timeOf(opensAtMs + 2 * hourMs) }),
+    ...(mode === 'lottery' && { entriesCloseAt: timeOf(opensAtMs + hourMs / 2) }),
     ...(codes === 'all' && { codes }),
   };
   const sale = await caller.must(cast.merchant, 'createSale', { body });

@@ -6,6 +6,7 @@ import { deviceActs } from './device.acts.js';
 import { hoarderActs } from './hoarder.acts.js';
 import { moneyActs } from './money.acts.js';
 import { partnerActs } from './partner.acts.js';
+import { raffleActs } from './raffle.acts.js';
 import { refusalActs } from './refusal.acts.js';
 import { saleActs } from './sale.acts.js';
 import { shippingActs } from './shipping.acts.js';
@@ -23,6 +24,7 @@ export const acts: readonly Act[] = [
   ...hoarderActs,
   ...shippingActs,
   ...counterActs,
+  ...Object.values(raffleActs),
 ];
 
 /** The operations that change something, and are no act, by the reason. */
@@ -43,8 +45,11 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     'recallActivity',
   ],
   'it decides who may buy, and moves no unit and no money': [
-    ...['joinAudience', 'createChallenge', 'importAudience', 'addAudienceCodes'],
-    ...['blockAccount', 'unblockAccount', 'removePartner'],
+    'joinAudience',
+    'createChallenge',
+    'importAudience',
+    'addAudienceCodes',
+    'removePartner',
   ],
   'it decides who may call the API, and moves no unit and no money': [
     'createApiKey',

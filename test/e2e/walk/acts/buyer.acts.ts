@@ -17,7 +17,8 @@ import { act, openSessions, orders, pick } from './act.js';
 
 export const payable = orders(({ state }, { features }) => state === 'unpaid' && features.payment === 'online');
 const waitingWishes = ({ books }: World): Wish[] => books.wishes.filter(({ isWaiting }) => isWaiting);
-const withUnits = (world: World): Session[] => (inStock(world).length > 0 ? openSessions(world) : []);
+const withUnits = (world: World): Session[] =>
+  !world.books.raffle && inStock(world).length > 0 ? openSessions(world) : [];
 
 export const buyerActs = [
   act({

@@ -11,6 +11,8 @@ const offers = ({ features, books }: World): Product[] =>
   features.partner ? books.products.filter(({ name }) => name === 'ticket') : [];
 const preOrders = ({ books }: World): PreOrder[] => books.preOrders.filter(({ isOpen }) => isOpen);
 
+const noSaleInRaffle = 'a partner sells no unit of a raffle';
+
 export const partnerActs = [
   act({
     does: 'the partner sells a %',
@@ -28,7 +30,8 @@ export const partnerActs = [
       const preOrder = { name: newId(), product, quantity: 1, isOpen: true };
       const request = { at: [name, preOrder.name], body: { skuId: product.skuId, quantity: 1 } };
       const { state } = await caller.must(cast.partner, 'preOrderForPartner', request);
-      books.preOrders.push(preOrder);
+      demand(!books.raffle || state === 'REFUSED', noSaleInRaffle, state);
+      if (!books.raffle) books.preOrders.push(preOrder);
       return `${preOrder.name}, ${state}`;
     },
   }),
@@ -91,6 +94,7 @@ async function issue(scene: Scene, wanted: PreOrder): Promise<string> {
     awaited(result.state !== 'ISSUING', "a partner's order gets its result", wanted.name);
     return result;
   });
+  demand(!scene.books.raffle || state === 'FAILED', noSaleInRaffle, state);
   wanted.isOpen = false;
   if (state === 'FAILED' && scene.features.codes === 'few') await returnFailed(scene, wanted);
   if (state !== 'ISSUED') return `${state} (${reason})`;

@@ -1,0 +1,172 @@
+import pg from 'pg';
+import type { Entry, Product, Session } from '../books.js';
+import { asBuyer, newBuyer, outcomeOf, type Scene } from '../purchase.js';
+import { learnExit, numberEntries, raffleId, serveEntries, waitingEntries } from '../raffle.js';
+import { awaited, demand } from '../waiting.js';
+import type { World } from '../world.js';
+import { act, openSessions, pick } from './act.js';
+
+const raffles = (world: World): Session[] => (world.books.raffle ? openSessions(world) : []);
+const inStage = (stage: World['books']['raffle']) => (world: World) =>
+  world.books.raffle === stage ? raffles(world) : [];
+const running = (world: World): Entry[] => (raffles(world).length > 0 ? waitingEntries(world) : []);
+
+/** Another way to write the address of an entry. */
+const spelling = ({ mailbox }: Entry, die: number): string =>
+  pick([mailbox, mailbox.toUpperCase(), mailbox.replace('@', `+${die}@`)], die);
+
+/** The acts with the weight 0 are not drawn among the others. Each walk of a raffle begins with them: see walk.ts. */
+export const raffleActs = {
+  enter: act({
+    does: 'more buyers enter % than it has units',
+    weight: 0,
+    sends: ['enterRaffle'],
+    on: inStage('open'),
+    async play(scene) {
+      const wanted = scene.books.products.flatMap((product) =>
+        Array.from({ length: product.units + 4 }, () => product),
+      );
+      await Promise.all(wanted.map((product) => enter(scene, product)));
+      return `${wanted.length} entries`;
+    },
+    isAlone: true,
+  }),
+  change: act({
+    does: 'the buyer enters again, with another spelling and any product, and so changes %',
+    weight: 0,
+    sends: ['enterRaffle'],
+    on: (world) => (world.books.raffle === 'open' ? running(world) : []),
+    async play(scene, entry, die) {
+      const [buyer, product] = [spelling(entry, die), pick(scene.books.products, Math.floor(die / 3))];
+      const { pseudonym } = await scene.caller.must(asBuyer(buyer), 'enterRaffle', requestFor(scene, product));
+      Object.assign(entry, { buyer, product, pseudonym });
+      return product.name;
+    },
+    isAlone: true,
+  }),
+  takeBack: act({
+    does: 'the buyer takes % back',
+    weight: 2,
+    sends: ['withdrawRaffleEntry'],
+    on: running,
+    play: takeEntryBack,
+  }),
+  block: act({
+    does: 'an operator blocks a spelling of %, and lifts the block',
+    weight: 1,
+    sends: ['blockAccount', 'unblockAccount'],
+    on: running,
+    async play(scene, entry, die) {
+      const { caller, cast } = scene;
+      const at = [spelling(entry, die)];
+      await caller.must(cast.operator, 'blockAccount', { at, body: { reason: 'Walk' } });
+      const outcome = await learnExit(scene, entry);
+      await caller.send(cast.operator, 'unblockAccount', { at });
+      return outcome;
+    },
+  }),
+  close: act({
+    does: 'the time to enter % is over',
+    weight: 0,
+    sends: ['updateSale'],
+    on: inStage('open'),
+    play: closeEntries,
+    isAlone: true,
+  }),
+  draw: act({
+    does: 'an operator lets the draw of % go ahead',
+    weight: 0,
+    sends: ['drawRaffleWithoutBeacon'],
+    on: inStage('closed'),
+    async play(scene) {
+      const { caller, cast, books } = scene;
+      const at = raffleId(scene);
+      await caller.until(async () => {
+        const { body } = await caller.send(cast.operator, 'drawRaffleWithoutBeacon', { at, body: { reason: 'Walk' } });
+        const raffle = await caller.read(cast.merchant, 'getAdminRaffle', { at });
+        awaited(raffle.state === 'DRAWN', 'an operator can let a draw go ahead', body.detail ?? raffle.state);
+        numberEntries(scene, raffle);
+        // The next acts need the orders of the first winners.
+        const isServed = ({ units, entries, lastNumber }: any) => lastNumber !== null || units === 0 || entries === 0;
+        awaited(raffle.items.some(isServed), 'the draw gives out units', JSON.stringify(raffle.items));
+      });
+      books.raffle = 'drawn';
+      return 'done';
+    },
+    isAlone: true,
+  }),
+  // Only for scripts: in other walks, a unit may wait for its wave, or for a refund that nobody has made yet.
+  wait: act({
+    does: 'the entrants of % wait until no unit is free',
+    weight: 0,
+    sends: [],
+    on: inStage('drawn'),
+    async play(scene) {
+      await scene.caller.until(() => serveEntries(scene));
+      return `${scene.books.orders.length} have won`;
+    },
+    isAlone: true,
+  }),
+  bypass: act({
+    does: 'a buyer tries to get past the draw of %',
+    weight: 1,
+    sends: ['createEntryToken', 'createReservation', 'createWish', 'enterRaffle'],
+    on: raffles,
+    play: (scene, _session, die) => bypass(scene, pick(scene.books.products, die)),
+  }),
+};
+
+export async function takeEntryBack(scene: Scene, entry: Entry, die = 0): Promise<string> {
+  await scene.caller.send(asBuyer(spelling(entry, die)), 'withdrawRaffleEntry', { at: raffleId(scene) });
+  return learnExit(scene, entry);
+}
+
+const requestFor = (world: World, product: Product) => ({
+  at: raffleId(world),
+  body: { itemId: world.books.sessions[0]!.itemIds.get(product) },
+});
+
+async function enter(scene: Scene, product: Product): Promise<void> {
+  const mailbox = `${newBuyer(scene).slice(0, 30)}@walk.example`;
+  const { pseudonym } = await scene.caller.must(asBuyer(mailbox), 'enterRaffle', requestFor(scene, product));
+  const name = `entry ${scene.books.entries.length + 1}`;
+  scene.books.entries.push({ name, mailbox, buyer: mailbox, pseudonym, product, number: null, state: 'waiting' });
+}
+
+async function bypass(scene: Scene, product: Product): Promise<string> {
+  const { caller, books } = scene;
+  const [buyer, { at, body }] = [asBuyer(newBuyer(scene)), requestFor(scene, product)];
+  const { token: entryToken } = await caller.must(buyer, 'createEntryToken', { at, body: { join: true } });
+  const items = [{ ...body, quantity: 1 }];
+  const answers = [
+    await caller.send(buyer, 'createReservation', { at, body: { entryToken, items }, isInvalid: true }),
+    await caller.send(buyer, 'createWish', { at, body: { items } }),
+    ...(books.raffle === 'open' ? [] : [await caller.send(buyer, 'enterRaffle', { at, body })]),
+  ];
+  const outcomes = answers.map(outcomeOf).join(', ');
+  demand(!answers.some(({ isAccepted }) => isAccepted), 'only the draw gives out the units of a raffle', outcomes);
+  return outcomes;
+}
+
+/**
+ * No request can move this time after the opening, and a fixed one would make a walk slow or depend on the machine's speed. So it is moved
+ * in the database of promotion, and the next change of the sale brings it to the other services.
+ */
+async function closeEntries(scene: Scene, { id }: Session): Promise<string> {
+  const { caller, cast, books, postgresUrl } = scene;
+  const sql = new pg.Client({ connectionString: postgresUrl });
+  await sql.connect();
+  await sql
+    .query('UPDATE promotion.sale SET more_terms = more_terms || $2 WHERE id = $1', [
+      id,
+      { entriesCloseAtMs: Date.now() + 1 },
+    ])
+    .finally(() => sql.end());
+  await caller.must(cast.merchant, 'updateSale', { at: [id], body: { description: 'The list is closed.' } });
+  await caller.until(async () => {
+    const { digest, state } = await caller.read(cast.merchant, 'getAdminRaffle', { at: [id] });
+    awaited(digest !== null, 'the list of a raffle is closed at its time', state);
+  });
+  books.raffle = 'closed';
+  return 'the list is closed';
+}

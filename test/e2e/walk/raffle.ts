@@ -1,0 +1,101 @@
+import { hash } from 'node:crypto';
+import { isOver, type Entry } from './books.js';
+import { same } from './comparisons.js';
+import { freeOf } from './fate.js';
+import { asBuyer, receiveOrder, type Scene } from './purchase.js';
+import { awaited, demand } from './waiting.js';
+import type { World } from './world.js';
+
+// The rules of a raffle, written a second time, and the steps that its acts and the end of a walk share.
+
+export const waitingEntries = ({ books }: World): Entry[] => books.entries.filter(({ state }) => state === 'waiting');
+/** A raffle is the only session of its walk. */
+export const raffleId = ({ books }: World): string[] => [books.sessions[0]!.id];
+
+/** The closed list must have exactly the entries of the books. Gives each the number that follows from the list and the seed. */
+export function numberEntries({ books }: World, { digest, seed }: { digest: string; seed: string }): void {
+  const listed = books.entries.filter(({ state }) => state !== 'deleted');
+  const lines = listed.map(({ pseudonym, product }) => `${pseudonym} ${books.sessions[0]!.itemIds.get(product)}\n`);
+  same(
+    'the closed list has all entries, and no other',
+    'the digest',
+    digest,
+    hash('sha256', lines.toSorted().join('')),
+  );
+  const key = hash('sha256', `${seed}\n${digest}\n`);
+  const ticketOf = ({ pseudonym }: Entry): string => hash('sha256', `${key}\n${pseudonym}`);
+  const tickets = listed.map(ticketOf).toSorted();
+  for (const entry of listed) entry.number = tickets.indexOf(ticketOf(entry)) + 1;
+}
+
+/** The buyer looks at the entry, and the books get its order if it has won. Returns the state that the platform shows. */
+export async function lookAtEntry(scene: Scene, entry: Entry): Promise<string> {
+  const { body, isAccepted } = await scene.caller.send(asBuyer(entry.buyer), 'getRaffleEntry', { at: raffleId(scene) });
+  if (!isAccepted) return 'gone';
+  const shown = `${entry.name} has ${body.number}, by the books ${entry.number}`;
+  demand(body.number === entry.number, 'the number of an entry follows from the list and the seed', shown);
+  if (body.state !== 'WON') return body.state;
+  demand(entry.state !== 'out', 'an entry that is out gets nothing', entry.name);
+  entry.state = 'won';
+  const { items, name } = await receiveOrder(scene, body.reservationId, entry.buyer);
+  const isChosen = items.length === 1 && items[0]!.product === entry.product && items[0]!.quantity === 1;
+  demand(isChosen, 'a winner gets one unit of the chosen item', `${name} of ${entry.name}`);
+  return body.state;
+}
+
+/** Learns who has won. The highest numbers look first, so a lower one cannot seem to be skipped only because it has looked earlier. */
+export async function learnWinners(scene: Scene): Promise<void> {
+  if (scene.books.raffle !== 'drawn') return;
+  for (const entry of waitingEntries(scene).toSorted((a, b) => b.number! - a.number!)) {
+    const state = await lookAtEntry(scene, entry);
+    if (state === 'WON') continue;
+    demand(state === 'WAITING' || state === 'LOST', 'an entry waits until it wins', `${entry.name} is ${state}`);
+    const higher = scene.books.entries.find(
+      ({ state, product, number }) => state === 'won' && product === entry.product && number! > entry.number!,
+    );
+    const detail = `number ${higher?.number} has ${entry.product.name}, and number ${entry.number} has none`;
+    demand(!higher, 'each free unit goes to the lowest waiting number', detail);
+  }
+}
+
+/** No entry may wait while a unit of its product is free, or when the raffle is over. */
+export async function serveEntries(scene: Scene): Promise<void> {
+  const { books, features } = scene;
+  await learnWinners(scene);
+  for (const entry of waitingEntries(scene))
+    if (books.sessions.some(isOver))
+      awaited((await lookAtEntry(scene, entry)) !== 'WAITING', 'a raffle ends with its sale', entry.name);
+    else
+      awaited(
+        freeOf(books, entry.product, features.codes === 'spare')[0] === 0,
+        'each free unit goes to the lowest waiting number',
+        `${entry.name} waits for ${entry.product.name}`,
+      );
+}
+
+/** Waits until an entry that was taken back or blocked has no chance any more. It may win until the last moment. */
+export function learnExit(scene: Scene, entry: Entry): Promise<string> {
+  return scene.caller.until(async () => {
+    const state = await lookAtEntry(scene, entry);
+    if (state === 'WON') return 'it has won';
+    const [shown, booked] = scene.books.raffle === 'open' ? ['gone', 'deleted' as const] : ['OUT', 'out' as const];
+    awaited(
+      state === shown,
+      'an entry that leaves is deleted, or is out if the list is closed',
+      `${entry.name} is ${state}`,
+    );
+    entry.state = booked;
+    return `it is ${booked}`;
+  });
+}
+
+/** Entries that have left stay without a unit, whatever has happened since. */
+export async function compareEntries(scene: Scene): Promise<void> {
+  for (const entry of scene.books.entries.filter(({ state }) => state === 'deleted' || state === 'out'))
+    same(
+      'an entry that has left stays away',
+      entry.name,
+      await lookAtEntry(scene, entry),
+      entry.state === 'out' ? 'OUT' : 'gone',
+    );
+}
