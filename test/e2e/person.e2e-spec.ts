@@ -52,7 +52,7 @@ describe('promise: a person who has used every feature can be exported and erase
   let person: MarkedPerson;
   beforeAll(async () => {
     person = new MarkedPerson(api, sql);
-    await person.openSale();
+    await Promise.all([person.openSale(), person.enterRaffle()]);
     await person.buy();
     await person.serve();
   });
@@ -82,8 +82,8 @@ describe('promise: a person who has used every feature can be exported and erase
       expect(await dump()).toEqual([
         ...['fulfilment.parcel', 'fulfilment.sold_order', 'notification.buyer_contact', 'orders.account_usage'],
         ...['orders.code_event', 'orders.dead_letter', 'orders.move', 'orders.orders'],
-        ...['orders.outside_money', 'orders.refund', 'orders.wish', 'promotion.audit_text', 'promotion.block_list'],
-        ...['promotion.pseudonym', 'promotion.sale', 'redis'],
+        ...['orders.outside_money', 'orders.raffle_entry', 'orders.refund', 'orders.wish', 'promotion.audit_text'],
+        ...['promotion.block_list', 'promotion.pseudonym', 'promotion.sale', 'redis'],
       ]),
     );
     // A job numbers the events a moment after they happen.

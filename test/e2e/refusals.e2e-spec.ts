@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { Api, expectStatus, signToken, type ApiAnswer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
+import { openRaffle } from '../support/raffle-operations.js';
 
 /** Codes that other tests cause: challenge.e2e-spec.ts and lanes.e2e-spec.ts. The tests below must cause the rest. */
 const notServedYet: ProblemCode[] = ['CHALLENGE_FAILED', 'INSUFFICIENT_STOCK'];
@@ -115,6 +116,23 @@ describe('promise: a refusal has the code of the first failed check in docs/buil
       const body = { items: [{ itemId: items[0]!.id, quantity: 1 }] };
       expectProblem(await api.call('POST', `/v1/sales/${id}/wishes`, { token: api.as('b-1', 'buyer'), body }), code);
     }
+  });
+
+  it('a raffle refuses reservations, wishes, an entry for another item, and a draw before its list is closed', async () => {
+    const { id, items } = await openRaffle(api);
+    const buyer = api.buyer();
+    const wanted = [{ itemId: items[0]!.id, quantity: 1 }];
+    const send = (method: string, path: string, body?: object) =>
+      api.call(method, `/v1/sales/${id}/${path}`, { token: buyer.token, body });
+    expectProblem(await buyer.reserve(id, wanted), 'NOT_ELIGIBLE');
+    expectProblem(await send('POST', 'wishes', { items: wanted }), 'NO_WISHES');
+    expectProblem(await send('PUT', 'raffle/entry', { itemId: `${id}-2` }), 'ITEM_NOT_FOUND');
+    expectProblem(await send('PUT', 'raffle/entry', { ...wanted[0], quantity: 2 }), 'INVALID_REQUEST');
+    expectProblem(await send('GET', 'raffle/entry'), 'NOT_FOUND');
+    expectProblem(await send('GET', 'raffle/list/1'), 'NOT_FOUND');
+    const draw = await api.admin('operator', 'POST', `/sales/${id}/raffle/draw`, { reason: 'Too early' });
+    expectProblem(draw, 'INVALID_TRANSITION', { reason: 'not-closed' });
+    expect(expectStatus(200, await send('GET', 'raffle'))).toMatchObject({ state: 'OPEN', entries: 0, seed: null });
   });
 
   it('only members and holders of a code can buy in a private sale and see it in the list', async () => {

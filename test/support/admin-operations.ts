@@ -8,6 +8,7 @@ import { deadLetterOperations } from './dead-letter-operations.js';
 import { draftOperations, move, some, type AdminOperation, type Stage } from './draft-operations.js';
 import { orderOperations } from './order-operations.js';
 import { partnerOperations } from './partner-operations.js';
+import { raffleOperations } from './raffle-operations.js';
 import { webhookOperations } from './webhook-operations.js';
 
 const account: Record<AdminOperation['role'], string> = { merchant: 'm-test', approver: 'a-test', operator: 'o-test' };
@@ -21,6 +22,7 @@ export const adminOperations: Record<string, AdminOperation> = {
   ...webhookOperations,
   ...partnerOperations,
   ...apiKeyOperations,
+  ...raffleOperations,
   approveSale: {
     role: 'approver',
     act: async ({ api, saleId }) => {

@@ -4,6 +4,7 @@ import type pg from 'pg';
 import { expectStatus, type Api, type ApiAnswer, type Buyer } from './api.js';
 import { addDeadLetter } from './dead-letter-operations.js';
 import { eventually } from './eventually.js';
+import { openRaffle } from './raffle-operations.js';
 
 interface Sale {
   id: string;
@@ -63,6 +64,13 @@ export class MarkedPerson {
     await eventually(async () => expect((await this.asMerchant('GET', `/sales/${id}`)).body.state).toBe('OPEN'), {
       timeoutMs: 60_000,
     });
+  }
+
+  /** Enters a raffle that is still open at the erasure. */
+  async enterRaffle(): Promise<void> {
+    const { id, items } = await openRaffle(this.api);
+    const request = { token: this.api.as(this.otherSpelling, 'buyer'), body: { itemId: items[0]!.id } };
+    expectStatus(200, await this.api.call('PUT', `/v1/sales/${id}/raffle/entry`, request));
   }
 
   /** Buys goods and a voucher, and pays at a provider and at the shop. Staff cancel one order, and a wish gets another. */

@@ -254,6 +254,7 @@ function saleFaults(): [string, Record<string, unknown>, Record<string, unknown>
     ['of a merchant who is not the caller', { merchantId: 'm-else' }, [{}]],
     ['with a payment window of no time', { paymentWindowSeconds: 0 }, [{}]],
     ['as a raffle whose entries never close', { mode: 'lottery' }, [{}]],
+    ['as a race whose entries close', { entriesCloseAt: '2090-01-01T00:00:00.000Z' }, [{}]],
     ['with a limit of nothing', { limits: { perAccount: 0 } }, [{}]],
   ];
 }

@@ -25,6 +25,8 @@ export class Belongings {
   sale!: Sale;
   /** Has two vouchers. */
   draft!: Sale;
+  /** Approved, and not armed yet. */
+  raffleId!: string;
   activityId!: string;
   exportId!: string;
   keyId!: string;
@@ -53,6 +55,7 @@ export class Belongings {
     const [goods, voucher] = this.sale.items;
     await this.ask(200, 'PATCH', `/sales/${this.sale.id}`, { items: [{ ...goods, price }, voucher] });
     this.draft = await this.newDraft();
+    await this.approveRaffle();
     const saleIds = [(await this.newDraft()).id];
     this.activityId = (await this.ask(201, 'POST', '/activities', { title: this.mark, saleIds })).id;
     await Promise.all([this.saveWebhook(), this.savePartner()]);
@@ -113,6 +116,14 @@ export class Belongings {
     await this.ask(200, 'POST', `${path}/submit`);
     expectStatus(200, await this.api.admin('approver', 'POST', `${path}/approve`));
     await eventually(async () => expect((await this.ask(200, 'GET', path)).state).toBe('OPEN'));
+  }
+
+  private async approveRaffle(): Promise<void> {
+    const times = { opensAt: inHours(2), entriesCloseAt: inHours(3), closesAt: inHours(4) };
+    const input = this.api.saleInput([{}], { merchantId: this.merchantId, mode: 'lottery', ...times });
+    this.raffleId = (await this.ask(201, 'POST', '/sales', input)).id;
+    await this.ask(200, 'POST', `/sales/${this.raffleId}/submit`);
+    expectStatus(200, await this.api.admin('approver', 'POST', `/sales/${this.raffleId}/approve`));
   }
 
   private async order(): Promise<void> {

@@ -84,6 +84,7 @@ const written: Record<string, Row> = {
   getSaleResult: sale(),
   listSaleTotals: { aim: ({ sale }) => ({ query: { saleIds: sale.id } }), strangers: 200, success: '"sold"' },
   getSaleReminders: sale(),
+  getAdminRaffle: on(({ raffleId }) => raffleId)(),
   getWithdrawal: sale(),
   auditSale: sale(),
   streamLiveSale: { aim: ({ sale }) => ({ query: { saleId: sale.id } }) },
