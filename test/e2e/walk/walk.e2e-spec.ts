@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { WalkArguments } from '../../../tools/commands/src/commands/walk.command.js';
+import { quickDraws } from '../../../tools/local-platform/src/supervisor/services.js';
 import { StripeAccount } from '../../support/payments/stripe-account.js';
 import { startPlatform, type Platform } from '../../support/platform.js';
 import type { Stage } from './caller.js';
@@ -26,7 +27,7 @@ describe('promise: whatever people do, no unit is sold twice, and every cent is 
     platform = await startPlatform({
       secondSandbox: true,
       wallets: true,
-      serviceEnv: () => Promise.resolve({ order: { ...order, RAFFLE_ROUND_DELAY_SECONDS: '1' } }),
+      serviceEnv: () => Promise.resolve({ order: { ...order, ...quickDraws } }),
       retryDelaysMs: [kills ? 10_000 : 1_000],
       privateServers: kills ? ['rabbitmq'] : [],
     });
