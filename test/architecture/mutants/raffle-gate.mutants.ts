@@ -114,4 +114,12 @@ export const raffleGateMutants: readonly Mutant[] = [
     replace: '',
     test: { path: 'test/integration/partner/orders.int-spec.ts', name: 'is never sold in a raffle' },
   },
+  {
+    name: 'invented-raffles-unbounded',
+    guard: 'invented ids cost the order service few reads at once',
+    file: 'apps/gateway/src/raffle/raffles.ts',
+    find: 'this.lookups >= lookupsMax',
+    replace: 'false',
+    test: { path: 'apps/gateway/src/raffle/raffle.spec.ts', name: 'with an invented id' },
+  },
 ];

@@ -40,6 +40,7 @@ describe('the catalogue', () => {
     await catalogue.refresh();
     expect(next()).toEqual([Infinity]);
     catalogue.approved(sale(20, { saleId: 'Sale000003', audience: { byCode: false } }));
+    catalogue.approved(sale(-61, { saleId: 'Sale000005', mode: 'lottery', closesAtMs: nowMs + 86_400_000 }));
     expect(next()).toEqual([1_200]);
     catalogue.approved(sale(-1, { saleId: 'Sale000004', state: 'PAUSED' }));
     expect(next()).toEqual([0]);

@@ -29,6 +29,9 @@ const wholeEveryMs = 300_000;
 /** Time for which an ended sale is kept: longer than promotion lists it. */
 const keptAfterEndMs = 3 * 86_400_000;
 
+/** A raffle is open for days, and needs more gateways only for the crowd at its opening. */
+const raffleCrowdMs = 3_600_000;
+
 /** All approved sales. Events report changes at once; the next listing contains the changes whose events were lost. */
 @Injectable()
 export class SaleCatalogue {
@@ -192,6 +195,7 @@ export class SaleCatalogue {
   private secondsToNextSale(nowMs: number): number {
     const waits = [...this.sales.values()]
       .filter(({ state, closesAtMs }) => state !== 'ENDED' && state !== 'WITHDRAWN' && nowMs < closesAtMs)
+      .filter(({ mode, opensAtMs }) => mode === 'race' || nowMs < opensAtMs + raffleCrowdMs)
       .map(({ opensAtMs }) => Math.max(0, opensAtMs - nowMs) / 1_000);
     return Math.min(...waits);
   }

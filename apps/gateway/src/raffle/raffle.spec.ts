@@ -20,6 +20,7 @@ import { readPart } from '../identity/signature.js';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { Raffles } from './raffles.js';
 
 const aRaffle = (saleId: string, changes: Partial<SaleDocument> = {}): SaleDocument =>
   aSale({ saleId, mode: 'lottery', entriesCloseAtMs: Date.now() + hour / 2, ...changes });
@@ -178,6 +179,21 @@ describe('a raffle', () => {
     const answers = await Promise.all([call('getRaffle', 'old'), call('getRaffle', 'old')]);
     expect([...answers, await call('getRaffle', 'old')].map(({ json }) => json)).toEqual([raffle, raffle, raffle]);
     expect(client.count('get-raffle')).toBe(1);
+  });
+
+  it('with an invented id costs the order service few reads at once, and a race none', async () => {
+    const { promise, resolve } = Promise.withResolvers<typeof unknown>();
+    client.on('get-raffle-list', () => promise);
+    const pages = ['race', 'a', 'b', 'c', 'd', 'e'].map((saleId) => gateway.app.get(Raffles).page(saleId, 1));
+    resolve(unknown);
+    expect(await Promise.all(pages)).toMatchObject([
+      { code: 'NOT_FOUND' },
+      unknown,
+      unknown,
+      unknown,
+      unknown,
+      { code: 'OVERLOADED' },
+    ]);
   });
 
   it('shows the hash of its seed before the arming, and a race is none', async () => {

@@ -5,6 +5,7 @@ import {
   accept,
   raffleEntriesMax,
   rafflePageSize,
+  refuse,
   refuseNoRaffle,
   type Outcome,
   type SaleDocument,
@@ -20,6 +21,8 @@ import { isRefusal, Services } from '../services.js';
 
 /** An answer of the order service is reused for this long, because all open pages of a raffle ask for it. */
 const reusedMs = 1_000;
+/** The most reads at the same time of sales that the catalogue lacks. Clients can invent ids, and purchases need the same database. */
+const lookupsMax = 4;
 /** The pages of the largest list. quick-lru keeps up to twice as many, about 40 MB. */
 const pagesMax = raffleEntriesMax / rafflePageSize;
 /** A list never changes, but it is deleted with the records of its sale. */
@@ -31,6 +34,7 @@ export class Raffles {
   private readonly views = new SharedReads<Outcome<Tagged>>();
   private readonly pageReads = new SharedReads<Outcome<Buffer>>();
   private readonly pages = new QuickLRU<string, Buffer>({ maxSize: pagesMax, maxAge: pageKeptMs });
+  private lookups = 0;
 
   constructor(
     private readonly sales: Sales,
@@ -39,8 +43,7 @@ export class Raffles {
 
   /** The raffle as it is now. The order service has it for much longer than the catalogue, so losers can check it weeks later. */
   async read(saleId: string): Promise<Outcome<Schema<'Raffle'>>> {
-    if (this.sales.catalogue.get(saleId)?.mode === 'race') return refuseNoRaffle();
-    const raffle = await this.services.ask('get-raffle', { saleId });
+    const raffle = await this.about(saleId, () => this.services.ask('get-raffle', { saleId }));
     if (raffle.ok || raffle.code !== 'SALE_NOT_FOUND') return raffle;
     const document = await this.sales.catalogue.find(saleId);
     if (isRefusal(document)) return document;
@@ -62,12 +65,20 @@ export class Raffles {
     const known = this.pages.get(key);
     if (known) return accept(known);
     return this.pageReads.share(key, async () => {
-      const list = await this.services.ask('get-raffle-list', { saleId, page });
+      const list = await this.about(saleId, () => this.services.ask('get-raffle-list', { saleId, page }));
       if (!list.ok) return list;
       const compressed = await promisify(gzip)(JSON.stringify(list.value));
       this.pages.set(key, compressed);
       return accept(compressed);
     });
+  }
+
+  private async about<T>(saleId: string, ask: () => Promise<Outcome<T>>): Promise<Outcome<T>> {
+    const document = this.sales.catalogue.get(saleId);
+    if (document) return document.mode === 'race' ? refuseNoRaffle() : ask();
+    if (this.lookups >= lookupsMax) return refuse('OVERLOADED', 'Too many raffles are being looked up.');
+    this.lookups++;
+    return ask().finally(() => this.lookups--);
   }
 }
 
