@@ -103,6 +103,7 @@ describe('the OpenAPI document and the routes', () => {
       'cancelBuyersOrder',
       'countSoldItems',
       'explainReservation',
+      'getAdminRaffle',
       'getAdminSale',
       'getBlockedAccount',
       'getMe',

@@ -45,7 +45,7 @@ export const faults: Record<string, Fault[]> = {
       }),
     },
   ],
-  features: [{ sale: { mode: 'lottery', opensAtMs: 1, entriesCloseAtMs: 2 } }],
+  features: [{ sale: { mode: 'lottery', entriesCloseAtMs: 2 } }],
   codes: [
     { sale: { items: [{ ...first, kind: 'voucher' }] }, facts: (sale) => ({ stock: { ...stock(sale), codes: [] } }) },
     {

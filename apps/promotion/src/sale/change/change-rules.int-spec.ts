@@ -15,7 +15,7 @@ const rulesOf = async (saleId: string) => {
 
 describe('what a form may offer', () => {
   it('is less with each state of the sale', async () => {
-    expect(await rulesOf((await at.draft()).id)).toEqual({ refused: ['merchantId', 'mode'], consent: [] });
+    expect(await rulesOf((await at.draft()).id)).toEqual({ refused: ['merchantId'], consent: [] });
     const approved = await rulesOf((await at.approved({ opensAt: inDays(1), closesAt: inDays(2) })).id);
     expect(approved?.consent).toEqual(expect.arrayContaining(['opensAt', 'limits', 'items.quota']));
     expect(approved?.refused).toEqual(['audience', 'merchantId', 'mode', 'items.kind', 'items.skuId']);
