@@ -5,7 +5,7 @@ import { useWords } from '../../texts/words.js';
 import { DrawValues } from './draw-values.js';
 import { outcomeOf, type Outcome } from './outcome.js';
 import { RaffleRefusal } from './raffle-refusal.js';
-import { useRaffleTexts } from './raffle-texts.js';
+import { paragraph, useRaffleTexts } from './raffle-texts.js';
 import { CheckButton, CheckResult, useCheck } from './result-check.js';
 import { takesEntries, type Stage } from './stage.js';
 import type { Entering } from './use-entry.js';
@@ -56,7 +56,7 @@ export function EntryCard(props: Props): JSX.Element | null {
               {sale.items.find(({ id }) => id === entry.itemId)?.title}
             </p>
           )}
-          {shown.sentences.length > 0 && <p>{shown.sentences.join(' ')}</p>}
+          {shown.sentences.length > 0 && <p>{paragraph(...shown.sentences)}</p>}
         </div>
       )}
       {raffle?.drawnAt && !raffle.beacon && <p class="notice no-beacon">{t.noBeacon}</p>}

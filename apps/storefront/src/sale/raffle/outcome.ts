@@ -24,7 +24,9 @@ export function outcomeOf(facts: Facts, t: RaffleTexts, time: Time): Outcome {
   const { entry, raffle } = facts;
   const { title, sentences } = outcomes[entry.state](facts, t, time);
   const number = entry.number !== null && raffle ? [t.number(entry.number, raffle.entries)] : [];
-  return { title, sentences: [...number, ...sentences] };
+  // The number is the news only for a buyer who waits or has lost.
+  const isLast = entry.state === 'WON' || entry.state === 'OUT';
+  return { title, sentences: isLast ? [...sentences, ...number] : [...number, ...sentences] };
 }
 
 const outcomes: Record<RaffleEntry['state'], (facts: Facts, t: RaffleTexts, time: Time) => Outcome> = {

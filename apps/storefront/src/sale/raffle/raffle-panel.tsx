@@ -63,15 +63,15 @@ export function RafflePanel(props: Props): JSX.Element {
       <OutdatedNotice refusal={view.outdated ?? watched.outdated ?? entering.outdated} />
       <section class="sale raffle" data-stage={stage}>
         <RaffleStatus {...{ sale, stage, phase, client }} hasEntry={!!entry} />
-        <EntryCard key={account} {...{ sale, view, raffle, stage, entering, client }} />
-        <ReservationList reservations={reservations} nowMs={client.clock.now()}>
-          {(reservation) => <ReservationCard key={reservation.id} {...{ reservation, sale, client, view, purchase }} />}
-        </ReservationList>
         <WithReminder {...{ logins, sale, phase, account }}>
           {account === null && (
             <SaleLogin {...{ logins, phase, reason }} purchase={{ needsLogin, forgetLogin, later: null }} />
           )}
         </WithReminder>
+        <EntryCard key={account} {...{ sale, view, raffle, stage, entering, client }} />
+        <ReservationList reservations={reservations} nowMs={client.clock.now()}>
+          {(reservation) => <ReservationCard key={reservation.id} {...{ reservation, sale, client, view, purchase }} />}
+        </ReservationList>
         <Invitation {...props} {...{ stage, entering }} />
         <ProductList
           // A product starts with the variant of the entry, which is known later than the sale.

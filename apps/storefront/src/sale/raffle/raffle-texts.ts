@@ -67,7 +67,7 @@ export const useRaffleTexts = buyerTextsOf('raffle', {
     noDraw: 'The raffle ended without a draw',
     out: 'Your entry is out of the raffle',
     outReasons: {
-      withdrawn: 'You withdrew it.',
+      withdrawn: 'You withdrew your entry.',
       blocked: 'Your account cannot take part. Please contact the shop.',
       erased: 'Your personal data was erased.',
     },
@@ -174,14 +174,14 @@ export const useRaffleTexts = buyerTextsOf('raffle', {
     atDrand: (round) => `在 drand 核对第 ${round} 轮`,
     noBeacon: '本次开奖未使用公开随机信标。平台有可能提前知道结果，因此无法证明开奖是公平的。',
 
-    check: '验证我的结果',
-    checking: '正在验证…',
-    passed: (number) => `验证通过：您的浏览器算出的号码也是 ${n(number)}。`,
+    check: '核验我的结果',
+    checking: '正在核验…',
+    passed: (number) => `核验通过：您的浏览器算出的号码也是 ${n(number)}。`,
     proves: '这证明您的报名在公布的名单中，且您的号码由该名单、种子和公开随机数算出。',
     provesWithoutBeacon: '这证明您的报名在公布的名单中，且您的号码由该名单和平台提供的数据算出。',
     provesNot: '这不能证明每个报名都来自不同的人：拥有多个账号的人有多次机会。',
-    unverified: '本页面没有该信标的公钥，因此未验证随机数的签名。',
-    failed: '验证未通过。',
+    unverified: '本页面没有该信标的公钥，因此未核验随机数的签名。',
+    failed: '核验未通过。',
     failures: {
       unchanged: '名单摘要、轮次或种子的哈希值与本浏览器最初看到的不同。',
       seed: '种子与公布的哈希值不符。',
@@ -191,8 +191,11 @@ export const useRaffleTexts = buyerTextsOf('raffle', {
       number: '根据名单和开奖数据算不出您的号码。',
     },
     failedHint: '请保存报名凭证并联系商家。',
-    notChecked: '验证所需的数据加载失败，请重试。',
+    notChecked: '核验所需的数据加载失败，请重试。',
   },
 });
+
+/** Chinese has no space between sentences. */
+export const paragraph = (...sentences: string[]): string => sentences.join(' ').replaceAll('。 ', '。');
 
 export type RaffleTexts = ReturnType<typeof useRaffleTexts>;

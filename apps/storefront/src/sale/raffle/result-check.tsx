@@ -1,7 +1,7 @@
 import { checkRaffleResult, type Client, type RaffleCheck } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { useRaffleTexts } from './raffle-texts.js';
+import { paragraph, useRaffleTexts } from './raffle-texts.js';
 
 type State = { is: 'idle' | 'not-loaded' } | { is: 'running'; share: number } | { is: 'done'; result: RaffleCheck };
 
@@ -54,16 +54,14 @@ function Verdict({ failed, beacon, raffle, entry }: RaffleCheck): JSX.Element {
     <>
       {failed ? (
         <p class="fault">
-          <strong>{t.failed}</strong> {t.failures[failed]} {t.failedHint}
+          <strong>{t.failed}</strong> {paragraph(t.failures[failed], t.failedHint)}
         </p>
       ) : (
         <>
           <p class={beacon === 'verified' ? 'proven' : ''}>
             <strong>{t.passed(entry.number ?? 0)}</strong> {beacon === 'unverified' && t.unverified}
           </p>
-          <p>
-            {beacon === 'verified' ? t.proves : t.provesWithoutBeacon} {t.provesNot}
-          </p>
+          <p>{paragraph(beacon === 'verified' ? t.proves : t.provesWithoutBeacon, t.provesNot)}</p>
         </>
       )}
       {round && (

@@ -2,6 +2,7 @@ import { enterRaffle, getRaffleEntry, withdrawRaffleEntry, type RaffleEntry, typ
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isOwnLogin, ShopLogin, type Logins } from '../../login/logins.js';
+import { tellLanguage } from '../../login/mail-language.js';
 import type { TellStep } from '../sale-steps.js';
 import { hasNews } from './stage.js';
 import type { WatchedRaffle } from './use-raffle.js';
@@ -58,6 +59,8 @@ export function useEntry({ saleId, logins, account, tell }: Options, watched: Wa
     if (!answer.ok) tell('refused', answer);
     setPress({ account, itemId, isBusy: false, refusal: answer.ok ? null : answer });
     watched.look();
+    // The result comes by mail. After a shop's own login, the platform may not know the buyer's time zone.
+    if (entered?.ok) await tellLanguage(client);
   };
   const enter = (itemId: string): void => {
     if (account !== null) return void act(itemId);
