@@ -20,7 +20,7 @@ const entries = 100_000;
 const unitsBySize = { 40: 150, 41: 200, 42: 300, 43: 200, 44: 150 };
 const units = 1_000;
 /** All buyers enter as fast as the platform takes them. */
-const entriesSeconds = 200;
+const entriesSeconds = 220;
 /** Mails to so many losers are awaited. The others wait for their turn in the queue. */
 const mailedLosers = 2_000;
 /** After a crash, a mail that was being sent is sent again. This is the default of `SMTP_CONNECTIONS`. */
@@ -34,11 +34,13 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
   let platform: Platform;
   let beacon: BeaconServer;
   let mail: MailServer;
-  let sql: pg.Client;
+  let sql: pg.Pool;
   let report: Report;
   beforeAll(async () => {
     [beacon, mail] = await Promise.all([BeaconServer.start(), MailServer.start()]);
     platform = await startPlatform({
+      // The drill measures, so the queues and tables of other tests must not slow it down.
+      privateServers: ['rabbitmq', 'postgres'],
       serviceEnv: async (_urls, stateDir) => ({
         order: { ...quickDraws, CRASH_DIR: crashDirOf(stateDir) },
         seckill: { BEACON_URLS: beacon.url, BEACON_CHAIN: JSON.stringify(testChain) },
@@ -48,8 +50,7 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
         },
       }),
     });
-    sql = new pg.Client({ connectionString: platform.run.postgres.url });
-    await sql.connect();
+    sql = new pg.Pool({ connectionString: platform.run.postgres.url });
   });
   afterAll(async () => {
     await sql?.end();
@@ -101,6 +102,12 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
 
       report = JSON.parse(readFileSync(reportFile, 'utf8')) as Report;
       const { raffle, findings } = report.details;
+      const [draw] = await column(
+        `SELECT extract(epoch FROM drawn_at) - (round ->> 'atMs')::float8 / 1000 FROM orders.raffle`,
+      );
+      console.log(
+        `With the crashes, the draw took ${draw.toFixed(1)} s from its round, and the grants ${raffle!.grantsSeconds} s.`,
+      );
       expect({ findings, verdict: report.verdict }).toEqual({ findings: [], verdict: 'clean' });
       expect(report.units).toEqual({ quota: units, sold: units, available: 0 });
       expect(raffle).toMatchObject({ entries, skipped: 0, round: beacon.asked.at(-1) });
