@@ -55,7 +55,7 @@ function Figure({ title, value, more, isLate = false, children }: Props): JSX.El
     <div class={isLate ? 'late' : undefined}>
       <dt>{title}</dt>
       <dd>
-        <b>{value}</b>
+        <b class={value.length > 6 ? 'long' : undefined}>{value}</b>
         <small>{more}</small>
         {children}
       </dd>

@@ -53,7 +53,7 @@ function Stock({ item: { left, quota, title } }: { item: LiveItem }): JSX.Elemen
   return (
     <span class="live-stock">
       <span>
-        <b>{formatCount(left)}</b> {t.of(quota)}
+        <b>{formatCount(left)}</b> {t.itemOf(quota)}
       </span>
       <meter aria-label={title} max={Math.max(1, quota)} value={left} />
     </span>

@@ -110,7 +110,7 @@ function Proof({ raffle: { seedHash, digest, round, drawnAt, seed, beacon } }: {
         rows={[
           [t.seedHash, code(seedHash)],
           [t.digest, code(digest)],
-          [t.round, round && formatCount(round.round)],
+          [t.round, round?.round ?? null],
           [t.roundAt, time(round?.at)],
           [t.drawnAt, time(drawnAt)],
           [t.randomness, code(beacon?.randomness)],
