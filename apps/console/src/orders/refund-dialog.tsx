@@ -19,16 +19,18 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
   const language = useLanguage();
   const { run, isBusy, fault } = useAction();
   const [share, setShare] = useState<Share>('all');
-  const [problem, setProblem] = useState<string | null>(null);
+  const [incomplete, setIncomplete] = useState<Share | null>(null);
   const { left } = order.money;
+  const missing = share === 'items' ? t.noUnits : t.noAmount(formatMoney(left, language));
+  const problem = incomplete === share ? missing : null;
   const hasMoney = left.amount > 0;
   const fee = refundableFee(order);
   // With a fee, the price of the only unit is less than everything.
   const hasParts = notRefunded(order).reduce((sum, { quantity }) => sum + quantity, fee ? 1 : 0) > 1;
   const refund = async (form: Entered): Promise<void> => {
     const body = bodyOf(share, form, order, left);
-    if (!body) return setProblem(share === 'items' ? t.noUnits : t.noAmount(formatMoney(left, language)));
-    setProblem(null);
+    if (!body) return setIncomplete(share);
+    setIncomplete(null);
     const reason = form.text('reason');
     const answer = await run('refundOrder', { path: { id: order.id }, body: { ...body, reason } });
     if (!answer.ok) return;

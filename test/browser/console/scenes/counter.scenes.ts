@@ -88,8 +88,8 @@ export const scenes: Scenes = {
     },
     act: async (page) => {
       await page.locator('.edit-address').click();
-      await page.locator('[name=country]').selectOption('US');
-      await page.locator('select[name=region]').selectOption('CA');
+      await page.locator('[name=country]').selectOption('CA');
+      await page.locator('select[name=region]').selectOption('ON');
       await page.locator('[name=postalCode]').fill('941');
       await page.keyboard.press('Enter');
     },
