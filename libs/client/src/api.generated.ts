@@ -922,6 +922,8 @@ export interface components {
             }[];
             /** @description The shipping fee, which `amount` includes. */
             shipping?: components["schemas"]["Money"];
+            /** @description True: an item has a tax rate above 0, which `amount` includes. */
+            inclTax?: boolean;
             returnUrl: string | null;
             way: components["schemas"]["PaymentWay"] | null;
         };

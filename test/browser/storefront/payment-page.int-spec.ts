@@ -50,7 +50,7 @@ describe('the payment page', () => {
     page.evaluate(() => (globalThis as any).document.dispatchEvent(new Event('visibilitychange')));
 
   it.each<[string, Answer, Look, string]>([
-    ['choice', { shipping: { amount: 800, currency: 'CNY' } }, looks[0], 'How would you like to pay?'],
+    ['choice', { shipping: { amount: 800, currency: 'CNY' }, inclTax: true }, looks[0], 'How would you like to pay?'],
     ['code', withCode, looks[1], '微信扫码支付'],
     ['closing', { state: 'over', order: 'closing' }, looks[2], '正在确认订单状态'],
     ['declined', { state: 'over' }, looks[3], 'Your order is still reserved.'],
@@ -60,6 +60,12 @@ describe('the payment page', () => {
       await page.getByText(text).waitFor();
       expect(await page.locator('main').textContent()).toMatch(/^Hearth & Home <b>.*gift box× 2青瓷茶杯× 1/);
       expect(await page.locator('main').getByRole('link').getAttribute('href')).toBe(open.returnUrl);
+      expect(
+        await page
+          .locator('.sum')
+          .getByText(/incl\. VAT|含税/)
+          .count(),
+      ).toBe(answer.inclTax ? 1 : 0);
       expect(await layoutFaults(page, `pay-${name}`)).toEqual([]);
     }),
   );

@@ -107,6 +107,17 @@ describe('tax and receipts in the storefront', () => {
     expect(await open.and(page.locator(':focus')).count()).toBe(1);
   });
 
+  it.each([
+    ['has', mugs.itemId, 1],
+    ['has no', 'S1-3', 0],
+  ])('the dock says that an order %s tax', async (_has, itemId, notes) => {
+    const reservations = [reservation('ORDERED', { items: [{ itemId, quantity: 1 }] })];
+    const page = await tabs.open(gatewayOf({ ...paidScene(), reservations, orders: [] }), '/#/sale/S1', looks[0]);
+    await page.locator('.dock button').waitFor();
+    expect(await page.locator('.dock').getByText('incl. VAT').count()).toBe(notes);
+    expect(await layoutFaults(page, `tax-dock-${notes}`)).toEqual([]);
+  });
+
   it('My orders has a receipt for each order that was paid, and none for a late payment that went back', async () => {
     const ended = (id: string, dropped: number) =>
       orderOf({

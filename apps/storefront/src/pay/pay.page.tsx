@@ -111,6 +111,7 @@ function Main({ client, payment, shop }: { client: Client; payment: Payment; sho
       {page && (
         <p class="sum">
           <strong>{formatMoney(page.amount, language)}</strong>
+          {page.inclTax && <span>{words.inclTax}</span>}
           {page.orderNumber && <span>{words.order(page.orderNumber)}</span>}
           {isToPay && leftMs !== null && <span role="timer">{t.left(formatDuration(leftMs, language))}</span>}
         </p>

@@ -12,6 +12,7 @@ import { useCountdown } from '../look/countdown.js';
 import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { useTabTitle } from './call-buyer.js';
+import { reservationTax } from './incl-tax.js';
 import type { Purchase } from './use-purchase.js';
 
 interface Props {
@@ -28,7 +29,7 @@ export function Dock(props: Props): JSX.Element | null {
   const bar = useLater(hasChoice, () => import('./choice-bar.js'));
   if (!toPay && !(hasChoice && bar)) return null;
   return (
-    <div class={`dock ${hasChoice ? 'has-choice' : ''}`}>
+    <div class="dock">
       {toPay && <PayBar {...props} toPay={toPay} />}
       {hasChoice && bar && <bar.ChoiceBar {...props} />}
     </div>
@@ -47,6 +48,7 @@ function PayBar({ sale, clock, view, purchase, toPay }: Props & { toPay: MyReser
         <b aria-hidden="true">{leftMs === null ? '' : formatDuration(leftMs, language)}</b>
         <small>{t.payIn}</small>
       </span>
+      {!purchase.isPaidInShop && reservationTax(sale, toPay)}
       <button class="primary" aria-disabled={isPaying} onClick={() => isPaying || purchase.act(toPay.id, 'pay')}>
         {isPaying
           ? t.paying

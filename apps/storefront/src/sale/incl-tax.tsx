@@ -1,4 +1,4 @@
-import type { SaleItem } from '@floodgate/client';
+import type { MyReservation, Sale, SaleItem } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useWords } from '../texts/words.js';
 
@@ -7,3 +7,8 @@ export function InclTax({ items }: { items: readonly Pick<SaleItem, 'taxRate'>[]
   const { t } = useWords();
   return items.some(({ taxRate }) => taxRate) ? <small class="tax">{t.inclTax}</small> : null;
 }
+
+/** The same for the total of a reservation. */
+export const reservationTax = (sale: Sale, { items }: MyReservation): JSX.Element => (
+  <InclTax items={sale.items.filter(({ id }) => items.some(({ itemId }) => itemId === id))} />
+);

@@ -18,7 +18,7 @@ import { Picture } from '../look/picture.js';
 import { useShipping } from '../shipping/use-shipping.js';
 import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
-import { InclTax } from './incl-tax.js';
+import { reservationTax } from './incl-tax.js';
 import { OrderState } from './order-state.js';
 import { lacksRecipient, useOrderFacts } from './use-order-facts.js';
 import type { Purchase } from './use-purchase.js';
@@ -105,7 +105,7 @@ function Total({ reservation, sale }: Props): JSX.Element | null {
   return (
     <p class="total">
       <small>{reservation.orderId && t.order(orderNumber(reservation.orderId))}</small>
-      <InclTax items={sale.items.filter(({ id }) => reservation.items.some(({ itemId }) => itemId === id))} />
+      {reservationTax(sale, reservation)}
       <strong>{reservation.amount.amount === 0 ? t.free : formatMoney(reservation.amount, language)}</strong>
     </p>
   );

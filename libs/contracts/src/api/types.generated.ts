@@ -919,6 +919,8 @@ export interface Schemas {
         }[];
         /** @description The shipping fee, which `amount` includes. */
         shipping?: Schemas["Money"];
+        /** @description True: an item has a tax rate above 0, which `amount` includes. */
+        inclTax?: boolean;
         returnUrl: string | null;
         way: Schemas["PaymentWay"] | null;
     };

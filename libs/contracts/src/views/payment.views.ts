@@ -25,7 +25,10 @@ export type PaymentWay =
   | { kind: 'code'; text: string }
   | { kind: 'wechat'; parameters: Record<string, string> };
 
-export interface PaymentPageView extends Always<'PaymentPage', Exclude<keyof Schema<'PaymentPage'>, 'shipping'>> {
+export interface PaymentPageView extends Always<
+  'PaymentPage',
+  Exclude<keyof Schema<'PaymentPage'>, 'shipping' | 'inclTax'>
+> {
   way: PaymentWay | null;
 }
 export type PaidGoods = PaymentPageView['goods'][number];

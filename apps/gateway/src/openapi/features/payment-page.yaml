@@ -82,6 +82,7 @@ components:
         shipping:
           $ref: 'common.yaml#/components/schemas/Money'
           description: The shipping fee, which `amount` includes.
+        inclTax: { type: boolean, description: 'True: an item has a tax rate above 0, which `amount` includes.' }
         returnUrl: { type: [string, 'null'] }
         way: { oneOf: [{ $ref: '#/components/schemas/PaymentWay' }, { type: 'null' }] }
     PaymentWay:

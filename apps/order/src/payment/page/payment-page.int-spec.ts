@@ -17,6 +17,7 @@ beforeAll(async () => {
     title,
     itemId: itemId('lights', place + 1),
     skuId: `sku-${place}`,
+    taxRate: place === 1 ? 19 : 0,
   }));
   sale = await at.sale({ saleId: 'lights', shop: { name: 'Hearth & Home' }, afterDecline: 'retry', items });
 });
@@ -58,6 +59,12 @@ describe('the payment page', () => {
     expect(page).toMatchObject({ state: 'open', order: 'payable', replacedBy: null, shop: 'Hearth & Home', goods });
     expect(page).toMatchObject({ saleId: 'lights', orderNumber: orderNumber(placed.rid), isConfirming: false });
     for (const id of [placed.accountId, placed.rid]) expect(JSON.stringify(page)).not.toContain(id);
+  });
+
+  it('says that the amount includes tax, if one of its items has a rate above 0', async () => {
+    const inclTax = async (...quantities: number[]) =>
+      (await pageOf((await at.payment(await orderOf(...quantities))).paymentId)).inclTax;
+    expect([await inclTax(1), await inclTax(1, 1)]).toEqual([undefined, true]);
   });
 
   it('says that the provider still confirms the payment, also when it does not ask again', async () => {

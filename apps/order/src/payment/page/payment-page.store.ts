@@ -16,6 +16,7 @@ export interface PagePayment extends PaymentRow {
   liveId: string | null;
   shop: string | null;
   goods: View.PaidGoods[];
+  inclTax: boolean;
 }
 
 @Injectable()
@@ -28,7 +29,9 @@ export class PaymentPageStore {
       name: 'payment-page-find',
       text: `SELECT ${paymentColumns}, o.account_id AS "accountId", o.state AS "orderState", p.expires_at > clock_timestamp() AS "isInTime",
           (SELECT p.payment_id FROM payment p WHERE p.sale_id = o.sale_id AND p.rid = o.rid AND ${liveSql}) AS "liveId", ${shopNameSql} AS shop,
-          (SELECT coalesce(json_agg(json_build_object('title', g.title, 'quantity', g.quantity) ORDER BY g.place), '[]') FROM ${goodsSql}) AS goods
+          (SELECT coalesce(json_agg(json_build_object('title', g.title, 'quantity', g.quantity) ORDER BY g.place), '[]') FROM ${goodsSql}) AS goods,
+          EXISTS (SELECT FROM jsonb_array_elements(o.items) AS e (item)
+            WHERE (SELECT tax_rate FROM sale_item WHERE sale_id = o.sale_id AND item_id = e.item->>'itemId') > 0) AS "inclTax"
         FROM payment p JOIN LATERAL (SELECT * FROM orders WHERE sale_id = p.sale_id AND rid = p.rid OFFSET 0) AS o ON true WHERE p.payment_id = $1`,
       values: [paymentId],
     });

@@ -122,6 +122,7 @@ export class PaymentPage {
       goods: payment.goods,
       ...(payment.shipping === null ? {} : { shipping: { ...amount, amount: payment.shipping } }),
       amount,
+      ...(payment.inclTax && { inclTax: true }),
       expiresAt: isoTime(payment.expiresAt.getTime()),
       state,
       order,
