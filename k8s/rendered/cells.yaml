@@ -1,4 +1,4 @@
-# sources cb9389b48b6c761f2d30ad6f0449e517c579578477c88629fd1c0f0ccc0ad44b, rendered 24c4855717e7e8ade2625611361c02738bcabb5ef226b7e04abb3f8ab72ade15, Kustomize v5.5.0
+# sources 7819f6ed8ea3b9f06f0e722b0bf1c53563f26329582b17f08b04da647906cef3, rendered 24c4855717e7e8ade2625611361c02738bcabb5ef226b7e04abb3f8ab72ade15, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

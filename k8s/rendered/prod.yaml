@@ -1,4 +1,4 @@
-# sources cb9389b48b6c761f2d30ad6f0449e517c579578477c88629fd1c0f0ccc0ad44b, rendered 56390d17bd3c4311b2cfdadc15988bf9845770169919b2d3a4f22caa72f11cbf, Kustomize v5.5.0
+# sources 7819f6ed8ea3b9f06f0e722b0bf1c53563f26329582b17f08b04da647906cef3, rendered 0ec957475af2cc0a3bc9b725896e7a91d2dc21200ebfdf589354e53dd172736e, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -1645,6 +1645,70 @@ data:
               },
               "expr": "max(floodgate_order_export_oldest_seconds)",
               "legendFormat": "oldest"
+            }
+          ]
+        },
+        {
+          "id": 11,
+          "title": "Draws of raffles that wait for the beacon",
+          "description": "Time since the beacon's round was due.",
+          "type": "timeseries",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 0,
+            "y": 40,
+            "w": 12,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "s",
+              "custom": {
+                "lineWidth": 1,
+                "fillOpacity": 8,
+                "showPoints": "never",
+                "thresholdsStyle": {
+                  "mode": "dashed"
+                }
+              },
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  },
+                  {
+                    "color": "red",
+                    "value": 300
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi",
+              "sort": "desc"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max by (sale) (floodgate_raffle_draw_waiting_seconds) or on () vector(0)",
+              "legendFormat": "{{sale}}"
             }
           ]
         }
@@ -6322,6 +6386,17 @@ spec:
         namespace: floodgate
         role: effect
         severity: ticket
+    - alert: RaffleDrawWaits
+      annotations:
+        runbook: docs/runbooks/raffle-draw-waits.md
+        summary: the draw of the raffle {{ $labels.sale }} is {{ $value | humanizeDuration
+          }} late
+      expr: |
+        max by (sale) (floodgate_raffle_draw_waiting_seconds) > 300
+      labels:
+        namespace: floodgate
+        role: effect
+        severity: warn
   - interval: 5s
     name: floodgate-redis
     rules:

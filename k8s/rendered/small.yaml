@@ -1,4 +1,4 @@
-# sources cb9389b48b6c761f2d30ad6f0449e517c579578477c88629fd1c0f0ccc0ad44b, rendered 801468359998fcd539f524a83cdae42eaf3856073a733953faecab80143ee56b, Kustomize v5.5.0
+# sources 7819f6ed8ea3b9f06f0e722b0bf1c53563f26329582b17f08b04da647906cef3, rendered 801468359998fcd539f524a83cdae42eaf3856073a733953faecab80143ee56b, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

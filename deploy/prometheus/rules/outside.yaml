@@ -47,3 +47,10 @@ groups:
         annotations:
           summary: 'a file with orders has been incomplete for {{ $value | humanizeDuration }}'
           runbook: docs/runbooks/export-stuck.md
+      - alert: RaffleDrawWaits
+        expr: |
+          max by (sale) (floodgate_raffle_draw_waiting_seconds) > 300
+        labels: { severity: warn, role: effect }
+        annotations:
+          summary: 'the draw of the raffle {{ $labels.sale }} is {{ $value | humanizeDuration }} late'
+          runbook: docs/runbooks/raffle-draw-waits.md

@@ -83,3 +83,23 @@ tests:
             exp_annotations:
               summary: 'a file with orders has been incomplete for 31m 0s'
               runbook: docs/runbooks/export-stuck.md
+
+  # The beacon is away for ten minutes. Two instances report the same raffle, and another raffle still takes entries.
+  - interval: 1m
+    input_series:
+      - series: 'floodgate_raffle_draw_waiting_seconds{sale="R1",instance="a"}'
+        values: '0+60x10 stale'
+      - series: 'floodgate_raffle_draw_waiting_seconds{sale="R1",instance="b"}'
+        values: '0+60x10 stale'
+      - series: 'floodgate_raffle_draw_waiting_seconds{sale="R2",instance="a"}'
+        values: '0x12'
+    alert_rule_test:
+      - { alertname: RaffleDrawWaits, eval_time: 5m, exp_alerts: [] }
+      - alertname: RaffleDrawWaits
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: { severity: warn, role: effect, sale: R1 }
+            exp_annotations:
+              summary: 'the draw of the raffle R1 is 6m 0s late'
+              runbook: docs/runbooks/raffle-draw-waits.md
+      - { alertname: RaffleDrawWaits, eval_time: 12m, exp_alerts: [] }

@@ -79,5 +79,12 @@ export const outsideDashboard: Dashboard = {
       description: 'Time since a merchant asked for the file.',
       queries: { oldest: 'max(floodgate_order_export_oldest_seconds)' },
     },
+    {
+      title: 'Draws of raffles that wait for the beacon',
+      alert: 'RaffleDrawWaits',
+      unit: 's',
+      description: "Time since the beacon's round was due.",
+      queries: { '{{sale}}': 'max by (sale) (floodgate_raffle_draw_waiting_seconds) or on () vector(0)' },
+    },
   ],
 };
