@@ -2,7 +2,7 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
 const path = 'apps/notification/src/raffle/raffle-mail.int-spec.ts';
 
-/** Mutants of the mails to the entrants of a raffle. */
+/** Mutants of the messages about a raffle. */
 export const raffleMailMutants: readonly Mutant[] = [
   {
     name: 'raffle-mail-repeated',
@@ -59,5 +59,13 @@ export const raffleMailMutants: readonly Mutant[] = [
     find: '(${ordersQueueUpSql}) IS NOT TRUE',
     replace: 'true',
     test: { path, name: 'wait while mails about orders queue up' },
+  },
+  {
+    name: 'raffle-digests-of-nothing',
+    guard: 'the team gets no figures of a raffle that takes entries',
+    file: 'apps/notification/src/digest/digest.job.ts',
+    find: ' && !sale.takesEntries',
+    replace: '',
+    test: { path: 'apps/notification/src/digest/digest.int-spec.ts', name: 'no figures while it takes entries' },
   },
 ];

@@ -160,6 +160,26 @@ const letPass = (saleId: string, ms: number) =>
       [saleId, ms],
     );
 
+describe('a raffle', () => {
+  it('gets no figures while it takes entries', async () => {
+    const sale = document({ mode: 'lottery', entriesCloseAtMs: Date.now() + 50 * everyMs });
+    figures.set(sale.saleId, { reserved: 0, remaining: 10 });
+    await letPass(await publish(sale), everyMs);
+    await eventually(async () => {
+      await tick();
+      expect(await titlesOf(sale.saleId)).toContain('OPEN: Ten phones');
+    });
+    await tick();
+    expect(await titlesOf(sale.saleId)).toHaveLength(1);
+    const change = { saleId: sale.saleId, version: 4, state: 'ARMED', entriesCloseAtMs: openedAtMs } as const;
+    await service.publisher.publish('sale.changed', change);
+    await eventually(async () => {
+      await tick();
+      expect(await titlesOf(sale.saleId)).toEqual(['OPEN: Ten phones', 'on sale: Ten phones']);
+    });
+  });
+});
+
 describe('a sale', () => {
   it('gets one digest at the opening, one at every interval, one when it is sold out, and one at the end', async () => {
     const sale = document();

@@ -44,7 +44,8 @@ export class DigestJob {
     if (remaining === 0 && !sale.releasesMore && isNew([soldOut]))
       await this.tell(sale, 'sold-out', [soldOut], remaining);
     const turn = `figures-${Math.floor((sale.nowMs - sale.opensAtMs) / this.settings.digestEveryMs)}`;
-    if (turn !== 'figures-0' && isNew([turn])) await this.tell(sale, 'figures', [turn], remaining);
+    if (turn !== 'figures-0' && !sale.takesEntries && isNew([turn]))
+      await this.tell(sale, 'figures', [turn], remaining);
   }
 
   /** If the figures are not available, the next run tries again. The digest at the opening contains no figures. */

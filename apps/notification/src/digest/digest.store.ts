@@ -14,6 +14,8 @@ export interface DueSale extends DigestSale {
   stockChanges: number;
   /** Whether the sale releases more units later, or has just released some, which may still be on their way. */
   releasesMore: boolean;
+  /** Whether it is a raffle that still takes entries, and so has no orders to count. */
+  takesEntries: boolean;
 }
 
 /** Stores which digests of each sale were sent. */
@@ -57,6 +59,7 @@ const ms = (column: string): string => `(extract(epoch FROM ${column}) * 1000)::
 const dueSql = `
 SELECT sale_id AS "saleId", title, state, ${ms('opens_at')} AS "opensAtMs", ${ms('closes_at')} AS "closesAtMs", units, items, ${ms('clock_timestamp()')} AS "nowMs",
   EXISTS (SELECT FROM channel WHERE 'digests' = ANY (hears)) AS "hasChannel",
+  (entries_close_at > clock_timestamp()) IS TRUE AS "takesEntries",
   ARRAY(SELECT occasion FROM digest WHERE digest.sale_id = digest_sale.sale_id) AS sent,
   (SELECT coalesce(sum((item->>'stockVersion')::int), 0)::int FROM jsonb_array_elements(goods) AS item) AS "stockChanges",
   EXISTS (SELECT FROM jsonb_array_elements(goods) AS item WHERE (item->>'laterWaves')::int > jsonb_array_length(coalesce(item->'wavesAddedAtMs', '[]'))

@@ -18,10 +18,12 @@ CREATE TABLE raffle_mail (
   PRIMARY KEY (sale_id, account_id)
 );
 CREATE INDEX raffle_mail_account ON raffle_mail (account_id);
-CREATE INDEX raffle_mail_waiting ON raffle_mail (claimed_until) WHERE state = 'waiting'`);
+CREATE INDEX raffle_mail_waiting ON raffle_mail (claimed_until) WHERE state = 'waiting';
+-- Null unless the sale is a raffle.
+ALTER TABLE digest_sale ADD COLUMN entries_close_at timestamptz`);
   }
 
   async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE raffle_mail');
+    await runner.query('DROP TABLE raffle_mail; ALTER TABLE digest_sale DROP COLUMN entries_close_at');
   }
 }

@@ -212,7 +212,7 @@ describe('many losers', () => {
       await service.publisher.publish('order.created', { saleId, orders: [{ ...order, won: true }] });
       await eventually(async () => expect(await query('SELECT FROM buyer_message')).toHaveLength(1));
       running.push(service.get(DeliverJob).run(neverStopping));
-      await eventually(() => expect(server.mails[2]?.text).toContain('Subject: You won the raffle'));
+      await eventually(() => expect(server.mails[2]?.text).toContain('\nYou won the raffle'));
     } finally {
       stopping.abort();
       confirming.resolve();

@@ -14,7 +14,7 @@ export const raffleTexts = textTable('raffleMails', {
     notReached: (number: string, entries: string) =>
       `Unfortunately, you did not win this time. Your number in the draw was ${number} of ${entries}.`,
     cancelled: 'The raffle was cancelled',
-    entryEnded: 'We are sorry: your entry can no longer win.',
+    entryEnded: 'We are sorry that it could not go ahead as planned. Your entry can no longer win.',
     thanks: 'You have not been charged. Thank you for entering.',
     howToCheck: 'You can verify the draw yourself: open the raffle, log in and choose “Check my result”.',
     goToRaffle: 'Go to the raffle',
@@ -32,7 +32,7 @@ export const raffleTexts = textTable('raffleMails', {
     cancelled: '抽签已取消',
     entryEnded: '很抱歉，本次抽签已取消，您的报名已失效。',
     thanks: '您无需支付任何费用。感谢您的参与。',
-    howToCheck: '您可以自行核验抽签结果：打开抽签页面，登录后选择“核验我的结果”。',
+    howToCheck: '您可以自行验证抽签结果：打开抽签页面，登录后选择“验证我的结果”。',
     goToRaffle: '前往抽签页面',
     ahead: '该商品排在您前面的人数',
   },

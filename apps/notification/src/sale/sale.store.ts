@@ -53,7 +53,7 @@ export class SaleStore {
 
   /** Stores an approved sale. Later changes that are already stored stay. */
   async note(sale: SaleDocument): Promise<void> {
-    const { saleId, version, state, title, opensAtMs, closesAtMs, collectByMs, items } = sale;
+    const { saleId, version, state, title, opensAtMs, closesAtMs, entriesCloseAtMs = null, collectByMs, items } = sale;
     await this.database.transaction(async (tx) => {
       await tx.query(
         'INSERT INTO digest_sale (sale_id, version, state) VALUES ($1, $2, $3) ON CONFLICT (sale_id) DO NOTHING',
@@ -64,10 +64,11 @@ export class SaleStore {
         `UPDATE digest_sale SET title = $4, document_version = $2, is_pickup = $7,
            opens_at = CASE WHEN $2 < version AND opens_at IS NOT NULL THEN opens_at ELSE to_timestamp($5 / 1000.0) END,
            closes_at = CASE WHEN $2 < version AND closes_at IS NOT NULL THEN closes_at ELSE to_timestamp($6 / 1000.0) END,
+           entries_close_at = CASE WHEN $2 < version AND entries_close_at IS NOT NULL THEN entries_close_at ELSE to_timestamp($8::bigint / 1000.0) END,
            ${movedSql('$2 >= version', '$2', 'to_timestamp($5 / 1000.0)', 'to_timestamp($6 / 1000.0)', '$3')},
            state = CASE WHEN $2 > version THEN $3 ELSE state END, version = greatest(version, $2)
          WHERE sale_id = $1 AND coalesce(document_version, 0) <= $2 RETURNING sale_id`,
-        [saleId, version, state, title, opensAtMs, closesAtMs, collectByMs !== undefined],
+        [saleId, version, state, title, opensAtMs, closesAtMs, collectByMs !== undefined, entriesCloseAtMs],
       );
       if (changed.length > 0) await keepGoods(tx, saleId, newest(known ?? [], items.map(goodsOf)));
     });
@@ -76,11 +77,13 @@ export class SaleStore {
   /** Stores a newer state of a sale, and its times if the message has them. */
   async noteChange({ saleId, version, state, ...times }: MessageBody<'sale.changed'>): Promise<void> {
     await this.database.query(
-      `INSERT INTO digest_sale AS s (sale_id, version, state, opens_at, closes_at) VALUES ($1, $2, $3, to_timestamp($4::bigint / 1000.0), to_timestamp($5::bigint / 1000.0))
+      `INSERT INTO digest_sale AS s (sale_id, version, state, opens_at, closes_at, entries_close_at)
+       VALUES ($1, $2, $3, to_timestamp($4::bigint / 1000.0), to_timestamp($5::bigint / 1000.0), to_timestamp($6::bigint / 1000.0))
        ON CONFLICT (sale_id) DO UPDATE SET version = $2, state = $3, opens_at = coalesce(excluded.opens_at, s.opens_at),
+         entries_close_at = coalesce(excluded.entries_close_at, s.entries_close_at),
          closes_at = coalesce(excluded.closes_at, s.closes_at), ${movedSql('true', '$2', 'excluded.opens_at', 'excluded.closes_at', '$3', 's.')}
        WHERE s.version < $2`,
-      [saleId, version, state, times.opensAtMs ?? null, times.closesAtMs ?? null],
+      [saleId, version, state, times.opensAtMs ?? null, times.closesAtMs ?? null, times.entriesCloseAtMs ?? null],
     );
   }
 

@@ -704,15 +704,15 @@ export const remind = {
 
 export const raffleMails = {
   won: 'Sie haben bei der Verlosung gewonnen',
-  orNext: 'Nach Ablauf der Frist geht der Artikel an die nächste Losnummer.',
+  orNext: 'Nach Ablauf der Frist geht der Artikel an die nächste Nummer.',
   notDrawn: 'Noch nicht gewonnen',
   yourNumber: (own: string, entries: string) =>
-    `Ihre Losnummer ist ${own} von ${entries}. Die niedrigsten Nummern gewinnen zuerst.`,
+    `Sie haben Nummer ${own} von ${entries}. Die niedrigsten Nummern gewinnen zuerst.`,
   stillPossible: (until: string) =>
     `Sie haben noch eine Chance: Bis ${until} gehen nicht bezahlte Artikel an die nächsten Nummern. Wenn Sie nachrücken, erhalten Sie eine E-Mail.`,
   over: 'Die Verlosung ist beendet',
   notReached: (own: string, entries: string) =>
-    `Leider haben Sie diesmal nicht gewonnen. Ihre Losnummer war ${own} von ${entries}.`,
+    `Leider haben Sie diesmal nicht gewonnen. Sie hatten Nummer ${own} von ${entries}.`,
   cancelled: 'Die Verlosung wurde abgesagt',
   entryEnded: 'Es tut uns leid: Diese Verlosung wurde abgesagt, und Ihr Los kann nicht mehr gewinnen.',
   thanks: 'Ihnen entstehen keine Kosten. Vielen Dank für Ihre Teilnahme.',
