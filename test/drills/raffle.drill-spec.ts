@@ -5,6 +5,7 @@ import { armFileOf, crashPoints } from '@floodgate/platform';
 import pg from 'pg';
 import { MailServer } from '../../apps/notification/src/support/mail.server.js';
 import { BeaconServer, testChain } from '../../apps/seckill/src/support/beacon.server.js';
+import { readMail } from '../../tools/local-platform/src/mailbox/read-mail.js';
 import { quickDraws } from '../../tools/local-platform/src/supervisor/services.js';
 import { crashDirOf } from '../../tools/local-platform/src/supervisor/test-platform.js';
 import { loadScenario, type Scenario } from '../../tools/scenario/src/plan/scenario-file.js';
@@ -19,8 +20,8 @@ import { buttonOf, logIn, shows } from '../support/storefront.js';
 const entries = 100_000;
 const unitsBySize = { 40: 150, 41: 200, 42: 300, 43: 200, 44: 150 };
 const units = 1_000;
-/** All buyers enter as fast as the platform takes them. */
-const entriesSeconds = 220;
+/** All buyers enter as fast as the platform takes them, which needs a minute on two busy cores. */
+const entriesSeconds = 150;
 /** Mails to so many losers are awaited. The others wait for their turn in the queue. */
 const mailedLosers = 2_000;
 /** After a crash, a mail that was being sent is sent again. This is the default of `SMTP_CONNECTIONS`. */
@@ -124,22 +125,23 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
     const winners = await accounts('orders.orders');
     const losers = await accounts('orders.raffle_entry WHERE rid IS NULL');
     expect(winners.length + losers.length).toBe(entries);
-    const mailed = (subject: string): string[] =>
-      mail.mails.filter(({ text }) => text.includes(`Subject: ${subject}`)).map(({ to }) => to[0]!.split('@')[0]!);
-    const inTime = { timeoutMs: 150_000 };
-    await eventually(() => expect(new Set(mailed('The raffle is over')).size).toBeGreaterThan(mailedLosers), inTime);
+    const sentOver = `SELECT count(*)::int FROM notification.raffle_mail WHERE kind = 'raffle-over' AND state = 'sent'`;
+    await eventually(async () => expect((await column(sentOver))[0]).toBeGreaterThan(mailedLosers), {
+      timeoutMs: 150_000,
+    });
     const queued = await accounts(
       `notification.raffle_mail WHERE kind = 'raffle-over' AND state IN ('waiting', 'sent')`,
     );
     expect(queued.join() === losers.join()).toBe(true);
 
-    const [won, notYet, over] = [
-      mailed('You won the raffle'),
-      mailed('You have not won yet'),
-      mailed('The raffle is over'),
-    ];
+    const byHeading = Map.groupBy(mail.mails, ({ text }) => readMail(text).subject.split(':')[0]);
+    const mailed = (heading: string): string[] => (byHeading.get(heading) ?? []).map(({ to }) => to[0]!.split('@')[0]!);
+    const won = mailed('You won the raffle');
+    const notYet = mailed('You have not won yet');
+    const over = mailed('The raffle is over');
     expect([...new Set(won)].toSorted()).toEqual(winners);
     expect(new Set(over).intersection(new Set(winners)).size).toBe(0);
+    expect(over.length).toBeGreaterThan(mailedLosers);
     expect(notYet.length).toBeGreaterThan(0);
     const repeats = (all: string[]): number => all.length - new Set(all).size;
     expect(repeats(won) + repeats(notYet)).toBeLessThanOrEqual(repeatedMailsMax);

@@ -72,6 +72,7 @@ export async function holdSale(
     const records = await readRecords(stage, sale, staff.auditor);
     const { attempts, purchases } = stage;
     const { perAccount } = scenario.sale;
+    if (draw) progress.phase = 'an auditor exports the sale, and runs the verifier';
     const raffle = draw && { ...draw, ...(await readProof(sale.id, staff.auditor)) };
     const history = { items: stage.itemsOf(sale), perAccount, visitors, line, raffle, attempts, purchases };
     const outcome = { records, judgement: judge(history, records), startedAtMs, line };
