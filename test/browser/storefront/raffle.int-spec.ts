@@ -106,7 +106,7 @@ describe("a raffle's page", () => {
     const drawn = drawnRaffle({ entries: 9, number: 7, itemId: ownItem, beacon: null });
     const page = await open(raffleScene('OVER', { state: 'LOST' }, drawn));
     await says(page, 'Not drawn this time');
-    await says(page, 'without the public beacon');
+    expect(await page.locator('.no-beacon').textContent()).toContain('without the public beacon');
   });
 
   it('is a raffle in the list of sales, also without a free unit', async () => {
@@ -117,7 +117,7 @@ describe("a raffle's page", () => {
       { ...sale, id: 'S2', state: 'OPEN', soldOut: true, entriesCloseAt: inMinutes(-5) },
     ];
     const page = await open(made, looks[0], '/#/');
-    await says(page, 'Raffle open,Entries closed', '.sales .chip');
     await says(page, 'Entries close in 2 days', '.sales');
+    expect(await page.locator('.sales .chip').allTextContents()).toEqual(['Raffle open', 'Entries closed']);
   });
 });

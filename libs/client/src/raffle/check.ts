@@ -145,13 +145,13 @@ async function readList(
     const answer = await retry(client, load, { signal });
     if (!answer.ok) return answer;
     const { entries } = answer.value;
-    for (const [pseudonym = '', itemId = ''] of entries) {
+    for (const [pseudonym, itemId] of entries) {
       // With a space or a line break in a value, two different lists could have the same text.
       if (pseudonym <= last || /\s/.test(pseudonym + itemId)) read.isPublished = false;
       if (pseudonym === own) read.itemId = itemId;
       last = pseudonym;
     }
-    const tickets = await Promise.all(entries.map(([pseudonym = '']) => ticketOf(pseudonym)));
+    const tickets = await Promise.all(entries.map(([pseudonym]) => ticketOf(pseudonym)));
     read.number += tickets.filter((ticket) => isSmaller(ticket, ownTicket)).length;
     lines.push(entries.map(([pseudonym, itemId]) => `${pseudonym} ${itemId}\n`).join(''));
     count += entries.length;
