@@ -139,7 +139,12 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
     const won = mailed('You won the raffle');
     const notYet = mailed('You have not won yet');
     const over = mailed('The raffle is over');
-    expect([...new Set(won)].toSorted()).toEqual(winners);
+    // After a crash, the news that a winner has cancelled or paid can overtake that of the win, which is then not sent.
+    const overtaken = await accounts(`notification.buyer_message WHERE kind = 'created' AND state = 'superseded'`);
+    expect([...new Set(won), ...overtaken].toSorted()).toEqual(winners);
+    console.log(
+      `Mails: ${won.length} won (${overtaken.length} overtaken), ${notYet.length} not yet, ${over.length} over.`,
+    );
     expect(new Set(over).intersection(new Set(winners)).size).toBe(0);
     expect(over.length).toBeGreaterThan(mailedLosers);
     expect(notYet.length).toBeGreaterThan(0);
