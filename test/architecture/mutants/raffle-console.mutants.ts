@@ -8,8 +8,8 @@ export const raffleConsoleMutants: readonly Mutant[] = [
     name: 'raffle-form-keeps-the-waitlist',
     guard: 'the form of a raffle sends no hidden setting of a race',
     file: 'apps/console/src/sales/terms/sale-form.ts',
-    find: 'values[name] : only?.otherwise',
-    replace: 'values[name] : only && values[name]',
+    find: 'typed : only?.otherwise',
+    replace: 'typed : only && typed',
     test: { path: form, name: 'sends nothing that a raffle refuses' },
   },
   {

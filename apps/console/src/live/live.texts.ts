@@ -93,7 +93,7 @@ export const useLiveTexts = textsOf({
     reservations: (count: number) => `${n(count)} reservations`,
     paid: 'orders paid',
     ofOrders: (count: number) => `of ${n(count)}`,
-    refunded: (amount: string) => `after ${amount} refunded`,
+    refunded: (amount: string) => `after ${amount} in refunds`,
     undecided: 'awaiting an order',
     oldest: 'longest wait',
     course: 'Per second',

@@ -14,9 +14,14 @@ const formWith = (valueOf: (name: FieldName) => FormValues[FieldName]): FormValu
 
 const faultOf = <Name extends FieldName>(name: Name, value: FormValues[Name]) => formFields[name].fault?.(value);
 
-function sentBy<Name extends FieldName>(name: Name, values: FormValues, before: Partial<Terms>): Partial<Terms> {
+function sentBy<Name extends FieldName>(
+  name: Name,
+  typed: FormValues[Name],
+  mode: Sale['mode'],
+  before: Partial<Terms>,
+): Partial<Terms> {
   const { only, send } = formFields[name];
-  const value = isIn(values.mode, name) ? values[name] : only?.otherwise;
+  const value = isIn(mode, name) ? typed : only?.otherwise;
   return value === undefined ? {} : send(value, before);
 }
 
@@ -52,7 +57,10 @@ export function formFaults(values: FormValues, nowMs: number, openedBefore = fal
 
 /** The fields that the API gets. `values` has no faults. */
 export function fieldsOf(values: FormValues): Terms {
-  return fieldNames.reduce((sent, name) => ({ ...sent, ...sentBy(name, values, sent) }), {}) as Terms;
+  return fieldNames.reduce(
+    (sent, name) => ({ ...sent, ...sentBy(name, values[name], values.mode, sent) }),
+    {},
+  ) as Terms;
 }
 
 /** The fields that somebody has changed. The others are not sent, so they keep what another person has changed meanwhile. */
