@@ -34,11 +34,7 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   const account = useAccount(logins, session.refresh, view.sale);
   useMailLanguage(client, account, logins instanceof ShopLogin);
   const purchase = usePurchase(session, view, { saleId, logins, account, tell, isPaidInShop });
-  const onServed = (reservationId: string): void => {
-    beginSteps(reservationId);
-    tell('reserved', { reservationId });
-    void session.refresh();
-  };
+  const onServed = (reservationId: string): void => showServed(reservationId, session, tell);
   const wishing = useWish(client, view.sale, { isLoggedIn: logins.isLoggedIn, onServed });
   const isRaffle = view.sale?.mode === 'lottery';
   const raffle = useLater(isRaffle, () => import('./raffle/raffle-panel.js'));
@@ -99,6 +95,13 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
       </section>
     </>
   );
+}
+
+/** Shows a reservation that the platform has made for a wish or a winner. */
+function showServed(reservationId: string, session: SaleSession, tell: TellStep): void {
+  beginSteps(reservationId);
+  tell('reserved', { reservationId });
+  void session.refresh();
 }
 
 /** The line shows the kept choice: it is what the page reserves at the turn. */
