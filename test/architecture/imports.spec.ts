@@ -9,7 +9,7 @@ import { files, findAll, isTest, withoutComments, type SourceFile } from './sour
 const layers: Record<string, string[][]> = {
   gateway: [
     ['warm-up'],
-    ['remind', 'server'],
+    ['raffle', 'remind', 'server'],
     ['admin', 'order', 'pages', 'partner', 'pictures', 'reservation'],
     ['direct', 'sale', 'status'],
     ['entry'],

@@ -72,10 +72,7 @@ export const laneLoadSchema = z.object({
   state: z.enum(['ARMED', 'PAUSED', 'ENDED', 'WITHDRAWN']),
   opensAtMs: timeMs,
   closesAtMs: timeMs,
-  /**
-   * 0 in a raffle, so that nobody can reserve. A field of its own would be ignored by earlier releases, which would sell the raffle as a
-   * race.
-   */
+  /** 0 in a raffle, so that nobody can reserve. Earlier releases would ignore a field of its own, and sell the raffle as a race. */
   perAccount: z.int().min(0).nullable(),
   perIp: z.int().min(1).nullable(),
   /** How many reservations of one person may be open or abandoned. Absent: any number. */
