@@ -459,12 +459,15 @@ async function checkRaffle(dir, ledger, report) {
   checkKey(raffle, report);
   const drawn = inDrawnOrder(entries, raffle.key, report).filter(({ out, orderId }) => !out || orderId !== null);
   checkSequence('number', drawn, ledger, report);
+  const won = entries.flatMap(({ orderId }) => ledger.orders.get(orderId) ?? []);
   const beacon = raffle.beacon
     ? await checkBeacon(raffle, report)
     : 'an operator let the draw go ahead WITHOUT the public beacon, so it cannot be proven';
   return [
     `${size}, list ${raffle.digest}, closed at ${raffle.closedAt}, hash of the seed ${raffle.seedHash}: ${beacon}`,
     `entries that are out, taken on trust: ${outByReason(entries, ledger)}`,
+    // Staff could cancel the orders of winners until a certain number is reached.
+    `winners' orders that were ended, taken on trust: ${tally(won.map(({ cause, reason }) => cause ?? reason))}`,
   ];
 }
 
@@ -533,12 +536,13 @@ function checkWinners(entries, { orders, operations }, report) {
 }
 
 /** How many entries or wishes could not buy, by reason. `refused`: its order got no units. */
-function outByReason(entries, { operations }) {
+const outByReason = (claims, { operations }) =>
+  tally(claims.map(({ out, orderId }) => (orderId === null ? out : !operations.has(orderId) && 'refused')));
+
+/** How often each reason is there, as text. */
+function tally(reasons) {
   const counts = new Map();
-  for (const { out, orderId } of entries) {
-    const reason = orderId === null ? out : !operations.has(orderId) && 'refused';
-    if (reason) counts.set(reason, (counts.get(reason) ?? 0) + 1);
-  }
+  for (const reason of reasons) if (reason) counts.set(reason, (counts.get(reason) ?? 0) + 1);
   return [...counts].map(([reason, count]) => `${count} ${reason}`).join(', ') || 'none';
 }
 

@@ -43,6 +43,7 @@ const sources = {
   orders: `SELECT rid AS id, lane, account_id AS "accountId", items, state, reason, amount::float8 AS amount, currency, number::float8 AS number, version,
       reserved_at AS "reservedAt", created_at AS "createdAt", paid_at AS "paidAt", missing, CASE WHEN NOT w.got_kept_units THEN w.made_at END AS "wishedAt",
       CASE WHEN w.got_kept_units THEN w.made_at END AS "waitedSince", shipping::float8 AS shipping,
+      CASE WHEN (SELECT entries_close_at_ms IS NOT NULL FROM sale WHERE sale_id = $1) THEN o.cause END AS "endCause",
       (SELECT jsonb_object_agg(e.rid, e.pseudonym) FROM raffle_entry e WHERE e.sale_id = $1 AND e.rid IS NOT NULL AND e.mailbox IS NULL) ->> o.rid AS "erasedWinner"
     FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, got_kept_units FROM wish WHERE sale_id = $1 AND rid IS NOT NULL) AS w ON w.wished = o.rid
     WHERE sale_id = $1 ORDER BY rid`,

@@ -231,6 +231,7 @@ function shown(
   {
     accountId,
     erasedWinner,
+    endCause,
     missing,
     wishedAt,
     waitedSince,
@@ -256,6 +257,7 @@ function shown(
     ...(wishedAt ? { wishedAt } : {}),
     ...(waitedSince ? { waitedSince } : {}),
     ...(shipping ? { shipping } : {}),
+    ...(endCause ? { cause: endCause } : {}),
     account: erasedWinner ?? pseudonymOf(ridSecret, accountId),
   };
 }

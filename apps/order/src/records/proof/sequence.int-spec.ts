@@ -75,10 +75,10 @@ async function erase(accountId: string): Promise<void> {
   await persons.erase(await persons.find(accountId), `person-${randomBytes(16).toString('hex')}`);
 }
 
-/** Of the first item's entries, the lowest is withdrawn, and the second is erased. The third wins, does not pay, and is erased. */
+/** Of the first item's entries, the lowest is withdrawn, and the second is erased. The third wins, is cancelled, and is erased. */
 async function draw(): Promise<void> {
   const { saleId } = sale;
-  const [withdrawn, erased, unpaid] = expectedEntries()
+  const [withdrawn, erased, cancelled] = expectedEntries()
     .filter(({ itemId }) => itemId === sale.items[0]!.itemId)
     .sort((one, other) => one.number - other.number)
     .map(({ accountId }) => accountId);
@@ -90,14 +90,14 @@ async function draw(): Promise<void> {
     expect(raffle.drawnAt).not.toBeNull();
   });
   await at.service.get(GrantUnits).grant(saleId);
-  const { entry } = accepted(await at.service.client.ask('get-raffle-entry', { saleId, accountId: unpaid! }));
+  const { entry } = accepted(await at.service.client.ask('get-raffle-entry', { saleId, accountId: cancelled! }));
   await at.database.transaction(async (tx) => {
-    await at.arbiter.closeOrders(tx, saleId, [entry.reservationId!], 'payment-timeout');
+    await at.arbiter.closeOrders(tx, saleId, [entry.reservationId!], 'cancelled-by-buyer', 'cancelled-by-staff');
     // This reservation is refused, so it has an order without an entry.
     await at.arbiter.place(tx, saleId, 0, [at.reserved(sale).reservation]);
   });
   await at.service.get(GrantUnits).grant(saleId);
-  await erase(unpaid!);
+  await erase(cancelled!);
 }
 
 beforeAll(async () => {
@@ -139,6 +139,7 @@ describe('the export of a raffle', () => {
     const { code, text } = await harness.verify(dirs.drawn, '--earlier', certificateOf(dirs.closed));
     expect([code, text]).toEqual([0, expect.stringMatching(/raffle of 16 entries, list [0-9a-f]{64}/)]);
     expect(text).toMatch(/taken on trust: (1 withdrawn, 1 erased|1 erased, 1 withdrawn)\n/);
+    expect(text).toContain('were ended, taken on trust: 1 cancelled-by-staff\n');
     expect(linesOf(dirs.drawn, 'orders.ndjson')).toHaveLength(6);
     expect(textOf(dirs.drawn)).not.toMatch(/entrant-|person-/);
   });
