@@ -88,7 +88,7 @@ export const useRaffleTexts = textsOf({
     goAhead: 'Draw now',
     goAheadTitle: (title: string) => `Draw ${title} without the public random number?`,
     lost: 'Buyers lose the proof that the draw was fair.',
-    lostHint: 'The platform alone could have known the result. Buyers’ pages and the export will say so.',
+    lostHint: 'The platform could have known the result in advance. Buyers’ pages and the export will say so.',
     lastTry: 'If the number can be fetched now, it is still used. A draw cannot be undone.',
     reason: 'Reason',
     reasonHint: 'Saved in the audit log.',
