@@ -61,6 +61,8 @@ export class AddRaffles1775000068101 implements MigrationInterface {
   }
 
   async down(runner: QueryRunner): Promise<void> {
-    await runner.query('DROP TABLE raffle_entry, raffle_item, raffle; ALTER TABLE sale DROP COLUMN entries_close_at_ms');
+    await runner.query(
+      'DROP TABLE raffle_entry, raffle_item, raffle; ALTER TABLE sale DROP COLUMN entries_close_at_ms',
+    );
   }
 }
