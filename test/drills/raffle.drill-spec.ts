@@ -20,7 +20,7 @@ import { buttonOf, logIn, shows } from '../support/storefront.js';
 const entries = 100_000;
 const unitsBySize = { 40: 150, 41: 200, 42: 300, 43: 200, 44: 150 };
 const units = 1_000;
-/** All buyers enter as fast as the platform takes them, which needs a minute on two busy cores. */
+/** All buyers enter as fast as the platform takes them, which needs 60 to 95 s on two busy cores. */
 const entriesSeconds = 150;
 /** Mails to so many losers are awaited. The others wait for their turn in the queue. */
 const mailedLosers = 2_000;
