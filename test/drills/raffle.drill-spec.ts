@@ -121,7 +121,8 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
   );
 
   it('each winner gets one mail, and each loser has one about the end, which is sent or waits for its turn', async () => {
-    const accounts = (rows: string) => column(`SELECT account_id FROM ${rows} ORDER BY account_id COLLATE "C"`);
+    const accounts = (rows: string): Promise<string[]> =>
+      column(`SELECT account_id FROM ${rows} ORDER BY account_id COLLATE "C"`);
     const winners = await accounts('orders.orders');
     const losers = await accounts('orders.raffle_entry WHERE rid IS NULL');
     expect(winners.length + losers.length).toBe(entries);
