@@ -3,8 +3,11 @@ import type { Plan } from './plan.js';
 
 /** The rest is left for the jobs of the platform, and for changes in the machine's speed. On one core, a request also waits for each other process. */
 const usedShare = (cores: number): number => (cores > 1 ? 2 / 3 : 1 / 3);
-/** What follows an attempt of the replay on average, in the CPU time of orders: about half of the attempts end with a payment. */
-const ordersAfterAttempt = 3;
+/**
+ * What follows an attempt of the replay on average, in the CPU time of orders. About half of the attempts end with a payment, which
+ * makes three. The reads of their states make one more.
+ */
+const ordersAfterAttempt = 4;
 /** A slower replay would take more than two minutes, and show nothing new. */
 const slowerMax = 12;
 
