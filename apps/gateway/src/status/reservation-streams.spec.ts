@@ -79,9 +79,9 @@ async function open(headers: Record<string, string> = {}) {
   };
 }
 
-/** Waits until the assertion holds, over several turns of the event loop. */
+/** Waits until the assertion holds, by the real clock: reads of a reservation are 25 ms apart, and some tests fake the timers. */
 async function eventually(check: () => void): Promise<void> {
-  for (let turn = 0; turn < 500; turn++) {
+  for (const untilMs = performance.now() + 5_000; performance.now() < untilMs;) {
     try {
       return check();
     } catch {
