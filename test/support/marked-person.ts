@@ -137,7 +137,9 @@ export class MarkedPerson {
     await this.sql.query('UPDATE orders.dead_letter SET body = $2 WHERE id = $1', [letter.id, body]);
     expectStatus(200, await api.admin('operator', 'POST', `/dead-letters/${letter.id}/discard`, { reason }));
 
-    expectStatus(200, await api.admin('operator', 'PUT', `/block-list/${this.otherSpelling}`, { reason }));
+    // A longer block would delete the entry in the raffle.
+    const until = new Date(Date.now() + 60_000).toISOString();
+    expectStatus(200, await api.admin('operator', 'PUT', `/block-list/${this.otherSpelling}`, { reason, until }));
     expectStatus(204, await api.admin('operator', 'DELETE', `/block-list/${this.accountId}`));
     this.exportId = await this.exportOrders();
   }

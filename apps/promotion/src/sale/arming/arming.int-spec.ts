@@ -21,11 +21,11 @@ const submitted = async (): Promise<string> => (await at.submitted({ opensAt: fr
 const approve = (saleId: string) => at.move(saleId, 'approve', approver);
 
 /** Writes values into a sale's row that the API would refuse, to show that the checklist finds them. */
-async function spoil(saleId: string, { mode, items, codes, limits }: Partial<Sale>): Promise<void> {
+async function spoil(saleId: string, { mode, items, codes, limits, ...moreTerms }: Partial<Sale>): Promise<void> {
   await at.service.get(Database).query(
-    `UPDATE sale SET mode = coalesce($2, mode), items = coalesce($3, items), codes = coalesce($4, codes), limits = coalesce($5, limits)
-       WHERE id = $1`,
-    [saleId, mode ?? null, items ? JSON.stringify(items) : null, codes ?? null, limits ? JSON.stringify(limits) : null],
+    `UPDATE sale SET mode = coalesce($2, mode), items = coalesce($3, items), codes = coalesce($4, codes), limits = coalesce($5, limits),
+       more_terms = more_terms || $6::jsonb WHERE id = $1`,
+    [saleId, mode, items && JSON.stringify(items), codes, limits && JSON.stringify(limits), JSON.stringify(moreTerms)],
   );
 }
 
