@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { brotliCompressSync, brotliDecompressSync, gunzipSync, gzipSync } from 'node:zlib';
+import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { startGateway, testConfig, type Gateway } from '../testing/gateway.fixture.js';
 
@@ -23,7 +23,6 @@ beforeAll(async () => {
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(storefront, name), text);
   writeFileSync(path.join(storefront, 'assets/sale-1a2b.js'), script);
   writeFileSync(path.join(storefront, 'assets/sale-1a2b.js.br'), brotliCompressSync(script));
-  writeFileSync(path.join(storefront, 'assets/sale-1a2b.js.gz'), gzipSync(script));
   writeFileSync(path.join(storefront, 'secret.txt'), 'not a page');
   const consoleFolder = path.join(folder, 'console');
   mkdirSync(path.join(consoleFolder, 'assets'), { recursive: true });
@@ -40,7 +39,7 @@ afterAll(async () => {
 const get = (url: string, headers: Record<string, string> = {}) => gateway.app.inject({ url, headers });
 
 describe('the files of storefront and console', () => {
-  it('are sent as the build compressed them, if the client accepts that', async () => {
+  it('are sent compressed, if the client accepts that', async () => {
     const read = async (accepted: string) => {
       const { headers, rawPayload } = await get('/assets/sale-1a2b.js', { 'accept-encoding': accepted });
       const coding = headers['content-encoding'];

@@ -112,10 +112,13 @@ function serveFolder(server: FastifyInstance, folder: string, base: string): voi
 /** Contents by coding, the smallest first. */
 type Bodies = [coding: string, body: Buffer][];
 
-const builtBodies = (file: string): Bodies =>
-  Object.entries({ br: `${file}.br`, gzip: `${file}.gz`, identity: file })
-    .filter(([, name]) => existsSync(name))
-    .map(([coding, name]) => [coding, readFileSync(name)]);
+/** The npm package has no `.gz` files, because gzip is quick enough for the start. Brotli is not. */
+function builtBodies(file: string): Bodies {
+  const identity = readFileSync(file);
+  if (!existsSync(`${file}.br`)) return [['identity', identity]];
+  const gzip = existsSync(`${file}.gz`) ? readFileSync(`${file}.gz`) : gzipSync(identity, { level: 9 });
+  return Object.entries({ br: readFileSync(`${file}.br`), gzip, identity });
+}
 
 function pageOf(html: string, policy: string): StoredFile {
   const headers = { 'content-type': htmlType, 'cache-control': cacheShortly, 'content-security-policy': policy };
