@@ -101,7 +101,7 @@ function useColumns(): Column<Order>[] {
         show: (order) => (
           <>
             <span dir="auto">{order.recipient?.name ?? order.reference ?? t.order(orderNumber(order.id))}</span>
-            <small class="id">{orderNumber(order.id)}</small>
+            {(order.recipient?.name ?? order.reference) && <small class="id">{orderNumber(order.id)}</small>}
           </>
         ),
       },
