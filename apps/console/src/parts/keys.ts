@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 
 export interface Key {
   /** What it does, for the list of keys. */
@@ -41,7 +41,8 @@ export const keysOfPage = (): [key: string, does: string][] =>
 export function useKeys(table: KeyTable): void {
   const newest = useRef(table);
   newest.current = table;
-  useEffect(() => {
+  // A plain effect runs only after the page is shown, and a key that is pressed before would be lost.
+  useLayoutEffect(() => {
     keyTables.add(newest);
     return () => void keyTables.delete(newest);
   }, []);
