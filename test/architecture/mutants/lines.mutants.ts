@@ -95,6 +95,22 @@ export const linesMutants: readonly Mutant[] = [
     test: { path: pickup, name: 'keep their answer if a refund follows' },
   },
   {
+    name: 'withdrawn-sale-hands-over',
+    guard: 'an unpaid order of a withdrawn sale is not handed over',
+    file: 'apps/order/src/delivery/hand-over/hand-over.controller.ts',
+    find: "found.sale.state === 'WITHDRAWN'",
+    replace: "found.sale.state === 'PAUSED'",
+    test: { path: pickup, name: 'is not handed over after its sale was withdrawn' },
+  },
+  {
+    name: 'collected-goods-refunded-by-withdrawal',
+    guard: 'a withdrawal does not refund goods that were collected and paid just before it',
+    file: 'apps/order/src/payment/race/payment.effects.ts',
+    find: '.moves).length === 0',
+    replace: '.moves).length >= 0',
+    test: { path: pickup, name: 'stays paid if its goods left just before' },
+  },
+  {
     name: 'refunded-goods-handed-over',
     guard: 'a till does not hand over goods that were refunded',
     file: 'apps/order/src/delivery/hand-over/hand-over-order.ts',

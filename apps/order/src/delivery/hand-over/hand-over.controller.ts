@@ -1,4 +1,13 @@
-import { accept, merchantOf, refuseField, type Actor, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
+import {
+  accept,
+  merchantOf,
+  refuse,
+  refuseField,
+  type Actor,
+  type Answer,
+  type Ask,
+  type Refusal,
+} from '@floodgate/contracts';
 import type { ProviderPayment } from '@floodgate/payment-providers';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -76,6 +85,9 @@ export class HandOverController {
       return refuseField('/missing', 'is only for orders that are not paid', 'Refund the missing units instead.');
     const isToPay = found.sale.collectByMs !== null && order.state === 'PENDING';
     if (!isLive(order) && !isToPay) return notPaid(order);
+    // The withdrawal closes unpaid orders a moment later.
+    if (isToPay && isNew && found.sale.state === 'WITHDRAWN')
+      return refuse('INVALID_TRANSITION', 'The sale of this order was withdrawn.', { state: 'RELEASED' });
     const isShort = isToPay && isNew && missing.length > 0;
     const whole = isShort ? await this.handOver.shorten(tx, order, missing) : order;
     if ('ok' in whole) return whole;

@@ -162,6 +162,19 @@ describe('an order that is paid at pickup', () => {
     expect(await at.database.query('SELECT FROM payment WHERE rid = $1', [placed.rid])).toHaveLength(1);
   });
 
+  it('is not handed over after its sale was withdrawn, but stays paid if its goods left just before', async () => {
+    const sale = await pickupSale();
+    const [late, early] = [await at.order(sale), await at.order(sale)];
+    const move = { rid: early.rid, kind: 'out', cause: 'receipt', causeId: 'till-1' } as const;
+    await at.database.transaction((tx) => addMoves(tx, sale.saleId, [{ ...move, items: early.reservation.items }]));
+    await at.database.query(`UPDATE sale SET state = 'WITHDRAWN', withdrawal_done = true WHERE sale_id = $1`, [
+      sale.saleId,
+    ]);
+    expect(await handOver(late)).toMatchObject({ code: 'INVALID_TRANSITION', extra: { state: 'RELEASED' } });
+    await handedOver(early, { reference: 'till-1' });
+    expect([await at.state(late), await at.state(early)]).toEqual(['PENDING', 'FULFILLED']);
+  });
+
   it('ends if it is free and nobody collects it', async () => {
     const sale = await saleOf([0]);
     const [left, collected] = [await orderOf(sale, oneOfEach(sale)), await orderOf(sale, oneOfEach(sale))];

@@ -2,7 +2,9 @@ import { refundIdOf } from '@floodgate/payment-providers';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readPayingPayments } from '../../purchase/money/paying-payment.js';
-import { refundedByItem } from '../../purchase/order/lines.store.js';
+import { standingOuts } from '../../purchase/order/lines.js';
+import { readLines, refundedByItem } from '../../purchase/order/lines.store.js';
+import type { OrderRow } from '../../purchase/order/order.row.js';
 import { Arbiter } from '../../purchase/place-order/arbiter.js';
 import type { ReturnedPart } from '../books/note-refunds.js';
 import type { PaymentStanding } from '../books/payment.store.js';
@@ -61,10 +63,7 @@ export class PaymentEffects {
         if (paid.length < rids.length)
           throw new Error(`${rids.length - paid.length} of ${rids.length} orders can no longer be paid`);
         await this.replaced.replaceLive(tx, paid);
-        // The sale was withdrawn before these payments arrived: their orders were not paid then, so the withdrawal did
-        // not refund them.
-        const withdrawn = payments.filter(({ saleWithdrawn }) => saleWithdrawn);
-        await this.arbiter.ending.begin(tx, saleId, ridsOf(withdrawn), 'sale-withdrawn');
+        if (payments.some(({ saleWithdrawn }) => saleWithdrawn)) await this.endWithdrawn(tx, saleId, paid);
         return;
       }
       case 'refund':
@@ -99,6 +98,16 @@ export class PaymentEffects {
       default:
         return action satisfies never;
     }
+  }
+
+  /**
+   * The sale was withdrawn before these orders were paid, so the withdrawal did not refund them. A buyer who has just collected
+   * the goods keeps them.
+   */
+  private async endWithdrawn(tx: Transaction, saleId: string, paid: readonly OrderRow[]): Promise<void> {
+    const lines = await readLines(tx, paid);
+    const ending = paid.filter(({ rid }) => standingOuts(lines.get(rid)!.moves).length === 0).map(({ rid }) => rid);
+    await this.arbiter.ending.begin(tx, saleId, ending, 'sale-withdrawn');
   }
 
   /** Ends orders whose payment was refunded without our request. */
