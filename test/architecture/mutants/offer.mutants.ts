@@ -15,6 +15,17 @@ export const offerMutants: readonly Mutant[] = [
     test: { path, name: 'has the words of its reservation' },
   },
   {
+    name: 'mail-trusts-stored-titles',
+    guard: 'a mail names the item as its buyer saw it, also if the news of an edit is late',
+    file: 'apps/notification/src/sale/offer.client.ts',
+    find: 'purpose.isForLog ?',
+    replace: 'purpose ?',
+    test: {
+      path: 'apps/notification/src/tell-buyer/tell-buyer.consumer.int-spec.ts',
+      name: 'name the goods as the order does',
+    },
+  },
+  {
     name: 'old-order-gets-later-seller',
     guard: 'a receipt names no later company',
     file: sql,

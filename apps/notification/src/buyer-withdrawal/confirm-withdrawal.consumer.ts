@@ -28,9 +28,9 @@ export class ConfirmWithdrawalConsumer {
     const { saleId, order, withdrawal } = message!.body;
     if (isRehearsal(saleId)) return;
     const { rid, accountId } = order;
-    const sale = (await this.offers.salesOf([{ saleId, rid }])).get(rid);
-    const reader = (await this.contacts.settingsOf([accountId])).get(accountId) ?? this.settings.reader;
     const channel = this.channel.of(accountId);
+    const sale = (await this.offers.salesOf([{ saleId, rid }], { isForLog: channel.isInstant })).get(rid);
+    const reader = (await this.contacts.settingsOf([accountId])).get(accountId) ?? this.settings.reader;
     // An instant channel is a log, and the reason is personal.
     const told = channel.isInstant ? { ...withdrawal, reason: null } : withdrawal;
     const letter = confirmationOf({ saleId, order, withdrawal: told }, sale, reader, this.settings.orderLink);

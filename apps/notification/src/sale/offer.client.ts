@@ -8,8 +8,8 @@ const ordersPerRequest = 200;
 const timeoutMs = 10_000;
 
 /**
- * Finds the titles that the buyers of orders saw. The order service has them. It is asked only about sales that were reworded, because all
- * orders of the others have the titles of the stored sale.
+ * Finds the titles that the buyers of orders saw. The order service has them. The stored sale cannot tell whether they differ from its
+ * own, because an order's event can overtake the news of an edit.
  */
 @Injectable()
 export class OfferClient {
@@ -20,12 +20,18 @@ export class OfferClient {
 
   /**
    * The sale of each order, with the titles of its offer, by order. Orders of sales that are not stored are missing.
+   * @param purpose for the log, the order service is asked only about sales that are known to be reworded
    * @throws if the order service does not answer: a message that comes later is better than one with a wrong size
    */
-  async salesOf(orders: readonly { saleId: string; rid: string }[]): Promise<Map<string, SaleFacts>> {
+  async salesOf(
+    orders: readonly { saleId: string; rid: string }[],
+    purpose: { isForLog: boolean },
+  ): Promise<Map<string, SaleFacts>> {
     const sales = await this.sales.find(orders.map(({ saleId }) => saleId));
-    const reworded = orders.filter(({ saleId }) => sales.get(saleId)?.isReworded);
-    const documents = await this.describe([...new Set(reworded.map(({ rid }) => rid))]);
+    const wanted = orders.filter(({ saleId }) =>
+      purpose.isForLog ? sales.get(saleId)?.isReworded : sales.has(saleId),
+    );
+    const documents = await this.describe([...new Set(wanted.map(({ rid }) => rid))]);
     const found = new Map<string, SaleFacts>();
     for (const { saleId, rid } of orders) {
       const sale = sales.get(saleId);

@@ -31,7 +31,8 @@ export class LetterWriter implements OnModuleInit {
 
   /** @param isPersonal false: every message is in the platform's default language and time zone */
   async write(changes: readonly OrderChange[], { isPersonal }: { isPersonal: boolean }): Promise<News[]> {
-    const sales = await this.offers.salesOf(changes.map(({ saleId, order }) => ({ saleId, rid: order.rid })));
+    const orders = changes.map(({ saleId, order }) => ({ saleId, rid: order.rid }));
+    const sales = await this.offers.salesOf(orders, { isForLog: !isPersonal });
     const accounts = isPersonal ? changes.map(({ order }) => order.accountId) : [];
     const chosen = await this.contacts.settingsOf(accounts);
     return changes.map(({ kind, order }) => {

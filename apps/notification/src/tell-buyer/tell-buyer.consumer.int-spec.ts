@@ -166,14 +166,16 @@ describe('messages to buyers', () => {
     expect(toldTo(order.rid)[1]).toContain('We still need your address');
   });
 
-  it('name the goods, also if an earlier release stored the sale without them', async () => {
+  it('name the goods as the order does, also if the stored sale lacks them or the news of an edit', async () => {
     await service
       .get(Database)
       .query("INSERT INTO digest_sale (sale_id, version, state, title) VALUES ('Sale000001', 1, 'APPROVED', 'Autumn')");
     const order = newOrder({ items: [{ itemId: 'Sale000001-1', quantity: 3 }] });
     await publish('order.created', order);
-    await eventually(() => expect(toldTo(order.rid)).toEqual([expect.stringMatching(/^3 × Teapot$[^]*Autumn/m)]));
-    expect(channel.delivered.at(-1)!.letter!.subject).toBe('Reserved for you. Please pay in time: 3 × Teapot');
+    await eventually(() =>
+      expect(toldTo(order.rid)).toEqual([expect.stringMatching(/^3 × Large teapot$[^]*Tea days/m)]),
+    );
+    expect(channel.delivered.at(-1)!.letter!.subject).toBe('Reserved for you. Please pay in time: 3 × Large teapot');
   });
 
   it('of a reworded sale have the titles of their order, and the newest delivery note', async () => {
