@@ -35,9 +35,7 @@ type Phase = (scene: Scene, story: string[]) => Promise<void>;
 
 /** These finish all open business, sell what is left, and compare the books with the platform. */
 export const closingPhases: readonly Phase[] = [
-  finishRefusedRefunds,
-  serveWishes,
-  serveEntries,
+  passOnFreeUnits,
   endOpenOrders,
   settleMoney,
   compareOrders,
@@ -87,6 +85,13 @@ export async function runPhases(
 
 const free = ({ books, features }: World, product: Product) => freeOf(books, product, features.codes === 'spare');
 
+/** The units of a refunded order are free only when its money is back. Then they must reach the buyers who wait. */
+async function passOnFreeUnits(scene: Scene): Promise<void> {
+  await finishRefunds(scene);
+  await serveWishes(scene);
+  await serveEntries(scene);
+}
+
 /** No wish may wait while a unit is free. The books can tell only in a single sale, because they count all sessions together. */
 async function serveWishes(scene: Scene): Promise<void> {
   const { wishes, sessions } = scene.books;
@@ -108,15 +113,20 @@ async function endOpenOrders(scene: Scene): Promise<void> {
   for (const order of orders) if (order.state === 'unpaid') await cancel(scene, order, 'buyer');
 }
 
-/** The shop and the partner return what they are told to. Then each buyer must have the right amount back. */
+/** Each buyer must get the right amount back. */
 async function settleMoney(scene: Scene): Promise<void> {
+  await finishRefunds(scene);
+  await compareMoney(scene);
+}
+
+/** Providers, the shop and the partner return what they are told to. */
+async function finishRefunds(scene: Scene): Promise<void> {
   await finishRefusedRefunds(scene);
   for (const order of scene.books.orders.filter(({ payments }) => payments.some(takesOwnMoney))) {
     const payer = payerOf(order);
     if (payer?.takenBy === 'partner' && hasEnded(order) && !payer.isReturned) await returnAll(scene, order);
     await returnMoney(scene, order, false);
   }
-  await compareMoney(scene);
 }
 
 /** The merchant does all that To do asks for. */
