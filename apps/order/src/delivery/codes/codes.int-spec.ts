@@ -118,10 +118,12 @@ describe('issuing codes', () => {
     expect(await at.units(sale)).toEqual({ held: 0, sold: 1, free: 7 });
     const closed = (await Promise.all(orders.map((order) => at.row(order)))).find(({ state }) => state === 'CLOSED')!;
     expect(await at.entries(closed)).toEqual(['HOLD', 'SELL', 'BURN']);
-    const synced = at.service.heard
-      .flatMap((heard) => (heard.name === 'sync-stock' ? heard.body.rows : []))
-      .filter(({ rid, version }) => rid === closed.rid && version === closed.version);
-    expect(synced).toMatchObject([{ holds: false, settled: true }]);
+    const synced = () =>
+      at.service.heard
+        .flatMap((heard) => (heard.name === 'sync-stock' ? heard.body.rows : []))
+        .filter(({ rid, version }) => rid === closed.rid && version === closed.version);
+    // The outbox publishes after the commit.
+    await eventually(() => expect(synced()).toMatchObject([{ holds: false, settled: true }]));
   });
 
   it('keeps a paid order waiting while Redis is down', async () => {
