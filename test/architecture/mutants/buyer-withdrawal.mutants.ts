@@ -17,7 +17,10 @@ export const buyerWithdrawalMutants: readonly Mutant[] = [
     file: 'apps/order/src/stock/offer/offer-history.ts',
     find: 'ORDER BY t.from_at)',
     replace: 'ORDER BY t.from_at DESC)',
-    test: { path, name: 'are those of its shop when it was made' },
+    test: {
+      path: 'apps/order/src/stock/offer/offer.int-spec.ts',
+      name: 'has the seller and the terms of its reservation',
+    },
   },
   {
     name: 'withdrawal-declared-twice',

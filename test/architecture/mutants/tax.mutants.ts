@@ -49,7 +49,7 @@ export const taxMutants: readonly Mutant[] = [
     guard: 'a fee that had no rate on a receipt gets none',
     file: 'apps/order/src/purchase/money/order-tax.ts',
     find: 'sale.chargesFollowGoods ?',
-    replace: 'sale.items ?',
+    replace: 'sale.hasTaxedItems ?',
     test: inOrders('that was armed by an earlier release'),
   },
   {

@@ -105,7 +105,7 @@ describe('a refunded unit', () => {
     await ship(order);
     const toSell = await refund(order, { items: lamps(order, 1), itemUnits: 'sell' });
     expect(toSell).toMatchObject({ code: 'INVALID_TRANSITION', extra: { state: 'SHIPPED' } });
-    expect(await refundLamps(order, 1)).toMatchObject({ freed: [], writtenOff: lamps(order, 1) });
+    await expect(refundLamps(order, 1)).resolves.toMatchObject({ freed: [], writtenOff: lamps(order, 1) });
     await ship(order, false);
     expect(await refundLamps(order, 1)).toMatchObject({ freed: lamps(order, 1) });
     await ship(order);
