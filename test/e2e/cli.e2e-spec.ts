@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { commands } from '../../apps/cli/src/commands.js';
 import { failedRefund } from '../support/admin-operations.js';
 import { apiKeyCases } from '../support/api-key.cases.js';
+import { staffCases } from '../support/staff.cases.js';
 import { Api, expectStatus } from '../support/api.js';
 import { floodgate, type CliOptions, type CliRun } from '../support/cli.js';
 import { pictureCases } from '../support/picture.cases.js';
@@ -75,6 +76,7 @@ const cases: Record<string, () => Promise<void>> = {
   ...orderCases(() => ({ api, dir, ended })),
   ...eventCases(() => ({ api, ended })),
   ...apiKeyCases(() => ({ ended })),
+  ...staffCases(() => ({ dir, ended })),
   ...deadLetterCases(() => ({ stories, sql, ended })),
   // Complete rehearsals take long. rehearsal.drill-spec.ts has them.
   rehearse: async () => {

@@ -4,6 +4,7 @@ import type pg from 'pg';
 import { expectStatus, nextPoll, type Api } from './api.js';
 import { certificateOf, untilArchived } from './archived-sale.js';
 import { apiKeyOperations } from './api-key-operations.js';
+import { staffOperations } from './staff-operations.js';
 import { deadLetterOperations } from './dead-letter-operations.js';
 import { draftOperations, move, some, type AdminOperation, type Stage } from './draft-operations.js';
 import { orderOperations } from './order-operations.js';
@@ -22,6 +23,7 @@ export const adminOperations: Record<string, AdminOperation> = {
   ...webhookOperations,
   ...partnerOperations,
   ...apiKeyOperations,
+  ...staffOperations,
   ...raffleOperations,
   approveSale: {
     role: 'approver',
@@ -228,6 +230,14 @@ export const adminOperations: Record<string, AdminOperation> = {
       return 'scalper';
     },
     entry: { action: 'unblock', before: some({ accountId: 'scalper', reason: 'sells on' }), after: null },
+  },
+  endLogins: {
+    role: 'operator',
+    act: async ({ api }) => {
+      expectStatus(204, await api.admin('operator', 'POST', '/persons/lost-phone/logins/end', { reason: 'called' }));
+      return 'lost-phone';
+    },
+    entry: { action: 'end-logins', reason: 'called', before: null, after: null },
   },
   erasePerson: {
     role: 'operator',

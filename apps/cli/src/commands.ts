@@ -29,6 +29,8 @@ import { saleCommands } from './sale/sale.commands.js';
 import { steerCommands } from './sale/steer.commands.js';
 import { providerCheckCommands } from './settlement/provider-check.commands.js';
 import { settlementCommands } from './settlement/settlement.commands.js';
+import { loginCommands } from './staff/login.commands.js';
+import { staffCommands } from './staff/staff.commands.js';
 import { switchCommands } from './switches/switch.commands.js';
 import { tailCommands } from './tail/tail.commands.js';
 import { tokenCommands } from './tokens/token.commands.js';
@@ -62,6 +64,8 @@ export const commands: readonly Command[] = [
   ...eventCommands,
   ...webhookCommands,
   ...apiKeyCommands,
+  ...loginCommands,
+  ...staffCommands,
   ...tokenCommands,
   ...refundCommands,
   ...personCommands,
@@ -88,6 +92,7 @@ export const groups: Readonly<Record<string, string>> = {
   person: 'the data of one person',
   webhooks: "the merchants' servers that get events",
   keys: "the keys of merchants' tills and servers",
+  staff: 'the staff and merchants who log in by mail',
   channels: 'the channels that get alerts and summaries of sales',
   switches: 'feature flags and limits that change while the platform runs',
 };

@@ -33,6 +33,8 @@ import { Reminder1775000066500 } from './migrations/1775000066500-reminder.migra
 import { Translation1775000066700 } from './migrations/1775000066700-translation.migration.js';
 import { RaffleMail1775000068300 } from './migrations/1775000068300-raffle-mail.migration.js';
 import { RewordedSale1776000076102 } from './migrations/1776000076102-reworded-sale.migration.js';
+import { ReminderPerson1777000077103 } from './migrations/1777000077103-reminder-person.migration.js';
+import { LoginLink1777000077500 } from './migrations/1777000077500-login-link.migration.js';
 import { MovedSaleJob } from './moved/moved-sale.job.js';
 import { MovedSaleStore } from './moved/moved-sale.store.js';
 import { RaffleMailQueue } from './raffle/raffle-mail.queue.js';
@@ -86,6 +88,8 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
     Translation1775000066700,
     RaffleMail1775000068300,
     RewordedSale1776000076102,
+    ReminderPerson1777000077103,
+    LoginLink1777000077500,
   ],
   applicationName: 'notification',
 };

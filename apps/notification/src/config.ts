@@ -9,18 +9,21 @@ import {
   withOtherFaults,
 } from '@floodgate/platform';
 import { buyerLanguages } from '@floodgate/client';
+import { anyMailAddress, isMailAddress, parseMailAddress } from '@floodgate/contracts';
 import { z } from 'zod';
 import type { MailOptions, Sender } from './channels/mailer.js';
 import { isTimeZone } from './tell-buyer/letter.js';
 
 const sender = z.string().transform((text, context): Sender => {
-  const [, name = '', address = text] = /^([^<>]*)<([^<>]*)>$/.exec(text) ?? [];
-  // The host may be a name of the company's own network, without a dot.
-  const isSender = z.email({ pattern: z.regexes.html5Email }).safeParse(address).success && !/[\r\n]/.test(name);
-  if (isSender) return { name: name.trim().replace(/^"(.*)"$/, '$1'), address };
+  const [, name = '', given = text] = /^([^<>]*)<([^<>]*)>$/.exec(text) ?? [];
+  const address = parseMailAddress(given, anyMailAddress);
+  if (address !== null && !/[\r\n]/.test(name)) return { name: name.trim().replace(/^"(.*)"$/, '$1'), address };
   context.addIssue({ code: 'custom', message: 'must be an address, or Name <address>' });
   return z.NEVER;
 });
+
+const isBuyerMail = (text: string): boolean =>
+  text === '{mail}' || text === '{accountId}' || (text.includes('{accountId}') && isMailAddress(text, anyMailAddress));
 
 export const configSchema = z
   .object({
@@ -80,10 +83,7 @@ export const configSchema = z
      */
     BUYER_MAIL: z
       .string()
-      .regex(
-        /^(?:\{mail\}|\{accountId\}|[^\s@,;:<>"]*\{accountId\}[^\s@,;:<>"]*@[A-Za-z0-9.-]+)$/,
-        'must be {mail}, {accountId}, or a mailbox with {accountId} in it',
-      )
+      .refine(isBuyerMail, 'must be {mail}, {accountId}, or a mailbox with {accountId} in it')
       .optional(),
     /** The language of messages to buyers who have chosen none. */
     BUYER_LANGUAGE: z.enum(buyerLanguages()).default('en'),
@@ -97,6 +97,7 @@ export const configSchema = z
     /**
      * The gateway's address for buyers, such as `https://shop.example.com`. With it and `BUYER_MAIL`, buyers can ask for
      * reminders, and entrants of a raffle who have not won get their results by mail. The link that stops a reminder leads here.
+     * So does the link in a login mail. Without that link, strangers can keep a buyer from logging in.
      */
     PUBLIC_URL: z.url({ protocol: /^https?$/ }).optional(),
     /**

@@ -17,6 +17,8 @@ export class Settings {
   readonly mailsLogins = this.needsAddresses || this.config.BUYER_MAIL === '{accountId}';
   /** The name of the sender of mails; may be empty. */
   readonly shopName = this.config.MAIL_FROM?.name ?? '';
+  /** The gateway's address for buyers, without a slash at its end. */
+  readonly gatewayUrl = gatewayUrlOf(this.config);
   /** Null if the platform sends no reminders. */
   readonly reminders = reminderSettings(this.config);
   /** For buyers who have chosen no language or no time zone. */
@@ -26,9 +28,14 @@ export class Settings {
   };
 }
 
-function reminderSettings({ BUYER_MAIL, PUBLIC_URL, REMINDER_LINK, REMINDERS_PER_SECOND = 10 }: Partial<Config>) {
-  if (BUYER_MAIL === undefined || PUBLIC_URL === undefined) return null;
-  const gatewayUrl = new URL(PUBLIC_URL).href.replace(/\/$/, '');
+function gatewayUrlOf({ PUBLIC_URL }: Partial<Config>): string | null {
+  return PUBLIC_URL === undefined ? null : new URL(PUBLIC_URL).href.replace(/\/$/, '');
+}
+
+function reminderSettings(config: Partial<Config>) {
+  const { BUYER_MAIL, REMINDER_LINK, REMINDERS_PER_SECOND = 10 } = config;
+  const gatewayUrl = gatewayUrlOf(config);
+  if (BUYER_MAIL === undefined || gatewayUrl === null) return null;
   const saleLink = REMINDER_LINK ?? `${gatewayUrl}/sale/{saleId}`;
   return { mailbox: BUYER_MAIL, gatewayUrl, saleLink, perSecond: REMINDERS_PER_SECOND };
 }

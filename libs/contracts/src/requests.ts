@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { activityRequests } from './requests/activity.requests.js';
 import { apiKeyRequests } from './requests/api-key.requests.js';
+import { staffRequests } from './requests/staff.requests.js';
 import { buyerMessageRequests } from './requests/buyer-message.requests.js';
 import { buyerWithdrawalRequests } from './requests/buyer-withdrawal.requests.js';
 import { channelRequests } from './requests/channel.requests.js';
@@ -78,6 +79,7 @@ export const requests = {
   ...webhookRequests,
   /** promotion: the keys with which these systems call the API. */
   ...apiKeyRequests,
+  ...staffRequests,
   /** promotion: block list, audit log and switches. */
   ...platformRequests,
   /** all: the data of one person. */

@@ -97,6 +97,15 @@ export const scripts: readonly Script[] = [
     ],
   },
   {
+    name: 'the limit of a product',
+    features: { products: ['lamp', 'mug'], variants: true, productLimit: 2 },
+    acts: [
+      ['a buyer reserves one size after the other in %, and gives one back at the limit', /gets order 3$/],
+      ['a buyer buys in %', /refused with 409 \(The limit of this product/, 5],
+      buy('1 lamp, 1 mug'),
+    ],
+  },
+  {
     name: 'shipping fees',
     features: { products: ['lamp', 'ticket'], units: 5, shipping: 'a fee', tax: true, feeTax: 'fixed' },
     acts: [

@@ -141,6 +141,7 @@ async function show({ gateway, args: [id] }: Call<readonly [string]>): Promise<R
           { head: 'price', cell: (item) => moneyText(item.price) },
           { head: 'quota', cell: (item) => item.quota },
           { head: 'per account', cell: (item) => item.perAccount },
+          { head: 'product limit', cell: (item) => item.productLimit },
         ],
         sale.items,
       ),

@@ -15,6 +15,7 @@ import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/notice.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { answerFor, answerWithoutOrder, type Reader } from './answer.texts.js';
+import { EndLogins } from './end-logins.js';
 import type { Person } from './find-persons.js';
 import { useSupportTexts } from './support.texts.js';
 import { UnpaidCard } from './unpaid-card.js';
@@ -37,6 +38,11 @@ export function PersonStory({ person, place }: { person: Person; place: Place })
         {person.name && <small>{accountId}</small>}
       </div>
       <Fault fault={fault} onRetry={reload} />
+      {story?.otherAccounts && (
+        <p class="other-accounts">
+          {t.otherAccounts} <b>{story.otherAccounts.join(', ')}</b>
+        </p>
+      )}
       {story?.unpaidReservations?.map(
         (counts) => counts.abandoned > 0 && <UnpaidCard key={counts.saleId} {...{ accountId, counts }} />,
       )}
@@ -49,6 +55,11 @@ export function PersonStory({ person, place }: { person: Person; place: Place })
         </p>
       )}
       {story && <SaleChoice place={place} story={story} reader={reader} isNeeded={orderIds.length === 0} />}
+      {story && (
+        <div>
+          <EndLogins accountId={accountId} />
+        </div>
+      )}
     </article>
   );
 }

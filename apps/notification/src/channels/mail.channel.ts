@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import { parseMailAddress } from '@floodgate/contracts';
 import { Channel, ChannelAwayError, MessageRefusedError, type BuyerMessage } from './channel.js';
 import { LogChannel } from './log.channel.js';
 import { mailFault, type Mailer } from './mailer.js';
@@ -58,8 +58,9 @@ export function mailboxFor(template: string, { accountId, mail }: Pick<BuyerMess
     return mail;
   }
   if (template !== '{accountId}') return template.replaceAll('{accountId}', localPart(accountId));
-  if (!z.email().safeParse(accountId).success) throw new MessageRefusedError('the account is no mail address');
-  return accountId;
+  const address = parseMailAddress(accountId);
+  if (address === null) throw new MessageRefusedError('the account is no mail address');
+  return address;
 }
 
 /** Percent-encodes what RFC 5321 does not allow in front of the @, and the % itself. */

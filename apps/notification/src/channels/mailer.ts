@@ -1,3 +1,4 @@
+import { anyMailAddress, parseMailAddress } from '@floodgate/contracts';
 import { errorText } from '@floodgate/platform';
 import type { OnApplicationShutdown } from '@nestjs/common';
 import nodemailer, { type Transporter } from 'nodemailer';
@@ -148,5 +149,7 @@ export function mailFault(error: unknown): { kind: 'refused' | 'away' | 'later';
 
 /** The address in a `mailto:` URL. Null if the URL contains anything else, such as more receivers or a subject. */
 export function mailboxOf(url: string): string | null {
-  return /^mailto:([^\s@,;:<>"?&%]{1,64}@[A-Za-z0-9.-]{1,190})$/.exec(url)?.[1] ?? null;
+  // In a URL, `?` starts the fields of a mail, and `%` an escape.
+  const [, address] = /^mailto:([^?%]+)$/.exec(url) ?? [];
+  return address === undefined ? null : parseMailAddress(address, anyMailAddress);
 }

@@ -97,6 +97,18 @@ const addOrderMail = (rid: string, dueAt: string, version = 1) =>
   );
 
 describe('a reminder', () => {
+  it('is one for all spellings of a mailbox, and each of them can stop it', async () => {
+    const { saleId, ask, change, counts } = await aSale(20);
+    const askAs = (accountId: string) => ask(accountId, accountId);
+    await Promise.all(['ann@gmail.com', 'a.nn+2@gmail.com', 'Ann@googlemail.com', 'bo@gmail.com'].map(askAs));
+    expect(await counts()).toMatchObject({ waiting: 2 });
+    await service.client.ask('remove-reminder', { saleId, accountId: 'ann+3@gmail.com' });
+    expect(await counts()).toMatchObject({ waiting: 1, stopped: 1 });
+    await askAs('ann+4@gmail.com');
+    await change(14);
+    expect(await sent()).toEqual(['ann+4: Opening soon', 'bo: Opening soon']);
+  });
+
   it('is one mail shortly before the opening, with the link, the time and one-click unsubscribing', async () => {
     const sale = await aSale(20);
     await service.client.ask('set-message-settings', { accountId: 'ann', language: 'en', timeZone: 'Asia/Tokyo' });

@@ -18,10 +18,10 @@ export const personalColumns: Declaration = {
     rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id language mail time_zone translation' }],
   },
   login_code: {
-    rules: [{ rows: 't.mail = :person', deletes: 'mail client login_hash code_hash' }],
+    rules: [{ rows: isPerson('t.mail'), deletes: 'mail person client login_hash code_hash link_hash' }],
     exports: 'mail tries is_used created_at',
   },
-  reminder: { plain: 'sale_id state', rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id token' }] },
+  reminder: { plain: 'sale_id state', rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id person token' }] },
   raffle_mail: { plain: 'sale_id kind state', rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id' }] },
   outbox: outboxDeclaration,
   channel: { plain: 'name kind url secret hears sent_at last_error', staff: 'saved_by' },

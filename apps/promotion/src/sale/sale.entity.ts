@@ -1,5 +1,5 @@
 import { Column, Entity, PrimaryColumn, VirtualColumn, type ColumnOptions } from 'typeorm';
-import type { Activity, Shop } from '@floodgate/contracts';
+import type { Activity, PersonRule, Shop } from '@floodgate/contracts';
 import type { Proposal, Sale, SaleItem } from './sale.js';
 
 /** A column of the type `timestamptz`, as epoch milliseconds. */
@@ -62,6 +62,7 @@ export class SaleEntity {
   @Column('jsonb', { nullable: true }) proposal: Proposal | null;
 
   @Column('integer') lanes: number;
+  @Column({ type: 'text', update: false }) personRule: PersonRule;
   @Column({ type: 'text', update: false }) ridSecret: string;
   @Column('text', { nullable: true }) armError: string | null;
   /** How often the arming was requested, and when last. */

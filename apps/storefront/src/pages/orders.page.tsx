@@ -5,6 +5,7 @@ import { useCallback, useEffect, useState, type Dispatch, type StateUpdater } fr
 import { whileVisible } from '../look/while-visible.js';
 import { lookAtOrdersMs } from '../sale/use-order-facts.js';
 import { useWords } from '../texts/words.js';
+import { LogOutEverywhere } from './log-out-everywhere.js';
 import { OrderCard } from './order-card.js';
 import { shopOf, useListedShop, useSalesOf, type SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
@@ -34,6 +35,7 @@ export function OrdersPage({ logins, isLoggedIn, merchantId, onShop }: Props): J
       ) : (
         <LoginForm logins={logins} reason={t.logInToSee} />
       )}
+      {isLoggedIn && <LogOutEverywhere logins={logins} />}
     </>
   );
 }

@@ -45,13 +45,13 @@ export const client = {
     },
     NOT_SOLD_OUT: 'Der Artikel ist wieder verfügbar: Sie können ihn jetzt kaufen.',
     NO_WISHES: 'In dieser Aktion gibt es keine Warteliste. Was wieder frei wird, erscheint auf dieser Seite.',
-    LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations }) =>
+    LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
       unpaidReservations
         ? `Sie haben die Höchstzahl unbezahlter Reservierungen in dieser Aktion erreicht (${limit}). Bitte bezahlen Sie eine offene Reservierung, oder wenden Sie sich an den Shop.`
         : otherSession
           ? 'Sie haben bereits zu einem anderen Termin gekauft. Pro Person ist nur ein Termin möglich.'
           : {
-              item: `Von diesem Artikel gibt es höchstens ${limit} Stück pro Person.`,
+              item: `Von diesem Artikel gibt es höchstens ${limit} Stück pro Person${productLimit ? ', alle Größen und Varianten zusammen' : ''}.`,
               sale: `In dieser Aktion gibt es höchstens ${limit} Stück pro Person.`,
               ip: `Pro Internetanschluss gibt es höchstens ${limit} Stück.`,
             }[scope],
@@ -348,6 +348,12 @@ export const storefront = {
 
 export const zoom = { close: 'Schließen', previous: 'Vorheriges Bild', next: 'Nächstes Bild' };
 
+export const logout = {
+  question: 'Handy verloren oder einen fremden Computer benutzt?',
+  action: 'Überall abmelden',
+  hint: 'Ihre Bestellungen bleiben erhalten. Kann das Gerät Ihre E-Mails lesen, ändern Sie zuerst Ihr E-Mail-Passwort.',
+};
+
 export const unpaid = {
   lastOne:
     'Sie können noch einmal reservieren. Wenn Sie dann stornieren oder nicht rechtzeitig bezahlen, können Sie in dieser Aktion nicht mehr reservieren.',
@@ -390,6 +396,13 @@ export const mailLogin = {
     'Ihr Browser hat die Prüfung gegen Bots nicht bestanden. Versuchen Sie es erneut oder mit einem anderen Browser.',
   offline: 'Keine Verbindung. Prüfen Sie Ihr Netzwerk und versuchen Sie es erneut.',
   unavailable: 'Die Anmeldung ist gerade nicht möglich. Versuchen Sie es gleich noch einmal.',
+  useLink:
+    'Für diese Adresse wurden viele Codes angefordert. Melden Sie sich mit dem Link in unserer neuesten E-Mail an.',
+  logInAs: (email: string) => `Als ${email} anmelden?`,
+  spentLink:
+    'Dieser Link ist abgelaufen oder wurde schon benutzt. Auf der nächsten Seite können Sie einen neuen anfordern.',
+  goOn: 'Weiter',
+  notListed: 'Diese Adresse steht nicht auf der Mitarbeiterliste. Prüfen Sie die Schreibweise, oder lassen Sie sie eintragen.',
   byMail: 'Mit E-Mail anmelden',
   otherWay: 'Anders anmelden',
 };
@@ -401,6 +414,16 @@ export const loginMails = {
     'Geben Sie diesen Code auf der Seite ein, auf der Sie ihn angefordert haben. Er gilt einmal und 10 Minuten lang.',
   secret: 'Geben Sie ihn nicht weiter. Wir werden Sie nie danach fragen.',
   notAsked: 'Wenn Sie keinen Code angefordert haben, können Sie diese E-Mail ignorieren.',
+  orLink: 'Oder melden Sie sich mit dem Link unten an. Er gilt einmal und eine Stunde lang.',
+  doNotForward:
+    'Geben Sie diese E-Mail nicht weiter: Mit ihr kann sich jeder in Ihrem Namen anmelden. Wir werden Sie nie danach fragen.',
+  logIn: 'Anmelden',
+  linkHeading: 'Ihr Anmeldelink',
+  linkSubject: (shop: string) => `Ihr Anmeldelink für ${shop}`,
+  linkOnly:
+    'Für Ihre Adresse wurden viele Codes angefordert. Deshalb enthält diese E-Mail nur einen Link. Er gilt einmal und eine Stunde lang.',
+  console: (shop: string) => (shop === '' ? 'die Konsole' : `die Konsole von ${shop}`),
+  forConsole: 'Diese Anmeldung gilt für die Konsole, in der Mitarbeitende und Händler Aktionen verwalten.',
 };
 
 export const orderCard = { total: 'Gesamt', refunded: (count: number) => `${count} erstattet` };

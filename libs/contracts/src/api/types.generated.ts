@@ -140,6 +140,8 @@ export interface Schemas {
         taxRate?: number;
         quota: number;
         perAccount: number | null;
+        /** @description The limit per person for all variants of the product together. */
+        productLimit?: number;
     };
     SaleStock: {
         id: Schemas["Id"];
@@ -185,6 +187,8 @@ export interface Schemas {
         taxRate?: number;
         quota: number;
         perAccount: number | null;
+        /** @description The limit per person for all variants of the product together. */
+        productLimit?: number;
         /** @description Units that can be reserved now. */
         remaining: number;
         /** @description `remaining` is 0. */
@@ -217,6 +221,8 @@ export interface Schemas {
         kind: "openid-connect" | "name" | "none";
         /** @description True: buyers can also log in with a code in a mail (`requestLoginCode`). */
         mail?: boolean;
+        /** @description True: the addresses of the staff list can log in by mail. */
+        staffMail?: boolean;
         /** Format: uri */
         issuer?: string;
         clientId?: string;
@@ -225,26 +231,36 @@ export interface Schemas {
     /** @description A code works only together with the `loginId` of its request. Keep it as secret as the code. */
     LoginId: string;
     LoginCodeRequest: {
-        /** @description In ASCII, in any letter case. */
+        /** @description In any letter case. The domain may be international; the part before the `@` must be ASCII. */
         email: string;
         /** @description Of the mail, such as `zh-CN`. Default: `BUYER_LANGUAGE`. */
         language?: string;
         /** @description To send a code again: that of the first answer. Then the earlier codes stay valid, too. */
         loginId?: Schemas["LoginId"];
+        /** @description The link in the mail leads to this sale. Default: to the buyer's orders. */
+        saleId?: Schemas["Id"];
         /** @description For the `puzzle` of a refusal, as in `createEntryToken`. */
         solution?: string;
     };
     PendingLogin: {
         loginId: Schemas["LoginId"];
-        /** @description In small letters. */
+        /** @description In small letters, with its domain in ASCII. */
         email: string;
         expiresAt: Schemas["Timestamp"];
+        /** @description The digits of this code, so that a page can send it at the last one. */
+        codeLength?: number;
     };
     LoginCodeTry: {
         email: string;
         loginId: Schemas["LoginId"];
         /** @description Blanks and dashes are ignored. */
         code: string;
+    };
+    LoginLinkTry: {
+        email: string;
+        secret: string;
+        /** @description If this browser has requested the mail. Then its code ends too, and no longer counts against the mailbox. */
+        loginId?: Schemas["LoginId"];
     };
     MailLogin: {
         token: string;
@@ -256,6 +272,10 @@ export interface Schemas {
         code: "CHALLENGE_FAILED";
         /** @description An ALTCHA (version 2) puzzle. It is valid for this mail address, once, for three minutes. */
         puzzle: unknown;
+    };
+    LoginLimitProblem: Schemas["RateLimitedProblem"] & {
+        /** @description True: the newest login mail in the mailbox has a link that logs in. If there was none, it is being sent. */
+        hasLink?: boolean;
     };
     LoginCodeProblem: Schemas["Problem"] & {
         /** @constant */
@@ -677,7 +697,7 @@ export interface Schemas {
         buyerWithdrawals?: Schemas["BuyerWithdrawal"][];
         /** @description The units from which the buyer can withdraw: those of a paid order with `terms` that are neither refunded nor withdrawn. Absent: none. */
         withdrawable?: Schemas["ReservationItem"][];
-        /** @description The buyer. Only in answers to staff. */
+        /** @description The buyer. Only in answers to staff. `[hidden]` in place of a mail address for keys and roles that may not see recipients. */
         accountId?: string;
         /** @description Absent before the order is packed. */
         parcels?: Schemas["Parcel"][];
@@ -724,6 +744,8 @@ export interface Schemas {
     OrderPage: {
         items: Schemas["Order"][];
         nextCursor: Schemas["NextCursor"];
+        /** @description Only in the list of a sale's orders. */
+        merchantId?: string;
     };
     OrderCancelled: {
         id: Schemas["Id"];
@@ -1265,12 +1287,14 @@ export interface Schemas {
         quota?: number;
         /** @description Releases the units in parts. The first wave may come at the opening. Each must come at least 10 s after the one before it, and at least 10 s before the closing. If a change moves only the opening, the waves move with it. */
         waves?: Schemas["WaveInput"][] | null;
-        /** @description Absent or null means no limit. */
+        /** @description The limit per person for this item alone. Absent or null means no limit. */
         perAccount?: number | null;
+        /** @description The limit per person for all variants of the product together. All of them need the same value. After the approval, a product with this limit cannot get or lose a variant. */
+        productLimit?: number | null;
         id?: Schemas["SetByPlatform"];
         stockVersion?: Schemas["SetByPlatform"];
     };
-    /** @description In a patch, accounts that are missing are removed and new ones are added. Accounts from uploaded lists, and presale codes, stay until `audience` is null. */
+    /** @description In a patch, accounts that are missing are removed and new ones are added. Accounts from uploaded lists, and presale codes, stay until `audience` is null. A key that may not see recipients can add mail addresses, but removes none. */
     AudienceInput: {
         accounts: Schemas["Account"][];
         /** @description Above 0 in a patch: the audience stays as it is. */
@@ -1278,7 +1302,7 @@ export interface Schemas {
     };
     Audience: {
         accounts: Schemas["Account"][];
-        /** @description In lists of sales: the number of accounts that are not shown. */
+        /** @description The number of accounts that are not shown: all in lists of sales, and mail addresses for keys and roles that may not see recipients. */
         omitted?: number;
     };
     Sale: {
@@ -1376,6 +1400,8 @@ export interface Schemas {
         /** @description When the units are released. Absent: all at the opening. */
         waves?: Schemas["Wave"][];
         perAccount?: number | null;
+        /** @description The limit per person for all variants of the product together. */
+        productLimit?: number;
         /** @description Rises with each change of the quota after the approval. Absent before the first. */
         stockVersion?: number;
     };
@@ -1739,6 +1765,38 @@ export interface Schemas {
         items: Schemas["ApiKey"][];
         nextCursor: Schemas["NextCursor"];
     };
+    /** @enum {string} */
+    ListedRole: "merchant" | "approver" | "operator" | "support" | "auditor";
+    StaffMemberInput: {
+        roles: Schemas["ListedRole"][];
+        /** @description The merchant for whom the person works. Buyers see it. Required with the role `merchant`, and refused without it. */
+        merchantId?: Schemas["Account"] | null;
+    };
+    StaffMember: {
+        /** @description In small letters. Also the account, for example in the audit log. */
+        email: string;
+        roles: Schemas["ListedRole"][];
+        merchantId: string | null;
+        /** @description True: the setting `STAFF_OPERATORS` has the address. */
+        isFixedOperator: boolean;
+        /** @description How many logins are valid now. */
+        logins: number;
+    };
+    StaffPage: {
+        items: Schemas["StaffMember"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    StaffLogin: {
+        /** @description A bearer token. It is random, and has no claims. */
+        token: string;
+        accountId: Schemas["Account"];
+        expiresAt: Schemas["Timestamp"];
+    };
+    StaffLogout: {
+        token: string;
+        /** @description True: also ends all other staff logins of the same address. */
+        everywhere?: boolean;
+    };
     WebhookInput: {
         /** @description An https URL without a user name. */
         url: string;
@@ -1958,7 +2016,7 @@ export interface Schemas {
     DeliveryState: "open" | "packed" | "shipped" | "delivered";
     /** @description Everything about an order, for staff and other systems. An order system can store it as it is. */
     OrderDocument: Schemas["Order"] & {
-        /** @description The buyer. */
+        /** @description The buyer. `[hidden]` in place of a mail address for keys and roles that may not see recipients. */
         accountId: string;
         sale: {
             id: Schemas["Id"];
@@ -2223,7 +2281,7 @@ export interface Schemas {
          */
         state: "open" | "refunded" | "answered";
         items: Schemas["ReservationItem"][];
-        /** @description Null if the buyer gave none, or if the buyer's data was erased. */
+        /** @description Null if the buyer gave none, if the buyer's data was erased, or if the caller may not see recipients. */
         reason: string | null;
         declaredAt: Schemas["Timestamp"];
         answeredAt: Schemas["Timestamp"] | null;
@@ -2920,6 +2978,8 @@ export interface Schemas {
     };
     Story: {
         accountId: string;
+        /** @description Other spellings of the mail address that have some of these orders. The buyer sees such an order only after logging in with that spelling. Absent if there are none. */
+        otherAccounts?: string[];
         events: Schemas["StoryEvent"][];
         /** @description The sales with a limit of unpaid reservations that are not over, and in which the person has any. Absent if there are none. */
         unpaidReservations?: Schemas["UnpaidReservations"][];
@@ -2932,6 +2992,10 @@ export interface Schemas {
         translation?: string;
         /** @description The buyer's, such as `Europe/Berlin`. */
         timeZone?: string;
+    };
+    LoginsEnd: {
+        /** @description For the audit log. */
+        reason: string;
     };
     Person: {
         accountId: Schemas["Account"];
@@ -2966,6 +3030,8 @@ export interface Schemas {
         reason?: string | null;
         /** @description The name of the key that has acted, or that is the subject. */
         keyName?: string;
+        /** @description For a refused attempt of a mail address: true if other entries show it as staff. */
+        isStaff?: boolean;
         /** @description Hash of this entry and all earlier ones. */
         hash?: string;
         /** @description Whether the hash matches the entry and the hash before it. */
@@ -3080,7 +3146,7 @@ export interface Schemas {
     };
     /** @description Opaque; URL-safe characters. */
     Id: string;
-    /** @description The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. */
+    /** @description The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. In a request, a mail address with an international domain stands for its ASCII form. */
     Account: string;
     /** @description The shop's own name for a product: 1 to 100 characters, without control characters. Blanks at the ends are removed, and it is stored in Unicode NFC. */
     Sku: string;
@@ -3197,6 +3263,9 @@ export interface Schemas {
         otherSession?: boolean;
         /** @description `limit` counts the reservations that the account has not paid in this sale, not units. */
         unpaidReservations?: boolean;
+        /** @description `limit` counts all variants of a product together. `itemId` is one of them, and `scope` is `item`. */
+        productLimit?: boolean;
+        itemId?: Schemas["Id"];
     };
     /** @description A withdrawn sale counts as ended. */
     SaleClosedProblem: Schemas["Problem"] & {
@@ -3325,6 +3394,14 @@ export interface Operations {
     logInWithCode: {
         input: {
             body: Schemas["LoginCodeTry"];
+        };
+        answer: Schemas["MailLogin"];
+        /** @constant */
+        answerName: "MailLogin";
+    };
+    logInWithLink: {
+        input: {
+            body: Schemas["LoginLinkTry"];
         };
         answer: Schemas["MailLogin"];
         /** @constant */
@@ -3615,6 +3692,9 @@ export interface Operations {
         answer: Schemas["Me"];
         /** @constant */
         answerName: "Me";
+    };
+    logOutEverywhere: {
+        input: Record<string, never>;
     };
     listMyReservations: {
         input: {
@@ -4306,6 +4386,50 @@ export interface Operations {
         answer: Schemas["ApiKey"];
         /** @constant */
         answerName: "ApiKey";
+    };
+    logOutStaff: {
+        input: {
+            body: Schemas["StaffLogout"];
+        };
+    };
+    listStaff: {
+        input: {
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["StaffPage"];
+        /** @constant */
+        answerName: "StaffPage";
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    saveStaffMember: {
+        input: {
+            path: {
+                email: string;
+            };
+            body: Schemas["StaffMemberInput"];
+        };
+        answer: Schemas["StaffMember"];
+        /** @constant */
+        answerName: "StaffMember";
+    };
+    removeStaffMember: {
+        input: {
+            path: {
+                email: string;
+            };
+        };
+    };
+    endStaffLogins: {
+        input: {
+            path: {
+                email: string;
+            };
+        };
     };
     listWebhooks: {
         input: {
@@ -5119,10 +5243,22 @@ export interface Operations {
         /** @constant */
         answerName: "Story";
     };
+    endLogins: {
+        input: {
+            path: {
+                accountId: Schemas["Account"];
+            };
+            body: Schemas["LoginsEnd"];
+        };
+    };
     exportPerson: {
         input: {
             path: {
                 accountId: Schemas["Account"];
+            };
+            query?: {
+                /** @enum {string} */
+                match?: "person" | "address";
             };
         };
         answer: Schemas["Person"];

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { accountSchema } from '../account.js';
+import { accountSchema, mailAddressSchema } from '../account.js';
 import { accountId, listOf } from './fields.js';
 import { toNotification } from './row.js';
 
@@ -33,6 +33,6 @@ export const buyerMessageRequests = {
   }).outcome<MessageChoiceView>(),
   /** The mail addresses in the tokens of buyers who have an order. */
   'note-addresses': toNotification({
-    addresses: listOf(z.object({ accountId: accountSchema, mail: z.email().max(254) }), addressesMax),
+    addresses: listOf(z.object({ accountId: accountSchema, mail: mailAddressSchema }), addressesMax),
   }).checkedAnswer({ noted: z.boolean() }),
 };

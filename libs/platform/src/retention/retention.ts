@@ -1,3 +1,5 @@
+import { endedLoginsKeptDays } from '@floodgate/contracts';
+
 /** Rows of one table that are deleted when they are old. */
 export interface RetentionRule {
   /** Also the service that owns the table. */
@@ -94,6 +96,14 @@ export const retention: readonly RetentionRule[] = [
     // The next version follows from the highest one, so that row stays.
     old: 'until < $1 AND version < (SELECT max(version) FROM block_list)',
     why: 'operators can look up why an account was refused',
+  },
+  {
+    schema: 'promotion',
+    table: 'ended_login',
+    holds: 'hashes of the accounts whose logins were ended',
+    keepMinutes: endedLoginsKeptDays * day,
+    old: 'ended_at < $1',
+    why: 'a day longer than a login by mail lasts',
   },
   ...['audience_member', 'audience_guest', 'audience_code'].map((table): RetentionRule => ({
     schema: 'promotion',
