@@ -1,3 +1,4 @@
+import { personKey } from '@floodgate/contracts';
 import { isOver, isVoucher, sum } from './books.js';
 import type { Item, Order, Product, Session } from './books.js';
 import { goneOf, redeemedOf, soldOf } from './fate.js';
@@ -40,7 +41,8 @@ export async function compareUnits(scene: Scene): Promise<void> {
 /** The goods are the sizes of one product. No order may be unpaid. */
 export async function compareProductLimit({ books, features }: Scene): Promise<void> {
   const limit = productLimitOf(features) ?? Infinity;
-  for (const orders of Map.groupBy(books.orders, ({ session, buyer }) => `${session.id} ${buyer}`).values()) {
+  const byPerson = Map.groupBy(books.orders, ({ session, buyer }) => `${session.id} ${personKey(buyer)}`);
+  for (const orders of byPerson.values()) {
     const kept = sum(orders.flatMap((order) => order.items.map((item) => (isVoucher(item) ? 0 : soldOf(order, item)))));
     const detail = `${orders.map(({ name }) => name).join(', ')} have ${kept} units`;
     demand(kept <= limit, 'no buyer keeps more of a product than its limit', detail);

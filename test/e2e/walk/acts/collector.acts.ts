@@ -1,6 +1,6 @@
 import type { Order, Product, Session } from '../books.js';
 import { productLimitOf } from '../features.js';
-import { newBuyer, reserve, type Scene } from '../purchase.js';
+import { newBuyer, reserve, spellingOf, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';
 import type { World } from '../world.js';
 import { act, openSessions, pick } from './act.js';
@@ -26,7 +26,8 @@ async function collect(scene: Scene, session: Session, die: number): Promise<str
   const buyer = newBuyer(scene);
   const sizes = sizesOf(scene);
   const orders: Order[] = [];
-  const nextSize = () => reserve(scene, session, new Map([[pick(sizes, die + orders.length), 1]]), buyer);
+  const nextSize = (): Promise<Order | string> =>
+    reserve(scene, session, new Map([[pick(sizes, die + orders.length), 1]]), spellingOf(buyer, die + orders.length));
   while (orders.length < productLimitOf(scene.features)!) {
     const order = await nextSize();
     demand(!isAtLimit(order), "a buyer below a product's limit can reserve", `after ${orders.length} units`);

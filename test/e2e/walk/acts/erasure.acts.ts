@@ -21,7 +21,8 @@ export const erasureActs = [
         ordersOfBuyer(world, order).every(({ session, state }) => isOver(session) && state !== 'unpaid'),
     ),
     // In a withdrawn sale the books could not tell whether goods were refunded or given up.
-    play: (scene, order, die) => erase(scene, order, spellingOf(order.buyer, die), die % 2 === 1 && !order.session.isWithdrawn),
+    play: (scene, order, die) =>
+      erase(scene, order, spellingOf(order.buyer, die), die % 2 === 1 && !order.session.isWithdrawn),
     isAlone: true,
   }),
 ];
