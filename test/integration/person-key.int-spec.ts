@@ -96,7 +96,8 @@ async function rulesOfPostgres(personRule: PersonRule, one: string, other: strin
   const unpaid = await at.get(UnpaidStore).inSale(at.database, saleId, other);
   const [second] = await at.place(saleId, [at.reservation(saleId, { accountId: other })]);
   const items = [{ itemId: `${saleId}-1`, quantity: 1 }];
-  for (const accountId of [one, other]) await at.get(WishStore).add(at.database, saleId, { accountId, ipHash: '', items });
+  for (const accountId of [one, other])
+    await at.get(WishStore).add(at.database, saleId, { accountId, ipHash: '', items });
   const wish = await at.get(WishStore).find(at.database, saleId, other);
   const found = await at.get(OrderListStore).ofPerson(other, saleId, 2);
   return {
@@ -156,8 +157,18 @@ describe('for any two spellings', () => {
 
 describe('for any account', () => {
   const signs = fc.constantFrom(...'aaaaaaBBBg1..++', ...String.raw`|%:@ '$*\-_"`, '%7C');
-  const domains = fc.constantFrom('shop.example', 'GMail.com', 'googlemail.com', 'g.example', 'realm', '10.0.0.5', 'a+b.c');
-  const arbitrary = fc.tuple(fc.array(signs, { maxLength: 5 }), domains).map(([name, domain]) => `${name.join('')}@${domain}`);
+  const domains = fc.constantFrom(
+    'shop.example',
+    'GMail.com',
+    'googlemail.com',
+    'g.example',
+    'realm',
+    '10.0.0.5',
+    'a+b.c',
+  );
+  const arbitrary = fc
+    .tuple(fc.array(signs, { maxLength: 5 }), domains)
+    .map(([name, domain]) => `${name.join('')}@${domain}`);
   const accounts = [...new Set([...fc.sample(arbitrary, 1_500), ...people.flat()])];
 
   it.each(personRules)('Postgres and Redis derive the same key as the services (%s)', async (personRule) => {

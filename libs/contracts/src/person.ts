@@ -110,6 +110,3 @@ export const personKeyInSaleSql = (rule: string, account: string): string =>
 /** {@link letterCaseKey} as SQL. Released migrations and their indexes contain this text, so it must not change. */
 export const letterCaseKeySql = (account: string): string =>
   `(CASE WHEN ${account} LIKE '_%@%' THEN lower(${account} COLLATE "C") ELSE ${account} END)`;
-
-export const personOf = letterCaseKey;
-export const personSql = letterCaseKeySql;

@@ -402,7 +402,8 @@ export const mailLogin = {
   spentLink:
     'Dieser Link ist abgelaufen oder wurde schon benutzt. Auf der nächsten Seite können Sie einen neuen anfordern.',
   goOn: 'Weiter',
-  notListed: 'Diese Adresse steht nicht auf der Mitarbeiterliste. Prüfen Sie die Schreibweise, oder lassen Sie sie eintragen.',
+  notListed:
+    'Diese Adresse steht nicht auf der Mitarbeiterliste. Prüfen Sie die Schreibweise, oder lassen Sie sie eintragen.',
   byMail: 'Mit E-Mail anmelden',
   otherWay: 'Anders anmelden',
 };

@@ -426,7 +426,11 @@ components:
           enum: [openid-connect, name, none]
           description: '`openid-connect`: authorization code with PKCE, at `issuer`. `name`: `POST /v1/dev/login`, in development. `none`: the shop makes the tokens.'
         mail: { type: boolean, description: 'True: buyers can also log in with a code in a mail (`requestLoginCode`).' }
-        staffMail: { type: boolean, description: 'True: the addresses of the staff list can log in by mail (`requestStaffLoginCode`).' }
+        staffMail:
+          {
+            type: boolean,
+            description: 'True: the addresses of the staff list can log in by mail (`requestStaffLoginCode`).',
+          }
         issuer: { type: string, format: uri }
         clientId: { type: string }
         scope: { type: string }
