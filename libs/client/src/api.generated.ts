@@ -224,7 +224,7 @@ export interface components {
             kind: "openid-connect" | "name" | "none";
             /** @description True: buyers can also log in with a code in a mail (`requestLoginCode`). */
             mail?: boolean;
-            /** @description True: the addresses of the staff list can log in by mail. */
+            /** @description True: the addresses of the staff list can log in by mail (`requestStaffLoginCode`). */
             staffMail?: boolean;
             /** Format: uri */
             issuer?: string;

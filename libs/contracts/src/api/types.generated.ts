@@ -221,7 +221,7 @@ export interface Schemas {
         kind: "openid-connect" | "name" | "none";
         /** @description True: buyers can also log in with a code in a mail (`requestLoginCode`). */
         mail?: boolean;
-        /** @description True: the addresses of the staff list can log in by mail. */
+        /** @description True: the addresses of the staff list can log in by mail (`requestStaffLoginCode`). */
         staffMail?: boolean;
         /** Format: uri */
         issuer?: string;
@@ -4386,6 +4386,30 @@ export interface Operations {
         answer: Schemas["ApiKey"];
         /** @constant */
         answerName: "ApiKey";
+    };
+    requestStaffLoginCode: {
+        input: {
+            body: Schemas["LoginCodeRequest"];
+        };
+        answer: Schemas["PendingLogin"];
+        /** @constant */
+        answerName: "PendingLogin";
+    };
+    logInStaffWithCode: {
+        input: {
+            body: Schemas["LoginCodeTry"];
+        };
+        answer: Schemas["StaffLogin"];
+        /** @constant */
+        answerName: "StaffLogin";
+    };
+    logInStaffWithLink: {
+        input: {
+            body: Schemas["LoginLinkTry"];
+        };
+        answer: Schemas["StaffLogin"];
+        /** @constant */
+        answerName: "StaffLogin";
     };
     logOutStaff: {
         input: {

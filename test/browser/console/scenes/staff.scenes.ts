@@ -16,6 +16,7 @@ const items = [
 const list = { roles: ['operator'], at: '#/settings/staff' };
 const answers = {
   'GET /v1/login': { kind: 'none', staffMail: true },
+  'GET /v1/admin/sales': { items: [], nextCursor: null },
   'GET /v1/admin/staff': { items, nextCursor: null },
 };
 
