@@ -107,6 +107,14 @@ export const loginMutants: readonly Mutant[] = [
     test: ofCodes('leads to the sale at the storefront, and works once, also for a rare address'),
   },
   {
+    name: 'login-link-ends-with-dash',
+    guard: 'a login link does not end with a sign that mail programs cut off',
+    file: `${gateway}/login-secrets.ts`,
+    find: 'if (!/[-_]$/.test(secret))',
+    replace: 'if (secret)',
+    test: { path: `${gateway}/login-secrets.spec.ts`, name: 'ends with a letter or a digit' },
+  },
+  {
     name: 'login-link-never-expires',
     guard: 'a login link expires',
     file: store,

@@ -20,9 +20,12 @@ export class LoginSecrets {
     return this.create(mail, 22);
   }
 
-  /** 216 random bits. */
+  /** 216 random bits. It ends with a letter or a digit, because mail programs take a last `-` or `_` for punctuation. */
   newLinkSecret(mail: string): string {
-    return this.create(mail, 43);
+    for (;;) {
+      const secret = this.create(mail, 43);
+      if (!/[-_]$/.test(secret)) return secret;
+    }
   }
 
   /** @param secret a login id or the secret of a link, in ASCII */
