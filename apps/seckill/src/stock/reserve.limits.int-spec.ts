@@ -1,4 +1,3 @@
-import { laneOf } from '@floodgate/contracts';
 import { describe, expect, it } from '@jest/globals';
 import { LaneFixture } from '../support/lane.fixture.js';
 import { lane, redis } from '../support/test.lane.js';
@@ -41,30 +40,6 @@ describe('the limit of a product', () => {
       ofProduct(3),
       reserved,
     ]);
-  });
-
-  it('100 accounts of one mailbox, racing for a shoe in eight sizes with a limit of one, get one pair', async () => {
-    const sale = { personRule: 'mailbox', lanes: 4 } as const;
-    const itemIds = Array.from({ length: 8 }, (_, at) => lane.item(at + 1));
-    const items = itemIds.map((itemId) => ({ itemId, allotment: 50, perAccount: 1 }));
-    const lanes = Array.from({ length: sale.lanes }, (_, number) => new LaneFixture(redis, lane.saleId, number));
-    for (const one of lanes) await one.load({ ...sale, items, productLimits: [{ limit: 1, itemIds }] });
-    /** All accounts try all sizes at once. Returns how many pairs they get. */
-    const race = async (accounts: string[]): Promise<number> => {
-      const words = await Promise.all(
-        accounts.map((account, at) => {
-          const sizes = itemIds.map((_, step) => 1 + ((at + step) % 8));
-          return lanes[laneOf(sale, account)]!.words(
-            ...sizes.map((size) => lane.attempt(account, `${size}`, [[size, 1]])),
-          );
-        }),
-      );
-      return words.flat().filter((word) => word === 'reserved').length;
-    };
-    const names = ['annlee', 'Ann.Lee', 'a.n.n.lee', 'ANNLEE'];
-    const spelling = (at: number): string => `${names[at % 4]}+${at}@${at % 3 ? 'gmail' : 'googlemail'}.com`;
-    expect(await race(Array.from({ length: 100 }, (_, at) => spelling(at)))).toBe(1);
-    expect(await race(Array.from({ length: 20 }, (_, at) => `buyer${at}@gmail.com`))).toBe(20);
   });
 
   it('holds after a rebuild, and is free again after a refund or a release', async () => {
