@@ -11,10 +11,14 @@ import {
   raffleEntryKey,
   type PersonRule,
 } from '@floodgate/contracts';
-import { bindPerson, isPerson, namesPerson, texts } from '@floodgate/platform';
+import { bindPerson, Database, isPerson, namesPerson, texts } from '@floodgate/platform';
+import { startService, type RunningService } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { BlockList } from '../../apps/gateway/src/entry/block-list.js';
+import { AppModule as Notification } from '../../apps/notification/src/app.module.js';
+import { LoginCodeStore } from '../../apps/notification/src/login/login-code.store.js';
+import { ReminderStore } from '../../apps/notification/src/remind/reminder.store.js';
 import { UnpaidStore } from '../../apps/order/src/purchase/unpaid/unpaid.store.js';
 import { OrderListStore } from '../../apps/order/src/purchase/view/order-list.store.js';
 import { WishStore } from '../../apps/order/src/purchase/wish/wish.store.js';
@@ -23,10 +27,12 @@ import { LaneFixture } from '../../apps/seckill/src/support/lane.fixture.js';
 import { lane, redis } from '../../apps/seckill/src/support/test.lane.js';
 
 let at: PurchaseFixture;
+let notification: RunningService;
 beforeAll(async () => {
   at = await PurchaseFixture.start();
+  notification = await startService((urls) => Notification.with(urls));
 }, 30_000);
-afterAll(() => at.drop());
+afterAll(() => Promise.all([at.drop(), notification.stop()]));
 
 /** The spellings of each person. Neighbours differ as little as possible. */
 const people = [
@@ -121,6 +127,19 @@ async function rulesOfPlatform(one: string, other: string): Promise<Record<strin
   };
 }
 
+async function rulesOfMails(one: string, other: string): Promise<Record<string, boolean>> {
+  await notification.get(Database).query('DELETE FROM reminder; DELETE FROM login_code');
+  const [reminders, codes] = [notification.get(ReminderStore), notification.get(LoginCodeStore)];
+  await reminders.add({ saleId: 'sale', accountId: one });
+  const reminder = (await reminders.stateOf({ saleId: 'sale', accountId: other })) === 'waiting';
+  // Spellings with a tag have their own count of login mails, so that they take none from the plain address.
+  if (!isMailAddress(one) || !isMailAddress(other) || one.includes('+') !== other.includes('+')) return { reminder };
+  const ask = (mail: string) =>
+    codes.add({ mail: mail.toLowerCase(), loginId: 'id', client: 'home', hasSolvedPuzzle: false });
+  while ((await ask(one)).result === 'code');
+  return { reminder, loginMails: (await ask(other)).result === 'needs-puzzle' };
+}
+
 const dissenters = (rules: Record<string, boolean>, expected: boolean): string[] =>
   Object.keys(rules).filter((name) => rules[name] !== expected);
 
@@ -140,6 +159,7 @@ describe('for any two spellings', () => {
       const rules = {
         ...(await rulesOfSale('mailbox', one.accountId, other.accountId)),
         ...(await rulesOfPlatform(one.accountId, other.accountId)),
+        ...(await rulesOfMails(one.accountId, other.accountId)),
       };
       expect(dissenters(rules, one.person === other.person)).toEqual([]);
     });
@@ -156,7 +176,7 @@ describe('for any two spellings', () => {
 });
 
 describe('for any account', () => {
-  const signs = fc.constantFrom(...'aaaaaaBBBg1..++', ...String.raw`|%:@ '$*\-_"`, '%7C');
+  const signs = fc.constantFrom(...String.raw`aaaaaaBBBg1..++|%:@ '$*\-_"`.split(''), '%7C');
   const domains = fc.constantFrom(
     'shop.example',
     'GMail.com',

@@ -28,7 +28,7 @@ it.each([
 });
 
 it('a sale of an earlier release keeps the keys, lanes and hashes that it has stored', () => {
-  const sale = { ridSecret: 'ab'.repeat(16), lanes: 1_000 };
+  const sale = { ridSecret: 'ab'.repeat(16), lanes: 1_000, personRule: undefined };
   const accountId = 'Ann.Lee+2@GoogleMail.com';
   expect(personKeyInSale(sale, accountId)).toBe('ann.lee+2@googlemail.com');
   expect(raffleEntryKey(sale, accountId)).toBe('ann.lee@googlemail.com');

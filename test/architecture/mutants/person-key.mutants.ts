@@ -71,4 +71,31 @@ export const personKeyMutants: readonly Mutant[] = [
     replace: '',
     test: { path: 'apps/order/src/purchase/raffle/raffle.int-spec.ts', name: 'of a raffle of an earlier release' },
   },
+  {
+    name: 'update-changes-rule-of-approved-sale',
+    guard: 'the update gives the new rule only to drafts',
+    file: 'apps/promotion/src/migrations/1777000077101-person-rule.migration.ts',
+    find: "state IN ('DRAFT', 'SUBMITTED', 'REJECTED') AND ",
+    replace: '',
+    test: {
+      path: 'apps/promotion/src/audience/audience.int-spec.ts',
+      name: 'changes at the update only for drafts without an audience',
+    },
+  },
+  {
+    name: 'reminder-per-spelling',
+    guard: 'all spellings of a mailbox share one reminder',
+    file: 'apps/notification/src/remind/reminder.store.ts',
+    find: '[saleId, accountId, personKey(accountId), randomBytes',
+    replace: '[saleId, accountId, accountId, randomBytes',
+    test: agrees,
+  },
+  {
+    name: 'spelling-approves-own-sale',
+    guard: "another spelling of the author's address is no second person",
+    file: 'apps/promotion/src/sale/second-person.ts',
+    find: 'personKey(author) === personKey(accountId)',
+    replace: 'author === accountId',
+    test: { path: 'apps/promotion/src/sale/sale.transitions.spec.ts', name: 'approve is refused for another spelling' },
+  },
 ];

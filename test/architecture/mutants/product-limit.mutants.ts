@@ -72,4 +72,15 @@ export const productLimitMutants: readonly Mutant[] = [
       name: 'states the limit of a product, and the verifier finds a buyer with two of its sizes',
     },
   },
+  {
+    name: 'audit-ignores-product-limit',
+    guard: 'the audit finds a buyer with more of a product than its limit',
+    file: 'apps/order/src/records/reconcile/postgres-records.store.ts',
+    find: 'HAVING sum(c.units) > s.product_limit',
+    replace: 'HAVING false',
+    test: {
+      path: 'apps/order/src/records/reconcile/audit-sale.int-spec.ts',
+      name: 'a buyer with more of a product than its limit allows',
+    },
+  },
 ];
