@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
-import { createClient, logInWithCode, requestLoginCode, type Client, type PendingLogin } from '@floodgate/client';
+import { createClient, logInWithCode, requestLoginCode, type Client } from '@floodgate/client';
 import type { ReceivedMail } from '../../tools/local-platform/src/mailbox/mailbox-page.js';
 import { Api, expectStatus } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
 import { takePicture } from '../support/picture.js';
+import { startLockOut } from '../support/lock-out.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 import { buttonOf, shows } from '../support/storefront.js';
 
@@ -122,7 +122,11 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
     expectStatus(200, await api.admin('operator', 'PUT', '/switches/challenge.tries-hardest', { value: 64 }));
     const carrier = '203.0.113.9';
     const email = 'vic@shop.example';
-    const attack = lockOut(email, carrier);
+    // Half of the attackers are the buyer's neighbours.
+    const attack = startLockOut(
+      email,
+      Array.from({ length: 20 }, (_, at) => clientAt(at < 10 ? carrier : `198.51.100.${at}`)),
+    );
     try {
       await eventually(() => expect(attack.refusals()).toBeGreaterThan(40), { timeoutMs: 60_000 });
       const startedMs = performance.now();
@@ -132,28 +136,6 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
       await attack.stop();
     }
   }, 720_000);
-
-  /** 20 clients request codes for the address and its tags, and guess them. Half of them are the buyer's neighbours. */
-  function lockOut(email: string, carrier: string): { refusals: () => number; stop: () => Promise<unknown> } {
-    const stopped = new AbortController();
-    let refusals = 0;
-    const attackers = Array.from({ length: 20 }, async (_, at) => {
-      const client = clientAt(at < 10 ? carrier : `198.51.100.${at}`);
-      let pending: Pick<PendingLogin, 'email' | 'loginId'> = { email, loginId: 'a'.repeat(22) };
-      for (let round = 0; !stopped.signal.aborted; round++) {
-        const sent = await requestLoginCode(client, { email: round % 2 ? email.replace('@', `+${round}@`) : email });
-        if (sent.ok) pending = sent.value;
-        else if (sent.code === 'RATE_LIMITED') refusals++;
-        await logInWithCode(client, pending, '0000000');
-        await sleep(500);
-      }
-    });
-    const stop = (): Promise<unknown> => {
-      stopped.abort();
-      return Promise.all(attackers);
-    };
-    return { refusals: () => refusals, stop };
-  }
 
   async function crowdLogsIn(count: number, carrier: string): Promise<void> {
     let next = 0;
