@@ -36,7 +36,7 @@ import { Gates } from './entry/gates.js';
 import { ApiKeyController } from './identity/api-keys/api-key.controller.js';
 import { ApiKeyVerifier } from './identity/api-keys/api-key.verifier.js';
 import { StaffListController } from './identity/staff/staff-list.controller.js';
-import { StaffLoginController } from './identity/staff/staff-login.controller.js';
+import { StaffLoginController } from './entry/mail-login/staff-login.controller.js';
 import { StaffLogins } from './identity/staff/staff-logins.js';
 import { VirtualBuyers } from './identity/virtual-buyers.js';
 import { StaffHosts } from './identity/console-host.js';

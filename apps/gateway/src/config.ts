@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { staffAddressOf } from '@floodgate/contracts';
+import { accountOfMail } from '@floodgate/contracts';
 import {
   brokerConfig,
   commonConfig,
@@ -34,7 +34,7 @@ const networks = settingList.superRefine((list, context) => {
   }
 });
 const staffAddress = z.string().transform((text, context) => {
-  const address = staffAddressOf(text);
+  const address = accountOfMail(text);
   if (address !== null) return address;
   context.addIssue({ code: 'custom', message: 'must be mail addresses, such as ann@shop.example' });
   return z.NEVER;

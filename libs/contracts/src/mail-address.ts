@@ -52,6 +52,13 @@ export const parseTypedMailAddress = (text: string, options?: MailAddressOptions
     options,
   );
 
+/**
+ * The account of a typed address, for the login by mail and the staff list: its ASCII form in small letters. It is not the key of a
+ * person: tags and dots stay, because some mail servers deliver `ann+x@` to somebody other than `ann@`.
+ * @returns null if the text is no mail address
+ */
+export const accountOfMail = (typed: string): string | null => parseTypedMailAddress(typed)?.toLowerCase() ?? null;
+
 /** Accounts are ASCII. This converts a mail address that staff have typed or listed with other letters, and leaves all other texts. */
 export const asciiAccountOf = (text: string): string =>
   /\P{ASCII}/u.test(text) ? (parseTypedMailAddress(text) ?? text) : text;

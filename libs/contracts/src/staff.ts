@@ -1,5 +1,4 @@
 import { refuseField, type Refusal } from './errors.js';
-import { parseTypedMailAddress } from './mail-address.js';
 import { isStaffRole } from './requests/rights.js';
 
 /** The roles that the staff list can give. `buyer` is not one of them. */
@@ -11,13 +10,6 @@ export const staffTokenPrefix = 'fgs_';
 
 /** A long shift. A login from the morning then still works at an opening in the evening. */
 export const staffLoginHours = 12;
-
-/**
- * An address as the staff list has it: in small letters, and otherwise exact. It is not the key of a person, because some mail servers
- * deliver `ann+x@` to somebody other than `ann@`. Codes are sent to this spelling.
- * @returns null if the text is no mail address
- */
-export const staffAddressOf = (typed: string): string | null => parseTypedMailAddress(typed)?.toLowerCase() ?? null;
 
 /** Without a merchant's id, the person would sell under their own address, which every buyer could then read. */
 export function refuseMerchantId(given: readonly ListedRole[], merchantId: string | null): Refusal | null {

@@ -6,7 +6,7 @@ export { SaleContext, type LoginOffer } from './login/login.js';
 export { finishReturnedLogin } from './login/returned-login.js';
 export { useStoredState } from './look/stored-state.js';
 export { useLater } from './look/use-later.js';
-export { languageKey, useLanguageChoice } from './texts/language-choice.js';
+export { chosenLanguage, languageKey, useLanguageChoice } from './texts/language-choice.js';
 export { buyerTextsOf, LanguageContext, textsOf } from './texts/texts-of.js';
 export { homePath, homeUrl } from './home.js';
 export type { Preview, PreviewNotice } from './preview.js';

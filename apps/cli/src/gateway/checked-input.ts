@@ -1,4 +1,4 @@
-import { accountSchema, skuRule, skuSchema, staffAddressOf } from '@floodgate/contracts';
+import { accountSchema, skuRule, skuSchema, accountOfMail } from '@floodgate/contracts';
 import { usageFailure } from '../failure.js';
 
 /** These cannot be a segment of a URL, even if they are encoded: they would lead to another resource. */
@@ -28,7 +28,7 @@ function checkedAccount(text: string): string {
 }
 
 export function checkedAddress(text: string): string {
-  const address = staffAddressOf(text);
+  const address = accountOfMail(text);
   if (address !== null) return address;
   throw usageFailure(`${JSON.stringify(text)} is no mail address`);
 }

@@ -6,7 +6,7 @@ import {
   refuseCursor,
   refuseField,
   refuseMerchantId,
-  staffAddressOf,
+  accountOfMail,
   type Answer,
   type Ask,
   type Refusal,
@@ -27,7 +27,7 @@ export class StaffController {
   /** The cursor is encoded, because it is an address and goes into a URL. */
   @Answers('list-staff')
   async page({ fixedOperators, cursor, limit }: Ask<'list-staff'>): Promise<Answer<'list-staff'>> {
-    const after = cursor === null ? null : staffAddressOf(Buffer.from(cursor, 'base64url').toString());
+    const after = cursor === null ? null : accountOfMail(Buffer.from(cursor, 'base64url').toString());
     if (cursor !== null && after === null) return refuseCursor();
     const { items, nextCursor } = await this.list.page(fixedOperators, after, limit);
     return accept({ items, nextCursor: nextCursor && Buffer.from(nextCursor).toString('base64url') });

@@ -6,7 +6,7 @@ import type * as View from '../views.js';
 import { actor, listOf } from './fields.js';
 import { toPromotion } from './row.js';
 
-/** As `staffAddressOf` returns it. */
+/** As `accountOfMail` returns it. */
 const email = accountSchema;
 /** SHA-256 of a token, hex. Only gateways see the tokens themselves. */
 const hash = z.string().regex(/^[0-9a-f]{64}$/);

@@ -1,8 +1,7 @@
 import {
   accept,
-  parseTypedMailAddress,
+  accountOfMail,
   refuseField,
-  type Ask,
   type Outcome,
   type Refusal,
   type View,
@@ -11,14 +10,13 @@ import { isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Incoming } from '../../http/incoming.js';
 import { rateLimited } from '../../http/rate-limited.js';
+import type { LoginPlace } from '../../identity/staff/staff-logins.js';
 import { ClientAddresses } from '../../limits/client-address.js';
 import { Services } from '../../services.js';
 import { LoginLimits } from './login-limits.js';
 import { LoginPuzzles } from './login-puzzles.js';
 import { LoginSecrets } from './login-secrets.js';
 
-/** For the login of staff. Buyers have none. */
-export type LoginPlace = Pick<Ask<'send-login-code'>, 'area' | 'pageUrl' | 'isKnown'>;
 /** The address whose mails the caller can read, as an account. */
 type Proof = Outcome<{ mail: string }>;
 
@@ -103,9 +101,6 @@ export class LoginFlow {
     return accept({ mail });
   }
 }
-
-/** The account of a typed address: its ASCII form in small letters. Tags and dots stay, because they may be somebody else's mailbox. */
-export const accountOfMail = (typed: string): string | null => parseTypedMailAddress(typed)?.toLowerCase() ?? null;
 
 const noAddress = (): Refusal =>
   refuseField(

@@ -1,4 +1,4 @@
-import { refuseField, staffAddressOf, type Outcome } from '@floodgate/contracts';
+import { refuseField, accountOfMail, type Outcome } from '@floodgate/contracts';
 import { Controller, Inject } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../../config.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
@@ -47,7 +47,7 @@ export class StaffListController {
   }
 
   private async change<T>(typed: string, send: (email: string) => Promise<Outcome<T>>): Promise<Outcome<T>> {
-    const email = staffAddressOf(typed);
+    const email = accountOfMail(typed);
     if (email === null)
       return refuseField(
         '/path/email',

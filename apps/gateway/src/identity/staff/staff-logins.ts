@@ -1,14 +1,16 @@
 import { randomBytes } from 'node:crypto';
-import { accept, refuse, staffTokenPrefix, type Outcome, type StaffLoginView } from '@floodgate/contracts';
+import { accept, refuse, staffTokenPrefix, type Ask, type Outcome, type StaffLoginView } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Inject, Injectable } from '@nestjs/common';
 import { gatewayConfigToken, type GatewayConfig } from '../../config.js';
-import type { LoginPlace } from '../../entry/mail-login/login-flow.js';
 import { isRefusal, Services, UnansweredError } from '../../services.js';
 import { hashOf } from '../api-keys/api-key-secret.js';
 import type { Identity } from '../jwt.js';
 import { StoredSecrets, type ValidSecret } from '../stored-secrets.js';
 import { consoleUrlOf } from './console-url.js';
+
+/** What a login mail to staff needs, and one to a buyer does not. */
+export type LoginPlace = Pick<Ask<'send-login-code'>, 'area' | 'pageUrl' | 'isKnown'>;
 
 const tokenBytes = 24;
 const wholeToken = new RegExp(`^${staffTokenPrefix}[0-9a-f]{${tokenBytes * 2}}$`);

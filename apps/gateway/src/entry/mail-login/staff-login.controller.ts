@@ -1,8 +1,8 @@
 import { refuse, type Outcome, type Refusal } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
-import { LoginFlow } from '../../entry/mail-login/login-flow.js';
+import { StaffLogins } from '../../identity/staff/staff-logins.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
-import { StaffLogins } from './staff-logins.js';
+import { LoginFlow } from './login-flow.js';
 
 /**
  * Staff and merchants log in with the code or the link in a mail. Every address gets its mail, and only the right code or link reveals
