@@ -1,4 +1,4 @@
-# sources 7819f6ed8ea3b9f06f0e722b0bf1c53563f26329582b17f08b04da647906cef3, rendered 0ec957475af2cc0a3bc9b725896e7a91d2dc21200ebfdf589354e53dd172736e, Kustomize v5.5.0
+# sources 1a5d698652a0575e92f9fd693380a9cce1b75ee848ead4040ed5d091643b0bc6, rendered ada7db134a09240ce5b7a83222880110387d1e76bb2757ae7a23904633140601, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -5863,6 +5863,9 @@ spec:
     - path:
         type: Exact
         value: /v1/login
+    - path:
+        type: PathPrefix
+        value: /v1/login/staff
     - path:
         type: Exact
         value: /v1/me
