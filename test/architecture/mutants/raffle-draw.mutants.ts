@@ -57,8 +57,8 @@ export const raffleDrawMutants: readonly Mutant[] = [
     name: 'raffle-short-block-costs-entry',
     guard: 'a block that ends while entries are still taken removes no entry',
     file: `${folder}/entry.controller.ts`,
-    find: 'mailboxesOf(lasting)',
-    replace: 'mailboxesOf(blocks)',
+    find: 'saleId, lasting,',
+    replace: 'saleId, ofRaffle,',
     test: { path, name: 'is deleted before the closing' },
   },
   {

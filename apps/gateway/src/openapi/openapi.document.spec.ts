@@ -64,6 +64,7 @@ describe('the OpenAPI document and the routes', () => {
       'logInStaffWithCode',
       'logInStaffWithLink',
       'logInWithCode',
+      'logInWithLink',
       'logOutStaff',
       'loginDeveloper',
       'preOrderForPartner',
