@@ -187,7 +187,12 @@ describe('floodgate login', () => {
 
   it('saves a login that only its user can read, for this gateway only, until the logout', async () => {
     const code = async () => (await nextMail(ann)).code;
-    const login = await run(`login ${ann}`, async () => 'oops', async () => '000000', code);
+    const login = await run(
+      `login ${ann}`,
+      async () => 'oops',
+      async () => '000000',
+      code,
+    );
     expect(login).toEqual({ exit: 0, text: expect.stringContaining(`${ann} is logged in`) });
     expect([statSync(file).mode & 0o777, statSync(path.dirname(file)).mode & 0o777]).toEqual([0o600, 0o700]);
     const [token] = /fgs_\w+/.exec(readFileSync(file, 'utf8'))!;

@@ -54,10 +54,21 @@ export async function runCommand(argv: readonly string[], environment: Environme
 async function run({ command, args, options }: Invocation, environment: Environment): Promise<Result> {
   const isConfirmed = options['yes'] === true || options['dryRun'] === true;
   if (command.confirm && !isConfirmed) await confirm(command.confirm(args), environment);
-  const gateway = command.offline || command.withoutToken ? (unused('gateway') as Gateway) : await connect(command, args, options, environment);
+  const gateway =
+    command.offline || command.withoutToken
+      ? (unused('gateway') as Gateway)
+      : await connect(command, args, options, environment);
   const session = command.withoutToken ? sessionOf(options, environment) : (unused('session') as Session);
   const screen: Screen = { print: environment.out, columns: environment.columns };
-  return command.run({ args, options, gateway, session, json: options['json'] === true, stop: environment.stop, screen });
+  return command.run({
+    args,
+    options,
+    gateway,
+    session,
+    json: options['json'] === true,
+    stop: environment.stop,
+    screen,
+  });
 }
 
 async function connect(
@@ -98,8 +109,11 @@ function printFailure(error: unknown, json: boolean, { err }: Environment): Endi
 
 /** Stands for what a command has declared that it does not need. Using it is a bug. */
 const unused = (what: string): object =>
-  new Proxy({}, {
-    get: (_, name) => {
-      throw new Error(`this command has no ${what}, but asks it for ${String(name)}`);
+  new Proxy(
+    {},
+    {
+      get: (_, name) => {
+        throw new Error(`this command has no ${what}, but asks it for ${String(name)}`);
+      },
     },
-  });
+  );

@@ -59,7 +59,8 @@ export function LoginForm({ logins, reason, hasFocus = false, onRedirect, childr
     <div class="login card">
       <p>{offer?.kind === 'none' && !isByMail && !children ? t.noLogin : reason}</p>
       {isByMail
-        ? mail && offer && (
+        ? mail &&
+          offer && (
             <mail.MailLogin logins={logins} kind={offer.kind} hasFocus={hasFocus}>
               {form}
             </mail.MailLogin>

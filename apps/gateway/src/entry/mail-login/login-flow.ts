@@ -1,11 +1,4 @@
-import {
-  accept,
-  accountOfMail,
-  refuseField,
-  type Outcome,
-  type Refusal,
-  type View,
-} from '@floodgate/contracts';
+import { accept, accountOfMail, refuseField, type Outcome, type Refusal, type View } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { Incoming } from '../../http/incoming.js';

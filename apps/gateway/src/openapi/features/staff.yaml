@@ -24,7 +24,8 @@ paths:
         '403':
           description: A puzzle must be solved first, or the solution is wrong or used.
           x-codes: [CHALLENGE_FAILED]
-          content: { application/problem+json: { schema: { $ref: 'mail-login.yaml#/components/schemas/LoginPuzzleProblem' } } }
+          content:
+            { application/problem+json: { schema: { $ref: 'mail-login.yaml#/components/schemas/LoginPuzzleProblem' } } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
         '429': { $ref: 'mail-login.yaml#/components/responses/LoginLimit' }
 
@@ -48,7 +49,8 @@ paths:
         '401':
           description: The code is wrong, expired or used, or belongs to a buyer's login.
           x-codes: [UNAUTHENTICATED]
-          content: { application/problem+json: { schema: { $ref: 'mail-login.yaml#/components/schemas/LoginCodeProblem' } } }
+          content:
+            { application/problem+json: { schema: { $ref: 'mail-login.yaml#/components/schemas/LoginCodeProblem' } } }
         '403': { $ref: 'problems.yaml#/components/responses/Forbidden' }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
 
@@ -71,7 +73,8 @@ paths:
         '401':
           description: The link is wrong, expired or used, or belongs to a buyer's login.
           x-codes: [UNAUTHENTICATED]
-          content: { application/problem+json: { schema: { $ref: 'mail-login.yaml#/components/schemas/LoginCodeProblem' } } }
+          content:
+            { application/problem+json: { schema: { $ref: 'mail-login.yaml#/components/schemas/LoginCodeProblem' } } }
         '403': { $ref: 'problems.yaml#/components/responses/Forbidden' }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
 
