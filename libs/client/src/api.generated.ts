@@ -1035,7 +1035,7 @@ export interface components {
             name: string;
             /** @description The seller on receipts. Absent: `name`. */
             legalName?: string | null;
-            /** @description The lines of the seller's postal address, for receipts. They are public, as the whole profile is. */
+            /** @description The lines of the seller's postal address, for receipts. They are public. */
             address?: string[] | null;
             /** @description For receipts, such as a VAT ID. */
             taxNumber?: string | null;
@@ -1051,6 +1051,10 @@ export interface components {
             termsUrl?: string | null;
             /** @description Your name for the present terms, such as `2026-11`. One line of at most 100 characters. Needs `termsUrl`. */
             termsVersion?: string | null;
+            /** @description Your terms and your instructions on withdrawal, as plain text. The mail that confirms an order has the text that applied when its buyer ordered. Needs `termsUrl`. */
+            termsText?: string | null;
+            /** @description The mail address that gets the replies to your mails. Absent: replies go to the sender address of the platform. */
+            replyTo?: string | null;
             /** @description Codes such as `DE`. The address form offers these countries first, and all others after them. */
             countries?: string[] | null;
         };
@@ -1058,6 +1062,8 @@ export interface components {
         OrderTerms: {
             url: string;
             version?: string;
+            /** @description The SHA-256 of the shop's `termsText` in UTF-8, as hex. Absent if the shop had none. */
+            textId?: string;
         };
         /** @description How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent. */
         Shop: {
@@ -1073,6 +1079,10 @@ export interface components {
             privacyUrl?: string;
             termsUrl?: string;
             termsVersion?: string;
+            /** @description Only from `getShop` and `saveShop`. */
+            termsText?: string;
+            /** @description Only from `getShop` and `saveShop`. */
+            replyTo?: string;
             countries?: string[];
         };
         Picture: {

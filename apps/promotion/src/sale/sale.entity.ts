@@ -13,7 +13,9 @@ const time = (name: string, options?: ColumnOptions): ColumnOptions => ({
   },
 });
 
-const shopSql = (sale: string): string => `SELECT profile FROM shop WHERE shop.merchant_id = ${sale}.merchant_id`;
+/** Sales are public, so they leave out what only mails need. */
+const shopSql = (sale: string): string =>
+  `SELECT profile - 'replyTo' - 'termsTextId' FROM shop WHERE shop.merchant_id = ${sale}.merchant_id`;
 const activitySql = (sale: string): string => `
   SELECT json_strip_nulls(json_build_object('id', a.id, 'title', a.title, 'oneSessionPerBuyer', nullif(a.one_session_per_buyer, false)))
   FROM activity a WHERE a.id = ${sale}.activity_id`;
