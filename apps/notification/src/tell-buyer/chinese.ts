@@ -19,7 +19,7 @@ export const chinese: LetterTexts = {
             ? []
             : [`请在 ${payBy} 前付款 ${amount}，在此之前商品为您保留。`],
     }),
-    paid: ({ amount, isFree }) => ({ sentences: [isFree ? '无需付款。' : `感谢您的购买，已收到 ${amount}。`] }),
+    paid: ({ amount, isFree }) => ({ sentences: [isFree ? '无需付款。' : `我们已收到您的付款 ${amount}。`] }),
     fulfilled: ({ order: { handedOver }, amount, isFree }) => ({
       sentences: [
         handedOver
@@ -74,9 +74,18 @@ export const chinese: LetterTexts = {
     }),
   },
   goods: (quantity, title) => `${quantity} × ${title}`,
-  names: { sale: '活动', amount: '金额', order: '订单', to: '收件人', terms: '条款' },
-  refundedGoods: (goods) => `已退款的商品：${goods.join('、')}。`,
-  buttons: { pay: '去付款', address: '填写收货地址', codes: '查看兑换码', order: '查看订单' },
+  names: { sale: '活动', order: '订单', orderedOn: '下单日期' },
+  bill: {
+    ordered: '订单明细',
+    refund: '退款明细',
+    subtotal: '商品小计',
+    total: '合计',
+    refunded: '本次退款',
+    refundedBefore: '此前已退款',
+    each: (price) => `单价 ${price}`,
+    inclTax: '价格已含增值税。',
+  },
+  buttons: { pay: '去付款', address: '填写收货地址', codes: '查看兑换码', order: '查看订单', sale: '前往活动页面' },
   noLink: '您可以在商店的订单列表中找到该订单。',
   show: '取货时请出示：',
 };

@@ -20,7 +20,7 @@ export const english: LetterTexts = {
             : [`Please pay ${amount} by ${payBy}. Until then, it is yours.`],
     }),
     paid: ({ amount, isFree }) => ({
-      sentences: [isFree ? 'There is nothing to pay.' : `Thank you. We have received ${amount}.`],
+      sentences: [isFree ? 'There is nothing to pay.' : `We have received ${amount}.`],
     }),
     fulfilled: ({ order: { handedOver }, amount, isFree }) => ({
       sentences: [
@@ -82,15 +82,24 @@ export const english: LetterTexts = {
     }),
   },
   goods: (quantity, title) => `${quantity} × ${title}`,
-  names: {
-    sale: 'Sale',
-    amount: 'Amount',
-    order: 'Order',
-    to: 'To',
-    terms: 'Terms',
+  names: { sale: 'Sale', order: 'Order', orderedOn: 'Ordered on' },
+  bill: {
+    ordered: 'Order summary',
+    refund: 'What was refunded',
+    subtotal: 'Subtotal',
+    total: 'Total',
+    refunded: 'Refunded',
+    refundedBefore: 'Refunded earlier',
+    each: (price) => `${price} each`,
+    inclTax: 'Prices include VAT.',
   },
-  refundedGoods: (goods) => `Refunded: ${goods.join(', ')}.`,
-  buttons: { pay: 'Pay now', address: 'Enter my address', codes: 'Show my codes', order: 'See my order' },
+  buttons: {
+    pay: 'Pay now',
+    address: 'Enter my address',
+    codes: 'Show my codes',
+    order: 'See my order',
+    sale: 'Go to the sale',
+  },
   noLink: 'You find your order in the shop, under your orders.',
   show: 'Show this when you collect your order:',
 };

@@ -1,0 +1,30 @@
+import { textTable } from '@floodgate/client';
+
+/** The texts around a letter, in which the shop speaks of itself. */
+export const frameTexts = textTable('shopMails', {
+  en: {
+    address: 'Delivery address',
+    seller: 'Seller',
+    taxNumber: (number: string) => `Tax number: ${number}`,
+    questions: (address: string) => `Questions? Reply to this email, or write to ${address}.`,
+    links: { imprintUrl: 'Legal notice', termsUrl: 'Terms', returnsUrl: 'Returns', privacyUrl: 'Privacy' },
+    terms: 'Terms and right of withdrawal',
+    agreed: (version: string | null) => `Our terms${version ? ` (version ${version})` : ''} apply to your order.`,
+    withdraw:
+      'You can withdraw from this purchase on the page of your order. The terms state the deadline and the conditions.',
+    keep: 'The full text is at the end of this email. Please keep it for your records.',
+    fullText: 'Terms of your order',
+  },
+  'zh-CN': {
+    address: '收货地址',
+    seller: '卖家',
+    taxNumber: (number) => `税号：${number}`,
+    questions: (address) => `如有疑问，请直接回复本邮件，或发送邮件至 ${address}。`,
+    links: { imprintUrl: '经营者信息', termsUrl: '销售条款', returnsUrl: '退货政策', privacyUrl: '隐私政策' },
+    terms: '条款及撤销权',
+    agreed: (version) => `您的订单适用本店的销售条款${version ? `（版本 ${version}）` : ''}。`,
+    withdraw: '您可以在订单页面撤销本次购买，期限和条件以条款为准。',
+    keep: '条款全文附在本邮件末尾，请妥善保存。',
+    fullText: '本订单适用的条款',
+  },
+});
