@@ -10,6 +10,9 @@ import { Channel } from './channels/channel.js';
 import { LogChannel } from './channels/log.channel.js';
 import { MailChannel } from './channels/mail.channel.js';
 import { Mailer } from './channels/mailer.js';
+import { MailComposer } from './compose/mail.composer.js';
+import { RecipientClient } from './compose/recipient.client.js';
+import { ShopClient } from './compose/shop.client.js';
 import { mailOptions, type Config } from './config.js';
 import { DigestJob } from './digest/digest.job.js';
 import { DigestStore } from './digest/digest.store.js';
@@ -118,16 +121,19 @@ const providers = [
   LineNews,
   LoginCodeStore,
   LoginMails,
+  MailComposer,
   MovedSaleJob,
   MovedSaleStore,
   OfferClient,
   RaffleMailer,
   RaffleMailQueue,
+  RecipientClient,
   ReminderJob,
   ReminderMailer,
   ReminderQueue,
   ReminderStore,
   SaleStore,
+  ShopClient,
   ChannelStore,
   TeamMessageStore,
   ChannelCheck,

@@ -90,14 +90,15 @@ export const configSchema = z
     /** The IANA time zone of messages to buyers who have chosen none, such as `Europe/Berlin`. */
     BUYER_TIME_ZONE: z.string().refine(isTimeZone, 'must be an IANA time zone, such as Europe/Berlin').default('UTC'),
     /**
-     * The page on which buyers pay and see their codes. For the storefront: `https://shop.example/#/orders`.
-     * `{orderId}` and `{saleId}` in it are replaced. Without it, messages say that the order is in the shop.
+     * The page on which buyers pay and see their codes. For the storefront: `https://shop.example/#/orders`, to which mails add
+     * the order. `{orderId}` and `{saleId}` in it are replaced. Without it, messages say that the order is in the shop.
      */
     ORDER_LINK: z.url({ protocol: /^https?$/ }).optional(),
     /**
      * The gateway's address for buyers, such as `https://shop.example.com`. With it and `BUYER_MAIL`, buyers can ask for
      * reminders, and entrants of a raffle who have not won get their results by mail. The link that stops a reminder leads here.
-     * So does the link in a login mail. Without that link, strangers can keep a buyer from logging in.
+     * So does the link in a login mail. Without that link, strangers can keep a buyer from logging in. Mails load uploaded logos and
+     * pictures from here.
      */
     PUBLIC_URL: z.url({ protocol: /^https?$/ }).optional(),
     /**

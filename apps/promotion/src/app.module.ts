@@ -57,6 +57,7 @@ import { AnnounceOffers1776000076103 } from './migrations/1776000076103-announce
 import { PersonRule1777000077101 } from './migrations/1777000077101-person-rule.migration.js';
 import { EndedLogin1777000077401 } from './migrations/1777000077401-ended-login.migration.js';
 import { Staff1777000077600 } from './migrations/1777000077600-staff.migration.js';
+import { TermsText1778000078401 } from './migrations/1778000078401-terms-text.migration.js';
 import { PictureController } from './picture/picture.controller.js';
 import { PictureStore } from './picture/picture.store.js';
 import { UnusedPicturesJob } from './picture/unused-pictures.job.js';
@@ -141,6 +142,7 @@ const migrations = [
   PersonRule1777000077101,
   EndedLogin1777000077401,
   Staff1777000077600,
+  TermsText1778000078401,
 ];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {

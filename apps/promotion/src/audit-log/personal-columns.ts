@@ -83,6 +83,7 @@ export const accountColumns: Declaration = {
     rules: [{ rows: isPerson('t.email'), keeps: 'email', because: 'the address is on the staff list' }],
   },
   switch: { plain: 'name value', staff: 'changed_by' },
+  terms_text: { plain: 'id text' },
 };
 
 /** `:rids` are the subjects of entries here. */

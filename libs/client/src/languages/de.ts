@@ -723,17 +723,40 @@ export const mails = {
     }),
   },
   goods: (quantity: number, title: string) => `${quantity} × ${title}`,
-  names: {
-    sale: 'Aktion',
-    amount: 'Betrag',
-    order: 'Bestellnummer',
-    to: 'Lieferung an',
-    terms: 'AGB',
+  names: { sale: 'Aktion', order: 'Bestellung', orderedOn: 'Bestellt am' },
+  bill: {
+    ordered: 'Bestellübersicht',
+    refund: 'Das wurde erstattet',
+    subtotal: 'Zwischensumme',
+    total: 'Gesamt',
+    refunded: 'Erstattet',
+    refundedBefore: 'Bereits erstattet',
+    each: (price: string) => `je ${price}`,
+    inclTax: 'Alle Preise inkl. MwSt.',
   },
-  refundedGoods: (goods: string[]) => `Erstattet: ${goods.join(', ')}.`,
-  buttons: { pay: 'Jetzt bezahlen', address: 'Adresse angeben', codes: 'Codes anzeigen', order: 'Bestellung ansehen' },
+  buttons: {
+    pay: 'Jetzt bezahlen',
+    address: 'Adresse angeben',
+    codes: 'Codes anzeigen',
+    order: 'Bestellung ansehen',
+    sale: 'Zur Aktion',
+  },
   noLink: 'Sie finden Ihre Bestellung im Shop unter „Bestellungen“.',
   show: 'Bitte zeigen Sie dies bei der Abholung vor:',
+};
+
+export const shopMails = {
+  address: 'Lieferadresse',
+  seller: 'Verkäufer',
+  taxNumber: (number: string) => `Steuernummer: ${number}`,
+  questions: (address: string) => `Fragen? Antworten Sie einfach auf diese E-Mail, oder schreiben Sie an ${address}.`,
+  links: { imprintUrl: 'Impressum', termsUrl: 'AGB', returnsUrl: 'Widerruf und Rückgabe', privacyUrl: 'Datenschutz' },
+  terms: 'AGB und Widerrufsrecht',
+  agreed: (version: string | null) =>
+    `Für Ihre Bestellung gelten unsere AGB${version ? ` in der Fassung ${version}` : ''}.`,
+  withdraw: 'Sie können den Kauf auf der Seite Ihrer Bestellung widerrufen. Frist und Bedingungen stehen in den AGB.',
+  keep: 'Der vollständige Text steht am Ende dieser E-Mail. Bitte bewahren Sie sie auf.',
+  fullText: 'Vertragsbedingungen',
 };
 
 export const remind = {
