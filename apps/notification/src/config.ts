@@ -11,7 +11,8 @@ import {
 import { buyerLanguages } from '@floodgate/client';
 import { anyMailAddress, isMailAddress, parseMailAddress } from '@floodgate/contracts';
 import { z } from 'zod';
-import type { MailOptions, Sender } from './channels/mailer.js';
+import type { MailOptions } from './channels/mailer.js';
+import type { Sender } from './channels/smtp/smtp-message.js';
 import { isTimeZone } from './tell-buyer/letter.js';
 
 const sender = z.string().transform((text, context): Sender => {
@@ -74,6 +75,22 @@ export const configSchema = z
      */
     SMTP_CONNECTIONS: z.coerce.number().int().min(1).max(100).default(5),
     /**
+     * A second mail server, for bulk mails: reminders, results of raffles, and news to a waiting line. It gets its own `SMTP_CONNECTIONS`.
+     * @default `SMTP_URL`
+     */
+    BULK_SMTP_URL: serverUrl('smtp', 'smtps').optional(),
+    /**
+     * The most bulk mails in any hour, for all instances together. Choose less than the provider's quota, so that logins and orders keep
+     * the rest. It also lowers `REMINDERS_PER_SECOND`.
+     * @default no limit
+     */
+    BULK_MAILS_PER_HOUR: z.coerce.number().int().min(1).max(1_000_000_000).optional(),
+    /**
+     * The most bulk mails in any 24 hours, for all instances together.
+     * @default no limit
+     */
+    BULK_MAILS_PER_DAY: z.coerce.number().int().min(1).max(1_000_000_000).optional(),
+    /**
      * Where a buyer's mail goes. `{mail}`: to the address in the buyer's tokens (`JWT_MAIL_CLAIM`); the mail waits
      * until a token has one. `{accountId}`: to the account id if that is a mail address, and otherwise to the log. The
      * login by mail needs one of these two. `{accountId}@relay.example`:
@@ -108,8 +125,8 @@ export const configSchema = z
     REMINDER_LINK: z.url({ protocol: /^https?$/ }).optional(),
     /**
      * The pace of reminders, for all instances and sales together. Choose less than the mail server takes: the pace decides how
-     * early a long list begins, and a list that is behind leaves as fast as possible. Reminders use half of `SMTP_CONNECTIONS`, and at
-     * least one. The mails to entrants of a raffle who have not won leave at the same pace, for each raffle.
+     * early a long list begins, and a list that is behind leaves as fast as possible. On a shared server, reminders use half of
+     * `SMTP_CONNECTIONS`, and at least one. The mails to entrants of a raffle who have not won leave at the same pace, for each raffle.
      * @default `10`
      */
     REMINDERS_PER_SECOND: z.coerce.number().min(0.1).max(10_000).optional(),
@@ -128,6 +145,8 @@ export const configSchema = z
       fault('SMTP_URL', 'SMTP_URL and MAIL_FROM go together');
     if (config.BUYER_MAIL !== undefined && config.SMTP_URL === undefined)
       fault('BUYER_MAIL', 'mail to buyers needs SMTP_URL');
+    if (config.BULK_SMTP_URL !== undefined && config.SMTP_URL === undefined)
+      fault('BULK_SMTP_URL', 'a second mail server needs SMTP_URL');
   }, withOtherFaults);
 export type Config = z.infer<typeof configSchema>;
 
@@ -135,6 +154,7 @@ export const readConfig = (): Config => loadConfig(configSchema);
 
 export const mailOptions = ({
   SMTP_URL,
+  BULK_SMTP_URL,
   MAIL_FROM,
   SMTP_CONNECTIONS = 5,
   NODE_ENV,
@@ -143,6 +163,7 @@ export const mailOptions = ({
     ? null
     : {
         smtpUrl: SMTP_URL,
+        bulkSmtpUrl: BULK_SMTP_URL,
         from: MAIL_FROM,
         requireTls: NODE_ENV === 'production',
         connections: SMTP_CONNECTIONS,

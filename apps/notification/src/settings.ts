@@ -23,6 +23,11 @@ export class Settings {
   readonly gatewayUrl = gatewayUrlOf(this.config);
   /** Null if the platform sends no reminders. */
   readonly reminders = reminderSettings(this.config);
+  /** Null: no limit. */
+  readonly bulkCeiling = {
+    perHour: this.config.BULK_MAILS_PER_HOUR ?? null,
+    perDay: this.config.BULK_MAILS_PER_DAY ?? null,
+  };
   /** For buyers who have chosen no language or no time zone. */
   readonly reader: MessageSettingsView = {
     language: this.config.BUYER_LANGUAGE ?? 'en',
@@ -35,9 +40,11 @@ function gatewayUrlOf({ PUBLIC_URL }: Partial<Config>): string | null {
 }
 
 function reminderSettings(config: Partial<Config>) {
-  const { BUYER_MAIL, REMINDER_LINK, REMINDERS_PER_SECOND = 10 } = config;
+  const { BUYER_MAIL, REMINDER_LINK, REMINDERS_PER_SECOND = 10, BULK_MAILS_PER_HOUR = Infinity } = config;
   const gatewayUrl = gatewayUrlOf(config);
   if (BUYER_MAIL === undefined || gatewayUrl === null) return null;
   const saleLink = REMINDER_LINK ?? `${gatewayUrl}/sale/{saleId}`;
-  return { mailbox: BUYER_MAIL, gatewayUrl, saleLink, perSecond: REMINDERS_PER_SECOND };
+  // The ceiling counts whole minutes, so its hour has 61.
+  const perSecond = Math.min(REMINDERS_PER_SECOND, BULK_MAILS_PER_HOUR / (61 * 60));
+  return { mailbox: BUYER_MAIL, gatewayUrl, saleLink, perSecond };
 }

@@ -35,7 +35,7 @@ export class ReminderStore {
   async add({ saleId, accountId }: ReminderKey): Promise<void> {
     await this.database.query(
       `WITH known AS (
-         UPDATE reminder SET is_stopped = false, state = CASE state WHEN 'failed' THEN 'waiting' ELSE state END,
+         UPDATE reminder SET is_stopped = false, attempts = 0, state = CASE state WHEN 'failed' THEN 'waiting' ELSE state END,
            account_id = CASE WHEN is_stopped OR state = 'failed' THEN $2 ELSE account_id END
          WHERE ${ofPerson} RETURNING 1)
        INSERT INTO reminder (sale_id, account_id, person, token) SELECT $1, $2, $3, $4 WHERE NOT EXISTS (SELECT FROM known)
