@@ -18,6 +18,7 @@ import { mailOptions, type Config } from './config.js';
 import { BulkJob } from './delivery/bulk.job.js';
 import { ListMailer } from './delivery/list.mailer.js';
 import { MailBacklogJob } from './delivery/mail-backlog.job.js';
+import { MailCheckController } from './delivery/mail-check.controller.js';
 import { MailDispatcher } from './delivery/mail.dispatcher.js';
 import { DigestJob } from './digest/digest.job.js';
 import { DigestStore } from './digest/digest.store.js';
@@ -113,6 +114,7 @@ const controllers = [
   ContactController,
   LoginCodeController,
   ReminderController,
+  MailCheckController,
   NoteSaleConsumer,
   ForgetSaleConsumer,
   ChannelController,
@@ -131,8 +133,8 @@ const providers = [
   ListMailer,
   LoginCodeStore,
   LoginMails,
-  MailComposer,
   MailBacklogJob,
+  MailComposer,
   MailDispatcher,
   MailHistoryStore,
   MessageMailer,

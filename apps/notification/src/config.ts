@@ -11,7 +11,7 @@ import {
 import { buyerLanguages } from '@floodgate/client';
 import { anyMailAddress, isMailAddress, parseMailAddress } from '@floodgate/contracts';
 import { z } from 'zod';
-import type { MailOptions } from './channels/mailer.js';
+import type { MailOptions } from './channels/smtp/smtp-client.js';
 import type { Sender } from './channels/smtp/smtp-message.js';
 import { isTimeZone } from './tell-buyer/letter.js';
 

@@ -46,5 +46,5 @@ function reminderSettings(config: Partial<Config>) {
   const saleLink = REMINDER_LINK ?? `${gatewayUrl}/sale/{saleId}`;
   // The ceiling counts whole minutes, so its hour has 61.
   const perSecond = Math.min(REMINDERS_PER_SECOND, BULK_MAILS_PER_HOUR / (61 * 60));
-  return { mailbox: BUYER_MAIL, gatewayUrl, saleLink, perSecond };
+  return { mailbox: BUYER_MAIL, gatewayUrl, saleLink, perSecond, perSecondMax: REMINDERS_PER_SECOND };
 }

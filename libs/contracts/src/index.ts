@@ -54,6 +54,7 @@ export * from './requests/buyer-message.requests.js';
 export * from './requests/channel.requests.js';
 export { refuseInRaffle, refuseNoRaffle, type RaffleEntryView } from './requests/raffle.requests.js';
 export * from './requests/reminder.requests.js';
+export type { MailCheck } from './requests/mail-check.requests.js';
 export * from './requests/code.requests.js';
 export { authorOf, merchantOf, noticesMax, readsMax } from './requests/fields.js';
 export * from './requests/rights.js';

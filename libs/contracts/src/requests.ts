@@ -9,6 +9,7 @@ import { codeRequests } from './requests/code.requests.js';
 import { eventRequests } from './requests/event.requests.js';
 import { laneRequests } from './requests/lane.requests.js';
 import { loginRequests } from './requests/login.requests.js';
+import { mailCheckRequests } from './requests/mail-check.requests.js';
 import { operatorRequests } from './requests/operator.requests.js';
 import { resultRequests } from './requests/result.requests.js';
 import { orderExportRequests } from './requests/order-export.requests.js';
@@ -89,6 +90,7 @@ export const requests = {
   /** notification: how buyers get the messages about their orders. */
   ...buyerMessageRequests,
   ...reminderRequests,
+  ...mailCheckRequests,
 } as const satisfies Record<string, { to: RequestQueueName; ask: z.ZodType; answer: z.ZodType }>;
 
 export type RequestName = keyof typeof requests;

@@ -56,6 +56,14 @@ export const mailDeliveryMutants: readonly Mutant[] = [
     test: ofDelivery('given up only after 30'),
   },
   {
+    name: 'login-promises-code-in-outage',
+    guard: 'the login says that mail is down',
+    file: `${source}/login/login-mails.ts`,
+    find: "await this.outages.isDown('transactional')",
+    replace: 'false',
+    test: { path: `${source}/login/login-code.int-spec.ts`, name: 'it says that the mail server takes no mails' },
+  },
+  {
     name: 'bulk-resumes-first',
     guard: 'bulk mails wait while their server is down for orders',
     file: `${source}/delivery/mail.dispatcher.ts`,

@@ -17,12 +17,13 @@ export type MailProblem =
   | 'ceiling'
   | 'error';
 
-/** A mail was not sent. The message contains no personal data, so it may be logged and stored. */
+/** A mail was not sent. The message contains no personal data, so it may be logged and stored. The `cause` may contain the address. */
 export class DeliveryError extends Error {
   constructor(
     readonly problem: MailProblem,
     message: string,
+    options?: ErrorOptions,
   ) {
-    super(message);
+    super(message, options);
   }
 }

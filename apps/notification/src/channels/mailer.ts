@@ -7,16 +7,10 @@ import { countMail } from './mail.metrics.js';
 import type { BulkCeiling } from './smtp/bulk-ceiling.js';
 import { OutageDetector } from './smtp/outage-detector.js';
 import type { MailStream, OutageStore } from './smtp/outage.store.js';
-import { SmtpClient, type SmtpOptions } from './smtp/smtp-client.js';
+import { SmtpClient, type MailOptions } from './smtp/smtp-client.js';
 import { readFailure, type FailureCause } from './smtp/smtp-failure.js';
-import { smtpMessageOf, type MailMessage, type Sender } from './smtp/smtp-message.js';
+import { smtpMessageOf, type MailMessage } from './smtp/smtp-message.js';
 import type { Sent, TeamMessage } from './team-channel.js';
-
-export interface MailOptions extends SmtpOptions {
-  from: Sender;
-  /** A second server, for bulk mails. */
-  bulkSmtpUrl?: string | undefined;
-}
 
 export interface Mail extends MailMessage {
   /** Default: `usual`. */
@@ -107,7 +101,8 @@ export class Mailer implements OnApplicationShutdown {
       return { ok: true };
     } catch (error) {
       countMail('team', error instanceof DeliveryError ? error.problem : 'error');
-      return { ok: false, error: errorText(error) };
+      // The server's own words help an operator, and name only the team's address.
+      return { ok: false, error: errorText((error as Error).cause ?? error) };
     }
   }
 
@@ -128,9 +123,10 @@ export class Mailer implements OnApplicationShutdown {
 
   private async noteFailed(stream: MailStream, to: string, error: unknown): Promise<DeliveryError> {
     const { cause, text } = readFailure(error, to);
-    if (!this.detectors[stream].noteFailed(to, cause)) return new DeliveryError(problems[cause], text);
+    if (!this.detectors[stream].noteFailed(to, cause))
+      return new DeliveryError(problems[cause], text, { cause: error });
     await this.record(this.outages.noteFailed(stream, text));
-    return new DeliveryError('outage', text);
+    return new DeliveryError('outage', text, { cause: error });
   }
 
   /** A failure of Postgres must not make an accepted mail look unsent. */
@@ -146,13 +142,6 @@ function clientsOf(options: MailOptions): Record<MailStream, SmtpClient> {
   const transactional = new SmtpClient(options);
   if (bulkSmtpUrl === undefined) return { transactional, bulk: transactional };
   return { transactional, bulk: new SmtpClient({ ...options, smtpUrl: bulkSmtpUrl }, connections) };
-}
-
-/** How the login treats an error of `send`: `refused` is final, `away` is an outage, and `later` concerns only this mail. */
-export function mailFault(error: unknown): { kind: 'refused' | 'away' | 'later'; text: string } {
-  const problem = error instanceof DeliveryError ? error.problem : 'error';
-  const kind = problem === 'recipient-refused' ? 'refused' : problem === 'outage' ? 'away' : 'later';
-  return { kind, text: errorText(error) };
 }
 
 /** The address in a `mailto:` URL. Null if the URL contains anything else, such as more receivers or a subject. */

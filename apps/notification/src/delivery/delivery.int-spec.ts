@@ -120,6 +120,14 @@ describe('a server that takes no mails', () => {
     expect(mails.find(({ problem }) => problem === 'outage')?.lastError).toContain('550 5.4.5');
   });
 
+  it('can be probed by a login mail while no mail about an order waits', async () => {
+    const outages = service.get(OutageStore);
+    await outages.noteFailed('transactional', '535');
+    await passWaits();
+    await sendOrders();
+    expect(await outages.admit('transactional')).toBe('probe');
+  });
+
   it('may be down for days; a mail is given up only after 30, and news to a waiting line after one', async () => {
     const [waiting, old, news] = [...(await addMails(2)), ...(await addMails(1, 'moved'))];
     await query("UPDATE buyer_message SET created_at = now() - interval '29 days'");
@@ -231,6 +239,22 @@ describe('bulk mails', () => {
     const counts = [];
     for (const time of ['0', '50 minutes', '20 minutes', '20 hours', '5 hours']) counts.push(await sentAfter(time));
     expect([counts, server.mails.length]).toEqual([[5, 5, 8, 8, 12], 17]);
+  });
+
+  it('have the room that the ceilings and earlier sales leave, which the preflight asks for', async () => {
+    await query(`
+      INSERT INTO digest_sale (sale_id, version, state, opens_at) VALUES
+        ('Earlier001', 1, 'ARMED', now() + interval '2 hours'), ('Later00001', 1, 'ARMED', now() + interval '9 hours');
+      INSERT INTO reminder (sale_id, account_id, token) SELECT sale_id, n, sale_id || n
+        FROM unnest('{Earlier001,Sale000001,Later00001}'::text[]) AS sale_id, generate_series(1, 2) AS n;
+      INSERT INTO bulk_mail_count VALUES (now() - interval '1 hour', 1), (now() - interval '22 hours', 4)`);
+    await service.get(OutageStore).noteFailed('bulk', '454');
+    const sale = { saleId: 'Sale000001', opensAtMs: Date.now() + 5 * 3_600_000, resultsMs: 30 * 60_000 };
+    expect(await service.client.ask('check-mail', sale)).toEqual({
+      sendsMail: true,
+      isDown: true,
+      lists: { reminders: 2, roomForReminders: 8 - 1 - 2, roomForResults: 2 },
+    });
   });
 
   it('leave by their own server, also while the other one is down', async () => {

@@ -25,11 +25,11 @@ export class MailDispatcher {
     const admission = await this.admit(stream);
     if (admission === 'closed') return 'paused';
     const yields = stream === 'bulk' && this.mailer.sharesServer;
-    const options = { connections: this.mailer.connectionsOf(stream), countMax, stopping };
-    return new DispatchRun(yields ? this.afterOrders(queue) : queue, {
-      ...options,
-      isProbe: admission === 'probe',
-    }).run();
+    const isProbe = admission === 'probe';
+    const options = { connections: this.mailer.connectionsOf(stream), countMax, isProbe, stopping };
+    const claimed = await new DispatchRun(yields ? this.afterOrders(queue) : queue, options).run();
+    if (isProbe && claimed === 0) await this.outages.returnProbe(stream);
+    return claimed;
   }
 
   private async admit(stream: MailStream): Promise<Admission> {

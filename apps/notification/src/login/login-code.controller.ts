@@ -17,7 +17,7 @@ export class LoginCodeController {
 
   @Answers('send-login-code')
   async send(request: Ask<'send-login-code'>): Promise<Answer<'send-login-code'>> {
-    const refusal = this.mails.refusal(request);
+    const refusal = await this.mails.refusal(request);
     if (refusal) return refusal;
     const link = loginLinkOf(request, this.settings.gatewayUrl);
     const added = await this.codes.add(link === null ? { ...request, linkSecret: undefined } : request);

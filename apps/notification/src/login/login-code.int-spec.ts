@@ -5,6 +5,7 @@ import type { Ask } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
+import { OutageStore } from '../channels/smtp/outage.store.js';
 import { MailServer } from '../support/mail.server.js';
 
 let server: MailServer;
@@ -229,12 +230,19 @@ describe('requests for the codes of one address', () => {
 });
 
 it('the answer does not say whether a mailbox exists, but it says that the mail server takes no mails', async () => {
-  const [unknown, closing] = [newLogin(), newLogin()];
+  const [unknown, promised] = [newLogin(), newLogin()];
   server.answers.set(unknown.mail, { code: 550, text: 'no such user' });
   expect(await send(unknown)).toEqual({ ok: true, value: { expiresMs: expect.any(Number), codeLength: 6 } });
-  server.answers.set(closing.mail, { code: 421, text: 'closing' });
-  await send(closing);
+  // An outage of bulk mails refuses no login.
+  await service.get(OutageStore).noteFailed('bulk', '454');
+  await codeOf(newLogin());
+  server.refusal = { at: 'AUTH', reply: '535 Authentication Credentials Invalid' };
+  expect(await send(promised)).toMatchObject({ ok: true });
   await eventually(async () => expect(await send(newLogin())).toMatchObject({ code: 'UNAVAILABLE' }));
-  server.answers.clear();
-  await eventually(() => expect(mailsTo(closing.mail)).toHaveLength(1), 20_000);
+  server.refusal = null;
+  await eventually(async () => {
+    await sql('UPDATE mail_outage SET probe_at = now()');
+    expect(mailsTo(promised.mail)).toHaveLength(1);
+    expect(await send(newLogin())).toMatchObject({ ok: true });
+  }, 20_000);
 });

@@ -1,9 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { refuse, type Ask, type Refusal } from '@floodgate/contracts';
-import { createLogger, Shutdown } from '@floodgate/platform';
+import { Shutdown } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { MailPriority } from '../channels/mail-turns.js';
-import { Mailer, mailFault } from '../channels/mailer.js';
+import { Mailer } from '../channels/mailer.js';
+import { OutageStore } from '../channels/smtp/outage.store.js';
+import { sendLoginMail } from '../delivery/send-login-mail.js';
 import { Settings } from '../settings.js';
 import { html, plainText } from '../tell-buyer/letter.layout.js';
 import { codeLifeMs } from './code-rules.js';
@@ -11,10 +13,6 @@ import { loginLetterOf, type WaysIn } from './login-letter.js';
 
 /** More mails than this would arrive so late that their buyers have asked again. */
 const waitingMax = 2_000;
-/** The waits before the attempts. After the last one, the buyer has asked for a new code. */
-const waitsMs = [0, 2_000, 10_000, 30_000];
-/** For this long after the mail server has accepted no mail at all, buyers are told so, and do not wait for a code in vain. */
-const awayMs = 5_000;
 /** How long a stopping service goes on sending. */
 const stopMs = 5_000;
 
@@ -23,14 +21,13 @@ type Request = Ask<'send-login-code'>;
 /** Sends login mails. They wait only in memory, so that no code or link is stored. After a crash, the buyer asks again. */
 @Injectable()
 export class LoginMails {
-  private readonly log = createLogger('login');
   /** The mails that are being sent, each with the client that asked for it. */
   private readonly waiting = new Map<Promise<void>, string>();
   private readonly stopped = new AbortController();
-  private awayUntilMs = 0;
 
   constructor(
     private readonly mailer: Mailer,
+    private readonly outages: OutageStore,
     private readonly settings: Settings,
     shutdown: Shutdown,
   ) {
@@ -41,12 +38,12 @@ export class LoginMails {
   }
 
   /** Why no mail can be sent for this request now; null if one can. */
-  refusal({ area, client }: Request): Refusal | null {
+  async refusal({ area, client }: Request): Promise<Refusal | null> {
     if (area === 'staff' && !this.mailer.configured)
       return refuse('UNAVAILABLE', 'The notification service needs SMTP_URL.');
     if (area !== 'staff' && !this.settings.mailsLogins)
       return refuse('UNAVAILABLE', 'The notification service needs SMTP_URL, and BUYER_MAIL as {mail} or {accountId}.');
-    if (performance.now() < this.awayUntilMs) return refuse('UNAVAILABLE', 'The mail server accepts no mails.');
+    if (await this.outages.isDown('transactional')) return refuse('UNAVAILABLE', 'The mail server accepts no mails.');
     return this.hasRoomFor(client) ? null : refuse('OVERLOADED', 'Too many login codes wait to be sent.');
   }
 
@@ -75,13 +72,6 @@ export class LoginMails {
       priority,
       until,
     };
-    for (const waitMs of waitsMs) {
-      await sleep(waitMs, undefined, { ref: false });
-      const fault = await this.mailer.send(mail).then(() => null, mailFault);
-      if (fault === null) return;
-      this.log.warn(`a login code was not sent: ${fault.text}`);
-      if (fault.kind === 'refused' || until.aborted) return;
-      if (fault.kind === 'away') this.awayUntilMs = performance.now() + awayMs;
-    }
+    await sendLoginMail(mail, this.mailer, this.outages);
   }
 }

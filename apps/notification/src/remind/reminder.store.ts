@@ -85,12 +85,24 @@ export class ReminderStore {
     return new Set(rows.map(({ accountId }) => accountId));
   }
 
+  /** The waiting reminders of a sale, and those of the sales that open in the day before it, which go first. */
+  async countWaiting(saleId: string, opensAtMs: number): Promise<{ own: number; earlier: number }> {
+    const [counts] = await this.database.query<{ own: number; earlier: number }>(waitingSql, [saleId, opensAtMs]);
+    return counts!;
+  }
+
   /** `dropped` is not stored: if the sale is postponed, these reminders wait again. */
   async count(saleId: string): Promise<Counts> {
     const [counts] = await this.database.query<Counts>(countSql, [saleId, reminderLeavesByMs]);
     return counts!;
   }
 }
+
+const waitingSql = `
+SELECT count(*) FILTER (WHERE sale_id = $1)::int AS own, count(*) FILTER (WHERE sale_id <> $1)::int AS earlier
+FROM reminder WHERE state = 'waiting' AND NOT is_stopped AND sale_id = ANY (ARRAY(
+  SELECT sale_id FROM digest_sale WHERE state IN ('APPROVED', 'ARMED') AND opens_at > statement_timestamp()
+    AND to_timestamp($2::bigint / 1000.0) BETWEEN opens_at AND opens_at + interval '1 day') || $1::text)`;
 
 const countSql = `
 SELECT count(*) FILTER (WHERE fate = 'waiting')::int AS waiting, count(*) FILTER (WHERE fate IN ('sent', 'called-off'))::int AS sent,

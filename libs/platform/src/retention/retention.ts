@@ -169,10 +169,10 @@ export const retention: readonly RetentionRule[] = [
   {
     schema: 'notification',
     table: 'buyer_message',
-    holds: 'messages to buyers that were delivered or given up',
+    holds: 'messages to buyers that were delivered or given up, with their texts',
     keepMinutes: 30 * day,
     old: `created_at < $1 AND state <> 'pending'`,
-    why: 'support can see what a buyer was told',
+    why: 'support can see what a buyer was told, and send it again',
   },
   {
     schema: 'notification',

@@ -3,6 +3,11 @@ import { Injectable } from '@nestjs/common';
 import { Settings } from '../../settings.js';
 import { DeliveryError } from '../delivery-error.js';
 
+export interface BulkUse {
+  inHour: number;
+  inDay: number;
+}
+
 /**
  * Limits the bulk mails of all instances in any hour and in any 24 hours, as providers count them. So the rest of a provider's quota
  * stays for logins and orders. Without a ceiling, nothing is counted.
@@ -21,13 +26,10 @@ export class BulkCeiling {
     return Math.max(0, row!.room);
   }
 
-  /** The bulk mails that will still count against the day's ceiling at that time. */
-  async usedAt(atMs: number): Promise<number> {
-    const [row] = await this.database.query<{ mails: number }>(
-      `SELECT coalesce(sum(mails), 0)::int AS mails FROM bulk_mail_count WHERE ${isWithin('24 hours', 'to_timestamp($1::bigint / 1000.0)')}`,
-      [atMs],
-    );
-    return row!.mails;
+  /** The bulk mails that have left, and will still count against the ceilings at that time. */
+  async usedAt(atMs: number): Promise<BulkUse> {
+    const [used] = await this.database.query<BulkUse>(usedSql('to_timestamp($1::bigint / 1000.0)'), [atMs]);
+    return used!;
   }
 
   /** Counts a mail before `send`, so that two instances cannot both send the last one. @throws DeliveryError */
@@ -59,10 +61,12 @@ export class BulkCeiling {
 const isWithin = (window: string, at = 'statement_timestamp()'): string =>
   `minute > ${at} - interval '${window} 1 minute'`;
 
+const usedSql = (at?: string): string => `
+SELECT coalesce(sum(mails) FILTER (WHERE ${isWithin('1 hour', at)}), 0)::int AS "inHour", coalesce(sum(mails), 0)::int AS "inDay"
+FROM bulk_mail_count WHERE ${isWithin('24 hours', at)}`;
+
 /** `least` ignores a limit that is null. */
-const roomSql = `
-SELECT least($1::int - coalesce(sum(mails) FILTER (WHERE ${isWithin('1 hour')}), 0), $2::int - coalesce(sum(mails), 0))
-FROM bulk_mail_count WHERE ${isWithin('24 hours')}`;
+const roomSql = `SELECT least($1::int - "inHour", $2::int - "inDay") FROM (${usedSql()}) AS used`;
 
 const countSql = `
 WITH old AS (DELETE FROM bulk_mail_count WHERE NOT ${isWithin('24 hours')})

@@ -47,6 +47,11 @@ export class OutageStore {
     return probes.length > 0 ? 'probe' : 'closed';
   }
 
+  /** The caller had no mail to try, so another one may probe at once. */
+  async returnProbe(stream: MailStream): Promise<void> {
+    await this.database.query('UPDATE mail_outage SET probe_at = statement_timestamp() WHERE stream = $1', [stream]);
+  }
+
   async noteFailed(stream: MailStream, error: string): Promise<void> {
     this.log.warn({ stream }, `mails wait, because the server takes none: ${error}`);
     await this.database.query(failedSql, [stream, error]);

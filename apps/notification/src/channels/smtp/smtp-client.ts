@@ -1,13 +1,20 @@
 import nodemailer, { type SendMailOptions, type Transporter } from 'nodemailer';
 import { MailTurns } from '../mail-turns.js';
+import type { Sender } from './smtp-message.js';
 
-export interface SmtpOptions {
+interface SmtpOptions {
   /** `smtp://` or `smtps://`, with user and password. */
   smtpUrl: string;
   /** Whether to refuse a server without TLS. */
   requireTls: boolean;
   /** How many connections stay open to the server. Each sends one mail after another. Login codes may open one more. */
   connections: number;
+}
+
+export interface MailOptions extends SmtpOptions {
+  from: Sender;
+  /** A second server, for bulk mails. */
+  bulkSmtpUrl?: string | undefined;
 }
 
 const dnsMs = 10_000;
