@@ -611,6 +611,10 @@ export interface components {
             translation?: string;
             /** @description An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set. */
             timeZone?: string;
+            /** @description True if the caller gets these messages by mail, and absent otherwise. It is ignored in a request. */
+            byMail?: boolean;
+            /** @description Where the mails go. Absent also if a mail server of the operator forwards them. It is ignored in a request. */
+            mailAddress?: string;
         };
         Me: {
             accountId: components["schemas"]["Account"];

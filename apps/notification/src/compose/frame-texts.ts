@@ -11,7 +11,7 @@ export const frameTexts = textTable('shopMails', {
     terms: 'Terms and right of withdrawal',
     agreed: (version: string | null) => `Our terms${version ? ` (version ${version})` : ''} apply to your order.`,
     withdraw:
-      'You can withdraw from this purchase on the page of your order. The terms state the deadline and the conditions.',
+      'They state your right of withdrawal. You can withdraw from a paid order on its page.',
     keep: 'The full text is at the end of this email. Please keep it for your records.',
     fullText: 'Terms of your order',
   },
@@ -23,7 +23,7 @@ export const frameTexts = textTable('shopMails', {
     links: { imprintUrl: '经营者信息', termsUrl: '销售条款', returnsUrl: '退货政策', privacyUrl: '隐私政策' },
     terms: '条款及撤销权',
     agreed: (version) => `您的订单适用本店的销售条款${version ? `（版本 ${version}）` : ''}。`,
-    withdraw: '您可以在订单页面撤销本次购买，期限和条件以条款为准。',
+    withdraw: '撤销权的期限和条件以条款为准，已付款的订单可在订单页面撤销。',
     keep: '条款全文附在本邮件末尾，请妥善保存。',
     fullText: '本订单适用的条款',
   },

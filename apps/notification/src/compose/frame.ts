@@ -72,7 +72,7 @@ const linesOfSeller = ({ name, legalName = name, address = [], taxNumber }: Sell
 
 const termsSection = ({ url, version }: NonNullable<Letter['terms']>, hasText: boolean, t: Texts): Section => ({
   title: t.terms,
-  lines: [t.agreed(version ? oneLine(version) : null), t.withdraw, ...(hasText ? [t.keep] : [])],
+  lines: [[t.agreed(version ? oneLine(version) : null), t.withdraw, ...(hasText ? [t.keep] : [])].join(' ')],
   links: linkTo(url, t.links.termsUrl),
 });
 

@@ -16,7 +16,12 @@ export function billHtml(bill: Bill, pictureOf: (url: string | undefined) => str
   );
   return markup`${items.length > 0 && markup`<table ${layoutTable}>${rows}</table>`}
 ${sums.length > 0 && sumsTable(sums, items.length > 0)}
-${notes.map((note) => markup`<div class="muted" style="${muted};padding-top:4px">${note}</div>`)}`;
+${notes.map(noteLine)}`;
+}
+
+function noteLine(parts: readonly string[]): Markup {
+  const unbroken = parts.map((part) => markup`<span style="display:inline-block">${part}</span> `);
+  return markup`<div class="muted" style="${muted};padding-top:4px">${unbroken}</div>`;
 }
 
 /** The title stands beside the picture, so it needs no alternative text. Without pictures, a plain tile stays. */

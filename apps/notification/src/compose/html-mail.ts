@@ -3,7 +3,7 @@ import type { Letter } from '../tell-buyer/letter.js';
 import { buttonColours, palettes, textOn } from './colours.js';
 import type { Frame, Link, MailFacts, Section } from './frame.js';
 import { billHtml } from './html-bill.js';
-import { fixedFonts, fonts, layoutTable, lineAbove, muted, styleSheet } from './html-styles.js';
+import { fixedFonts, fonts, layoutTable, lineAbove, muted, platePadding, styleSheet } from './html-styles.js';
 import { markup, type Markup } from './markup.js';
 import { pickupCode } from './pickup-code.js';
 
@@ -31,11 +31,11 @@ ${styleSheet(accent)}
 </head>
 <body class="page" style="margin:0;padding:0;background:${light.page}">
 <div style="display:none;max-height:0;overflow:hidden">${letter.sentences[0]}</div>
-<div class="page" style="padding:20px 12px;background:${light.page};color:${light.text};font-family:${fonts};font-size:16px;line-height:1.5;word-break:break-word">
+<div class="page" style="padding:16px 12px 24px;background:${light.page};color:${light.text};font-family:${fonts};font-size:16px;line-height:1.5;word-break:break-word">
 <!--[if mso]><table role="presentation" width="${widthPixels}" align="center"><tr><td><![endif]-->
 <div style="max-width:${widthPixels}px;margin:0 auto">
-${header(frame, facts)}
 <div class="card" style="padding:24px 20px;border-top:4px solid ${buttonColours(accent, 'light').edge};border-radius:4px 4px 12px 12px;background:${light.card};color:${light.text}">
+${header(frame, facts)}
 ${message(letter, facts)}
 ${contents(letter, facts)}
 ${frame.sections.map(section)}
@@ -52,18 +52,18 @@ ${footer(letter, frame)}
 /** The logo keeps the background that it was made for, also in dark mode. Without pictures, the name stands in its place. */
 function header({ name }: Frame, facts: MailFacts): Markup {
   const logo = pictureUrl(facts.shop?.logoUrl, facts);
-  const type = 'font-size:20px;font-weight:700';
-  if (logo === null)
-    return markup`${name && markup`<div dir="auto" style="padding:0 20px 14px;${type}">${name}</div>`}`;
-  const plate = facts.shop?.backgroundColor ?? light.card;
-  return markup`<div style="padding:0 0 12px"><div style="display:inline-block;padding:8px 20px;border-radius:12px;background:${plate};vertical-align:top"><img src="${logo}" alt="${name}" height="${logoPixels}" style="display:block;height:auto;max-height:${logoPixels}px;max-width:260px;border:0;color:${textOn(plate)};${type}"></div></div>`;
+  const type = 'font-size:18px;font-weight:700';
+  if (logo === null) return markup`${name && markup`<div class="muted" dir="auto" style="${muted};padding-bottom:16px;${type}">${name}</div>`}`;
+  const { backgroundColor = light.card } = facts.shop ?? {};
+  const padding = backgroundColor === light.card ? '0' : platePadding;
+  return markup`<div style="padding-bottom:20px"><div class="plate" style="display:inline-block;padding:${padding};border-radius:8px;background:${backgroundColor};vertical-align:top"><img src="${logo}" alt="${name}" height="${logoPixels}" style="display:block;height:auto;max-height:${logoPixels}px;max-width:220px;border:0;color:${textOn(backgroundColor)};${type}"></div></div>`;
 }
 
 /** What has happened, and what the buyer can do. */
 function message({ heading, code, sentences, button, shown }: Letter, facts: MailFacts): Markup {
   const { fill, text, edge } = buttonColours(facts.shop?.accentColor, 'light');
   const large = (digits: string): Markup =>
-    markup`<p style="margin:12px 0;font-family:${fixedFonts};font-size:30px;font-weight:700;line-height:1.2;letter-spacing:3px">${digits}</p>`;
+    markup`<p style="margin:12px 0;font-family:${fixedFonts};font-size:28px;font-weight:700;line-height:1.2;letter-spacing:2px">${digits}</p>`;
   return markup`<h1 style="margin:0 0 12px;font-size:24px;line-height:1.25">${heading}</h1>
 ${code && large(code)}
 ${sentences.map((sentence) => markup`<p style="margin:8px 0 0">${sentence}</p>`)}
@@ -79,8 +79,8 @@ function contents({ bill, goods, details }: Letter, facts: MailFacts): Markup {
     ([name, value]) =>
       markup`<tr><td class="muted" style="${muted};padding:2px 12px 2px 0;white-space:nowrap;vertical-align:top">${name}</td><td style="padding:2px 0;font-size:14px;line-height:1.45;text-align:right"><bdi>${value}</bdi></td></tr>`,
   );
-  const about = markup`${picture && markup`<img src="${picture}" alt="" width="320" style="display:block;width:auto;height:auto;max-width:100%;max-height:320px;margin:4px auto 8px;border:0;border-radius:8px">`}
-${billHtml(listed, (url) => pictureUrl(url, facts))}`;
+  const about = markup`${billHtml(listed, (url) => pictureUrl(url, facts))}
+${picture && markup`<img src="${picture}" alt="" width="320" style="display:block;width:auto;height:auto;max-width:100%;max-height:320px;margin-top:6px;border:0;border-radius:8px">`}`;
   return markup`${listed.items.length + listed.sums.length > 0 && block(bill?.title, about)}
 ${rows.length > 0 && block(undefined, markup`<table ${layoutTable}>${rows}</table>`)}`;
 }

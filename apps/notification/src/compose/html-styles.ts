@@ -15,6 +15,8 @@ export const fixedFonts = 'ui-monospace,Menlo,Consolas,monospace';
 export const muted = `color:${light.muted};font-size:14px;line-height:1.45`;
 /** For elements with the class `line`. */
 export const lineAbove = `border-top:1px solid ${light.line}`;
+/** Around a logo whose background differs from the card's. */
+export const platePadding = '6px 10px';
 /** The attributes of a table that only arranges its content. */
 export const layoutTable = markup`role="presentation" width="100%" cellpadding="0" cellspacing="0" border="0"`;
 
@@ -26,6 +28,7 @@ export function styleSheet(accent: string | undefined): Markup {
 @media (prefers-color-scheme: dark) {
   .page { background: ${dark.page} !important; color: ${dark.text} !important; }
   .card { background: ${dark.card} !important; border-color: ${button.edge} !important; color: ${dark.text} !important; }
+  .plate { padding: ${platePadding} !important; }
   .line { border-color: ${dark.line} !important; }
   .muted { color: ${dark.muted} !important; }
   .button { background: ${button.fill} !important; border-color: ${button.edge} !important; color: ${button.text} !important; }

@@ -11,8 +11,8 @@ export interface Bill {
   /** `text`: quantity and title. `price`: that of all units. `note`: that of one. */
   items: { text: string; imageUrl?: string; price?: string; note?: string }[];
   sums: { name: string; value: string; isTotal?: true }[];
-  /** Lines about the tax. */
-  notes: string[];
+  /** Lines about the tax. A line breaks between its parts, if it has to. */
+  notes: string[][];
 }
 
 /** `price` is that of one unit. It is absent if the order's offer is not known. */
@@ -73,7 +73,7 @@ export function billOf(news: BilledNews, texts: LetterTexts, language: string): 
     title: order.part ? texts.bill.refund : texts.bill.ordered,
     items: items.map((item) => ({ ...lineOf(item, texts), ...pricesOf(item, sums) })),
     sums: order.part ? partSums(order.part, sums) : [...orderSums(order, sums), ...refundSums(news, sums)],
-    notes: hasUnstatedTax ? [texts.bill.inclTax] : tax.map(([name, value]) => `${name}: ${value}`),
+    notes: hasUnstatedTax ? [[texts.bill.inclTax]] : tax.map(([name, value]) => [`${name}:`, value]),
   };
 }
 

@@ -29,7 +29,7 @@ function billText({ title, items, sums, notes }: Bill): string[] {
   const lines = items.map(({ text, price, note }) => `${text}${price ? `: ${price}` : ''}${note ? ` (${note})` : ''}`);
   return [
     [...(title ? [title] : []), ...lines].join('\n'),
-    [...sums.map(({ name, value }) => `${name}: ${value}`), ...notes].join('\n'),
+    [...sums.map(({ name, value }) => `${name}: ${value}`), ...notes.map((parts) => parts.join(' '))].join('\n'),
   ];
 }
 

@@ -172,7 +172,7 @@ function wordsOf(
 }
 
 /** @param link the sale's page; null: none is configured */
-export function saleLetterOf(news: SaleNews, reader: Reader, link: string | null = null): Letter {
+export function saleLetterOf(news: SaleNews, reader: Reader, link: string | null): Letter {
   const { kind, saleId, opensAtMs, toldOpensAtMs } = news;
   const texts = letterTexts(reader.language);
   const times = { opensAt: timeFor(opensAtMs, reader), told: timeFor(toldOpensAtMs, reader) };

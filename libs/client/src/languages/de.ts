@@ -427,7 +427,14 @@ export const loginMails = {
   forConsole: 'Diese Anmeldung gilt für die Konsole, in der Mitarbeitende und Händler Aktionen verwalten.',
 };
 
-export const orderCard = { total: 'Gesamt', refunded: (count: number) => `${count} erstattet` };
+export const orderCard = {
+  total: 'Gesamt',
+  refunded: (count: number) => `${count} erstattet`,
+  yourOrder: 'Ihre Bestellung',
+  logInToSeeOne: 'Melden Sie sich mit dem Konto an, mit dem Sie bestellt haben.',
+  otherAccount: 'Zu diesem Konto gibt es keine solche Bestellung. Haben Sie mit einem anderen Konto oder einer anderen E-Mail-Adresse bestellt? Dann melden Sie sich bitte ab und damit wieder an.',
+  allOrders: 'Alle Bestellungen',
+};
 
 export const receipt = {
   show: 'Beleg ansehen',
@@ -547,7 +554,9 @@ export const buyerWithdrawal = {
   units: 'Diese Artikel widerrufen',
   noUnits: 'Wählen Sie mindestens einen Artikel.',
   reason: 'Grund (optional)',
-  hint: 'Sie erhalten eine Bestätigung per E-Mail. Der Shop kümmert sich um Rücksendung und Erstattung.',
+  byMail: (address: string | null) => `Sie erhalten die Bestätigung per E-Mail${address ? ` an ${address}` : ''}.`,
+  noMail: 'Wir können Ihnen keine Bestätigung per E-Mail senden. Sie erscheint hier; bitte speichern oder drucken Sie diese Seite.',
+  hint: 'Der Shop kümmert sich um Rücksendung und Erstattung.',
   keep: 'Bestellung behalten',
   received: 'Widerruf eingegangen',
   yourReason: (reason: string) => `Grund: ${reason}`,
@@ -563,7 +572,7 @@ export const buyerWithdrawalMails = {
   heading: 'Ihr Widerruf ist eingegangen',
   received: (order: string, at: string) =>
     `Sie haben am ${at} den Kauf der folgenden Artikel widerrufen (Bestellung ${order}).`,
-  next: 'Der Shop ist informiert und kümmert sich um Rücksendung und Erstattung. Bitte bewahren Sie diese E-Mail als Bestätigung auf.',
+  next: 'Wir kümmern uns um Rücksendung und Erstattung. Bitte bewahren Sie diese E-Mail als Bestätigung auf.',
   reason: 'Ihr Grund',
 };
 
@@ -669,18 +678,18 @@ export const mails = {
       ],
     }),
     kept: () => ({
-      heading: 'Der Shop hat diese Aktion abgesagt',
+      heading: 'Wir haben diese Aktion abgesagt',
       sentences: [
         'Ihre Bestellung wurde bereits vorher übergeben. Sie behalten, was Sie erhalten haben; Ihre Zahlung wird nicht automatisch erstattet.',
-        'Gilt die Bestellung für eine Veranstaltung, die ausfällt, wenden Sie sich für die Erstattung bitte an den Shop.',
+        'Gilt die Bestellung für eine Veranstaltung, die ausfällt, wenden Sie sich für die Erstattung bitte an uns.',
       ],
     }),
     'address-missing': () => ({
       sentences: ['Vielen Dank für Ihre Bestellung. Bitte geben Sie auf der Bestellseite Ihre Lieferadresse an.'],
     }),
-    shipped: () => ({ sentences: ['Der Shop hat Ihr Paket an den Versanddienstleister übergeben.'] }),
+    shipped: () => ({ sentences: ['Wir haben Ihr Paket an den Versanddienstleister übergeben.'] }),
     delivered: () => ({
-      sentences: ['Ihr Paket wurde zugestellt. Falls Sie es nicht erhalten haben, wenden Sie sich bitte an den Shop.'],
+      sentences: ['Ihr Paket wurde zugestellt. Falls Sie es nicht erhalten haben, melden Sie sich bitte bei uns.'],
     }),
     replaced: ({ replacedBy }: { replacedBy: string | null }) => ({
       heading: 'Ihre Zahlung kam doch noch rechtzeitig',
@@ -718,7 +727,7 @@ export const mails = {
       sentences: [`Sie beginnt am ${opensAt} statt am ${told}.`, 'Ihr Platz in der Warteschlange bleibt erhalten.'],
     }),
     'called-off': ({ told }: { told: string }) => ({
-      heading: 'Der Shop hat diese Aktion abgesagt',
+      heading: 'Wir haben diese Aktion abgesagt',
       sentences: [`Die Aktion am ${told} findet nicht statt. Sie brauchen nichts weiter zu tun.`],
     }),
   },
@@ -754,7 +763,7 @@ export const shopMails = {
   terms: 'AGB und Widerrufsrecht',
   agreed: (version: string | null) =>
     `Für Ihre Bestellung gelten unsere AGB${version ? ` in der Fassung ${version}` : ''}.`,
-  withdraw: 'Sie können den Kauf auf der Seite Ihrer Bestellung widerrufen. Frist und Bedingungen stehen in den AGB.',
+  withdraw: 'Dort ist Ihr Widerrufsrecht beschrieben. Eine bezahlte Bestellung können Sie auf ihrer Seite widerrufen.',
   keep: 'Der vollständige Text steht am Ende dieser E-Mail. Bitte bewahren Sie sie auf.',
   fullText: 'Vertragsbedingungen',
 };
@@ -799,7 +808,7 @@ export const reminderMails = {
   moved: 'Neue Startzeit',
   movedTo: (time: string, told: string) => `Die Aktion beginnt am ${time} statt am ${told}.`,
   calledOff: 'Aktion abgesagt',
-  willNotOpen: (told: string) => `Der Shop hat die Aktion am ${told} abgesagt.`,
+  willNotOpen: (told: string) => `Wir haben die Aktion am ${told} abgesagt.`,
   goToSale: 'Zur Aktion',
   youAsked: 'Sie haben eine Erinnerung an diese Aktion angefordert.',
   stop: 'Abbestellen',

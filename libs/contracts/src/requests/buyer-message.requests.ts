@@ -17,6 +17,10 @@ export interface MessageChoiceView {
   language: 'en' | 'zh-CN';
   translation?: MessageLanguage;
   timeZone: string;
+  /** Absent: the buyer gets no mail. */
+  byMail?: true;
+  /** Absent also if a relay forwards the mail. */
+  mailAddress?: string;
 }
 
 /** The most addresses in one `note-addresses` request. */

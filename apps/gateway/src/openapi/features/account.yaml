@@ -94,6 +94,12 @@ components:
           type: string
           maxLength: 64
           description: 'An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set.'
+        byMail:
+          type: boolean
+          description: 'True if the caller gets these messages by mail, and absent otherwise. It is ignored in a request.'
+        mailAddress:
+          type: string
+          description: 'Where the mails go. Absent also if a mail server of the operator forwards them. It is ignored in a request.'
       additionalProperties: false
     Me:
       type: object
