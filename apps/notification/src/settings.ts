@@ -10,8 +10,6 @@ export class Settings {
   readonly watchdogAwayMs = (this.config.WATCHDOG_AWAY_S ?? 300) * 1_000;
   readonly digestEveryMs = (this.config.DIGEST_EVERY_S ?? 300) * 1_000;
   readonly saleLink = this.config.SALE_LINK ?? null;
-  /** The gateway's address for buyers. It serves the pictures of mails. */
-  readonly publicUrl = this.config.PUBLIC_URL ?? null;
   readonly orderLink = this.config.ORDER_LINK ?? null;
   /** Whether buyers get mail at the addresses in their tokens. */
   readonly needsAddresses = this.config.BUYER_MAIL === '{mail}';

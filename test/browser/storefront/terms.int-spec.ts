@@ -57,7 +57,8 @@ function open(made: Scene, place: string, declared: unknown[] = [], mail: object
     if (pathname === '/v1/me') return route.fulfill({ json: { accountId: 'ann@example.com' } });
     if (pathname === '/v1/me/messages') return route.fulfill({ json: { language: 'en', ...mail } });
     if (pathname === `/v1/orders/${id}`) return route.fulfill({ json: order });
-    if (pathname === '/v1/orders/S1.other') return route.fulfill({ status: 404, json: { type: 'urn', code: 'NOT_FOUND' } });
+    if (pathname === '/v1/orders/S1.other')
+      return route.fulfill({ status: 404, json: { type: 'urn', code: 'NOT_FOUND' } });
     if (pathname.endsWith('/page')) return route.fulfill({ json: payment });
     if (!pathname.endsWith('/buyer-withdrawals')) return gateway.answer(route);
     const body = route.request().postDataJSON();

@@ -10,8 +10,7 @@ export const frameTexts = textTable('shopMails', {
     links: { imprintUrl: 'Legal notice', termsUrl: 'Terms', returnsUrl: 'Returns', privacyUrl: 'Privacy' },
     terms: 'Terms and right of withdrawal',
     agreed: (version: string | null) => `Our terms${version ? ` (version ${version})` : ''} apply to your order.`,
-    withdraw:
-      'They state your right of withdrawal. You can withdraw from a paid order on its page.',
+    withdraw: 'They state your right of withdrawal. You can withdraw from a paid order on its page.',
     keep: 'The full text is at the end of this email. Please keep it for your records.',
     fullText: 'Terms of your order',
   },

@@ -53,7 +53,8 @@ ${footer(letter, frame)}
 function header({ name }: Frame, facts: MailFacts): Markup {
   const logo = pictureUrl(facts.shop?.logoUrl, facts);
   const type = 'font-size:18px;font-weight:700';
-  if (logo === null) return markup`${name && markup`<div class="muted" dir="auto" style="${muted};padding-bottom:16px;${type}">${name}</div>`}`;
+  if (logo === null)
+    return markup`${name && markup`<div class="muted" dir="auto" style="${muted};padding-bottom:16px;${type}">${name}</div>`}`;
   const { backgroundColor = light.card } = facts.shop ?? {};
   const padding = backgroundColor === light.card ? '0' : platePadding;
   return markup`<div style="padding-bottom:20px"><div class="plate" style="display:inline-block;padding:${padding};border-radius:8px;background:${backgroundColor};vertical-align:top"><img src="${logo}" alt="${name}" height="${logoPixels}" style="display:block;height:auto;max-height:${logoPixels}px;max-width:220px;border:0;color:${textOn(backgroundColor)};${type}"></div></div>`;

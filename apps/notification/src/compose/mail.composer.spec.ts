@@ -48,7 +48,8 @@ const letTimePass = (): void => void jest.spyOn(performance, 'now').mockReturnVa
 
 it('a confirmation has the seller and the terms of its order, and not the present ones', async () => {
   const { text } = await setUp().compose(confirmation);
-  for (const agreed of ['Former GmbH', 'https://pottery.example/former', 'The former text.']) expect(text).toContain(agreed);
+  for (const agreed of ['Former GmbH', 'https://pottery.example/former', 'The former text.'])
+    expect(text).toContain(agreed);
   for (const present of [pottery.legalName, pottery.termsUrl, '14 days']) expect(text).not.toContain(present);
 });
 

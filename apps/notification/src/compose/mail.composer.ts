@@ -16,6 +16,11 @@ export class MailComposer {
     private readonly settings: Settings,
   ) {}
 
+  /** The name in mails that belong to no sale: that of the platform's only shop, or else the one in `MAIL_FROM`. It may be empty. */
+  async shopName(): Promise<string> {
+    return (await this.shops.lookOf(null)).shop?.name ?? this.settings.shopName;
+  }
+
   /** @throws InfrastructureError if the mail has to wait for the text of its terms */
   async compose(letter: Letter, language: string): Promise<ComposedMail> {
     const { saleId = null, picture, terms, addressOf } = letter;
@@ -29,7 +34,7 @@ export class MailComposer {
       imageUrl: pictureIn(look, picture),
       termsText,
       recipient,
-      publicUrl: this.settings.publicUrl,
+      publicUrl: this.settings.gatewayUrl,
       platformName: this.settings.shopName,
     });
   }

@@ -5,9 +5,9 @@ import { Injectable } from '@nestjs/common';
 import type { MailPriority } from '../channels/mail-turns.js';
 import { Mailer } from '../channels/mailer.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
+import { MailComposer, type ComposedMail } from '../compose/mail.composer.js';
 import { sendLoginMail } from '../delivery/send-login-mail.js';
 import { Settings } from '../settings.js';
-import { html, plainText } from '../tell-buyer/letter.layout.js';
 import { codeLifeMs } from './code-rules.js';
 import { loginLetterOf, type WaysIn } from './login-letter.js';
 
@@ -27,6 +27,7 @@ export class LoginMails {
 
   constructor(
     private readonly mailer: Mailer,
+    private readonly composer: MailComposer,
     private readonly outages: OutageStore,
     private readonly settings: Settings,
     shutdown: Shutdown,
@@ -62,16 +63,11 @@ export class LoginMails {
   private async send(request: Request, waysIn: WaysIn): Promise<void> {
     const { mail: to, area, language = this.settings.reader.language, hasSolvedPuzzle } = request;
     const priority: MailPriority = hasSolvedPuzzle ? 'frequent-login' : 'login';
-    const letter = loginLetterOf(waysIn, { language, shop: this.settings.shopName, isStaff: area === 'staff' });
     const until = AbortSignal.any([this.stopped.signal, AbortSignal.timeout(codeLifeMs)]);
-    const mail = {
-      to,
-      subject: letter.subject,
-      text: plainText(letter),
-      html: html(letter, language),
-      priority,
-      until,
+    const write = async (): Promise<ComposedMail> => {
+      const reader = { language, shop: await this.composer.shopName(), isStaff: area === 'staff' };
+      return this.composer.compose(loginLetterOf(waysIn, reader), language);
     };
-    await sendLoginMail(mail, this.mailer, this.outages);
+    await sendLoginMail({ to, priority, until, write }, this.mailer, this.outages);
   }
 }

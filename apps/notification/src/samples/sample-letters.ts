@@ -36,6 +36,12 @@ function atPickup({ unpaid, paid }: SampleOrder): OrderNews {
   return { ...unpaid, amount: paid.money!.items, charges: [], payByMs: unpaid.updatedAtMs + 72 * hourMs };
 }
 
+/** The link of the sample logs nobody in. */
+const login =
+  (code: string | null): Write =>
+  ({ reader: { language }, shopName: shop, links }) =>
+    loginLetterOf({ code, link: links.sale }, { language, shop, isStaff: false });
+
 const withdrawal: Write = ({ sale, order, reader, links }) => {
   const { paid } = order;
   const declared = {
@@ -74,7 +80,8 @@ const toEntrant =
 
 /** Every kind of mail to a buyer, in the sequence in which a buyer could get them. The functions of the real mails write them. */
 export const sampleLetters = {
-  'login-code': ({ reader, shopName }) => loginLetterOf('48151623', reader.language, shopName),
+  'login-code': login('481516'),
+  'login-link': login(null),
   reminder: reminder('reminder'),
   'reminder-moved': reminder('moved'),
   'reminder-called-off': reminder('called-off'),

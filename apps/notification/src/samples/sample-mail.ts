@@ -17,7 +17,7 @@ export interface SampleRequest {
 export function sampleMail(kind: SampleKind, request: SampleRequest, settings: Settings): ComposedMail {
   const { shop, reader } = request;
   const sale = request.sale ?? sampleSale;
-  const { publicUrl, orderLink, reminders, shopName: platformName } = settings;
+  const { gatewayUrl: publicUrl, orderLink, reminders, shopName: platformName } = settings;
   const salePage = reminders?.saleLink.replaceAll('{saleId}', sale.id) ?? publicUrl ?? 'https://shop.example/';
   const letter = sampleLetters[kind]({
     sale,

@@ -21,7 +21,12 @@ export class ContactController {
     const chosen = await this.contacts.settingsOf([accountId]);
     const { language: tag, timeZone } = chosen.get(accountId) ?? this.settings.reader;
     const language = browserLanguage([tag]);
-    return accept({ language, ...(language === tag ? {} : { translation: tag }), timeZone, ...(await this.mailOf(accountId)) });
+    return accept({
+      language,
+      ...(language === tag ? {} : { translation: tag }),
+      timeZone,
+      ...(await this.mailOf(accountId)),
+    });
   }
 
   @Answers('set-message-settings')

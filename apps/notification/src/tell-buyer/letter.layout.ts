@@ -1,6 +1,5 @@
 import { orderNumber } from '@floodgate/client';
-import { frameOf, type Frame, type Link, type Section } from '../compose/frame.js';
-import { htmlMail } from '../compose/html-mail.js';
+import type { Frame, Link, Section } from '../compose/frame.js';
 import type { Bill } from './letter.bill.js';
 import type { Letter } from './letter.js';
 
@@ -37,9 +36,3 @@ const sectionText = ({ title, lines, links = [] }: Section): string =>
   [title, ...lines, ...links.map(linkText)].join('\n');
 
 const linkText = ({ label, url }: Link): string => `${label}: ${url}`;
-
-/** The letter as HTML without a shop. */
-export function html(letter: Letter, language: string): string {
-  const facts = { shop: null, imageUrl: null, termsText: null, recipient: null, publicUrl: null, platformName: '' };
-  return htmlMail(letter, frameOf(letter, language, facts), language, facts);
-}

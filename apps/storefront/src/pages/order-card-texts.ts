@@ -6,7 +6,8 @@ export const useCardTexts = buyerTextsOf('orderCard', {
     refunded: (count: number) => `${count} refunded`,
     yourOrder: 'Your order',
     logInToSeeOne: 'Log in with the account that placed this order.',
-    otherAccount: 'This account has no such order. If you ordered with another account or email address, log out and use that one.',
+    otherAccount:
+      'This account has no such order. If you ordered with another account or email address, log out and use that one.',
     allOrders: 'All my orders',
   },
   'zh-CN': {

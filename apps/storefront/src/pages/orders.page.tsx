@@ -35,7 +35,12 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: 
     <>
       <h1>{orderId ? yourOrder : t.myOrders}</h1>
       {isLoggedIn ? (
-        <Orders key={`${logins.current?.name} ${orderId}`} client={logins.client} orderId={orderId} onSales={setSales} />
+        <Orders
+          key={`${logins.current?.name} ${orderId}`}
+          client={logins.client}
+          orderId={orderId}
+          onSales={setSales}
+        />
       ) : (
         <LoginForm logins={logins} reason={orderId ? logInToSeeOne : t.logInToSee} />
       )}
@@ -122,14 +127,22 @@ function Orders({ client, orderId, onSales }: OrdersProps): JSX.Element {
 }
 
 /** One page of the buyer's orders, or a page with the one that is named. */
-async function loadOrders(client: Client, orderId: string | undefined, cursor: string | null): ReturnType<typeof listMyOrders> {
+async function loadOrders(
+  client: Client,
+  orderId: string | undefined,
+  cursor: string | null,
+): ReturnType<typeof listMyOrders> {
   if (!orderId) return listMyOrders(client, cursor);
   const response = await getOrder(client, orderId);
   return response.ok ? { ...response, value: { items: [response.value], nextCursor: null } } : response;
 }
 
 /** Loads the newest orders again. The older ones stay as they are. */
-async function renew(client: Client, orderId: string | undefined, setOrders: Dispatch<StateUpdater<Order[] | null>>): Promise<void> {
+async function renew(
+  client: Client,
+  orderId: string | undefined,
+  setOrders: Dispatch<StateUpdater<Order[] | null>>,
+): Promise<void> {
   const answer = await loadOrders(client, orderId, null);
   if (!answer.ok) return;
   const { items } = answer.value;

@@ -88,7 +88,13 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
         {route.page === 'sale' &&
           h('floodgate-sale', { sale: route.saleId, lang: language, 'onfloodgate-shown': showSale })}
         {route.page === 'orders' && orders && (
-          <orders.OrdersPage orderId={route.orderId} logins={logins} isLoggedIn={login !== null} merchantId={merchantId} onShop={setShop} />
+          <orders.OrdersPage
+            orderId={route.orderId}
+            logins={logins}
+            isLoggedIn={login !== null}
+            merchantId={merchantId}
+            onShop={setShop}
+          />
         )}
       </main>
       <Footer shop={shop} />

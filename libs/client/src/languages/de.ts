@@ -432,7 +432,8 @@ export const orderCard = {
   refunded: (count: number) => `${count} erstattet`,
   yourOrder: 'Ihre Bestellung',
   logInToSeeOne: 'Melden Sie sich mit dem Konto an, mit dem Sie bestellt haben.',
-  otherAccount: 'Zu diesem Konto gibt es keine solche Bestellung. Haben Sie mit einem anderen Konto oder einer anderen E-Mail-Adresse bestellt? Dann melden Sie sich bitte ab und damit wieder an.',
+  otherAccount:
+    'Zu diesem Konto gibt es keine solche Bestellung. Haben Sie mit einem anderen Konto oder einer anderen E-Mail-Adresse bestellt? Dann melden Sie sich bitte ab und damit wieder an.',
   allOrders: 'Alle Bestellungen',
 };
 
@@ -555,7 +556,8 @@ export const buyerWithdrawal = {
   noUnits: 'Wählen Sie mindestens einen Artikel.',
   reason: 'Grund (optional)',
   byMail: (address: string | null) => `Sie erhalten die Bestätigung per E-Mail${address ? ` an ${address}` : ''}.`,
-  noMail: 'Wir können Ihnen keine Bestätigung per E-Mail senden. Sie erscheint hier; bitte speichern oder drucken Sie diese Seite.',
+  noMail:
+    'Wir können Ihnen keine Bestätigung per E-Mail senden. Sie erscheint hier; bitte speichern oder drucken Sie diese Seite.',
   hint: 'Der Shop kümmert sich um Rücksendung und Erstattung.',
   keep: 'Bestellung behalten',
   received: 'Widerruf eingegangen',
