@@ -27,6 +27,7 @@ function withMailLogin(made: Scene, kind = 'none', requests: object[] = []): Fak
   const answers: Record<string, (body: Record<string, string>) => object> = {
     '/v1/login': () => ({ kind, mail: true }),
     '/v1/login/code': (body) => {
+      if (body['email'] === 'down@shop.example') return { code: 'UNAVAILABLE' };
       if (body['email'] !== email) return { code: 'INVALID_REQUEST' };
       if (requests.push(body) > 2) return { code: 'RATE_LIMITED', retryAfterMs: 400_000, hasLink: requests.length > 3 };
       return { loginId, email, expiresAt: inAnHour(), codeLength: 6 };
@@ -68,6 +69,8 @@ describe('the login by mail', () => {
     await buttonOf(page, 'Buy Stoneware mug').click();
     await type(page, 'ann');
     await shows(page, 'Enter an email address');
+    await type(page, 'down@shop.example');
+    await shows(page, 'We cannot send emails right now');
     await type(page, email);
     await shows(page, `We sent a code to ${email}`);
     expect(await page.getByLabel('Login code').getAttribute('autocomplete')).toBe('one-time-code');

@@ -396,6 +396,7 @@ export const mailLogin = {
     'Ihr Browser hat die Prüfung gegen Bots nicht bestanden. Versuchen Sie es erneut oder mit einem anderen Browser.',
   offline: 'Keine Verbindung. Prüfen Sie Ihr Netzwerk und versuchen Sie es erneut.',
   unavailable: 'Die Anmeldung ist gerade nicht möglich. Versuchen Sie es gleich noch einmal.',
+  mailIsDown: 'Wir können gerade keine E-Mails senden. Versuchen Sie es in ein paar Minuten noch einmal.',
   useLink:
     'Für diese Adresse wurden viele Codes angefordert. Melden Sie sich mit dem Link in unserer neuesten E-Mail an.',
   logInAs: (email: string) => `Als ${email} anmelden?`,

@@ -158,5 +158,6 @@ function faultText({ step, refusal }: Fault, t: ReturnType<typeof useMailLoginTe
   if (refusal.code === 'RATE_LIMITED') return t.tooOften(Math.ceil((refusal.retryAfterMs ?? 1) / 60_000));
   if (refusal.code === 'CHALLENGE_FAILED') return t.noPuzzle;
   if (refusal.code === 'FORBIDDEN') return t.notListed;
+  if (refusal.code === 'UNAVAILABLE' && step === 'send') return t.mailIsDown;
   return refusal.code === 'NO_ANSWER' ? t.offline : t.unavailable;
 }
