@@ -43,13 +43,12 @@ export class RaffleMailQueue {
     return claimed;
   }
 
+  /** From now on, `claimed_until` says when the mail left. */
   async finish({ saleId, accountId, kind }: ClaimedResult, state: 'sent' | 'skipped'): Promise<void> {
-    await this.database.query(`UPDATE raffle_mail SET state = $4, ${noProblemSql} WHERE ${isClaimed}`, [
-      saleId,
-      accountId,
-      kind,
-      state,
-    ]);
+    await this.database.query(
+      `UPDATE raffle_mail SET state = $4, claimed_until = clock_timestamp(), ${noProblemSql} WHERE ${isClaimed}`,
+      [saleId, accountId, kind, state],
+    );
   }
 
   async remove({ saleId, accountId }: ClaimedResult): Promise<void> {
