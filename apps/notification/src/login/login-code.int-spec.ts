@@ -1,11 +1,12 @@
 import { randomBytes } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
 import { parseLoginLink } from '@floodgate/client';
 import type { Ask } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
+import { lookOfSale, ShopClient } from '../compose/shop.client.js';
 import { MailServer } from '../support/mail.server.js';
 
 let server: MailServer;
@@ -63,6 +64,16 @@ async function follow(url: string, changes: Partial<Ask<'use-login-link'>> = {})
 const wrong = 'no code';
 const times = <T>(count: number, call: (at: number) => Promise<T>): Promise<T[]> =>
   Promise.all(Array.from({ length: count }, (_, at) => call(at)));
+
+it("a login mail is the shop's", async () => {
+  const shop = { name: 'Pottery', replyTo: 'help@pottery.example' };
+  const look = jest.spyOn(service.get(ShopClient), 'lookOf').mockResolvedValue(lookOfSale({ items: [] }, shop));
+  const login = newLogin();
+  await codeOf(login).finally(() => look.mockRestore());
+  const { text } = mailsTo(login.mail)[0]!;
+  for (const line of ['From: Pottery <', 'Reply-To: help@pottery.example', 'Subject: Your login code for Pottery'])
+    expect(text).toContain(line);
+});
 
 describe('a login code', () => {
   it('works once, also if it is sent many times at once', async () => {
