@@ -1,4 +1,4 @@
-# sources 1a5d698652a0575e92f9fd693380a9cce1b75ee848ead4040ed5d091643b0bc6, rendered fc78e2d09301b009d55d363322e569c8a5460534f371af9ff0ec6758f211ee25, Kustomize v5.5.0
+# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered fc78e2d09301b009d55d363322e569c8a5460534f371af9ff0ec6758f211ee25, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# sources 1a5d698652a0575e92f9fd693380a9cce1b75ee848ead4040ed5d091643b0bc6, rendered a41aee18570fdb5e7f6b65caf296b8810a400dbad4a4599ee1f42cc636193f30, Kustomize v5.5.0
+# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered a41aee18570fdb5e7f6b65caf296b8810a400dbad4a4599ee1f42cc636193f30, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
