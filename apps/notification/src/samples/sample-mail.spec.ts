@@ -51,7 +51,7 @@ describe.each(sampleKinds)('the mail %s', (kind) => {
     });
     expect(read(html).errors).toEqual([]);
     for (const look of ['https://sales.example/pictures/logo.png', pottery.accentColor]) expect(html).toContain(look);
-    if (kind !== 'login-code') expect(html).toContain('https://sales.example/pictures/Mug.jpg');
+    if (!kind.startsWith('login-')) expect(html).toContain('https://sales.example/pictures/Mug.jpg');
     for (const part of [text, read(html).text]) {
       for (const detail of [pottery.legalName, ...pottery.address, pottery.taxNumber]) expect(part).toContain(detail);
       expect(part).not.toMatch(/undefined|null|NaN|\[object/);
