@@ -119,7 +119,7 @@ describe('messages to buyers', () => {
       expect.stringContaining('We have received £1.99.'),
       expect.stringContaining('Your codes are ready'),
     ]);
-    expect(toldTo(closed.rid).at(-1)).toContain('The time to pay is over');
+    expect(toldTo(closed.rid).at(-1)).toMatch(/The time to pay is over[^]*Large teapot/);
   });
 
   it('are sent once, even if the event arrives several times, in one batch or later', async () => {
