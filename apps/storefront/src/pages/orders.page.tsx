@@ -1,11 +1,10 @@
 import { getOrder, listMyOrders, refusalText, type Client, type Order, type Refusal } from '@floodgate/client';
-import { LoginForm, type LoginStore } from '@floodgate/pages';
+import { LoginForm, useLater, type LoginStore } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useCallback, useEffect, useState, type Dispatch, type StateUpdater } from 'preact/hooks';
 import { whileVisible } from '../look/while-visible.js';
 import { lookAtOrdersMs } from '../sale/use-order-facts.js';
 import { useWords } from '../texts/words.js';
-import { LogOutEverywhere } from './log-out-everywhere.js';
 import { useCardTexts } from './order-card-texts.js';
 import { OrderCard } from './order-card.js';
 import { shopOf, useListedShop, useSalesOf, type SaleDescription } from './order-sales.js';
@@ -30,6 +29,8 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: 
   const [sales, setSales] = useState<SaleDescription[] | null>(null);
   const listed = useListedShop(logins.client, merchantId, !isLoggedIn || sales?.length === 0);
   const shop = shopOf(sales ?? []) ?? listed;
+  // It stands below the orders, so it is loaded after them.
+  const logout = useLater(isLoggedIn && sales !== null, () => import('./log-out-everywhere.js'));
   useEffect(() => void (shop && onShop(shop)), [shop]);
   return (
     <>
@@ -49,7 +50,7 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: 
           <a href={linkTo.orders}>{allOrders}</a>
         </p>
       )}
-      {isLoggedIn && <LogOutEverywhere logins={logins} />}
+      {isLoggedIn && logout && <logout.LogOutEverywhere logins={logins} />}
     </>
   );
 }
