@@ -137,7 +137,7 @@ it('a buyer withdraws from chosen items in two steps, by keyboard', async () => 
 it('the form of a withdrawal promises no mail to a buyer who gets none', async () => {
   const page = await open(withTerms({ orders: [{ ...order, withdrawable: [mugs!] }] }), '/#/orders', [], {});
   await page.getByRole('button', { name: 'Withdraw from contract here' }).click();
-  await page.getByText('We cannot email you a confirmation').waitFor();
+  expect(await page.locator('.receipt-to').textContent()).toContain('We cannot email you a confirmation');
 });
 
 it('the link in a mail shows its order, after a guest has logged in, and also if the first page of the list lacks it', async () => {

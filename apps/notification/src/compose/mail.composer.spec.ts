@@ -32,7 +32,7 @@ function setUp() {
   const responses: Record<string, ((request: Record<string, unknown>) => unknown) | undefined> = {
     'get-sale': () => accept({ ...potterySale, merchantId: 'potter' }),
     'find-shop': ({ merchantId }) => ({ shop: merchantId === 'potter' ? pottery : null }),
-    'find-terms-text': ({ textId }) => ({ text: `The ${textId} text.` }),
+    'find-terms-text': ({ textId }) => ({ text: `The ${String(textId)} text.` }),
     'get-recipient': ({ rid }) => ({ recipient: rid === 'order-1' ? sampleRecipient : null }),
   };
   const ask = jest.fn(async (name: string, request: Record<string, unknown>) => {

@@ -24,7 +24,7 @@ const writer = nodemailer.createTransport({ streamTransport: true, buffer: true,
 async function received(mail: ComposedMail): Promise<Email> {
   const { message } = await writer.sendMail(smtpMessageOf({ ...mail, to: 'ann@buyer.example' }, from));
   // RFC 5322, 2.1.1 and 2.2.
-  expect(String(message)).not.toMatch(/.{999}|[^\p{ASCII}]/u);
+  expect((message as Buffer).toString()).not.toMatch(/.{999}|[^\p{ASCII}]/u);
   return PostalMime.parse(message as Buffer);
 }
 

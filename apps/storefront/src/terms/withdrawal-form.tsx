@@ -27,8 +27,8 @@ export const titleIn = ({ items }: Order, itemId: string): string =>
 export function WithdrawalForm({ order, client, withdrawable, onSent, onKeep }: Props): JSX.Element {
   const t = useWithdrawalTexts();
   const { language } = useWords();
-  const account = useLoaded<Schemas['Me']>(client, '/v1/me')?.accountId;
-  const messages = useLoaded<Schemas['MessageSettings']>(client, '/v1/me/messages');
+  const account = useLoaded(client, '/v1/me')?.accountId;
+  const messages = useLoaded(client, '/v1/me/messages');
   const [chosen, setChosen] = useState<Record<string, number>>({});
   const [reason, setReason] = useState('');
   const [isSending, setSending] = useState(false);
@@ -110,11 +110,16 @@ const Units = ({ title, max, units, onChange }: UnitsProps): JSX.Element => (
   </label>
 );
 
+interface Loaded {
+  '/v1/me': Schemas['Me'];
+  '/v1/me/messages': Schemas['MessageSettings'];
+}
+
 /** Null until the gateway has responded. A withdrawal never waits for it. */
-function useLoaded<Value>(client: Client, path: string): Value | null {
-  const [value, setValue] = useState<Value | null>(null);
+function useLoaded<Path extends keyof Loaded>(client: Client, path: Path): Loaded[Path] | null {
+  const [value, setValue] = useState<Loaded[Path] | null>(null);
   useEffect(() => {
-    void client.request<Value>(path).then((response) => response.ok && setValue(response.value));
+    void client.request<Loaded[Path]>(path).then((response) => response.ok && setValue(response.value));
   }, [client, path]);
   return value;
 }
