@@ -32,6 +32,14 @@ export const mailDeliveryMutants: readonly Mutant[] = [
     test: ofSmtp('without the address in its reply'),
   },
   {
+    name: 'stranger-closes-login',
+    guard: 'unclear refusals of login mails are no outage',
+    file: `${source}/channels/mailer.ts`,
+    find: 'provesNothing || ',
+    replace: '',
+    test: { path: `${source}/login/login-code.int-spec.ts`, name: 'do not close the login for others' },
+  },
+  {
     name: 'one-mail-keeps-login-down',
     guard: 'a mail that the server never takes does not keep up an outage',
     file: `${source}/channels/smtp/outage-detector.ts`,

@@ -85,7 +85,7 @@ export class Mailer implements OnApplicationShutdown {
         await client.turns.take(priority, until, () => this.watchSilence(stream, client.send(message)));
       } catch (error) {
         if (until.aborted) throw new DeliveryError('outage', 'the mail server has not answered in time');
-        throw await this.noteFailed(stream, to, error);
+        throw await this.noteFailed(stream, { to, priority }, error);
       }
       await this.noteAccepted(stream, to);
     };
@@ -121,9 +121,15 @@ export class Mailer implements OnApplicationShutdown {
     await this.record(this.outages.noteAccepted(stream));
   }
 
-  private async noteFailed(stream: MailStream, to: string, error: unknown): Promise<DeliveryError> {
+  private async noteFailed(
+    stream: MailStream,
+    { to, priority }: Pick<Mail, 'to' | 'priority'>,
+    error: unknown,
+  ): Promise<DeliveryError> {
     const { cause, text } = readFailure(error, to);
-    if (!this.detectors[stream].noteFailed(to, cause))
+    // Strangers choose the recipients of login mails. A few addresses that the server dislikes must not close the login.
+    const provesNothing = cause === 'unclear' && (priority === 'login' || priority === 'frequent-login');
+    if (provesNothing || !this.detectors[stream].noteFailed(to, cause))
       return new DeliveryError(problems[cause], text, { cause: error });
     await this.record(this.outages.noteFailed(stream, text));
     return new DeliveryError('outage', text, { cause: error });

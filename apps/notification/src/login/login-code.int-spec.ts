@@ -5,6 +5,7 @@ import type { Ask } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
+import { Mailer } from '../channels/mailer.js';
 import { OutageStore } from '../channels/smtp/outage.store.js';
 import { lookOfSale, ShopClient } from '../compose/shop.client.js';
 import { MailServer } from '../support/mail.server.js';
@@ -238,6 +239,19 @@ describe('requests for the codes of one address', () => {
     expect(await send(spelling('+shop'))).toMatchObject({ code: 'RATE_LIMITED' });
     await eventually(() => expect(linksTo(spelling('+shop').mail)).toHaveLength(1));
   });
+});
+
+it('addresses that get unclear refusals do not close the login for others', async () => {
+  const attempts = jest.spyOn(service.get(Mailer), 'send');
+  await times(6, (at) => {
+    const login = newLogin({ client: 'stranger', hasSolvedPuzzle: at % 2 === 0 });
+    server.answers.set(login.mail, { code: 550, text: 'Mailbox unavailable or access denied' });
+    return send(login);
+  });
+  await eventually(() => expect(attempts.mock.results.length).toBeGreaterThanOrEqual(6));
+  await Promise.allSettled(attempts.mock.results.map(({ value }) => value));
+  attempts.mockRestore();
+  expect(await send(newLogin())).toMatchObject({ ok: true });
 });
 
 it('the answer does not say whether a mailbox exists, but it says that the mail server takes no mails', async () => {
