@@ -1,6 +1,7 @@
 import { anyMailAddress, parseMailAddress } from '@floodgate/contracts';
 import { createLogger, errorText } from '@floodgate/platform';
 import type { OnApplicationShutdown } from '@nestjs/common';
+import { headerText } from '../compose/compose-mail.js';
 import { DeliveryError, type MailProblem } from './delivery-error.js';
 import type { MailPriority } from './mail-turns.js';
 import { countMail } from './mail.metrics.js';
@@ -96,7 +97,12 @@ export class Mailer implements OnApplicationShutdown {
   async tell(url: string, { title, lines, link }: TeamMessage): Promise<Sent> {
     try {
       const text = [...lines, ...(link === null ? [] : ['', link])].join('\n');
-      await this.send({ to: mailboxOf(url) ?? '', subject: title, text, until: AbortSignal.timeout(teamMs) });
+      await this.send({
+        to: mailboxOf(url) ?? '',
+        subject: headerText(title),
+        text,
+        until: AbortSignal.timeout(teamMs),
+      });
       countMail('team', 'sent');
       return { ok: true };
     } catch (error) {

@@ -27,4 +27,4 @@ export function composeMail(letter: Letter, language: string, facts: MailFacts):
 }
 
 /** In a header, mail programs decode what begins with `=?` (RFC 2047). An invisible word joiner keeps it as it was written. */
-const headerText = (text: string): string => oneLine(text).replaceAll('=?', '=\u2060?');
+export const headerText = (text: string): string => oneLine(text).replaceAll('=?', '=\u2060?');
