@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Actor } from '@floodgate/contracts';
+import { SaleStore } from '../sale/sale.store.js';
 import { entriesAbout } from '../support/entries-about.js';
 import { merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
 import { saleInput } from '../support/sale.samples.js';
@@ -80,6 +81,8 @@ it('keeps every version of the text of the terms, and sales carry neither it nor
   expect(found).toEqual({ shop: { ...withTerms, termsText: texts[1] } });
   const sale = (await published()).sales.find(({ saleId }) => saleId === id);
   expect(sale?.shop).toEqual({ ...shop, termsUrl: withTerms.termsUrl });
+  // The reader's schema drops unknown fields, so only the store shows what is sent.
+  expect((await promotion.service.get(SaleStore).find(id))?.shop).toEqual(sale?.shop);
 });
 
 it('a mail about no sale belongs to a shop only while the platform has no other', async () => {
