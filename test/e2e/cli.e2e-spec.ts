@@ -15,6 +15,7 @@ import { codeFileCases } from '../support/code-file.cases.js';
 import { deadLetterCases } from '../support/dead-letter.cases.js';
 import { eventCases } from '../support/event.cases.js';
 import { lineCases } from '../support/line.cases.js';
+import { mailCases } from '../support/mail.cases.js';
 import { orderCases } from '../support/order.cases.js';
 import { raffleCases } from '../support/raffle.cases.js';
 import { recordCases } from '../support/records.cases.js';
@@ -74,6 +75,7 @@ const cases: Record<string, () => Promise<void>> = {
   ...pictureCases(() => ({ api, dir, ended })),
   ...lineCases(() => ({ api, ended })),
   ...orderCases(() => ({ api, dir, ended })),
+  ...mailCases(() => ({ api, sql, ended })),
   ...eventCases(() => ({ api, ended })),
   ...apiKeyCases(() => ({ ended })),
   ...staffCases(() => ({ dir, ended })),

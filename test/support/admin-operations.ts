@@ -7,6 +7,7 @@ import { apiKeyOperations } from './api-key-operations.js';
 import { staffOperations } from './staff-operations.js';
 import { deadLetterOperations } from './dead-letter-operations.js';
 import { draftOperations, move, some, type AdminOperation, type Stage } from './draft-operations.js';
+import { mailOperations } from './mail-operations.js';
 import { orderOperations } from './order-operations.js';
 import { partnerOperations } from './partner-operations.js';
 import { raffleOperations } from './raffle-operations.js';
@@ -19,6 +20,7 @@ export const accountOf = (role: AdminOperation['role']): string => account[role]
 export const adminOperations: Record<string, AdminOperation> = {
   ...draftOperations,
   ...orderOperations,
+  ...mailOperations,
   ...deadLetterOperations,
   ...webhookOperations,
   ...partnerOperations,

@@ -12,6 +12,7 @@ import { eventCommands } from './events/event.commands.js';
 import { webhookCommands } from './events/webhook.commands.js';
 import { inventoryCommands } from './inventory/inventory.commands.js';
 import { lineCommands } from './line/line.commands.js';
+import { mailCommands } from './mails/mail.commands.js';
 import { orderExportCommands } from './orders/export.commands.js';
 import { orderCommands } from './orders/order.commands.js';
 import { shipCommands } from './orders/ship.commands.js';
@@ -61,6 +62,7 @@ export const commands: readonly Command[] = [
   ...orderCommands,
   ...orderExportCommands,
   ...shipCommands,
+  ...mailCommands,
   ...eventCommands,
   ...webhookCommands,
   ...apiKeyCommands,
@@ -88,6 +90,7 @@ export const groups: Readonly<Record<string, string>> = {
   codes: 'the redemption codes of vouchers',
   inventory: 'the real stock behind the sales',
   orders: 'find, deliver and export orders, refund and cancel them',
+  mails: 'the mails to buyers: their outcome, a preview and a test',
   refunds: 'refunds that did not reach the buyer',
   person: 'the data of one person',
   webhooks: "the merchants' servers that get events",

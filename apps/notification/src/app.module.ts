@@ -45,6 +45,7 @@ import { RewordedSale1776000076102 } from './migrations/1776000076102-reworded-s
 import { ReminderPerson1777000077103 } from './migrations/1777000077103-reminder-person.migration.js';
 import { LoginLink1777000077500 } from './migrations/1777000077500-login-link.migration.js';
 import { MailDelivery1778000078100 } from './migrations/1778000078100-mail-delivery.migration.js';
+import { StaffMails1778000078300 } from './migrations/1778000078300-staff-mails.migration.js';
 import { MovedSaleJob } from './moved/moved-sale.job.js';
 import { MovedSaleStore } from './moved/moved-sale.store.js';
 import { RaffleMailQueue } from './raffle/raffle-mail.queue.js';
@@ -59,6 +60,12 @@ import { NoteSaleConsumer } from './sale/note-sale.consumer.js';
 import { OfferClient } from './sale/offer.client.js';
 import { SaleStore } from './sale/sale.store.js';
 import { Settings } from './settings.js';
+import { BuyerMailController } from './staff-mails/buyer-mail.controller.js';
+import { BuyerMailbox } from './staff-mails/buyer-mailbox.js';
+import { BuyerMails } from './staff-mails/buyer-mails.js';
+import { SaleMailStore } from './staff-mails/sale-mail.store.js';
+import { SampleMailController } from './staff-mails/sample-mail.controller.js';
+import { TestMailStore } from './staff-mails/test-mail.store.js';
 import { ChannelCheck } from './team/channel.check.js';
 import { ChannelController } from './team/channel.controller.js';
 import { ChannelEntity } from './team/channel.entity.js';
@@ -102,6 +109,7 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
     ReminderPerson1777000077103,
     LoginLink1777000077500,
     MailDelivery1778000078100,
+    StaffMails1778000078300,
   ],
   applicationName: 'notification',
 };
@@ -115,6 +123,8 @@ const controllers = [
   LoginCodeController,
   ReminderController,
   MailCheckController,
+  BuyerMailController,
+  SampleMailController,
   NoteSaleConsumer,
   ForgetSaleConsumer,
   ChannelController,
@@ -125,6 +135,8 @@ const controllers = [
 const providers = [
   BulkCeiling,
   BulkJob,
+  BuyerMailbox,
+  BuyerMails,
   BuyerMessageStore,
   ContactStore,
   DeliverJob,
@@ -149,6 +161,8 @@ const providers = [
   ReminderQueue,
   ReminderStore,
   SaleStore,
+  SaleMailStore,
+  TestMailStore,
   ShopClient,
   ChannelStore,
   TeamMessageStore,

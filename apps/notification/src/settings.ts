@@ -17,6 +17,8 @@ export class Settings {
   readonly mailsLogins = this.needsAddresses || this.config.BUYER_MAIL === '{accountId}';
   /** The name of the sender of mails; may be empty. */
   readonly shopName = this.config.MAIL_FROM?.name ?? '';
+  /** Null if the platform has no mail server. */
+  readonly senderAddress = this.config.MAIL_FROM?.address ?? null;
   /** The gateway's address for buyers, without a slash at its end. */
   readonly gatewayUrl = gatewayUrlOf(this.config);
   /** Null if the platform sends no reminders. */

@@ -27,6 +27,7 @@ import { reminderRequests } from './requests/reminder.requests.js';
 import { reserveRequests } from './requests/reserve.requests.js';
 import { saleRequests } from './requests/sale.requests.js';
 import { soldOrderRequests } from './requests/sold-order.requests.js';
+import { staffMailRequests } from './requests/staff-mail.requests.js';
 import { unpaidRequests } from './requests/unpaid.requests.js';
 import { webhookRequests } from './requests/webhook.requests.js';
 import type { RequestQueueName } from './topology.js';
@@ -91,6 +92,8 @@ export const requests = {
   ...buyerMessageRequests,
   ...reminderRequests,
   ...mailCheckRequests,
+  /** notification: staff see, repeat, preview and test the mails to buyers. */
+  ...staffMailRequests,
 } as const satisfies Record<string, { to: RequestQueueName; ask: z.ZodType; answer: z.ZodType }>;
 
 export type RequestName = keyof typeof requests;

@@ -156,6 +156,12 @@ const written: Record<string, Row> = {
   redeemCodes: on(({ orders }) => orders.voucher)(({ code }) => ({ codes: [code] })),
   redeemAtTill: { aim: ({ code }) => ({ body: { codes: [code] } }) },
 
+  // Mails.
+  listOrderMails: paid(),
+  sendMailAgain: paid(() => ({ mailId: 'paid' })),
+  previewMail: { aim: ({ draft }) => ({ query: { kind: 'paid', saleId: draft.id } }) },
+  sendTestMail: { aim: ({ sale }) => ({ body: { kind: 'paid', saleId: sale.id, to: 'me@shop.example' } }) },
+
   // Connections to the merchant's systems.
   listEvents: { aim: ({ merchantId }) => ({ query: { merchantId, after: '0' } }), strangers: 403, hasRecipients: true },
   listWebhooks: ofMerchant(403),

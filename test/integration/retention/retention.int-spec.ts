@@ -90,6 +90,7 @@ const samples: Record<string, readonly [name: string, ...statements: string[]]> 
     'rid',
     `INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until, created_at) VALUES ($1, 'paid', 'a', 1, 'delivered', $2, $2)`,
   ],
+  test_mail: ['sender', `INSERT INTO test_mail (sender, address_hash, created_at) VALUES ($1, 'h', $2)`],
   login_code: [
     'mail',
     `INSERT INTO login_code (mail, client, login_hash, code_hash, created_at) VALUES ($1, 'c', '', '', $2)`,

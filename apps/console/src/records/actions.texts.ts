@@ -57,6 +57,8 @@ const actions: Readonly<Record<string, readonly [english: string, chinese: strin
   'save-partner': ['Saved a partner', '保存销售伙伴'],
   'save-shop': ['Saved a shop’s profile', '保存店铺资料'],
   'save-webhook': ['Saved a webhook', '保存 Webhook'],
+  'send-mail-again': ['Sent an email again', '重新发送邮件'],
+  'send-test-mail': ['Sent a test email', '发送测试邮件'],
   'set-code-policy': ['Set the rule for refunded codes', '设置退款兑换码规则'],
   'set-inventory': ['Counted inventory', '盘点库存'],
   'set-switch': ['Changed a switch', '修改开关'],

@@ -2,6 +2,7 @@ import type { Language, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { addressOf, type Place } from '../frame/place.js';
+import { OrderMails, SaleMails } from '../mails/mail-list.js';
 import { CancelOrder, Story } from '../orders/order-panel.js';
 import type { Order } from '../orders/order.js';
 import '../orders/orders.css';
@@ -54,6 +55,7 @@ export function PersonStory({ person, place }: { person: Person; place: Place })
           {person.name ?? accountId} {t.noOrders}
         </p>
       )}
+      {story && <SaleMails accountId={accountId} />}
       {story && <SaleChoice place={place} story={story} reader={reader} isNeeded={orderIds.length === 0} />}
       {story && (
         <div>
@@ -110,6 +112,7 @@ function OrderCard({ id, reader, isFirst }: { id: string; reader: Reader; isFirs
               />
             </div>
           )}
+          {isOpen && <OrderMails id={id} heading="h4" maySend />}
           {isRefunding && <RefundDialog order={order} onClose={() => setRefunding(false)} />}
         </>
       )}

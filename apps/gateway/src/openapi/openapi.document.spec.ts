@@ -116,10 +116,13 @@ describe('the OpenAPI document and the routes', () => {
       'getStaffOrder',
       'listAdminSales',
       'listCodeShortages',
+      'listOrderMails',
+      'listPersonMails',
       'listSaleOrders',
       'listSoldOrders',
       'refundOrder',
       'resetUnpaidReservations',
+      'sendMailAgain',
       'settleBuyerWithdrawal',
       'tellPerson',
     ]);

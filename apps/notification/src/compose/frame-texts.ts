@@ -13,6 +13,8 @@ export const frameTexts = textTable('shopMails', {
     withdraw: 'They state your right of withdrawal. You can withdraw from a paid order on its page.',
     keep: 'The full text is at the end of this email. Please keep it for your records.',
     fullText: 'Terms of your order',
+    testMark: '[Test]',
+    testNotice: 'This is a test email with example data. You do not need to do anything.',
   },
   'zh-CN': {
     address: '收货地址',
@@ -25,5 +27,7 @@ export const frameTexts = textTable('shopMails', {
     withdraw: '撤销权的期限和条件以条款为准，已付款的订单可在订单页面撤销。',
     keep: '条款全文附在本邮件末尾，请妥善保存。',
     fullText: '本订单适用的条款',
+    testMark: '[测试]',
+    testNotice: '这是一封测试邮件，内容均为示例，您无需进行任何操作。',
   },
 });

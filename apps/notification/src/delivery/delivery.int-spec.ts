@@ -51,6 +51,7 @@ const historyOf = (...rids: string[]) => service.get(MailHistoryStore).ofOrders(
 const receivers = (from = server) => from.mails.map(({ to }) => to[0]!.split('@')[0]!).toSorted();
 const passWaits = () =>
   query("UPDATE mail_outage SET probe_at = now(); UPDATE buyer_message SET claimed_until = now() - interval '1 ms'");
+const support = { accountId: 'sue', roles: ['support'] };
 const quota = { at: 'DATA', reply: '550 5.4.5 Daily user sending limit exceeded' } as const;
 
 let serial = 0;
@@ -185,10 +186,10 @@ describe('a mail', () => {
     const [rid] = (await addMails(1, 'buyer-withdrew 1')) as [string];
     const letter: Letter = { subject: 'Hello', heading: 'Hi', sentences: [], goods: [], details: [], button: null };
     await query('UPDATE buyer_message SET letter = $1', JSON.stringify(letter));
-    const sendAgain = () => service.get(MailHistoryStore).sendAgain(rid, 'buyer-withdrew 1');
+    const sendAgain = () => service.get(MailHistoryStore).sendAgain(rid, 'buyer-withdrew 1', support);
     expect(await sendAgain()).toBe('waiting');
     await sendOrders();
-    expect(await historyOf(rid)).toMatchObject([{ state: 'delivered', subject: 'Hello', canSendAgain: true }]);
+    expect(await historyOf(rid)).toMatchObject([{ state: 'delivered', subject: 'Hello', obstacle: null }]);
     expect(await sendAgain()).toBe('queued');
     await sendOrders();
     const ids = server.mails.map(({ text }) => /^Message-ID:\s+(<\S+>)\r$/m.exec(text)?.[1]);
@@ -200,8 +201,7 @@ describe('a mail', () => {
   it('of a released version has no text to send again', async () => {
     const [rid] = (await addMails(1)) as [string];
     await sendOrders();
-    expect(await historyOf(rid)).toMatchObject([{ canSendAgain: false }]);
-    expect(await service.get(MailHistoryStore).sendAgain(rid, 'paid')).toBe('no-text');
+    expect(await service.get(MailHistoryStore).sendAgain(rid, 'paid', support)).toBe('no-text');
   });
 });
 

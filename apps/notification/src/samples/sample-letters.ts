@@ -1,4 +1,4 @@
-import type { MessageSettingsView } from '@floodgate/contracts';
+import type { MessageSettingsView, View } from '@floodgate/contracts';
 import { confirmationOf } from '../buyer-withdrawal/confirmation.js';
 import { loginLetterOf } from '../login/login-letter.js';
 import { raffleLetterOf, type RaffleNews } from '../raffle/raffle.letter.js';
@@ -106,7 +106,19 @@ export const sampleLetters = {
   replaced: aboutOrder('replaced', ({ unpaid }) => ({ ...unpaid, replacedBy: `${unpaid.rid.split('.')[0]}.new` })),
   returned: aboutOrder('returned', ({ unpaid }) => unpaid),
   kept: aboutOrder('kept', ({ paid }) => paid),
-} satisfies Record<LetterKind | SaleNews['kind'] | RaffleNews['kind'], Write> & Record<string, Write>;
+} satisfies Record<LetterKind | SaleNews['kind'] | RaffleNews['kind'], Write> & Record<SampleKind, Write>;
 
-export type SampleKind = keyof typeof sampleLetters;
+export type SampleKind = View.Schema<'MailKind'>;
 export const sampleKinds = Object.keys(sampleLetters) as SampleKind[];
+
+/** The kinds that go to whole lists of buyers. */
+export const bulkKinds: ReadonlySet<string> = new Set<SampleKind>([
+  'reminder',
+  'reminder-moved',
+  'reminder-called-off',
+  'moved',
+  'called-off',
+  'not-drawn',
+  'raffle-over',
+  'raffle-cancelled',
+]);

@@ -1,7 +1,9 @@
 import type { MessageSettingsView, ShopProfile } from '@floodgate/contracts';
 import { composeMail, type ComposedMail } from '../compose/compose-mail.js';
+import { frameTexts } from '../compose/frame-texts.js';
 import { lookOfSale, pictureIn } from '../compose/shop.client.js';
 import type { Settings } from '../settings.js';
+import type { Letter } from '../tell-buyer/letter.js';
 import { sampleLetters, type SampleKind } from './sample-letters.js';
 import { sampleOrder, sampleRecipient, sampleSale, type SampledSale } from './sample-order.js';
 
@@ -11,6 +13,8 @@ export interface SampleRequest {
   /** Null: an invented sale. */
   sale: SampledSale | null;
   reader: MessageSettingsView;
+  /** The mail says that it is a test, so it cannot pass for a real one. */
+  isTest?: boolean;
 }
 
 /** One mail as a buyer of this shop and sale would get it, with an invented order and address. Its links lead to no real order. */
@@ -26,7 +30,7 @@ export function sampleMail(kind: SampleKind, request: SampleRequest, settings: S
     reader,
     links: { order: orderLink, sale: salePage, stop: salePage },
   });
-  return composeMail(letter, reader.language, {
+  return composeMail(request.isTest ? asTest(letter, reader.language) : letter, reader.language, {
     shop,
     imageUrl: pictureIn(lookOfSale(sale, shop), letter.picture),
     termsText: (letter.terms && shop?.termsText) ?? null,
@@ -34,4 +38,9 @@ export function sampleMail(kind: SampleKind, request: SampleRequest, settings: S
     publicUrl,
     platformName,
   });
+}
+
+function asTest(letter: Letter, language: string): Letter {
+  const { testMark, testNotice } = frameTexts(language);
+  return { ...letter, subject: `${testMark} ${letter.subject}`, sentences: [testNotice, ...letter.sentences] };
 }

@@ -30,6 +30,7 @@ export const personalColumns: Declaration = {
     rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id' }],
   },
   mail_outage: { plain: 'stream last_error' },
+  test_mail: { plain: 'address_hash', staff: 'sender' },
   outbox: outboxDeclaration,
   channel: { plain: 'name kind url secret hears sent_at last_error', staff: 'saved_by' },
   digest: { plain: 'sale_id occasion' },

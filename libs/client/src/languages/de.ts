@@ -769,6 +769,8 @@ export const shopMails = {
   withdraw: 'Dort ist Ihr Widerrufsrecht beschrieben. Eine bezahlte Bestellung können Sie auf ihrer Seite widerrufen.',
   keep: 'Der vollständige Text steht am Ende dieser E-Mail. Bitte bewahren Sie sie auf.',
   fullText: 'Vertragsbedingungen',
+  testMark: '[Test]',
+  testNotice: 'Dies ist eine Test-E-Mail mit Beispieldaten. Sie müssen nichts tun.',
 };
 
 export const remind = {

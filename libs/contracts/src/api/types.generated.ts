@@ -2311,6 +2311,91 @@ export interface Schemas {
         buyerWithdrawals?: Schemas["BuyerWithdrawal"][];
         withdrawable?: Schemas["ReservationItem"][];
     };
+    /**
+     * @description `paid` is the confirmation of an order. `docs/build/mails.md` lists the kinds by topic.
+     * @enum {string}
+     */
+    MailKind: "login-code" | "login-link" | "reminder" | "reminder-moved" | "reminder-called-off" | "moved" | "called-off" | "raffle-won" | "not-drawn" | "raffle-over" | "raffle-cancelled" | "created" | "to-collect" | "paid" | "address-missing" | "fulfilled" | "collected" | "shipped" | "delivered" | "buyer-withdrew" | "part-refunded" | "refunded" | "closed" | "replaced" | "returned" | "kept";
+    /** @description `en`, `zh-CN`, or a translation such as `de`. Absent: the platform's `BUYER_LANGUAGE`. */
+    MailLanguage: string;
+    /**
+     * @description Why a mail has not left. Later releases may add words.
+     *
+     *     - `recipient-refused`: the address does not exist, or is invalid
+     *     - `no-address`: no address of the buyer is known
+     *     - `mailbox-unavailable`: the mailbox takes no mail at the moment, for example because it is full
+     *     - `rejected`: the mail server has refused this mail
+     *     - `outage`: the mail server takes no mails
+     *     - `ceiling`: the bulk mails of this hour or day are used up
+     *     - `error`: the platform could not write the mail
+     *     - `earlier-mail`: an earlier mail about the order has to leave first
+     *     - `too-late`: the reminder had not left a minute before the opening
+     *     - `stopped`: the buyer has stopped the reminder
+     *     - `no-server`: the platform has no mail server
+     */
+    MailProblem: string;
+    BuyerMail: {
+        /** @description Identifies the mail within its order. Absent in mails about sales. */
+        id?: string;
+        /** @description As in `previewMail`. A pickup or a win has the general kind `created` or `fulfilled`, and a refund `closed`. */
+        kind: string;
+        saleId: Schemas["Id"];
+        /** @description Only in mails about sales. */
+        saleTitle?: string;
+        /** @description Only in mails about orders whose text is stored. */
+        subject?: string;
+        /**
+         * @description `sent`: the mail server has accepted it; it may still bounce, or count as spam. `skipped`: it was no longer true or wanted. `failed`: it is not tried again.
+         * @enum {string}
+         */
+        state: "waiting" | "sent" | "skipped" | "failed";
+        problem?: Schemas["MailProblem"];
+        /** @description The last failure in words, such as the mail server's codes. */
+        error?: string;
+        createdAt?: Schemas["Timestamp"];
+        sentAt?: Schemas["Timestamp"];
+        /** @description How often staff have had it sent again. */
+        timesSentAgain?: number;
+        canSendAgain: boolean;
+    };
+    BuyerMails: {
+        items: Schemas["BuyerMail"][];
+        /** @description False: the messages to this buyer are only logged, and not listed. */
+        byMail: boolean;
+        /** @description Where the buyer's next mail goes. Absent if no address is known. `[hidden]` for keys and roles that may not see recipients. */
+        address?: string;
+        serverDownSince?: Schemas["Timestamp"];
+    };
+    MailRepetition: {
+        /** @description The `id` in `listOrderMails`, such as `paid`. */
+        mailId: string;
+    };
+    MailPreview: {
+        from: {
+            name: string;
+            /** @description Null if the platform has no mail server. */
+            address: string | null;
+        };
+        replyTo: string | null;
+        subject: string;
+        text: string;
+        /** @description A whole document with inline styles. Show it only in a sandboxed frame. */
+        html: string;
+    };
+    TestMailInput: {
+        kind: Schemas["MailKind"];
+        /** @description One mail address. */
+        to: string;
+        language?: Schemas["MailLanguage"];
+        /** @description The mail has this sale's shop and items. Absent: invented items, and the caller's shop; for an operator, the platform's only one. */
+        saleId?: Schemas["Id"];
+    };
+    TestMail: {
+        isSent: boolean;
+        problem?: Schemas["MailProblem"];
+        /** @description The failure in words. Merchants get the mail server's codes, and operators its whole reply. */
+        error?: string;
+    };
     SoldItems: {
         saleId: Schemas["Id"];
         items: {
@@ -4802,6 +4887,57 @@ export interface Operations {
         answer: Schemas["BuyerWithdrawals"];
         /** @constant */
         answerName: "BuyerWithdrawals";
+    };
+    listOrderMails: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["BuyerMails"];
+        /** @constant */
+        answerName: "BuyerMails";
+    };
+    sendMailAgain: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["MailRepetition"];
+        };
+        answer: Schemas["BuyerMails"];
+        /** @constant */
+        answerName: "BuyerMails";
+    };
+    listPersonMails: {
+        input: {
+            path: {
+                accountId: Schemas["Account"];
+            };
+        };
+        answer: Schemas["BuyerMails"];
+        /** @constant */
+        answerName: "BuyerMails";
+    };
+    previewMail: {
+        input: {
+            query: {
+                kind: Schemas["MailKind"];
+                language?: Schemas["MailLanguage"];
+                saleId?: Schemas["Id"];
+            };
+        };
+        answer: Schemas["MailPreview"];
+        /** @constant */
+        answerName: "MailPreview";
+    };
+    sendTestMail: {
+        input: {
+            body: Schemas["TestMailInput"];
+        };
+        answer: Schemas["TestMail"];
+        /** @constant */
+        answerName: "TestMail";
     };
     auditSale: {
         input: {

@@ -176,6 +176,14 @@ export const retention: readonly RetentionRule[] = [
   },
   {
     schema: 'notification',
+    table: 'test_mail',
+    holds: 'who has sent a test mail, and a hash of its address',
+    keepMinutes: day,
+    old: 'created_at < $1',
+    why: 'the limits of test mails count those of one day',
+  },
+  {
+    schema: 'notification',
     table: 'login_code',
     holds: 'mail addresses that got a login code, with keyed hashes of the code and of the client',
     keepMinutes: day,

@@ -76,6 +76,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
   'it changes only texts or pictures, or where messages go': [
     ...['uploadPicture', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
     ...['setReminder', 'deleteReminder', 'stopReminder'],
+    ...['sendMailAgain', 'sendTestMail'],
     ...['saveWebhook', 'removeWebhook', 'testWebhook', 'changeWebhookSecret', 'sendEventsAgain'],
   ],
   'it concerns the whole platform, which many walks share': ['setSwitch', 'startRehearsal', 'endRehearsal'],
