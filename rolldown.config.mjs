@@ -55,6 +55,8 @@ export default {
     paths: placeOf,
     format: 'esm',
     sourcemap: true,
+    // They would be 0.5 MB of the npm package.
+    comments: { legal: true, annotation: false, jsdoc: false },
     keepNames: true,
     entryFileNames: 'main.js',
   },
