@@ -26,6 +26,14 @@ export const offerMutants: readonly Mutant[] = [
     },
   },
   {
+    name: 'late-terms-miss-their-order',
+    guard: 'an order has the terms that its buyer saw, also if their news is late',
+    file: 'apps/order/src/stock/offer/read-offers.ts',
+    find: '(offer.terms ?? order.terms)',
+    replace: '(order.terms ?? offer.terms)',
+    test: { path, name: 'also if their news came after the order' },
+  },
+  {
     name: 'old-order-gets-later-seller',
     guard: 'a receipt names no later company',
     file: sql,

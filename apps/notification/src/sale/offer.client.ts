@@ -58,5 +58,5 @@ function asOffered(sale: SaleFacts, order: OrderDocumentView): SaleFacts {
     const item = sale.goods?.find((one) => one.itemId === itemId);
     return item ? [{ ...item, title }] : [];
   });
-  return { ...sale, title: order.sale.title, goods };
+  return { ...sale, title: order.sale.title, goods, terms: order.terms };
 }

@@ -75,7 +75,7 @@ export function letterOf(
       }),
       ...(order.parcel?.to ? [[texts.names.to, oneLine(order.parcel.to)] as [string, string]] : []),
       [texts.names.order, order.reference ? `${oneLine(order.reference)} (${number})` : number],
-      ...(kind === 'created' || kind === 'paid' ? termsDetail(order, reader) : []),
+      ...(kind === 'created' || kind === 'paid' ? termsDetail(sale?.terms ?? order.terms, reader) : []),
     ],
     button:
       page === null ? null : { label: texts.buttons[kind === 'address-missing' ? 'address' : button], link: page },
@@ -97,7 +97,7 @@ function partFor({ part, shipping, lines }: OrderNews): Wording['partFor'] {
   return shipping && lines?.every(({ ordered, refunded }) => refunded === ordered) ? 'allItems' : 'items';
 }
 
-function termsDetail({ terms }: OrderNews, { language }: Reader): Letter['details'] {
+function termsDetail(terms: OrderNews['terms'], { language }: Reader): Letter['details'] {
   const { names } = letterTexts(language);
   return terms ? [[names.terms, oneLine(terms.version ? `${terms.url} (${terms.version})` : terms.url)]] : [];
 }

@@ -9,7 +9,7 @@ import {
   type ReservationView,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
-import type { Offer } from '../../stock/offer/read-offers.js';
+import { termsOf, type Offer } from '../../stock/offer/read-offers.js';
 import type { IssuedCode } from '../codes/code-reader.js';
 import type { OrderRow } from '../order/order.row.js';
 import { causeOf, publicState } from '../order/order.transitions.js';
@@ -79,6 +79,7 @@ export function orderView(
   replacement: Replacement & Pick<OrderView, 'refund' | 'lines' | 'buyerWithdrawals' | 'withdrawable'> = {},
 ): OrderView {
   const cause = causeOf(order);
+  const terms = termsOf(order, offer);
   return {
     id: order.rid,
     reservationId: order.rid,
@@ -104,7 +105,7 @@ export function orderView(
     ...(offer.isWithdrawn ? { saleWithdrawn: true } : {}),
     ...(offer.isPickup ? { atPickup: true } : {}),
     ...(cause ? { cause } : {}),
-    ...(order.terms ? { terms: order.terms } : {}),
+    ...(terms ? { terms } : {}),
     ...replacement,
   };
 }

@@ -12,7 +12,7 @@ import { WishStore } from '../../purchase/wish/wish.store.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
 import { ShopTermsConsumer } from '../sale/shop-terms.consumer.js';
 import { NoteOfferConsumer } from './note-offer.consumer.js';
-import { readOffer, readSeller } from './read-offers.js';
+import { readOffer, readSeller, termsOf } from './read-offers.js';
 
 let at: PurchaseFixture;
 beforeAll(async () => {
@@ -83,9 +83,10 @@ async function newestOrder(saleId: string, accountId: string): Promise<OrderRow>
 }
 
 async function seenIn(row: OrderRow, from: Transaction | PurchaseFixture['database'] = at.database) {
-  const { saleTitle, items } = await readOffer(from, row);
+  const offer = await readOffer(from, row);
+  const { saleTitle, items } = offer;
   const seller = await readSeller(from, row.saleId, row.rid);
-  return { ...items[0]!, saleTitle, seller: seller?.name, terms: row.terms?.url, amount: row.amount };
+  return { ...items[0]!, saleTitle, seller: seller?.name, terms: termsOf(row, offer)?.url, amount: row.amount };
 }
 
 describe('the offer of an order', () => {
@@ -111,6 +112,18 @@ describe('the offer of an order', () => {
       { seller: 'old', terms: undefined },
       { seller: 'old', terms: 'https://old.example' },
       { seller: 'new', terms: 'https://new.example' },
+    ]);
+    expect(orders.map(({ terms }) => terms?.url)).toEqual([undefined, 'https://old.example', 'https://new.example']);
+  });
+
+  it('has the terms of its reservation also if their news came after the order', async () => {
+    const sale = await newSale();
+    await saveShop(sale, first, 'old');
+    const orders = [await order(sale, second), await order(sale, third)];
+    await saveShop(sale, third, 'new');
+    expect(await Promise.all(orders.map((row) => seenIn(row)))).toMatchObject([
+      { terms: 'https://old.example' },
+      { terms: 'https://new.example' },
     ]);
   });
 

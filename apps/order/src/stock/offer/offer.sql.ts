@@ -44,6 +44,11 @@ export interface PricedLine {
   taxRate: number | null;
 }
 
+/** The `ShopTerms`, as jsonb. Null if there were none, and for the version without a time that an upgrade has found. */
+export const termsSql = (order: string, merchantId: string): string => `(
+  SELECT terms FROM offer_terms WHERE merchant_id = ${merchantId} AND from_at > to_timestamp(0) AND from_at <= ${offeredAtSql(order)}
+  ORDER BY from_at DESC LIMIT 1)`;
+
 /** The `Seller`, as jsonb. If the merchant had no profile yet, it is the first one. Null: the merchant has never had one. */
 export const sellerSql = (order: string): string => `(
   SELECT coalesce(

@@ -4,11 +4,20 @@ import {
   type ItemQuantity,
   type ItemWording,
   type Seller,
+  type ShopTerms,
 } from '@floodgate/contracts';
 import { numbers, texts, type Database, type Transaction } from '@floodgate/platform';
 import { chargeTermsSql } from '../../common/charges.sql.js';
 import { hiddenLengthSql } from '../../common/hidden-length.sql.js';
-import { countrySql, saleTitleSql, sellerSql, unitPriceSql, wordingSql, type PricedLine } from './offer.sql.js';
+import {
+  countrySql,
+  saleTitleSql,
+  sellerSql,
+  termsSql,
+  unitPriceSql,
+  wordingSql,
+  type PricedLine,
+} from './offer.sql.js';
 
 /** An order, as far as it names its offer. */
 export interface OrderOfOffer {
@@ -30,6 +39,8 @@ export interface Offer extends ChargeTerms {
   isPickup: boolean;
   /** Whether the sale was withdrawn since. */
   isWithdrawn: boolean;
+  /** Read them with {@link termsOf}. */
+  terms: ShopTerms | null;
 }
 
 export interface OfferedItem extends PricedLine, Pick<ItemWording, 'title' | 'imageUrl'> {
@@ -40,7 +51,7 @@ export interface OfferedItem extends PricedLine, Pick<ItemWording, 'title' | 'im
 // A refused reservation may name an item that the sale does not have. Such an item is shown by its id.
 const offersSql = `
   SELECT o.rid, ${saleTitleSql('o')} AS "saleTitle", ${chargeTermsSql('s')}, s.collect_by_ms IS NOT NULL AS "isPickup", s.state = 'WITHDRAWN' AS "isWithdrawn",
-    CASE WHEN s.shipping->'countryTaxRates' IS NOT NULL THEN ${countrySql('o')} END AS country,
+    ${termsSql('o', 's.merchant_id')} AS terms, CASE WHEN s.shipping->'countryTaxRates' IS NOT NULL THEN ${countrySql('o')} END AS country,
     (SELECT json_agg(json_build_object('itemId', n."itemId", 'quantity', n.quantity, 'skuId', coalesce(i.sku_id, n."itemId"),
         'kind', coalesce(i.kind, 'goods'), 'taxRate', i.tax_rate, 'price', coalesce(${unitPriceSql('o', 'n."itemId"')}, 0),
         'title', coalesce(w.title, n."itemId"), 'options', w.options, 'imageUrl', w.image_url) ORDER BY n.place)
@@ -84,6 +95,10 @@ const deliveredTo = (country: string, offer: Offer): Offer => ({
 export async function readOffer(from: Database | Transaction, order: OrderOfOffer): Promise<Offer> {
   return (await readOffers(from, [order])).get(order.rid)!;
 }
+
+/** The terms that the buyer saw. The order's row has older ones if the news of a change came after the order. */
+export const termsOf = (order: { terms: ShopTerms | null }, offer: Offer): ShopTerms | null =>
+  order.terms && (offer.terms ?? order.terms);
 
 /** One of the order's own items. */
 export const itemOf = (offer: Offer, itemId: string): OfferedItem =>
