@@ -14,7 +14,7 @@ import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { keptUnits } from '../../purchase/order/refunded-units.js';
 import { chargeRatesOf } from '../../purchase/money/order-tax.js';
 import { sellerSql } from '../../stock/offer/offer.sql.js';
-import { readOffers, readSeller } from '../../stock/offer/read-offers.js';
+import { readOffers, readSeller, termsOf } from '../../stock/offer/read-offers.js';
 
 export type SaleOfOrder = Omit<OrderDocumentView['sale'], 'title'>;
 
@@ -77,8 +77,9 @@ export class OrderDocumentStore {
     });
     const offers = await readOffers(this.database, orders);
     return orders.map((order) => {
-      const { rid, seller, terms, createdAt } = order;
-      const { saleTitle, items, isPickup } = offers.get(rid)!;
+      const { rid, seller, createdAt } = order;
+      const offer = offers.get(rid)!;
+      const { saleTitle, items, isPickup } = offer;
       return {
         rid,
         saleTitle,
@@ -86,7 +87,7 @@ export class OrderDocumentStore {
         keptUnits: keptUnits(order),
         isPickup,
         seller,
-        terms,
+        terms: termsOf(order, offer),
         createdAtMs: createdAt.getTime(),
       };
     });
