@@ -108,8 +108,10 @@ describe('the stream of a reservation', () => {
     end('buyer-2', 1);
     move(view(2));
     await eventually(() => expect(phone.ids()).toEqual([1, 2]));
+    let hasEnded = false;
+    void phone.ended.then(() => (hasEnded = true));
     end('buyer-1', 2);
-    await phone.ended;
+    await eventually(() => expect(hasEnded).toBe(true));
     expect((await open(headers)).response.statusCode).toBe(401);
   });
 

@@ -98,7 +98,7 @@ it('an erasure covers all spellings, and the sales of this and of an earlier rel
 
   const persons = at.service.get(PersonStore);
   jest.spyOn(persons, 'hindranceOf').mockResolvedValueOnce(null);
-  expect(await persons.erase(await persons.find(capital), newPseudonym())).toMatchObject({ kept: [] });
+  await expect(persons.erase(await persons.find(capital), newPseudonym())).resolves.toMatchObject({ kept: [] });
   const named = await at.database.query(
     `SELECT account_id FROM (SELECT sale_id, account_id FROM orders UNION SELECT sale_id, account_id FROM account_usage) AS rows
      WHERE sale_id = ANY ($1) AND account_id LIKE '%@%' GROUP BY account_id`,
