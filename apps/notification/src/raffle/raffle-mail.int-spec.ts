@@ -17,6 +17,7 @@ import { ReminderJob } from '../remind/reminder.job.js';
 import { ReminderQueue } from '../remind/reminder.queue.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
+import { FakeOrders } from '../support/fake.orders.js';
 import { MailServer } from '../support/mail.server.js';
 import { DeliverJob } from '../tell-buyer/deliver.job.js';
 import { RaffleMailQueue } from './raffle-mail.queue.js';
@@ -39,7 +40,7 @@ class FakeOrder {
   }
 }
 
-@Module({ controllers: [FakeOrder] })
+@Module({ controllers: [FakeOrder, FakeOrders] })
 class WithOrder {}
 
 let server: MailServer;
