@@ -7,7 +7,10 @@
 services:
   gateway:
     secrets: [MAIL_LOGIN_SECRET]
-    environment: { MAIL_LOGIN_SECRET_FILE: /run/secrets/MAIL_LOGIN_SECRET }
+    environment:
+      MAIL_LOGIN_SECRET_FILE: /run/secrets/MAIL_LOGIN_SECRET
+      # With the addresses of the first operators, staff and merchants log in by mail too.
+      STAFF_OPERATORS: ${STAFF_OPERATORS:-}
   notification:
     secrets: [SMTP_URL]
     environment:

@@ -8,8 +8,8 @@ import { fileURLToPath } from 'node:url';
 
 // The second format adds orders that cost nothing, and orders of which only some units were written off. The third one adds items whose
 // price has changed, the fourth one a shipping fee, the fifth one a raffle, the sixth one paid orders that have given back some of their
-// units, and orders with prices from before their reservation.
-const formats = [1, 2, 3, 4, 5, 6].map((number) => `floodgate-certificate/${number}`);
+// units, and orders with prices from before their reservation. The seventh one adds the limit of a product over its variants.
+const formats = [1, 2, 3, 4, 5, 6, 7].map((number) => `floodgate-certificate/${number}`);
 const fileNames = ['ledger.ndjson', 'orders.ndjson', 'payments.ndjson'];
 const findingsMax = 100;
 const soldStates = ['PAID', 'FULFILLED', 'REFUNDING'];
@@ -86,6 +86,9 @@ class Ledger {
     Object.assign(this, { certificate, orders, earlier, report });
     this.hash = sha256(`floodgate ledger 1 ${certificate.saleId}`);
     this.items = new Map(certificate.items.map((item) => [item.itemId, item]));
+    this.products = new Map(
+      (certificate.policy.limits.products ?? []).flatMap((product) => product.itemIds.map((id) => [id, product])),
+    );
     if (certificate.chain.genesis !== this.hash) report('the certificate begins with the chain of another sale');
     if (earlier && earlier.saleId !== certificate.saleId)
       report(`the earlier certificate is of sale ${earlier.saleId}`);
@@ -173,13 +176,16 @@ class Ledger {
     if (returned < 0) this.report(`entry ${number} gives units of ${itemId} to a wish, but none had come back`);
   }
 
-  /** Checks the limits per account after each entry. */
+  /** Checks the limits after each entry. An order names its `person` if its account is another spelling of a mailbox. */
   #count(number, operationId, itemId, quantity) {
-    const account = this.orders.get(operationId)?.account;
+    const order = this.orders.get(operationId);
+    const account = order?.person ?? order?.account;
     if (account === undefined) return;
+    const product = this.products.get(itemId);
     for (const [what, limit] of [
       ['', this.certificate.policy.limits.perAccount],
       [itemId, this.items.get(itemId).perAccount],
+      ...(product ? [[`the product of ${product.itemIds[0]}`, product.limit]] : []),
     ]) {
       const used = (this.#accounts.get(`${account}/${what}`) ?? 0) + quantity;
       this.#accounts.set(`${account}/${what}`, used);
@@ -644,10 +650,14 @@ function readCertificate(file) {
     Array.isArray(certificate.items) &&
     certificate.chain &&
     certificate.policy?.limits &&
+    areProductLimits(certificate.policy.limits.products ?? []) &&
     fileNames.every((name) => certificate.files?.[name]);
   if (!isWhole) throw new Unreadable(`${file} lacks a part`);
   return certificate;
 }
+
+const areProductLimits = (products) =>
+  Array.isArray(products) && products.every((one) => Number.isInteger(one?.limit) && Array.isArray(one.itemIds));
 
 /** Editors and shells of Windows may have saved a file in UTF-16. The decoder also removes a byte-order mark. */
 const decoderFor = ([first, second]) => {

@@ -18,8 +18,10 @@ host: ''
 # Without the right ones, all buyers share the rate limit of one address.
 trustedProxies: []
 
-# Where operators, approvers, auditors and the support work. Without a host, only through `kubectl port-forward`.
 staff:
+  # The mail addresses of the first operators. They log in by mail, and add all other staff and merchants in the console. Needs `mail`.
+  operators: []
+  # Where operators, approvers, auditors and the support work. Without a host, only through `kubectl port-forward`.
   host: ''
   # Required with a host: the only networks from which it can be used.
   networks: []
@@ -57,7 +59,7 @@ mail:
   # Buyers log in with a code in a mail.
   login: true
 
-# An OpenID Connect provider. Without one, merchants and staff use tokens from `floodgate token`.
+# An OpenID Connect provider. Without it and `staff.operators`, merchants and staff need tokens from `floodgate token`.
 oidc:
   issuer: ''
   jwksUrl: ''

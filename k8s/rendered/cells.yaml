@@ -1,4 +1,4 @@
-# sources 7819f6ed8ea3b9f06f0e722b0bf1c53563f26329582b17f08b04da647906cef3, rendered 24c4855717e7e8ade2625611361c02738bcabb5ef226b7e04abb3f8ab72ade15, Kustomize v5.5.0
+# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered fc78e2d09301b009d55d363322e569c8a5460534f371af9ff0ec6758f211ee25, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -3018,6 +3018,9 @@ spec:
         type: Exact
         value: /v1/login
     - path:
+        type: PathPrefix
+        value: /v1/login/staff
+    - path:
         type: Exact
         value: /v1/me
     - path:
@@ -3180,6 +3183,9 @@ spec:
     - path:
         type: Exact
         value: /v1/login
+    - path:
+        type: PathPrefix
+        value: /v1/login/staff
     - path:
         type: Exact
         value: /v1/me

@@ -1,4 +1,4 @@
-# sources 2965a398ae115b493c2883ef8ebbae9d06df2bc84027a783a8aa6b714e3b9c2b, rendered 776bc1eacd254b5f5c1e172c9fba30661eb0d3a6b50474117f6804cf918c1dec
+# sources e9709a1f26e9271e9465264fc8590340c4eef2ed676f62ba15b7e9f26b1ba687, rendered 776bc1eacd254b5f5c1e172c9fba30661eb0d3a6b50474117f6804cf918c1dec
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

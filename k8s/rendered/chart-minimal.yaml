@@ -1,4 +1,4 @@
-# sources 2965a398ae115b493c2883ef8ebbae9d06df2bc84027a783a8aa6b714e3b9c2b, rendered f57db64444599345efb7a658af84cdec3d2bff91787cfcc21b5ff0744bb27b3b
+# sources e9709a1f26e9271e9465264fc8590340c4eef2ed676f62ba15b7e9f26b1ba687, rendered f2787f59a08cef2a754f51b5e21733145226ee1c1869b6afe174800f971cf24f
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -1195,6 +1195,8 @@ spec:
               value: "8080"
             - name: PUBLIC_URL
               value: https://shop.example.com
+            - name: STAFF_OPERATORS
+              value: ann@example.com
             - name: TRUSTED_PROXIES
               value: 10.244.0.0/16
             - name: AMQP_URL_FILE

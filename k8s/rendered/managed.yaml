@@ -1,4 +1,4 @@
-# sources 7819f6ed8ea3b9f06f0e722b0bf1c53563f26329582b17f08b04da647906cef3, rendered 67deafce12e58759e84d35acc16041ab505404705d41c19a1853e181186c399e, Kustomize v5.5.0
+# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered 230cd1c94e709a651349608b208d550e7e40f5e4d4010ae3b5cdb3f3c11570b9, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -526,6 +526,8 @@ spec:
           value: openid email offline_access
         - name: MAIL_LOGIN_SECRET_FILE
           value: /run/secrets/floodgate/MAIL_LOGIN_SECRET
+        - name: STAFF_OPERATORS
+          value: ann@example.com
         - name: PUBLIC_URL
           value: https://shop.example.com
         - name: CONSOLE_HOST
@@ -1882,6 +1884,9 @@ spec:
     - path:
         type: Exact
         value: /v1/login
+    - path:
+        type: PathPrefix
+        value: /v1/login/staff
     - path:
         type: Exact
         value: /v1/me

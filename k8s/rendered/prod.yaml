@@ -1,4 +1,4 @@
-# sources 7819f6ed8ea3b9f06f0e722b0bf1c53563f26329582b17f08b04da647906cef3, rendered 0ec957475af2cc0a3bc9b725896e7a91d2dc21200ebfdf589354e53dd172736e, Kustomize v5.5.0
+# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered b786dd16c00a1afe1beb418f4bad0f47f9fd0fc33917c21ea93aa7c7a0551dc9, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -1037,7 +1037,7 @@ data:
   outside.json: |
     {
       "uid": "floodgate-outside",
-      "title": "Floodgate: providers, partners and merchants",
+      "title": "Floodgate: providers, mail, partners and merchants",
       "tags": [
         "floodgate"
       ],
@@ -1392,6 +1392,232 @@ data:
         },
         {
           "id": 7,
+          "title": "Mails",
+          "description": "Attempts by kind and outcome. Nearly all are `sent`.",
+          "type": "timeseries",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 0,
+            "y": 24,
+            "w": 12,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "reqps",
+              "custom": {
+                "lineWidth": 1,
+                "fillOpacity": 8,
+                "showPoints": "never"
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi",
+              "sort": "desc"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "sum by (kind, outcome) (rate(floodgate_mails_total[1m])) or on () vector(0)",
+              "legendFormat": "{{kind}} {{outcome}}"
+            }
+          ]
+        },
+        {
+          "id": 8,
+          "title": "Outages of the mail servers",
+          "description": "1: the mails of this stream wait. `transactional`: also, no one can log in by mail.",
+          "type": "timeseries",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 12,
+            "y": 24,
+            "w": 12,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "custom": {
+                "lineWidth": 1,
+                "fillOpacity": 8,
+                "showPoints": "never"
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi",
+              "sort": "desc"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max by (stream) (floodgate_mail_server_down) or on () vector(0)",
+              "legendFormat": "{{stream}}"
+            }
+          ]
+        },
+        {
+          "id": 9,
+          "title": "Mails that have not left",
+          "description": "`orders` is near 0, apart from buyers without an address. Reminders wait until their sale is near.",
+          "type": "timeseries",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 0,
+            "y": 32,
+            "w": 12,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "short",
+              "custom": {
+                "lineWidth": 1,
+                "fillOpacity": 8,
+                "showPoints": "never"
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi",
+              "sort": "desc"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max by (queue) (floodgate_mails_waiting) or on () vector(0)",
+              "legendFormat": "{{queue}}"
+            },
+            {
+              "refId": "B",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max(floodgate_mails_without_address) or on () vector(0)",
+              "legendFormat": "orders without an address"
+            },
+            {
+              "refId": "C",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max(floodgate_reminders_dropped) or on () vector(0)",
+              "legendFormat": "dropped reminders"
+            }
+          ]
+        },
+        {
+          "id": 10,
+          "title": "Oldest waiting mail about an order",
+          "description": "A few seconds. Mails that wait for a buyer's address or mailbox do not count.",
+          "type": "timeseries",
+          "datasource": {
+            "type": "prometheus",
+            "uid": "${datasource}"
+          },
+          "gridPos": {
+            "x": 12,
+            "y": 32,
+            "w": 12,
+            "h": 8
+          },
+          "fieldConfig": {
+            "defaults": {
+              "unit": "s",
+              "custom": {
+                "lineWidth": 1,
+                "fillOpacity": 8,
+                "showPoints": "never",
+                "thresholdsStyle": {
+                  "mode": "dashed"
+                }
+              },
+              "thresholds": {
+                "mode": "absolute",
+                "steps": [
+                  {
+                    "color": "green",
+                    "value": null
+                  },
+                  {
+                    "color": "red",
+                    "value": 900
+                  }
+                ]
+              }
+            },
+            "overrides": []
+          },
+          "options": {
+            "legend": {
+              "displayMode": "list",
+              "placement": "bottom"
+            },
+            "tooltip": {
+              "mode": "multi",
+              "sort": "desc"
+            }
+          },
+          "targets": [
+            {
+              "refId": "A",
+              "datasource": {
+                "type": "prometheus",
+                "uid": "${datasource}"
+              },
+              "expr": "max(floodgate_mail_oldest_seconds) or on () vector(0)",
+              "legendFormat": "oldest"
+            }
+          ]
+        },
+        {
+          "id": 11,
           "title": "Work for partners and merchants",
           "description": "Each falls to 0 by itself while the other side answers.",
           "type": "timeseries",
@@ -1401,7 +1627,7 @@ data:
           },
           "gridPos": {
             "x": 0,
-            "y": 24,
+            "y": 40,
             "w": 12,
             "h": 8
           },
@@ -1457,7 +1683,7 @@ data:
           ]
         },
         {
-          "id": 8,
+          "id": 12,
           "title": "Oldest waiting order of a partner",
           "description": "It waits for its codes, or the partner refuses its callback.",
           "type": "timeseries",
@@ -1467,7 +1693,7 @@ data:
           },
           "gridPos": {
             "x": 12,
-            "y": 24,
+            "y": 40,
             "w": 12,
             "h": 8
           },
@@ -1521,7 +1747,7 @@ data:
           ]
         },
         {
-          "id": 9,
+          "id": 13,
           "title": "Oldest event that a webhook refuses",
           "description": "An event is tried for three days.",
           "type": "timeseries",
@@ -1531,7 +1757,7 @@ data:
           },
           "gridPos": {
             "x": 0,
-            "y": 32,
+            "y": 48,
             "w": 12,
             "h": 8
           },
@@ -1585,7 +1811,7 @@ data:
           ]
         },
         {
-          "id": 10,
+          "id": 14,
           "title": "Oldest incomplete export",
           "description": "Time since a merchant asked for the file.",
           "type": "timeseries",
@@ -1595,7 +1821,7 @@ data:
           },
           "gridPos": {
             "x": 12,
-            "y": 32,
+            "y": 48,
             "w": 12,
             "h": 8
           },
@@ -1649,7 +1875,7 @@ data:
           ]
         },
         {
-          "id": 11,
+          "id": 15,
           "title": "Draws of raffles that wait for the beacon",
           "description": "Time since the beacon's round was due.",
           "type": "timeseries",
@@ -1659,7 +1885,7 @@ data:
           },
           "gridPos": {
             "x": 0,
-            "y": 40,
+            "y": 56,
             "w": 12,
             "h": 8
           },
@@ -5864,6 +6090,9 @@ spec:
         type: Exact
         value: /v1/login
     - path:
+        type: PathPrefix
+        value: /v1/login/staff
+    - path:
         type: Exact
         value: /v1/me
     - path:
@@ -6364,6 +6593,39 @@ spec:
       labels:
         namespace: floodgate
         severity: warn
+    - alert: MailServerDown
+      annotations:
+        runbook: docs/runbooks/mail-server-down.md
+        summary: the mail server takes no {{ $labels.stream }} mails
+      expr: |
+        max by (stream) (floodgate_mail_server_down) == 1
+      for: 1m
+      labels:
+        namespace: floodgate
+        severity: page
+    - alert: MailsWait
+      annotations:
+        runbook: docs/runbooks/mails-wait.md
+        summary: a mail about an order has waited {{ $value | humanizeDuration }}
+      expr: |
+        max(floodgate_mail_oldest_seconds) > 900 unless max(floodgate_mail_server_down{stream="transactional"}) == 1
+      for: 5m
+      labels:
+        namespace: floodgate
+        role: effect
+        severity: warn
+    - alert: RemindersDropped
+      annotations:
+        runbook: docs/runbooks/reminders-dropped.md
+        summary: 'reminders that did not leave before their sale opened: {{ $value
+          }}'
+      expr: |
+        max(floodgate_reminders_dropped) > 0
+      for: 1m
+      labels:
+        namespace: floodgate
+        role: effect
+        severity: ticket
     - alert: PartnerWaits
       annotations:
         runbook: docs/runbooks/partner-waits.md

@@ -1,4 +1,4 @@
-# sources 7819f6ed8ea3b9f06f0e722b0bf1c53563f26329582b17f08b04da647906cef3, rendered 2c122f7962888e520e7cb2ab09b7b2586e930329b0b6ed32a46e9745e7b8f566, Kustomize v5.5.0
+# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered 1d8abf5afbac4e57d7adfe293db36cfd2fda37fbdf11cd13a4206f1c1b72fc25, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2274,6 +2274,9 @@ spec:
     - path:
         type: Exact
         value: /v1/login
+    - path:
+        type: PathPrefix
+        value: /v1/login/staff
     - path:
         type: Exact
         value: /v1/me

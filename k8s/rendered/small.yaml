@@ -1,4 +1,4 @@
-# sources 7819f6ed8ea3b9f06f0e722b0bf1c53563f26329582b17f08b04da647906cef3, rendered 801468359998fcd539f524a83cdae42eaf3856073a733953faecab80143ee56b, Kustomize v5.5.0
+# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered 801468359998fcd539f524a83cdae42eaf3856073a733953faecab80143ee56b, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# sources 7819f6ed8ea3b9f06f0e722b0bf1c53563f26329582b17f08b04da647906cef3, rendered d08b5582ab8b8f0915a5f65168940b582fa07db6ff11106d1d6770b917be2c97, Kustomize v5.5.0
+# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered 78dcc974e2024b90945d1e889c9c222b802f4eeb3f7da24b8b4379d00c907b23, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -2274,6 +2274,9 @@ spec:
     - path:
         type: Exact
         value: /v1/login
+    - path:
+        type: PathPrefix
+        value: /v1/login/staff
     - path:
         type: Exact
         value: /v1/me

@@ -2,7 +2,11 @@ import { describe, expect, it } from '@jest/globals';
 import path from 'node:path';
 import { files, findAll, isTest, type SourceFile } from './source.js';
 
-const scripts = files('apps/**/*.lua');
+const luaFiles = files('apps/**/*.lua');
+/** A file that a script includes is no script itself. */
+const scripts = luaFiles.filter(
+  (file) => !luaFiles.some(({ text }) => text.includes(`\n-- include ${path.basename(file.path)}\n`)),
+);
 const production = files('apps/*/src/**/*.ts').filter((file) => !isTest(file));
 
 describe.each(scripts.map((script) => [script.path, script] as const))('%s', (name, script) => {

@@ -1,15 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page, Request } from 'playwright-core';
-import { aSale, hour, startGateway, testConfig } from '../../apps/gateway/src/testing/gateway.fixture.js';
-import { FakeClient } from '../../apps/gateway/src/testing/fake.client.js';
-import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { Api, expectStatus } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
-import { startIdentityProvider } from '../support/identity-provider.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { serveShopPage, watchGateway } from '../support/shop-page.js';
 import { listOnly, logIn } from '../support/storefront.js';
@@ -131,63 +126,5 @@ describe('promise: the pages are small, and fit into any shop', () => {
     }
     const [order] = expectStatus(200, await api.admin('merchant', 'GET', `/sales/${sale.id}/orders`)).items;
     expect(order.state).toBe('ORDERED');
-  });
-
-  it("buyers log in at the shop's identity provider, with OpenID Connect and PKCE, and only one of their tabs renews the login", async () => {
-    const provider = await startIdentityProvider('storefront', 'auth0|ann');
-    const client = new FakeClient()
-      .on('list-published', () => ({ sales: [], next: null }))
-      .on('list-orders', () => ({ ok: true, value: { items: [], nextCursor: null } }));
-    const config = {
-      LOGIN_ISSUER: provider.issuer,
-      LOGIN_CLIENT_ID: 'storefront',
-      JWKS_URL: provider.keysUrl,
-      JWT_ISSUER: provider.issuer,
-      JWT_AUDIENCE: 'storefront',
-      JWT_DEFAULT_ROLE: 'buyer',
-      DEV_LOGIN: 'false',
-      STOREFRONT_DIR: path.join(repositoryRoot(), 'dist/storefront'),
-    };
-    const gateway = await startGateway(client, testConfig(config));
-    try {
-      gateway.clock.see(Date.now());
-      await gateway.app.listen(0, '127.0.0.1');
-      const url = (await gateway.app.getUrl()).replace('[::1]', '127.0.0.1');
-      await withBrowser({}, async (browser) => {
-        const context = await browser.newContext({ locale: 'en-GB' });
-        const page = await context.newPage();
-        // The provider knows only the storefront's own address, but the buyer returns to the sale.
-        const sale = aSale({ state: 'APPROVED', opensAtMs: Date.now() + hour / 2 });
-        gateway.catalogue.approved(sale);
-        await page.goto(`${url}/sale/${sale.saleId}`);
-        const asked = page.waitForRequest(/\/authorize/);
-        await page.getByRole('button', { name: 'Log in' }).click();
-        expect(new URL((await asked).url()).searchParams.get('redirect_uri')).toBe(`${url}/`);
-        await page.getByRole('button', { name: 'Log out Ann' }).click();
-        expect(page.url()).toBe(`${url}/sale/${sale.saleId}`);
-
-        await page.goto(`${url}/#/orders`);
-        await page.getByRole('button', { name: 'Log in' }).click();
-        await page.getByRole('button', { name: 'Log out Ann' }).waitFor();
-        await page.getByText('No orders yet').waitFor();
-        expect(page.url()).toBe(`${url}/#/orders`);
-
-        // Without a script that could begin to renew the login, and be interrupted.
-        await page.goto(`${url}/favicon.svg`);
-        await page.evaluate(() => {
-          const key = Object.keys(localStorage).find((name) => name.startsWith('floodgate login'))!;
-          const expiresAtMs = Date.now() + 30_000;
-          localStorage.setItem(key, JSON.stringify({ ...JSON.parse(localStorage.getItem(key)!), expiresAtMs }));
-        });
-        const tabs = [page, await context.newPage(), await context.newPage()];
-        await Promise.all(tabs.map((tab) => tab.goto(`${url}/?tab#/orders`)));
-        await Promise.all(tabs.map((tab) => tab.getByText('No orders yet').waitFor()));
-        expect(provider.renewals).toBe(1);
-      });
-      expect(client.bodies('list-orders')[0]!.accountId).toBe('auth0|ann');
-    } finally {
-      await gateway.close();
-      provider.close();
-    }
   });
 });

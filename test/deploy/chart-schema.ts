@@ -87,7 +87,7 @@ const valuesOf = (settingsByService: Record<string, string[]>): z.ZodObject =>
     }),
     host,
     trustedProxies: networks,
-    staff: z.strictObject({ host, networks }),
+    staff: z.strictObject({ operators: z.array(matching(/^[^\s@,]+@[^\s@,]+$/)), host, networks }),
     existingSecret: text.min(1),
     generateKeys: z.boolean(),
     ...settingsOf(Object.values(settingsByService).flat()),

@@ -104,6 +104,8 @@ describe('the values of the chart', () => {
     ['a tag in the repository', 'image.repository=registry.example.com/floodgate:1', 'repository'],
     ['a host for staff without networks', 'staff.host=staff.example.com', 'need each other'],
     ['one host for all', 'staff.host=shop.example.com,staff.networks={10.0.0.0/8}', 'must differ'],
+    ['an operator that is no address', 'staff.operators={ann}', 'operators'],
+    ['operators without mail', 'mail.enabled=false', 'staff.operators needs mail'],
     ['a part of an identity provider', 'oidc.issuer=https://id.example.com', 'need each other'],
     ['no payment provider', 'stripe.enabled=false', 'no payment provider'],
     ['more replicas than the maximum', 'autoscaling.enabled=true,services.seckill.replicas=9', 'seckill.maxReplicas'],
@@ -123,9 +125,8 @@ describe('the values of the chart', () => {
   });
 
   it('can turn off mail, the ingress, the network policies and the generated keys', () => {
-    const manifests = minimalWith(
-      'mail.enabled=false,ingress.enabled=false,networkPolicy.enabled=false,generateKeys=false',
-    );
+    const off = 'mail.enabled=false,ingress.enabled=false,networkPolicy.enabled=false,generateKeys=false';
+    const manifests = template(['--values', exampleFile('minimal'), '--set', off, '--set-json', 'staff.operators=[]']);
     expect(ofKind(manifests, 'Ingress', 'NetworkPolicy', 'Secret')).toEqual([]);
     expect(JSON.stringify(manifests)).not.toMatch(/SMTP_URL|MAIL_FROM|MAIL_LOGIN|OUTBOUND_PORTS|floodgate-keys/);
   });

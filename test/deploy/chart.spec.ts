@@ -84,6 +84,11 @@ describe('the chart', () => {
     });
   });
 
+  it('lets the first operators log in by mail, and is without that login if none is named', () => {
+    const operators = chartExamples.map((example) => [example, settingsOf(example, 'gateway')['STAFF_OPERATORS']]);
+    expect(Object.fromEntries(operators)).toEqual({ 'chart-minimal': 'ann@example.com', 'chart-full': undefined });
+  });
+
   it("gives a service's own setting only to that service", () => {
     expect(chartServices.filter((service) => settingsOf('chart-full', service)['LOG_LEVEL'])).toEqual(['order']);
   });
@@ -92,7 +97,7 @@ describe('the chart', () => {
 describe('the first installation in docs/operate/helm.md', () => {
   const commands = commandsOf(scriptsOf('docs/operate/helm.md')['Install']![0]!);
 
-  it('needs three commands, and the five values of the minimal example', () => {
+  it('needs three commands, and the six values of the minimal example', () => {
     expect(commands).toHaveLength(3);
     const { args } = commands.at(-1)!;
     const values = args.filter((_arg, index) => args[index - 1] === '--set');
@@ -102,7 +107,7 @@ describe('the first installation in docs/operate/helm.md', () => {
       return Object.entries(value).flatMap(([key, inner]) => pairsOf(inner, name ? `${name}.${key}` : key));
     };
     expect(values).toEqual(pairsOf(parse(readFileSync(exampleFile('minimal'), 'utf8')), ''));
-    expect(values).toHaveLength(5);
+    expect(values).toHaveLength(6);
   });
 
   it('creates exactly the entries of the Secret that the pods mount', () => {

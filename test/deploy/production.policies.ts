@@ -76,7 +76,7 @@ export const productionPolicies: Record<string, Policy> = {
         .filter((path) => leads(partners, path) && routeOf(path) === shop)
         .map((path) => `the partners: ${path}`),
       ...publicPaths
-        .filter((path) => path.startsWith('/v1/admin') && !leads(operators, path))
+        .filter((path) => /^\/v1\/(?:admin|login\/staff)\//.test(path) && !leads(operators, path))
         .map((path) => `the operators: ${path}`),
       ...(guarded ? [] : ['the operators can be reached from anywhere']),
       ...(limited ? [] : ['no limit at the edge']),

@@ -26,11 +26,12 @@ const optional = [
   'CONSOLE_HOST',
   'LOGIN_SCOPE',
   'MAIL_LOGIN_SECRET_FILE',
+  'STAFF_OPERATORS',
 ];
 
-/** Tokens are checked with our own secret or with the keys of an identity provider. */
+/** Tokens are checked with our own secret, with the keys of an identity provider, or with the staff list. */
 const isReplaced = (name: string, env: Manifest[]): boolean =>
-  name === 'JWT_SECRET_FILE' && env.some((one) => one.name === 'JWKS_URL');
+  name === 'JWT_SECRET_FILE' && env.some((one) => ['JWKS_URL', 'STAFF_OPERATORS'].includes(one.name));
 
 /** Mistakes that are generated from the manifests: each removes one part. */
 export const removals = (all: Manifest[]): Mistake[] => [
@@ -72,7 +73,7 @@ export const removals = (all: Manifest[]): Mistake[] => [
       },
     }) =>
       matches
-        .filter(({ path }: Manifest) => name === 'gateway' || path.value === '/v1/admin')
+        .filter(({ path }: Manifest) => name === 'gateway' || ['/v1/admin', '/v1/login/staff'].includes(path.value))
         .map(({ path }: Manifest): Mistake => [
           `the route ${name} without ${path.value}`,
           edge,

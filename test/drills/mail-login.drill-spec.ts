@@ -7,6 +7,7 @@ import { Api, expectStatus } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
 import { takePicture } from '../support/picture.js';
+import { startLockOut } from '../support/lock-out.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 import { buttonOf, shows } from '../support/storefront.js';
 
@@ -14,7 +15,7 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
   let platform: Platform;
   let api: Api;
   beforeAll(async () => {
-    const gateway = { NODE_ENV: 'production', DEV_LOGIN: 'false', LOG_LEVEL: 'debug' };
+    const gateway = { NODE_ENV: 'production', DEV_LOGIN: 'false', STAFF_MAIL_LOGIN: 'false', LOG_LEVEL: 'debug' };
     const serviceEnv = () => Promise.resolve({ gateway, notification: { LOG_LEVEL: 'debug' } });
     platform = await startPlatform({ mailbox: true, serviceEnv });
     api = new Api(platform.run);
@@ -53,7 +54,6 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
       await page.keyboard.press('Enter');
       const code = await codeFor(email);
       await page.getByLabel('Login code').fill(` ${code.slice(0, 3)} ${code.slice(3)} `);
-      await page.keyboard.press('Enter');
       await page.getByTitle(email).waitFor();
       await buttonOf(page, 'Buy Lamp').click();
       await shows(page, 'Reserved for you.');
@@ -115,4 +115,60 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
     const minutes = (performance.now() - startedMs) / 60_000;
     expect((await mailsTo()).length - before - 1).toBeLessThanOrEqual(5 + minutes);
   }, 240_000);
+
+  it('2,000 buyers behind one address log in within ten minutes, and so does one whom 20 clients try to lock out', async () => {
+    // One machine solves the puzzles of 2,000 phones. login-limits.spec.ts shows that their real ones stay easy.
+    expectStatus(200, await api.admin('operator', 'PUT', '/switches/challenge.tries-easiest', { value: 2 }));
+    expectStatus(200, await api.admin('operator', 'PUT', '/switches/challenge.tries-hardest', { value: 64 }));
+    const carrier = '203.0.113.9';
+    const email = 'vic@shop.example';
+    // Half of the attackers are the buyer's neighbours.
+    const attack = startLockOut(
+      email,
+      Array.from({ length: 20 }, (_, at) => clientAt(at < 10 ? carrier : `198.51.100.${at}`)),
+    );
+    try {
+      await eventually(() => expect(attack.refusals()).toBeGreaterThan(40), { timeoutMs: 60_000 });
+      const startedMs = performance.now();
+      await Promise.all([crowdLogsIn(2_000, carrier), logsInByLink(email, carrier)]);
+      expect(performance.now() - startedMs).toBeLessThan(600_000);
+    } finally {
+      await attack.stop();
+    }
+  }, 720_000);
+
+  async function crowdLogsIn(count: number, carrier: string): Promise<void> {
+    let next = 0;
+    const buyers = Array.from({ length: 40 }, async () => {
+      while (next < count) {
+        const client = clientAt(carrier);
+        const email = `buyer${next++}@shop.example`;
+        expect(await client.request('/v1/login')).toMatchObject({ ok: true });
+        const pending = await requestLoginCode(client, { email });
+        if (!pending.ok) throw new Error(pending.detail);
+        expect(await logInWithCode(client, pending.value, await codeFor(email))).toMatchObject({ ok: true });
+      }
+    });
+    await Promise.all(buyers);
+  }
+
+  /** The buyer gets no code, and opens the link in the newest mail after a scanner has opened it. */
+  async function logsInByLink(email: string, carrier: string): Promise<void> {
+    const refused = await requestLoginCode(clientAt(carrier), { email });
+    expect(refused).toMatchObject({ code: 'RATE_LIMITED', hasLink: true });
+    await eventually(async () => expect(await mailsTo(email)).toHaveLength(8));
+    const [link] = /^http\S+$/m.exec((await mailsTo(email))[0]!.text)!;
+    const browser = await startBrowser();
+    try {
+      const scanner = await browser.newPage({ locale: 'en-GB' });
+      await scanner.goto(link);
+      await shows(scanner, `Log in as ${email}?`);
+      const page = await browser.newPage({ locale: 'en-GB', extraHTTPHeaders: { 'x-forwarded-for': carrier } });
+      await page.goto(link);
+      await buttonOf(page, 'Log in').click();
+      await page.getByTitle(email).waitFor();
+    } finally {
+      await browser.close();
+    }
+  }
 });

@@ -128,9 +128,8 @@ describe('promise: a shop with only a mail server and a payment provider can sel
       await page.getByLabel('Email address').fill(buyer);
       await button('Send code').click();
       const [code = ''] = /\b\d{6,}\b/.exec((await mailAbout(/login code/, 'code')).text) ?? [];
-      await page.getByLabel('Login code').fill(code);
       await takePicture(page, 'real-shop-1-code');
-      await page.keyboard.press('Enter');
+      await page.getByLabel('Login code').fill(code);
       await button('Cancel reminder').waitFor();
       await look('2-reminder');
       const [link = ''] = /http\S+\/sale\/\S+/.exec((await mailAbout(/^Opening soon/, 'reminder')).text) ?? [];

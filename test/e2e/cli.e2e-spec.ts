@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { commands } from '../../apps/cli/src/commands.js';
 import { failedRefund } from '../support/admin-operations.js';
 import { apiKeyCases } from '../support/api-key.cases.js';
+import { staffCases } from '../support/staff.cases.js';
 import { Api, expectStatus } from '../support/api.js';
 import { floodgate, type CliOptions, type CliRun } from '../support/cli.js';
 import { pictureCases } from '../support/picture.cases.js';
@@ -14,6 +15,7 @@ import { codeFileCases } from '../support/code-file.cases.js';
 import { deadLetterCases } from '../support/dead-letter.cases.js';
 import { eventCases } from '../support/event.cases.js';
 import { lineCases } from '../support/line.cases.js';
+import { mailCases } from '../support/mail.cases.js';
 import { orderCases } from '../support/order.cases.js';
 import { raffleCases } from '../support/raffle.cases.js';
 import { recordCases } from '../support/records.cases.js';
@@ -73,8 +75,10 @@ const cases: Record<string, () => Promise<void>> = {
   ...pictureCases(() => ({ api, dir, ended })),
   ...lineCases(() => ({ api, ended })),
   ...orderCases(() => ({ api, dir, ended })),
+  ...mailCases(() => ({ api, sql, ended })),
   ...eventCases(() => ({ api, ended })),
   ...apiKeyCases(() => ({ ended })),
+  ...staffCases(() => ({ dir, ended })),
   ...deadLetterCases(() => ({ stories, sql, ended })),
   // Complete rehearsals take long. rehearsal.drill-spec.ts has them.
   rehearse: async () => {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { Redis } from 'ioredis';
-import { Api, type ApiAnswer } from '../support/api.js';
+import { Api, type ApiAnswer, type Buyer } from '../support/api.js';
 import { eventually } from '../support/eventually.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 
@@ -27,22 +27,11 @@ describe('promise: a sale in several lanes works like one with a single lane', (
 
   it('sells every unit exactly once, including the last one, whichever lane a buyer is in', async () => {
     const sale = await api.armedSale([{ quota: units }], { limits: { perAccount: 1 } });
-    const items = [{ itemId: sale.items[0]!.id, quantity: 1 }];
     expect(await lanesOf(sale.id)).toBe(4);
-    /** Reserves like a client: repeats the request with the same key if the answer is OVERLOADED. */
-    const buy = async (): Promise<ApiAnswer> => {
-      const [buyer, key] = [api.buyer(), randomUUID()];
-      const entryToken = await buyer.entryToken(sale.id);
-      return eventually(async () => {
-        const answer = await buyer.reserve(sale.id, items, { key, entryToken });
-        expect(answer.status).not.toBe(503);
-        return answer;
-      });
-    };
     const told: ApiAnswer[] = [];
     await Promise.all(
       Array.from({ length: 50 }, async () => {
-        for (let turn = 0; turn < 10; turn++) told.push(await buy());
+        for (let turn = 0; turn < 10; turn++) told.push(await buy(api.buyer(), sale.id, sale.items[0]!.id));
       }),
     );
     const won = told.filter(({ status }) => status === 202);
@@ -63,6 +52,25 @@ describe('promise: a sale in several lanes works like one with a single lane', (
         items: [{ quota: units, available: 0, held: units, redisAvailable: 0 }],
       }),
     );
+  });
+
+  it('gives one pair to 100 accounts of one mailbox that race for a shoe in eight sizes with a limit of one', async () => {
+    const sizes = Array.from({ length: 8 }, (_, at) => [{ name: 'Size', value: String(39 + at) }]);
+    const sale = await api.armedSale(
+      sizes.map((options) => ({ quota: units, product: 'Runner', options, productLimit: 1 })),
+    );
+    expect(await lanesOf(sale.id)).toBe(4);
+    const names = ['annlee', 'Ann.Lee', 'a.n.n.lee', 'ANNLEE'];
+    const accounts = Array.from(
+      { length: 100 },
+      (_, at) => `${names[at % 4]}+${at}@${at % 3 ? 'gmail' : 'googlemail'}.com`,
+    );
+    const race = (accountIds: string[]): Promise<ApiAnswer[]> =>
+      Promise.all(accountIds.map((accountId, at) => buy(api.buyer(accountId), sale.id, sale.items[at % 8]!.id)));
+    const results = (await race(accounts)).map(({ status, body }) => (status === 202 ? 'won' : String(body.code)));
+    expect(results.toSorted()).toEqual([...Array.from({ length: 99 }, () => 'LIMIT_REACHED'), 'won']);
+    expect(await race(['annlea@gmail.com', 'ann.lee@shop.example'])).toMatchObject([{ status: 202 }, { status: 202 }]);
+    await eventually(async () => expect(await api.audit(sale.id)).toMatchObject({ verdict: 'clean' }));
   });
 
   it('removes units from the sale in one request, although no single lane has so many', async () => {
@@ -87,3 +95,14 @@ describe('promise: a sale in several lanes works like one with a single lane', (
     );
   });
 });
+
+/** Reserves one unit like a client: repeats the request with the same key if the answer is OVERLOADED. */
+async function buy(buyer: Buyer, saleId: string, itemId: string): Promise<ApiAnswer> {
+  const key = randomUUID();
+  const entryToken = await buyer.entryToken(saleId);
+  return eventually(async () => {
+    const answer = await buyer.reserve(saleId, [{ itemId, quantity: 1 }], { key, entryToken });
+    expect(answer.status).not.toBe(503);
+    return answer;
+  });
+}

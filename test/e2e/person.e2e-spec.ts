@@ -114,6 +114,7 @@ describe('promise: a person who has used every feature can be exported and erase
       'orders.orders',
       'orders.wish',
       'promotion.audit_log',
+      'promotion.ended_login',
     ]);
     expect(await dump()).toEqual([]);
     expect(await markedAnswers(person.exportId)).toEqual([]);
@@ -161,7 +162,10 @@ describe('promise: a person who has used every feature can be exported and erase
       expect(actions.filter((action: string) => action === 'report-payment')).toHaveLength(2);
     });
     expect(await markedAnswers(await person.exportOrders())).toEqual([]);
-    expect(expectStatus(200, await erase(person.otherSpelling))).toMatchObject({ kept: [], underPseudonym: [] });
+    expect(expectStatus(200, await erase(person.otherSpelling))).toMatchObject({
+      kept: [],
+      underPseudonym: [{ place: 'promotion.ended_login' }],
+    });
     expect(await dump()).toEqual([]);
   });
 });

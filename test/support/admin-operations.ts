@@ -4,8 +4,10 @@ import type pg from 'pg';
 import { expectStatus, nextPoll, type Api } from './api.js';
 import { certificateOf, untilArchived } from './archived-sale.js';
 import { apiKeyOperations } from './api-key-operations.js';
+import { staffOperations } from './staff-operations.js';
 import { deadLetterOperations } from './dead-letter-operations.js';
 import { draftOperations, move, some, type AdminOperation, type Stage } from './draft-operations.js';
+import { mailOperations } from './mail-operations.js';
 import { orderOperations } from './order-operations.js';
 import { partnerOperations } from './partner-operations.js';
 import { raffleOperations } from './raffle-operations.js';
@@ -18,10 +20,12 @@ export const accountOf = (role: AdminOperation['role']): string => account[role]
 export const adminOperations: Record<string, AdminOperation> = {
   ...draftOperations,
   ...orderOperations,
+  ...mailOperations,
   ...deadLetterOperations,
   ...webhookOperations,
   ...partnerOperations,
   ...apiKeyOperations,
+  ...staffOperations,
   ...raffleOperations,
   approveSale: {
     role: 'approver',
@@ -228,6 +232,14 @@ export const adminOperations: Record<string, AdminOperation> = {
       return 'scalper';
     },
     entry: { action: 'unblock', before: some({ accountId: 'scalper', reason: 'sells on' }), after: null },
+  },
+  endLogins: {
+    role: 'operator',
+    act: async ({ api }) => {
+      expectStatus(204, await api.admin('operator', 'POST', '/persons/lost-phone/logins/end', { reason: 'called' }));
+      return 'lost-phone';
+    },
+    entry: { action: 'end-logins', reason: 'called', before: null, after: null },
   },
   erasePerson: {
     role: 'operator',

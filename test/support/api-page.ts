@@ -47,7 +47,9 @@ const features: Readonly<Record<string, RegExp>> = {
   'Voucher codes': /\/(codes|code-pool)\b|\/code-shortages$/,
   'Events, webhooks and keys': /^\/v1\/admin\/(events|webhooks|keys)/,
   'Sales partners': /\/partners/,
+  'Staff list and its logins': /^\/v1\/(admin|login)\/staff/,
   'Block list and personal data': /^\/v1\/admin\/(block-list|persons)/,
+  'Mails to buyers': /^\/v1\/admin\/(mail-preview|test-mails|.*\/mails)/,
   'Audits and reports':
     /^\/v1\/admin\/(audit-log|settlements|sale-totals|sales\/.*\/(audit|reconciliation|export|purge|report|result))/,
   'Queues and dead letters': /^\/v1\/admin\/(queues|dead-letter|sagas)/,

@@ -1,97 +1,108 @@
-import { createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer, type IncomingMessage } from 'node:http';
+import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { text } from 'node:stream/consumers';
-import { exportJWK, generateKeyPair, SignJWT } from 'jose';
+import { jest } from '@jest/globals';
+import { exportJWK, generateKeyPair } from 'jose';
+import { Provider, type Configuration } from 'oidc-provider';
 
-export interface IdentityProvider {
-  readonly issuer: string;
-  readonly keysUrl: string;
-  /** How many requests to renew a login came. */
-  readonly renewals: number;
-  close(): void;
+export interface Person {
+  readonly sub: string;
+  readonly name: string;
+  readonly roles?: string[];
 }
 
-/** Starts an OpenID Connect provider at which one person is always logged in. It requires PKCE, and accepts each code and each refresh token once. */
-export async function startIdentityProvider(clientId: string, subject: string): Promise<IdentityProvider> {
-  const { publicKey, privateKey } = await generateKeyPair('ES256');
-  const key = { ...(await exportJWK(publicKey)), kid: 'k1', alg: 'ES256', use: 'sig' };
-  const challenges = new Map<string, string>();
-  const refreshTokens = new Set<string>();
-  let renewals = 0;
-  let issuer = '';
-  const sign = (claims: object): Promise<string> =>
-    new SignJWT({ ...claims })
-      .setProtectedHeader({ alg: 'ES256', kid: 'k1' })
-      .setIssuer(issuer)
-      .setAudience(clientId)
-      .setSubject(subject)
-      .setIssuedAt()
-      .setExpirationTime('10m')
-      .sign(privateKey);
+const loginPath = '/interaction/';
+const lifeSeconds = 600;
 
-  async function answer(request: IncomingMessage): Promise<object | URL> {
-    const { pathname, searchParams: query } = new URL(request.url ?? '/', issuer);
-    switch (pathname) {
-      case '/.well-known/openid-configuration':
-        return {
-          issuer,
-          authorization_endpoint: `${issuer}/authorize`,
-          token_endpoint: `${issuer}/token`,
-          jwks_uri: `${issuer}/keys`,
-        };
-      case '/keys':
-        return { keys: [key] };
-      case '/authorize': {
-        const back = new URL(query.get('redirect_uri')!);
-        const code = randomUUID();
-        if (query.get('client_id') === clientId && query.get('code_challenge_method') === 'S256')
-          challenges.set(code, query.get('code_challenge')!);
-        back.searchParams.set('code', code);
-        back.searchParams.set('state', query.get('state')!);
-        return back;
-      }
-      case '/token': {
-        const form = new URLSearchParams(await text(request));
-        const isRenewal = form.get('grant_type') === 'refresh_token';
-        if (isRenewal) renewals++;
-        const challenge = challenges.get(form.get('code') ?? '');
-        challenges.delete(form.get('code') ?? '');
-        const verifier = form.get('code_verifier') ?? '';
-        const isGranted = isRenewal
-          ? refreshTokens.delete(form.get('refresh_token') ?? '')
-          : challenge === createHash('sha256').update(verifier).digest('base64url');
-        if (!isGranted) return { error: 'invalid_grant' };
-        const refresh_token = randomUUID();
-        refreshTokens.add(refresh_token);
-        const [access_token, id_token] = await Promise.all([sign({}), sign({ name: 'Ann' })]);
-        return { access_token, id_token, refresh_token, token_type: 'Bearer', expires_in: 600 };
-      }
-      default:
-        return { error: 'not_found' };
-    }
+/**
+ * An OpenID Connect provider on loopback, from the package `oidc-provider`. It requires PKCE and a registered address to return to, and
+ * accepts each code and each refresh token once.
+ */
+export class IdentityProvider {
+  /** Who logs in when the provider asks. A browser that is logged in there is not asked. */
+  person: Person = { sub: 'nobody', name: 'Nobody' };
+  /** Only the provider itself can read an opaque access token. */
+  accessTokens: 'jwt' | 'opaque' = 'jwt';
+  /** How many requests to renew a login came. */
+  renewals = 0;
+  readonly issuer: string;
+  readonly keysUrl: string;
+  private readonly known = new Map<string, Person>();
+
+  private constructor(private readonly server: Server) {
+    this.issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    this.keysUrl = `${this.issuer}/jwks`;
   }
 
-  const server = createServer((request, response) => {
-    void answer(request).then((result) => {
-      if (result instanceof URL) return response.writeHead(302, { location: result.href }).end();
-      const headers = { 'content-type': 'application/json', 'access-control-allow-origin': '*' };
-      return response.writeHead('error' in result ? 400 : 200, headers).end(JSON.stringify(result));
+  /** The provider answers only after {@link register}, because a gateway needs the issuer before it has an address of its own. */
+  static async start(): Promise<IdentityProvider> {
+    const server = createServer().listen(0, '127.0.0.1');
+    await once(server, 'listening');
+    return new IdentityProvider(server);
+  }
+
+  /** Registers the only client, which is public. @param pages the addresses to which a login may return */
+  async register(clientId: string, pages: string[]): Promise<void> {
+    const { privateKey } = await generateKeyPair('RS256', { extractable: true });
+    // The package warns that it keeps its data only in memory.
+    const warn = jest.spyOn(console, 'warn').mockImplementation(() => undefined);
+    const provider = new Provider(this.issuer, {
+      ...this.configuration(clientId),
+      jwks: { keys: [await exportJWK(privateKey)] },
+      clients: [
+        {
+          client_id: clientId,
+          redirect_uris: pages,
+          token_endpoint_auth_method: 'none',
+          grant_types: ['authorization_code', 'refresh_token'],
+        },
+      ],
     });
-  });
-  server.listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  return {
-    issuer,
-    keysUrl: `${issuer}/keys`,
-    get renewals() {
-      return renewals;
-    },
-    close: () => {
-      server.close();
-      server.closeAllConnections();
-    },
-  };
+    warn.mockRestore();
+    provider.use(async (context, next) => {
+      if (context.path.startsWith(loginPath)) {
+        const result = await this.logIn(provider, clientId);
+        return context.redirect(await provider.interactionResult(context.req, context.res, result));
+      }
+      await next();
+      if (context['oidc']?.params?.['grant_type'] === 'refresh_token') this.renewals++;
+    });
+    const answer = provider.callback();
+    this.server.on('request', (request, response) => void answer(request, response));
+  }
+
+  close(): void {
+    this.server.close();
+    this.server.closeAllConnections();
+  }
+
+  /** In place of the provider's pages: the person logs in, and agrees to everything. */
+  private async logIn(provider: Provider, clientId: string) {
+    const accountId = this.person.sub;
+    this.known.set(accountId, this.person);
+    const grant = new provider.Grant({ accountId, clientId });
+    grant.addOIDCScope('openid');
+    return { login: { accountId }, consent: { grantId: await grant.save() } };
+  }
+
+  private configuration(audience: string): Configuration {
+    const kinds = ['AccessToken', 'Grant', 'IdToken', 'Interaction', 'RefreshToken', 'Session'];
+    return {
+      ttl: Object.fromEntries(kinds.map((kind) => [kind, lifeSeconds])),
+      cookies: { keys: ['cookie-key-of-the-tests'] },
+      claims: { openid: ['sub', 'name', 'roles'] },
+      findAccount: (_, accountId) => ({ accountId, claims: () => ({ ...this.known.get(accountId)! }) }),
+      clientBasedCORS: (_, origin, client) => client.redirectUris!.some((page) => new URL(page).origin === origin),
+      // By default, only a login with `prompt=consent` gets a refresh token, and the pages do not send that.
+      issueRefreshToken: () => true,
+      features: {
+        devInteractions: { enabled: false },
+        resourceIndicators: {
+          defaultResource: () => (this.accessTokens === 'jwt' ? 'urn:floodgate' : undefined),
+          useGrantedResource: () => true,
+          getResourceServerInfo: () => ({ scope: '', audience, accessTokenFormat: 'jwt' }),
+        },
+      },
+    };
+  }
 }

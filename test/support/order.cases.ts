@@ -86,6 +86,10 @@ export const orderCases = (
     const { out } = await ended(0, `person explain somebody-else --sale ${saleId}`, support);
     expect(out).toMatch(/no order in this sale[^]*Item 1 was sold out/);
   },
+  'person end-logins': async () => {
+    const { out } = await stage().ended(0, 'person end-logins phone-owner --reason called');
+    expect(out).toBe('phone-owner is logged out everywhere\n');
+  },
   'person reset-unpaid': async () => {
     const { api, ended } = stage();
     const { buyer, saleId, reservationId } = await abandoned(api);

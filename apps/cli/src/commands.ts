@@ -12,6 +12,7 @@ import { eventCommands } from './events/event.commands.js';
 import { webhookCommands } from './events/webhook.commands.js';
 import { inventoryCommands } from './inventory/inventory.commands.js';
 import { lineCommands } from './line/line.commands.js';
+import { mailCommands } from './mails/mail.commands.js';
 import { orderExportCommands } from './orders/export.commands.js';
 import { orderCommands } from './orders/order.commands.js';
 import { shipCommands } from './orders/ship.commands.js';
@@ -29,6 +30,8 @@ import { saleCommands } from './sale/sale.commands.js';
 import { steerCommands } from './sale/steer.commands.js';
 import { providerCheckCommands } from './settlement/provider-check.commands.js';
 import { settlementCommands } from './settlement/settlement.commands.js';
+import { loginCommands } from './staff/login.commands.js';
+import { staffCommands } from './staff/staff.commands.js';
 import { switchCommands } from './switches/switch.commands.js';
 import { tailCommands } from './tail/tail.commands.js';
 import { tokenCommands } from './tokens/token.commands.js';
@@ -59,9 +62,12 @@ export const commands: readonly Command[] = [
   ...orderCommands,
   ...orderExportCommands,
   ...shipCommands,
+  ...mailCommands,
   ...eventCommands,
   ...webhookCommands,
   ...apiKeyCommands,
+  ...loginCommands,
+  ...staffCommands,
   ...tokenCommands,
   ...refundCommands,
   ...personCommands,
@@ -84,10 +90,12 @@ export const groups: Readonly<Record<string, string>> = {
   codes: 'the redemption codes of vouchers',
   inventory: 'the real stock behind the sales',
   orders: 'find, deliver and export orders, refund and cancel them',
+  mails: 'the mails to buyers: their outcome, a preview and a test',
   refunds: 'refunds that did not reach the buyer',
   person: 'the data of one person',
   webhooks: "the merchants' servers that get events",
   keys: "the keys of merchants' tills and servers",
+  staff: 'the staff and merchants who log in by mail',
   channels: 'the channels that get alerts and summaries of sales',
   switches: 'feature flags and limits that change while the platform runs',
 };

@@ -1,5 +1,6 @@
-import { createInterface } from 'node:readline/promises';
+import { createInterface, type Interface } from 'node:readline/promises';
 import { loadCliConfig } from './config.js';
+import { Failure } from './failure.js';
 import { runCli } from './run-cli.js';
 
 const stop = new AbortController();
@@ -10,14 +11,30 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
   stop.abort();
 });
 
+/** One reader for all prompts, because a pipe may deliver several lines at once. */
+let input: { reader: Interface; lines: AsyncIterator<string> } | undefined;
+
 process.exitCode = await runCli(process.argv.slice(2), {
   config: loadCliConfig(),
   out: (text) => void process.stdout.write(text),
   err: (text) => void process.stderr.write(text),
   columns: process.stdout.isTTY ? process.stdout.columns : null,
   ask: process.stdin.isTTY && process.stderr.isTTY ? ask : null,
+  prompt,
   stop: stop.signal,
 });
+input?.reader.close();
+
+async function prompt(question: string): Promise<string | null> {
+  if (!input) {
+    const reader = createInterface({ input: process.stdin, terminal: false, signal: stop.signal });
+    input = { reader, lines: reader[Symbol.asyncIterator]() };
+  }
+  process.stderr.write(question);
+  const line = await input.lines.next();
+  if (stop.signal.aborted) throw new Failure('interrupted', 'stopped');
+  return line.done ? null : line.value;
+}
 
 async function ask(question: string): Promise<boolean> {
   const terminal = createInterface({ input: process.stdin, output: process.stderr });

@@ -44,11 +44,11 @@ describe('the command line', () => {
       expect([exit, err]).toEqual([0, '']);
       for (const text of [row.about, ...(row.details ?? [])])
         expect(out.replaceAll(/\s+/g, ' ')).toContain(text.replaceAll('\n', ' '));
-      if (!row.offline) expect(out).toContain(`Needs the role ${row.role}.`);
+      if (!row.offline && !row.withoutToken) expect(out).toContain(`Needs the role ${row.role}.`);
     },
   );
 
-  it.each(commands.filter((row) => !row.offline).map(({ name }) => name))(
+  it.each(commands.filter((row) => !row.offline && !row.withoutToken).map(({ name }) => name))(
     '%s without an address is a usage error',
     async (name) => {
       const { exit, out, err } = await run(`${words(name)} --yes`);

@@ -1,11 +1,12 @@
-import type { Command, Result, Screen } from './command/command.js';
+import type { Command, Result, Screen, Session } from './command/command.js';
 import { readCommandLine, type Invocation } from './command/program.js';
 import type { CliConfig } from './config.js';
 import { exitCodes, type Ending } from './exit-codes.js';
 import { Failure, usageFailure } from './failure.js';
-import { readConnection } from './gateway/connection.js';
+import { readConnection, readGatewayUrl } from './gateway/connection.js';
 import { Gateway } from './gateway/gateway.client.js';
 import { jsonText, plainText } from './output/plain-text.js';
+import { SavedLogins } from './staff/saved-logins.js';
 
 /** Input, output and settings of a run. */
 export interface Environment {
@@ -16,6 +17,8 @@ export interface Environment {
   readonly columns: number | null;
   /** Asks a yes-or-no question. Null without a terminal. */
   readonly ask: ((question: string) => Promise<boolean>) | null;
+  /** Absent: there is no input. */
+  readonly prompt?: Session['prompt'];
   readonly stop: AbortSignal;
 }
 
@@ -51,9 +54,21 @@ export async function runCommand(argv: readonly string[], environment: Environme
 async function run({ command, args, options }: Invocation, environment: Environment): Promise<Result> {
   const isConfirmed = options['yes'] === true || options['dryRun'] === true;
   if (command.confirm && !isConfirmed) await confirm(command.confirm(args), environment);
-  const gateway = command.offline ? noGateway : await connect(command, args, options, environment);
+  const gateway =
+    command.offline || command.withoutToken
+      ? (unused('gateway') as Gateway)
+      : await connect(command, args, options, environment);
+  const session = command.withoutToken ? sessionOf(options, environment) : (unused('session') as Session);
   const screen: Screen = { print: environment.out, columns: environment.columns };
-  return command.run({ args, options, gateway, json: options['json'] === true, stop: environment.stop, screen });
+  return command.run({
+    args,
+    options,
+    gateway,
+    session,
+    json: options['json'] === true,
+    stop: environment.stop,
+    screen,
+  });
 }
 
 async function connect(
@@ -65,6 +80,13 @@ async function connect(
   const gateway = new Gateway(readConnection(options, config), (options['timeout'] as number) * 1_000, stop);
   return role === 'merchant' ? gateway.asMerchantOf(args[0] ?? '') : gateway;
 }
+
+const sessionOf = (options: Invocation['options'], { config, prompt }: Environment): Session => ({
+  url: readGatewayUrl(options, config),
+  timeoutMs: (options['timeout'] as number) * 1_000,
+  logins: new SavedLogins(config.loginsFile),
+  prompt: prompt ?? (() => Promise.resolve(null)),
+});
 
 async function confirm(question: string, { ask }: Environment): Promise<void> {
   if (!ask) throw usageFailure(`${plainText(question)} Nobody is there to ask: add --yes`);
@@ -85,9 +107,13 @@ function printFailure(error: unknown, json: boolean, { err }: Environment): Endi
   return ending;
 }
 
-/** The client for `offline` commands. A call is a bug. */
-const noGateway = new Proxy({} as Gateway, {
-  get: (_, name) => {
-    throw new Error(`an offline command asks the gateway for ${String(name)}`);
-  },
-});
+/** Stands for what a command has declared that it does not need. Using it is a bug. */
+const unused = (what: string): object =>
+  new Proxy(
+    {},
+    {
+      get: (_, name) => {
+        throw new Error(`this command has no ${what}, but asks it for ${String(name)}`);
+      },
+    },
+  );

@@ -40,6 +40,12 @@ export const areas: readonly Area[] = [
     load: () => import('./shop/shop.page.js'),
   },
   {
+    path: 'mails',
+    needs: 'previewMail',
+    title: { en: 'Emails', 'zh-CN': '邮件' },
+    load: () => import('./mails/mails.page.js'),
+  },
+  {
     path: 'keys',
     needs: 'createApiKey',
     title: { en: 'API keys', 'zh-CN': 'API 密钥' },

@@ -1,7 +1,9 @@
-import { finishReturnedLogin } from '@floodgate/pages';
+import { chosenLanguage, finishLinkLogin, finishReturnedLogin } from '@floodgate/pages';
 import { render } from 'preact';
 import { Console } from './frame/console.js';
 import { logins } from './frame/login.js';
 
 await finishReturnedLogin(logins);
-render(<Console />, document.getElementById('app')!);
+const app = document.getElementById('app')!;
+await finishLinkLogin(logins, app, chosenLanguage());
+render(<Console />, app);

@@ -35,6 +35,10 @@ import { EntryTokens } from './entry/entry-token.js';
 import { Gates } from './entry/gates.js';
 import { ApiKeyController } from './identity/api-keys/api-key.controller.js';
 import { ApiKeyVerifier } from './identity/api-keys/api-key.verifier.js';
+import { StaffListController } from './identity/staff/staff-list.controller.js';
+import { StaffLoginController } from './entry/mail-login/staff-login.controller.js';
+import { StaffLogins } from './identity/staff/staff-logins.js';
+import { VirtualBuyers } from './identity/virtual-buyers.js';
 import { StaffHosts } from './identity/console-host.js';
 import { Callers } from './identity/callers.js';
 import { IdentityKeys } from './identity/identity-keys.js';
@@ -66,10 +70,14 @@ import { OrderCodesController } from './admin/codes/order-codes.controller.js';
 import { UnsoldCodesController } from './admin/codes/unsold-codes.controller.js';
 import { gatewayConfigToken, type GatewayConfig } from './config.js';
 import { LoginController } from './identity/login.controller.js';
+import { LoginFlow } from './entry/mail-login/login-flow.js';
 import { LoginLimits } from './entry/mail-login/login-limits.js';
 import { LoginPuzzles } from './entry/mail-login/login-puzzles.js';
+import { LoginSecrets } from './entry/mail-login/login-secrets.js';
 import { MailLoginController } from './entry/mail-login/mail-login.controller.js';
 import { MailLoginTokens } from './identity/mail-login.tokens.js';
+import { EndedLogins } from './identity/logout/ended-logins.js';
+import { LogoutController } from './entry/logout.controller.js';
 import { MeController } from './identity/me.controller.js';
 import { DevLoginController } from './identity/dev-login.controller.js';
 import { HealthController } from './server/health.controller.js';
@@ -139,6 +147,7 @@ const controllers = [
   LoginController,
   MailLoginController,
   MeController,
+  LogoutController,
   StatusController,
   OrderController,
   RecipientController,
@@ -156,6 +165,8 @@ const controllers = [
   ParcelController,
   BlockListController,
   ApiKeyController,
+  StaffListController,
+  StaffLoginController,
   WaitingLinesController,
   LiveController,
   PersonController,
@@ -175,6 +186,7 @@ const controllers = [
 const providers = [
   Services,
   MailAddresses,
+  LoginFlow,
   LoginLimits,
   LoginPuzzles,
   Uploads,
@@ -209,6 +221,8 @@ const providers = [
   SolutionCheck,
   ServedRoutes,
   ApiKeyVerifier,
+  StaffLogins,
+  VirtualBuyers,
   Callers,
   StaffHosts,
   Admission,
@@ -247,7 +261,8 @@ const providers = [
  * services.
  */
 export function gatewayModule(config: GatewayConfig): Type {
-  const mailLogin = config.MAIL_LOGIN_SECRET ? new MailLoginTokens(config.MAIL_LOGIN_SECRET) : null;
+  const endedLogins = new EndedLogins();
+  const mailLogin = config.MAIL_LOGIN_SECRET ? new MailLoginTokens(config.MAIL_LOGIN_SECRET, endedLogins) : null;
   @Module({
     controllers: config.DEV_LOGIN ? [...controllers, DevLoginController] : controllers,
     providers: [
@@ -265,12 +280,15 @@ export function gatewayModule(config: GatewayConfig): Type {
             keySet,
             rules: tokenRules(config),
             mailLogin,
+            endedLogins,
             seeMail: (accountId, mail) => addresses.see(accountId, mail),
           }),
         inject: [IdentityKeys, MailAddresses],
       },
+      { provide: EndedLogins, useValue: endedLogins },
       { provide: MailLoginTokens, useValue: mailLogin },
       { provide: EntryTokens, useFactory: () => new EntryTokens(config.ENTRY_TOKEN_SECRET) },
+      { provide: LoginSecrets, useFactory: () => new LoginSecrets(config.ENTRY_TOKEN_SECRET) },
       { provide: Challenges, useFactory: () => new Challenges(config.ENTRY_TOKEN_SECRET) },
       { provide: Receipts, useFactory: () => new Receipts(config.RECEIPT_SECRET) },
       {

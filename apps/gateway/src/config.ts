@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import { accountOfMail } from '@floodgate/contracts';
 import {
   brokerConfig,
   commonConfig,
@@ -32,8 +33,17 @@ const networks = settingList.superRefine((list, context) => {
     context.addIssue({ code: 'custom', message: (error as Error).message });
   }
 });
+const staffAddress = z.string().transform((text, context) => {
+  const address = accountOfMail(text);
+  if (address !== null) return address;
+  context.addIssue({ code: 'custom', message: 'must be mail addresses, such as ann@shop.example' });
+  return z.NEVER;
+});
 /** The proxies of a developer's machine. */
 const loopback = ['127.0.0.0/8', '::1'];
+
+const hasStaffMailLogin = (config: { STAFF_MAIL_LOGIN?: boolean | undefined; STAFF_OPERATORS?: string[] }): boolean =>
+  config.STAFF_MAIL_LOGIN ?? Boolean(config.STAFF_OPERATORS?.length);
 
 export const configSchema = z
   .object({
@@ -42,8 +52,8 @@ export const configSchema = z
     PORT: z.coerce.number().int().min(0).max(65535),
     ...brokerConfig,
     /**
-     * The secret of bearer tokens that are signed with HS256. Two during a rotation. This setting or `JWKS_URL` is
-     * required.
+     * The secret of bearer tokens that are signed with HS256. Two during a rotation. This setting, `JWKS_URL` or
+     * `STAFF_OPERATORS` is required.
      */
     JWT_SECRET: secretPair.optional(),
     /**
@@ -102,6 +112,17 @@ export const configSchema = z
      * valid for 30 days, and removing a secret logs out the buyers who got theirs with it.
      */
     MAIL_LOGIN_SECRET: secretPair.optional(),
+    /**
+     * The mail addresses of the first operators, with commas between. They log in by mail, and add all other staff and
+     * merchants to the staff list. The console cannot remove them. Set it after all services are updated.
+     */
+    STAFF_OPERATORS: settingList.pipe(z.array(staffAddress)).default([]),
+    /**
+     * Lets the addresses of the staff list log in by mail. The notification service needs `SMTP_URL`. It is independent
+     * of the buyers' login. While it is off, the tokens of these logins are refused.
+     * @default on if `STAFF_OPERATORS` is set
+     */
+    STAFF_MAIL_LOGIN: z.stringbool().optional(),
     /** The memory for uploaded pictures. If it is full, those that were not asked for the longest are loaded again when needed. */
     PICTURE_MEMORY_MB: z.coerce.number().int().min(8).max(65_536).default(128),
     /**
@@ -155,8 +176,8 @@ export const configSchema = z
     const refuse = (name: string, message: string): void => {
       context.addIssue({ code: 'custom', path: [name], message });
     };
-    if (!config.JWT_SECRET && !config.JWKS_URL)
-      refuse('JWT_SECRET', 'JWT_SECRET or JWKS_URL is needed, or staff could not log in');
+    if (!config.JWT_SECRET && !config.JWKS_URL && !hasStaffMailLogin(config))
+      refuse('JWT_SECRET', 'JWT_SECRET, JWKS_URL or STAFF_OPERATORS is needed, or staff could not log in');
     if (config.DEV_LOGIN && !config.JWT_SECRET) refuse('DEV_LOGIN', 'needs a JWT_SECRET to sign with');
     if ((config.LOGIN_ISSUER === undefined) !== (config.LOGIN_CLIENT_ID === undefined))
       refuse('LOGIN_ISSUER', 'LOGIN_ISSUER and LOGIN_CLIENT_ID need each other');
@@ -175,6 +196,7 @@ export const configSchema = z
   .transform(({ TRUSTED_PROXIES, JWT_SECRET, ...config }) => ({
     ...config,
     JWT_SECRET: JWT_SECRET ?? [],
+    STAFF_MAIL_LOGIN: hasStaffMailLogin(config),
     TRUSTED_PROXIES: TRUSTED_PROXIES ?? (config.NODE_ENV === 'production' ? [] : loopback),
   }));
 

@@ -33,6 +33,8 @@ const timeoutsMs: Partial<Record<RequestName, number>> = {
   'store-picture': 15_000,
   'save-channel': 10_000,
   'test-channel': 20_000,
+  'preview-mail': 5_000,
+  'send-test-mail': 20_000,
   'save-partner': 10_000,
   'save-webhook': 10_000,
   'test-webhook': 15_000,

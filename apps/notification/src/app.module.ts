@@ -5,12 +5,21 @@ import { AlertIntake } from './alerts/alert.intake.js';
 import { DeliveryController } from './alerts/delivery.controller.js';
 import { Runbooks } from './alerts/runbooks.js';
 import { WatchdogJob } from './alerts/watchdog.job.js';
-import { BulkSender } from './channels/bulk-sender.js';
 import { Channel } from './channels/channel.js';
 import { LogChannel } from './channels/log.channel.js';
 import { MailChannel } from './channels/mail.channel.js';
 import { Mailer } from './channels/mailer.js';
+import { MailComposer } from './compose/mail.composer.js';
+import { RecipientClient } from './compose/recipient.client.js';
+import { ShopClient } from './compose/shop.client.js';
+import { BulkCeiling } from './channels/smtp/bulk-ceiling.js';
+import { OutageStore } from './channels/smtp/outage.store.js';
 import { mailOptions, type Config } from './config.js';
+import { BulkJob } from './delivery/bulk.job.js';
+import { ListMailer } from './delivery/list.mailer.js';
+import { MailBacklogJob } from './delivery/mail-backlog.job.js';
+import { MailCheckController } from './delivery/mail-check.controller.js';
+import { MailDispatcher } from './delivery/mail.dispatcher.js';
 import { DigestJob } from './digest/digest.job.js';
 import { DigestStore } from './digest/digest.store.js';
 import { FiguresClient } from './digest/figures.client.js';
@@ -33,13 +42,16 @@ import { Reminder1775000066500 } from './migrations/1775000066500-reminder.migra
 import { Translation1775000066700 } from './migrations/1775000066700-translation.migration.js';
 import { RaffleMail1775000068300 } from './migrations/1775000068300-raffle-mail.migration.js';
 import { RewordedSale1776000076102 } from './migrations/1776000076102-reworded-sale.migration.js';
+import { ReminderPerson1777000077103 } from './migrations/1777000077103-reminder-person.migration.js';
+import { LoginLink1777000077500 } from './migrations/1777000077500-login-link.migration.js';
+import { MailDelivery1778000078100 } from './migrations/1778000078100-mail-delivery.migration.js';
+import { StaffMails1778000078300 } from './migrations/1778000078300-staff-mails.migration.js';
 import { MovedSaleJob } from './moved/moved-sale.job.js';
 import { MovedSaleStore } from './moved/moved-sale.store.js';
 import { RaffleMailQueue } from './raffle/raffle-mail.queue.js';
 import { RaffleMailer } from './raffle/raffle.mailer.js';
 import { TellEntrantsConsumer } from './raffle/tell-entrants.consumer.js';
 import { ReminderController } from './remind/reminder.controller.js';
-import { ReminderJob } from './remind/reminder.job.js';
 import { ReminderMailer } from './remind/reminder.mailer.js';
 import { ReminderQueue } from './remind/reminder.queue.js';
 import { ReminderStore } from './remind/reminder.store.js';
@@ -48,6 +60,12 @@ import { NoteSaleConsumer } from './sale/note-sale.consumer.js';
 import { OfferClient } from './sale/offer.client.js';
 import { SaleStore } from './sale/sale.store.js';
 import { Settings } from './settings.js';
+import { BuyerMailController } from './staff-mails/buyer-mail.controller.js';
+import { BuyerMailbox } from './staff-mails/buyer-mailbox.js';
+import { BuyerMails } from './staff-mails/buyer-mails.js';
+import { SaleMailStore } from './staff-mails/sale-mail.store.js';
+import { SampleMailController } from './staff-mails/sample-mail.controller.js';
+import { TestMailStore } from './staff-mails/test-mail.store.js';
 import { ChannelCheck } from './team/channel.check.js';
 import { ChannelController } from './team/channel.controller.js';
 import { ChannelEntity } from './team/channel.entity.js';
@@ -61,6 +79,8 @@ import { ContactStore } from './tell-buyer/contact.store.js';
 import { DeliverJob } from './tell-buyer/deliver.job.js';
 import { LetterWriter } from './tell-buyer/letter.writer.js';
 import { LineNews } from './tell-buyer/line-news.js';
+import { MailHistoryStore } from './tell-buyer/mail-history.store.js';
+import { MessageMailer } from './tell-buyer/message.mailer.js';
 import { ConfirmWithdrawalConsumer } from './buyer-withdrawal/confirm-withdrawal.consumer.js';
 import { TellBuyerConsumer } from './tell-buyer/tell-buyer.consumer.js';
 
@@ -86,6 +106,10 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
     Translation1775000066700,
     RaffleMail1775000068300,
     RewordedSale1776000076102,
+    ReminderPerson1777000077103,
+    LoginLink1777000077500,
+    MailDelivery1778000078100,
+    StaffMails1778000078300,
   ],
   applicationName: 'notification',
 };
@@ -98,6 +122,9 @@ const controllers = [
   ContactController,
   LoginCodeController,
   ReminderController,
+  MailCheckController,
+  BuyerMailController,
+  SampleMailController,
   NoteSaleConsumer,
   ForgetSaleConsumer,
   ChannelController,
@@ -106,24 +133,37 @@ const controllers = [
 
 /** The providers that need no setting. */
 const providers = [
-  BulkSender,
+  BulkCeiling,
+  BulkJob,
+  BuyerMailbox,
+  BuyerMails,
   BuyerMessageStore,
   ContactStore,
   DeliverJob,
   LetterWriter,
   LineNews,
+  ListMailer,
   LoginCodeStore,
   LoginMails,
+  MailBacklogJob,
+  MailComposer,
+  MailDispatcher,
+  MailHistoryStore,
+  MessageMailer,
   MovedSaleJob,
   MovedSaleStore,
   OfferClient,
+  OutageStore,
   RaffleMailer,
   RaffleMailQueue,
-  ReminderJob,
+  RecipientClient,
   ReminderMailer,
   ReminderQueue,
   ReminderStore,
   SaleStore,
+  SaleMailStore,
+  TestMailStore,
+  ShopClient,
   ChannelStore,
   TeamMessageStore,
   ChannelCheck,
@@ -158,7 +198,11 @@ function settings(config: Partial<Config>): Provider[] {
     buyerChannel(config.BUYER_MAIL),
     { provide: Settings, useValue: new Settings(config) },
     { provide: Runbooks, useValue: new Runbooks(config.RUNBOOK_LINK ?? null) },
-    { provide: Mailer, useValue: new Mailer(mailOptions(config)) },
+    {
+      provide: Mailer,
+      useFactory: (outages: OutageStore, ceiling: BulkCeiling) => new Mailer(mailOptions(config), outages, ceiling),
+      inject: [OutageStore, BulkCeiling],
+    },
     // In production, the URLs that operators save must be on the public internet. In development, they may also be on this machine.
     {
       provide: OutboundClient,
@@ -173,5 +217,9 @@ function settings(config: Partial<Config>): Provider[] {
 /** Buyers get their messages by mail if `BUYER_MAIL` is set. Otherwise the messages are written to the log. */
 function buyerChannel(template: string | undefined): Provider {
   if (template === undefined) return { provide: Channel, useClass: LogChannel };
-  return { provide: Channel, useFactory: (mailer: Mailer) => new MailChannel(mailer, template), inject: [Mailer] };
+  return {
+    provide: Channel,
+    useFactory: (mailer: Mailer, composer: MailComposer) => new MailChannel(mailer, template, composer),
+    inject: [Mailer, MailComposer],
+  };
 }

@@ -9,18 +9,22 @@ import {
   withOtherFaults,
 } from '@floodgate/platform';
 import { buyerLanguages } from '@floodgate/client';
+import { anyMailAddress, isMailAddress, parseMailAddress } from '@floodgate/contracts';
 import { z } from 'zod';
-import type { MailOptions, Sender } from './channels/mailer.js';
+import type { MailOptions } from './channels/smtp/smtp-client.js';
+import type { Sender } from './channels/smtp/smtp-message.js';
 import { isTimeZone } from './tell-buyer/letter.js';
 
 const sender = z.string().transform((text, context): Sender => {
-  const [, name = '', address = text] = /^([^<>]*)<([^<>]*)>$/.exec(text) ?? [];
-  // The host may be a name of the company's own network, without a dot.
-  const isSender = z.email({ pattern: z.regexes.html5Email }).safeParse(address).success && !/[\r\n]/.test(name);
-  if (isSender) return { name: name.trim().replace(/^"(.*)"$/, '$1'), address };
+  const [, name = '', given = text] = /^([^<>]*)<([^<>]*)>$/.exec(text) ?? [];
+  const address = parseMailAddress(given, anyMailAddress);
+  if (address !== null && !/[\r\n]/.test(name)) return { name: name.trim().replace(/^"(.*)"$/, '$1'), address };
   context.addIssue({ code: 'custom', message: 'must be an address, or Name <address>' });
   return z.NEVER;
 });
+
+const isBuyerMail = (text: string): boolean =>
+  text === '{mail}' || text === '{accountId}' || (text.includes('{accountId}') && isMailAddress(text, anyMailAddress));
 
 export const configSchema = z
   .object({
@@ -71,6 +75,22 @@ export const configSchema = z
      */
     SMTP_CONNECTIONS: z.coerce.number().int().min(1).max(100).default(5),
     /**
+     * A second mail server, for bulk mails: reminders, results of raffles, and news to a waiting line. It gets its own `SMTP_CONNECTIONS`.
+     * @default `SMTP_URL`
+     */
+    BULK_SMTP_URL: serverUrl('smtp', 'smtps').optional(),
+    /**
+     * The most bulk mails in any hour, for all instances together. Choose less than the provider's quota, so that logins and orders keep
+     * the rest. It also lowers `REMINDERS_PER_SECOND`.
+     * @default no limit
+     */
+    BULK_MAILS_PER_HOUR: z.coerce.number().int().min(1).max(1_000_000_000).optional(),
+    /**
+     * The most bulk mails in any 24 hours, for all instances together.
+     * @default no limit
+     */
+    BULK_MAILS_PER_DAY: z.coerce.number().int().min(1).max(1_000_000_000).optional(),
+    /**
      * Where a buyer's mail goes. `{mail}`: to the address in the buyer's tokens (`JWT_MAIL_CLAIM`); the mail waits
      * until a token has one. `{accountId}`: to the account id if that is a mail address, and otherwise to the log. The
      * login by mail needs one of these two. `{accountId}@relay.example`:
@@ -80,23 +100,22 @@ export const configSchema = z
      */
     BUYER_MAIL: z
       .string()
-      .regex(
-        /^(?:\{mail\}|\{accountId\}|[^\s@,;:<>"]*\{accountId\}[^\s@,;:<>"]*@[A-Za-z0-9.-]+)$/,
-        'must be {mail}, {accountId}, or a mailbox with {accountId} in it',
-      )
+      .refine(isBuyerMail, 'must be {mail}, {accountId}, or a mailbox with {accountId} in it')
       .optional(),
     /** The language of messages to buyers who have chosen none. */
     BUYER_LANGUAGE: z.enum(buyerLanguages()).default('en'),
     /** The IANA time zone of messages to buyers who have chosen none, such as `Europe/Berlin`. */
     BUYER_TIME_ZONE: z.string().refine(isTimeZone, 'must be an IANA time zone, such as Europe/Berlin').default('UTC'),
     /**
-     * The page on which buyers pay and see their codes. For the storefront: `https://shop.example/#/orders`.
-     * `{orderId}` and `{saleId}` in it are replaced. Without it, messages say that the order is in the shop.
+     * The page on which buyers pay and see their codes. For the storefront: `https://shop.example/#/orders`, to which mails add
+     * the order. `{orderId}` and `{saleId}` in it are replaced. Without it, messages say that the order is in the shop.
      */
     ORDER_LINK: z.url({ protocol: /^https?$/ }).optional(),
     /**
      * The gateway's address for buyers, such as `https://shop.example.com`. With it and `BUYER_MAIL`, buyers can ask for
      * reminders, and entrants of a raffle who have not won get their results by mail. The link that stops a reminder leads here.
+     * So does the link in a login mail. Without that link, strangers can keep a buyer from logging in. Mails load uploaded logos and
+     * pictures from here.
      */
     PUBLIC_URL: z.url({ protocol: /^https?$/ }).optional(),
     /**
@@ -106,8 +125,8 @@ export const configSchema = z
     REMINDER_LINK: z.url({ protocol: /^https?$/ }).optional(),
     /**
      * The pace of reminders, for all instances and sales together. Choose less than the mail server takes: the pace decides how
-     * early a long list begins, and a list that is behind leaves as fast as possible. Reminders use half of `SMTP_CONNECTIONS`, and at
-     * least one. The mails to entrants of a raffle who have not won leave at the same pace, for each raffle.
+     * early a long list begins, and a list that is behind leaves as fast as possible. On a shared server, reminders use half of
+     * `SMTP_CONNECTIONS`, and at least one. The mails to entrants of a raffle who have not won leave at the same pace, for each raffle.
      * @default `10`
      */
     REMINDERS_PER_SECOND: z.coerce.number().min(0.1).max(10_000).optional(),
@@ -126,6 +145,8 @@ export const configSchema = z
       fault('SMTP_URL', 'SMTP_URL and MAIL_FROM go together');
     if (config.BUYER_MAIL !== undefined && config.SMTP_URL === undefined)
       fault('BUYER_MAIL', 'mail to buyers needs SMTP_URL');
+    if (config.BULK_SMTP_URL !== undefined && config.SMTP_URL === undefined)
+      fault('BULK_SMTP_URL', 'a second mail server needs SMTP_URL');
   }, withOtherFaults);
 export type Config = z.infer<typeof configSchema>;
 
@@ -133,6 +154,7 @@ export const readConfig = (): Config => loadConfig(configSchema);
 
 export const mailOptions = ({
   SMTP_URL,
+  BULK_SMTP_URL,
   MAIL_FROM,
   SMTP_CONNECTIONS = 5,
   NODE_ENV,
@@ -141,6 +163,7 @@ export const mailOptions = ({
     ? null
     : {
         smtpUrl: SMTP_URL,
+        bulkSmtpUrl: BULK_SMTP_URL,
         from: MAIL_FROM,
         requireTls: NODE_ENV === 'production',
         connections: SMTP_CONNECTIONS,

@@ -17,8 +17,17 @@ export class Settings {
   readonly mailsLogins = this.needsAddresses || this.config.BUYER_MAIL === '{accountId}';
   /** The name of the sender of mails; may be empty. */
   readonly shopName = this.config.MAIL_FROM?.name ?? '';
+  /** Null if the platform has no mail server. */
+  readonly senderAddress = this.config.MAIL_FROM?.address ?? null;
+  /** The gateway's address for buyers, without a slash at its end. */
+  readonly gatewayUrl = gatewayUrlOf(this.config);
   /** Null if the platform sends no reminders. */
   readonly reminders = reminderSettings(this.config);
+  /** Null: no limit. */
+  readonly bulkCeiling = {
+    perHour: this.config.BULK_MAILS_PER_HOUR ?? null,
+    perDay: this.config.BULK_MAILS_PER_DAY ?? null,
+  };
   /** For buyers who have chosen no language or no time zone. */
   readonly reader: MessageSettingsView = {
     language: this.config.BUYER_LANGUAGE ?? 'en',
@@ -26,9 +35,16 @@ export class Settings {
   };
 }
 
-function reminderSettings({ BUYER_MAIL, PUBLIC_URL, REMINDER_LINK, REMINDERS_PER_SECOND = 10 }: Partial<Config>) {
-  if (BUYER_MAIL === undefined || PUBLIC_URL === undefined) return null;
-  const gatewayUrl = new URL(PUBLIC_URL).href.replace(/\/$/, '');
+function gatewayUrlOf({ PUBLIC_URL }: Partial<Config>): string | null {
+  return PUBLIC_URL === undefined ? null : new URL(PUBLIC_URL).href.replace(/\/$/, '');
+}
+
+function reminderSettings(config: Partial<Config>) {
+  const { BUYER_MAIL, REMINDER_LINK, REMINDERS_PER_SECOND = 10, BULK_MAILS_PER_HOUR = Infinity } = config;
+  const gatewayUrl = gatewayUrlOf(config);
+  if (BUYER_MAIL === undefined || gatewayUrl === null) return null;
   const saleLink = REMINDER_LINK ?? `${gatewayUrl}/sale/{saleId}`;
-  return { mailbox: BUYER_MAIL, gatewayUrl, saleLink, perSecond: REMINDERS_PER_SECOND };
+  // The ceiling counts whole minutes, so its hour has 61.
+  const perSecond = Math.min(REMINDERS_PER_SECOND, BULK_MAILS_PER_HOUR / (61 * 60));
+  return { mailbox: BUYER_MAIL, gatewayUrl, saleLink, perSecond, perSecondMax: REMINDERS_PER_SECOND };
 }

@@ -20,6 +20,8 @@ import { AbuseStore } from './block-list/abuse.store.js';
 import { BlockListController } from './block-list/block-list.controller.js';
 import { BlockListEntity } from './block-list/block-list.entity.js';
 import { BlockListStore } from './block-list/block-list.store.js';
+import { EndedLoginController } from './block-list/ended-login.controller.js';
+import { EndedLoginStore } from './block-list/ended-login.store.js';
 import type { Config } from './config.js';
 import { Sale1764000000000 } from './migrations/1764000000000-sale.migration.js';
 import { Switch1765000007000 } from './migrations/1765000007000-switch.migration.js';
@@ -52,6 +54,10 @@ import { MoreTerms1773000063001 } from './migrations/1773000063001-more-terms.mi
 import { Picture1774000065001 } from './migrations/1774000065001-picture.migration.js';
 import { PausedByMerchant1775000067601 } from './migrations/1775000067601-paused-by-merchant.migration.js';
 import { AnnounceOffers1776000076103 } from './migrations/1776000076103-announce-offers.migration.js';
+import { PersonRule1777000077101 } from './migrations/1777000077101-person-rule.migration.js';
+import { EndedLogin1777000077401 } from './migrations/1777000077401-ended-login.migration.js';
+import { Staff1777000077600 } from './migrations/1777000077600-staff.migration.js';
+import { TermsText1778000078401 } from './migrations/1778000078401-terms-text.migration.js';
 import { PictureController } from './picture/picture.controller.js';
 import { PictureStore } from './picture/picture.store.js';
 import { UnusedPicturesJob } from './picture/unused-pictures.job.js';
@@ -81,6 +87,10 @@ import { ShopEntity } from './shop/shop.entity.js';
 import { ShopStore } from './shop/shop.store.js';
 import { SaleWords } from './sale/search/sale-words.store.js';
 import { SearchController } from './sale/search/search.controller.js';
+import { StaffListStore } from './staff/staff-list.store.js';
+import { StaffLoginStore } from './staff/staff-login.store.js';
+import { StaffMemberEntity } from './staff/staff-member.entity.js';
+import { StaffController } from './staff/staff.controller.js';
 import { SwitchController } from './switches/switch.controller.js';
 import { SwitchEntity } from './switches/switch.entity.js';
 import { productionToken, SwitchStore } from './switches/switch.store.js';
@@ -95,6 +105,7 @@ const entities = [
   PseudonymEntity,
   SwitchEntity,
   ShopEntity,
+  StaffMemberEntity,
 ];
 const migrations = [
   Sale1764000000000,
@@ -128,6 +139,10 @@ const migrations = [
   Picture1774000065001,
   PausedByMerchant1775000067601,
   AnnounceOffers1776000076103,
+  PersonRule1777000077101,
+  EndedLogin1777000077401,
+  Staff1777000077600,
+  TermsText1778000078401,
 ];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {
@@ -163,11 +178,13 @@ export class AppModule {
         AuditLogController,
         AccountDataController,
         BlockListController,
+        EndedLoginController,
         AudienceController,
         SwitchController,
         ShopController,
         PictureController,
         ApiKeyController,
+        StaffController,
         SearchController,
         CopyController,
         ActivityController,
@@ -190,6 +207,7 @@ export class AppModule {
         LostData,
         ArmJob,
         BlockListStore,
+        EndedLoginStore,
         AbuseStore,
         AudienceMembers,
         SwitchStore,
@@ -197,6 +215,8 @@ export class AppModule {
         PictureStore,
         UnusedPicturesJob,
         ApiKeyStore,
+        StaffListStore,
+        StaffLoginStore,
         SaleWords,
         ...settings(config),
       ],

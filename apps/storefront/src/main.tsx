@@ -1,4 +1,4 @@
-import { finishReturnedLogin } from '@floodgate/pages';
+import { finishLinkLogin, finishReturnedLogin } from '@floodgate/pages';
 import { render } from 'preact';
 import { loginStoreOf } from './login/logins.js';
 import pageCss from './look/page.css?inline';
@@ -6,7 +6,7 @@ import { styles } from './look/styles.js';
 import { Footer } from './pages/shop-frame.js';
 import { Storefront } from './pages/storefront.js';
 import { defineSaleElement } from './sale/sale-element.js';
-import { startLanguage } from './texts/page-language.js';
+import { shownLanguage, startLanguage } from './texts/page-language.js';
 
 /** Reads a setting from index.html. The shop writes it there before it serves the files. */
 const setting = (name: string): string =>
@@ -22,6 +22,9 @@ const payment = new URLSearchParams(location.search).get('pay');
 if (payment) (await import('./pay/pay.page.js')).showPaymentPage(logins.client, payment, Footer);
 else {
   await finishReturnedLogin(logins);
+  const app = document.getElementById('app')!;
+  // A login without a sale began at the buyer's orders.
+  if ((await finishLinkLogin(logins, app, shownLanguage())) && location.pathname === '/') location.replace('#/orders');
   defineSaleElement(gateway);
-  render(<Storefront logins={logins} merchantId={setting('merchant') || undefined} />, document.getElementById('app')!);
+  render(<Storefront logins={logins} merchantId={setting('merchant') || undefined} />, app);
 }

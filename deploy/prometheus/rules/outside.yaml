@@ -1,4 +1,4 @@
-# Payment providers, partners and merchants: whether work with other systems progresses. Each alert has a page in docs/runbooks.
+# Payment providers, mail servers, partners and merchants: whether work with other systems progresses. Each alert has a page in docs/runbooks.
 groups:
   - name: floodgate-outside
     rules:
@@ -33,6 +33,32 @@ groups:
         annotations:
           summary: '{{ $value | humanizePercentage }} of the notices of {{ $labels.provider }} are refused'
           runbook: docs/runbooks/notices-refused.md
+      # A failure that nothing renews counts as an outage for 45 s, so a single one does not page.
+      - alert: MailServerDown
+        expr: |
+          max by (stream) (floodgate_mail_server_down) == 1
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: 'the mail server takes no {{ $labels.stream }} mails'
+          runbook: docs/runbooks/mail-server-down.md
+      # The delay gives the mails of an outage time to leave.
+      - alert: MailsWait
+        expr: |
+          max(floodgate_mail_oldest_seconds) > 900 unless max(floodgate_mail_server_down{stream="transactional"}) == 1
+        for: 5m
+        labels: { severity: warn, role: effect }
+        annotations:
+          summary: 'a mail about an order has waited {{ $value | humanizeDuration }}'
+          runbook: docs/runbooks/mails-wait.md
+      - alert: RemindersDropped
+        expr: |
+          max(floodgate_reminders_dropped) > 0
+        for: 1m
+        labels: { severity: ticket, role: effect }
+        annotations:
+          summary: 'reminders that did not leave before their sale opened: {{ $value }}'
+          runbook: docs/runbooks/reminders-dropped.md
       - alert: PartnerWaits
         expr: |
           max(floodgate_partner_task_oldest_seconds) > 900

@@ -59,6 +59,59 @@ tests:
               summary: '100% of the notices of stripe are refused'
               runbook: docs/runbooks/notices-refused.md
 
+  # The quota is used up for twenty minutes, and the mails leave within three more. The second server fails once.
+  - interval: 15s
+    input_series:
+      - series: 'floodgate_mail_server_down{stream="transactional",instance="a"}'
+        values: '0 1x80 0x40'
+      - series: 'floodgate_mail_server_down{stream="transactional",instance="b"}'
+        values: '0 0 1x80 0x40'
+      - series: 'floodgate_mail_server_down{stream="bulk",instance="a"}'
+        values: '0 0 0 0 1 1 1 0x120'
+      - series: 'floodgate_mail_oldest_seconds'
+        values: '0+15x92 0x30'
+    alert_rule_test:
+      - { alertname: MailServerDown, eval_time: 1m, exp_alerts: [] }
+      - alertname: MailServerDown
+        eval_time: 1m30s
+        exp_alerts:
+          - exp_labels: { severity: page, stream: transactional }
+            exp_annotations:
+              summary: 'the mail server takes no transactional mails'
+              runbook: docs/runbooks/mail-server-down.md
+      - { alertname: MailServerDown, eval_time: 21m, exp_alerts: [] }
+      - { alertname: MailsWait, eval_time: 20m30s, exp_alerts: [] }
+      - { alertname: MailsWait, eval_time: 23m, exp_alerts: [] }
+
+  # A filter rejects one mail again and again. The server for bulk mails is down, and a sale opens after ten minutes.
+  - interval: 1m
+    input_series:
+      - series: 'floodgate_mail_server_down{stream="transactional"}'
+        values: '0x30'
+      - series: 'floodgate_mail_server_down{stream="bulk"}'
+        values: '1x30'
+      - series: 'floodgate_mail_oldest_seconds'
+        values: '0+60x30'
+      - series: 'floodgate_reminders_dropped'
+        values: '0x9 420x20'
+    alert_rule_test:
+      - { alertname: MailsWait, eval_time: 20m, exp_alerts: [] }
+      - alertname: MailsWait
+        eval_time: 21m
+        exp_alerts:
+          - exp_labels: { severity: warn, role: effect }
+            exp_annotations:
+              summary: 'a mail about an order has waited 21m 0s'
+              runbook: docs/runbooks/mails-wait.md
+      - { alertname: RemindersDropped, eval_time: 9m, exp_alerts: [] }
+      - alertname: RemindersDropped
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: { severity: ticket, role: effect }
+            exp_annotations:
+              summary: 'reminders that did not leave before their sale opened: 420'
+              runbook: docs/runbooks/reminders-dropped.md
+
   # A callback and an export do not progress.
   - interval: 1m
     input_series:

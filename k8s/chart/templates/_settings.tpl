@@ -19,6 +19,9 @@ CONSOLE_NETWORKS: {{ join "," .Values.staff.networks | quote }}
 CONSOLE_HOST: localhost
 CONSOLE_NETWORKS: 127.0.0.1,::1
 {{- end }}
+{{- with .Values.staff.operators }}
+STAFF_OPERATORS: {{ join "," . | quote }}
+{{- end }}
 JWT_MAIL_CLAIM: email
 BEACON_URLS: https://api.drand.sh,https://api2.drand.sh,https://drand.cloudflare.com
 {{- if .Values.extraCa.name }}

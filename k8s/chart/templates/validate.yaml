@@ -19,6 +19,9 @@
 {{- if ne (empty .staff.host) (empty .staff.networks) }}
 {{- $problems = append $problems "staff.host and staff.networks need each other: for all networks, choose 0.0.0.0/0 and ::/0" }}
 {{- end }}
+{{- if and .staff.operators (not .mail.enabled) }}
+{{- $problems = append $problems "staff.operators needs mail.enabled: they log in with a code in a mail" }}
+{{- end }}
 {{- if and .host (eq .host (.staff.host | default "localhost")) }}
 {{- $problems = append $problems "staff.host must differ from host" }}
 {{- end }}

@@ -77,6 +77,7 @@ spec:
         - path: { type: PathPrefix, value: /v1/admin }
         - path: { type: PathPrefix, value: /pictures }
         - path: { type: Exact, value: /v1/login }
+        - path: { type: PathPrefix, value: /v1/login/staff }
         - path: { type: Exact, value: /v1/me }
         - path: { type: PathPrefix, value: /v1/sales }
         - path: { type: Exact, value: /v1/time }

@@ -275,6 +275,38 @@ spec:
           annotations:
             summary: "{{ $value | humanizePercentage }} of the notices of {{ $labels.provider }} are refused"
             runbook: docs/runbooks/notices-refused.md
+        - alert: MailServerDown
+          expr: |
+            max by (stream) (floodgate_mail_server_down) == 1
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: page
+          annotations:
+            summary: the mail server takes no {{ $labels.stream }} mails
+            runbook: docs/runbooks/mail-server-down.md
+        - alert: MailsWait
+          expr: |
+            max(floodgate_mail_oldest_seconds) > 900 unless max(floodgate_mail_server_down{stream="transactional"}) == 1
+          for: 5m
+          labels:
+            namespace: floodgate
+            severity: warn
+            role: effect
+          annotations:
+            summary: a mail about an order has waited {{ $value | humanizeDuration }}
+            runbook: docs/runbooks/mails-wait.md
+        - alert: RemindersDropped
+          expr: |
+            max(floodgate_reminders_dropped) > 0
+          for: 1m
+          labels:
+            namespace: floodgate
+            severity: ticket
+            role: effect
+          annotations:
+            summary: "reminders that did not leave before their sale opened: {{ $value }}"
+            runbook: docs/runbooks/reminders-dropped.md
         - alert: PartnerWaits
           expr: |
             max(floodgate_partner_task_oldest_seconds) > 900

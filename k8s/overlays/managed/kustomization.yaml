@@ -1,4 +1,4 @@
-# An environment like ../prod, but its three servers are managed services, buyers get mails and log in by them, and merchants work from every network.
+# An environment like ../prod, but its three servers are managed services, buyers get mails, everybody can log in by mail, and merchants work from every network.
 # Without `tls`, which makes certificates for our own servers.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
@@ -11,6 +11,7 @@ components:
   - ../../components/stripe
   - ../../components/mail
   - ../../components/mail-login
+  - ../../components/staff-login
   - ../../components/beacon
   - ../../components/autoscaling
   - ../../components/pre-scaling

@@ -23,6 +23,8 @@ data:
   mailNetwork: 10.20.4.0/24
   ordersPage: https://shop.example.com/#/orders
   buyerTimeZone: Europe/Berlin
+  # The mail addresses of the first operators, separated by commas. They add all other staff and merchants in the console.
+  staffOperators: ann@example.com
   # The OpenID Connect provider: its issuer as its tokens have it, its keys, and the `aud` of tokens for this platform. Others are refused.
   loginIssuer: https://id.example.com/
   loginKeys: https://id.example.com/keys

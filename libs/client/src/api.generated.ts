@@ -143,6 +143,8 @@ export interface components {
             taxRate?: number;
             quota: number;
             perAccount: number | null;
+            /** @description The limit per person for all variants of the product together. */
+            productLimit?: number;
         };
         SaleStock: {
             id: components["schemas"]["Id"];
@@ -188,6 +190,8 @@ export interface components {
             taxRate?: number;
             quota: number;
             perAccount: number | null;
+            /** @description The limit per person for all variants of the product together. */
+            productLimit?: number;
             /** @description Units that can be reserved now. */
             remaining: number;
             /** @description `remaining` is 0. */
@@ -220,6 +224,8 @@ export interface components {
             kind: "openid-connect" | "name" | "none";
             /** @description True: buyers can also log in with a code in a mail (`requestLoginCode`). */
             mail?: boolean;
+            /** @description True: the addresses of the staff list can log in by mail (`requestStaffLoginCode`). */
+            staffMail?: boolean;
             /** Format: uri */
             issuer?: string;
             clientId?: string;
@@ -228,26 +234,36 @@ export interface components {
         /** @description A code works only together with the `loginId` of its request. Keep it as secret as the code. */
         LoginId: string;
         LoginCodeRequest: {
-            /** @description In ASCII, in any letter case. */
+            /** @description In any letter case. The domain may be international; the part before the `@` must be ASCII. */
             email: string;
             /** @description Of the mail, such as `zh-CN`. Default: `BUYER_LANGUAGE`. */
             language?: string;
             /** @description To send a code again: that of the first answer. Then the earlier codes stay valid, too. */
             loginId?: components["schemas"]["LoginId"];
+            /** @description The link in the mail leads to this sale. Default: to the buyer's orders. */
+            saleId?: components["schemas"]["Id"];
             /** @description For the `puzzle` of a refusal, as in `createEntryToken`. */
             solution?: string;
         };
         PendingLogin: {
             loginId: components["schemas"]["LoginId"];
-            /** @description In small letters. */
+            /** @description In small letters, with its domain in ASCII. */
             email: string;
             expiresAt: components["schemas"]["Timestamp"];
+            /** @description The digits of this code, so that a page can send it at the last one. */
+            codeLength?: number;
         };
         LoginCodeTry: {
             email: string;
             loginId: components["schemas"]["LoginId"];
             /** @description Blanks and dashes are ignored. */
             code: string;
+        };
+        LoginLinkTry: {
+            email: string;
+            secret: string;
+            /** @description If this browser has requested the mail. Then its code ends too, and no longer counts against the mailbox. */
+            loginId?: components["schemas"]["LoginId"];
         };
         MailLogin: {
             token: string;
@@ -259,6 +275,10 @@ export interface components {
             code: "CHALLENGE_FAILED";
             /** @description An ALTCHA (version 2) puzzle. It is valid for this mail address, once, for three minutes. */
             puzzle: unknown;
+        };
+        LoginLimitProblem: components["schemas"]["RateLimitedProblem"] & {
+            /** @description True: the newest login mail in the mailbox has a link that logs in. If there was none, it is being sent. */
+            hasLink?: boolean;
         };
         LoginCodeProblem: components["schemas"]["Problem"] & {
             /** @constant */
@@ -591,6 +611,10 @@ export interface components {
             translation?: string;
             /** @description An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set. */
             timeZone?: string;
+            /** @description True if the caller gets these messages by mail, and absent otherwise. It is ignored in a request. */
+            byMail?: boolean;
+            /** @description Where the mails go. Absent also if a mail server of the operator forwards them. It is ignored in a request. */
+            mailAddress?: string;
         };
         Me: {
             accountId: components["schemas"]["Account"];
@@ -680,7 +704,7 @@ export interface components {
             buyerWithdrawals?: components["schemas"]["BuyerWithdrawal"][];
             /** @description The units from which the buyer can withdraw: those of a paid order with `terms` that are neither refunded nor withdrawn. Absent: none. */
             withdrawable?: components["schemas"]["ReservationItem"][];
-            /** @description The buyer. Only in answers to staff. */
+            /** @description The buyer. Only in answers to staff. `[hidden]` in place of a mail address for keys and roles that may not see recipients. */
             accountId?: string;
             /** @description Absent before the order is packed. */
             parcels?: components["schemas"]["Parcel"][];
@@ -727,6 +751,8 @@ export interface components {
         OrderPage: {
             items: components["schemas"]["Order"][];
             nextCursor: components["schemas"]["NextCursor"];
+            /** @description Only in the list of a sale's orders. */
+            merchantId?: string;
         };
         OrderCancelled: {
             id: components["schemas"]["Id"];
@@ -1013,7 +1039,7 @@ export interface components {
             name: string;
             /** @description The seller on receipts. Absent: `name`. */
             legalName?: string | null;
-            /** @description The lines of the seller's postal address, for receipts. They are public, as the whole profile is. */
+            /** @description The lines of the seller's postal address, for receipts. They are public. */
             address?: string[] | null;
             /** @description For receipts, such as a VAT ID. */
             taxNumber?: string | null;
@@ -1029,6 +1055,10 @@ export interface components {
             termsUrl?: string | null;
             /** @description Your name for the present terms, such as `2026-11`. One line of at most 100 characters. Needs `termsUrl`. */
             termsVersion?: string | null;
+            /** @description Your terms and your instructions on withdrawal, as plain text. The mail that confirms an order has the text that applied when its buyer ordered. Needs `termsUrl`. */
+            termsText?: string | null;
+            /** @description The mail address that gets the replies to your mails. Absent: replies go to the sender address of the platform. */
+            replyTo?: string | null;
             /** @description Codes such as `DE`. The address form offers these countries first, and all others after them. */
             countries?: string[] | null;
         };
@@ -1036,6 +1066,8 @@ export interface components {
         OrderTerms: {
             url: string;
             version?: string;
+            /** @description The SHA-256 of the shop's `termsText` in UTF-8, as hex. Absent if the shop had none. */
+            textId?: string;
         };
         /** @description How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent. */
         Shop: {
@@ -1051,6 +1083,10 @@ export interface components {
             privacyUrl?: string;
             termsUrl?: string;
             termsVersion?: string;
+            /** @description Only from `getShop` and `saveShop`. */
+            termsText?: string;
+            /** @description Only from `getShop` and `saveShop`. */
+            replyTo?: string;
             countries?: string[];
         };
         Picture: {
@@ -1268,12 +1304,14 @@ export interface components {
             quota?: number;
             /** @description Releases the units in parts. The first wave may come at the opening. Each must come at least 10 s after the one before it, and at least 10 s before the closing. If a change moves only the opening, the waves move with it. */
             waves?: components["schemas"]["WaveInput"][] | null;
-            /** @description Absent or null means no limit. */
+            /** @description The limit per person for this item alone. Absent or null means no limit. */
             perAccount?: number | null;
+            /** @description The limit per person for all variants of the product together. All of them need the same value. After the approval, a product with this limit cannot get or lose a variant. */
+            productLimit?: number | null;
             id?: components["schemas"]["SetByPlatform"];
             stockVersion?: components["schemas"]["SetByPlatform"];
         };
-        /** @description In a patch, accounts that are missing are removed and new ones are added. Accounts from uploaded lists, and presale codes, stay until `audience` is null. */
+        /** @description In a patch, accounts that are missing are removed and new ones are added. Accounts from uploaded lists, and presale codes, stay until `audience` is null. A key that may not see recipients can add mail addresses, but removes none. */
         AudienceInput: {
             accounts: components["schemas"]["Account"][];
             /** @description Above 0 in a patch: the audience stays as it is. */
@@ -1281,7 +1319,7 @@ export interface components {
         };
         Audience: {
             accounts: components["schemas"]["Account"][];
-            /** @description In lists of sales: the number of accounts that are not shown. */
+            /** @description The number of accounts that are not shown: all in lists of sales, and mail addresses for keys and roles that may not see recipients. */
             omitted?: number;
         };
         Sale: {
@@ -1379,6 +1417,8 @@ export interface components {
             /** @description When the units are released. Absent: all at the opening. */
             waves?: components["schemas"]["Wave"][];
             perAccount?: number | null;
+            /** @description The limit per person for all variants of the product together. */
+            productLimit?: number;
             /** @description Rises with each change of the quota after the approval. Absent before the first. */
             stockVersion?: number;
         };
@@ -1742,6 +1782,38 @@ export interface components {
             items: components["schemas"]["ApiKey"][];
             nextCursor: components["schemas"]["NextCursor"];
         };
+        /** @enum {string} */
+        ListedRole: "merchant" | "approver" | "operator" | "support" | "auditor";
+        StaffMemberInput: {
+            roles: components["schemas"]["ListedRole"][];
+            /** @description The merchant for whom the person works. Buyers see it. Required with the role `merchant`, and refused without it. */
+            merchantId?: components["schemas"]["Account"] | null;
+        };
+        StaffMember: {
+            /** @description In small letters. Also the account, for example in the audit log. */
+            email: string;
+            roles: components["schemas"]["ListedRole"][];
+            merchantId: string | null;
+            /** @description True: the setting `STAFF_OPERATORS` has the address. */
+            isFixedOperator: boolean;
+            /** @description How many logins are valid now. */
+            logins: number;
+        };
+        StaffPage: {
+            items: components["schemas"]["StaffMember"][];
+            nextCursor: components["schemas"]["NextCursor"];
+        };
+        StaffLogin: {
+            /** @description A bearer token. It is random, and has no claims. */
+            token: string;
+            accountId: components["schemas"]["Account"];
+            expiresAt: components["schemas"]["Timestamp"];
+        };
+        StaffLogout: {
+            token: string;
+            /** @description True: also ends all other staff logins of the same address. */
+            everywhere?: boolean;
+        };
         WebhookInput: {
             /** @description An https URL without a user name. */
             url: string;
@@ -1961,7 +2033,7 @@ export interface components {
         DeliveryState: "open" | "packed" | "shipped" | "delivered";
         /** @description Everything about an order, for staff and other systems. An order system can store it as it is. */
         OrderDocument: components["schemas"]["Order"] & {
-            /** @description The buyer. */
+            /** @description The buyer. `[hidden]` in place of a mail address for keys and roles that may not see recipients. */
             accountId: string;
             sale: {
                 id: components["schemas"]["Id"];
@@ -2226,7 +2298,7 @@ export interface components {
              */
             state: "open" | "refunded" | "answered";
             items: components["schemas"]["ReservationItem"][];
-            /** @description Null if the buyer gave none, or if the buyer's data was erased. */
+            /** @description Null if the buyer gave none, if the buyer's data was erased, or if the caller may not see recipients. */
             reason: string | null;
             declaredAt: components["schemas"]["Timestamp"];
             answeredAt: components["schemas"]["Timestamp"] | null;
@@ -2241,6 +2313,91 @@ export interface components {
         BuyerWithdrawals: {
             buyerWithdrawals?: components["schemas"]["BuyerWithdrawal"][];
             withdrawable?: components["schemas"]["ReservationItem"][];
+        };
+        /**
+         * @description `paid` is the confirmation of an order. `docs/build/mails.md` lists the kinds by topic.
+         * @enum {string}
+         */
+        MailKind: "login-code" | "login-link" | "reminder" | "reminder-moved" | "reminder-called-off" | "moved" | "called-off" | "raffle-won" | "not-drawn" | "raffle-over" | "raffle-cancelled" | "created" | "to-collect" | "paid" | "address-missing" | "fulfilled" | "collected" | "shipped" | "delivered" | "buyer-withdrew" | "part-refunded" | "refunded" | "closed" | "replaced" | "returned" | "kept";
+        /** @description `en`, `zh-CN`, or a translation such as `de`. Absent: the platform's `BUYER_LANGUAGE`. */
+        MailLanguage: string;
+        /**
+         * @description Why a mail has not left. Later releases may add words.
+         *
+         *     - `recipient-refused`: the address does not exist, or is invalid
+         *     - `no-address`: no address of the buyer is known
+         *     - `mailbox-unavailable`: the mailbox takes no mail at the moment, for example because it is full
+         *     - `rejected`: the mail server has refused this mail
+         *     - `outage`: the mail server takes no mails
+         *     - `ceiling`: the bulk mails of this hour or day are used up
+         *     - `error`: the platform could not write the mail
+         *     - `earlier-mail`: an earlier mail about the order has to leave first
+         *     - `too-late`: the reminder had not left a minute before the opening
+         *     - `stopped`: the buyer has stopped the reminder
+         *     - `no-server`: the platform has no mail server
+         */
+        MailProblem: string;
+        BuyerMail: {
+            /** @description Identifies the mail within its order. Absent in mails about sales. */
+            id?: string;
+            /** @description As in `previewMail`. A pickup or a win has the general kind `created` or `fulfilled`, and a refund `closed`. */
+            kind: string;
+            saleId: components["schemas"]["Id"];
+            /** @description Only in mails about sales. */
+            saleTitle?: string;
+            /** @description Only in mails about orders whose text is stored. */
+            subject?: string;
+            /**
+             * @description `sent`: the mail server has accepted it; it may still bounce, or count as spam. `skipped`: it was no longer true or wanted. `failed`: it is not tried again.
+             * @enum {string}
+             */
+            state: "waiting" | "sent" | "skipped" | "failed";
+            problem?: components["schemas"]["MailProblem"];
+            /** @description The last failure in words, such as the mail server's codes. */
+            error?: string;
+            createdAt?: components["schemas"]["Timestamp"];
+            sentAt?: components["schemas"]["Timestamp"];
+            /** @description How often staff have had it sent again. */
+            timesSentAgain?: number;
+            canSendAgain: boolean;
+        };
+        BuyerMails: {
+            items: components["schemas"]["BuyerMail"][];
+            /** @description False: the messages to this buyer are only logged, and not listed. */
+            byMail: boolean;
+            /** @description Where the buyer's next mail goes. Absent if no address is known. `[hidden]` for keys and roles that may not see recipients. */
+            address?: string;
+            serverDownSince?: components["schemas"]["Timestamp"];
+        };
+        MailRepetition: {
+            /** @description The `id` in `listOrderMails`, such as `paid`. */
+            mailId: string;
+        };
+        MailPreview: {
+            from: {
+                name: string;
+                /** @description Null if the platform has no mail server. */
+                address: string | null;
+            };
+            replyTo: string | null;
+            subject: string;
+            text: string;
+            /** @description A whole document with inline styles. Show it only in a sandboxed frame. */
+            html: string;
+        };
+        TestMailInput: {
+            kind: components["schemas"]["MailKind"];
+            /** @description One mail address. */
+            to: string;
+            language?: components["schemas"]["MailLanguage"];
+            /** @description The mail has this sale's shop and items. Absent: invented items, and the caller's shop; for an operator, the platform's only one. */
+            saleId?: components["schemas"]["Id"];
+        };
+        TestMail: {
+            isSent: boolean;
+            problem?: components["schemas"]["MailProblem"];
+            /** @description The failure in words. Merchants get the mail server's codes, and operators its whole reply. */
+            error?: string;
         };
         SoldItems: {
             saleId: components["schemas"]["Id"];
@@ -2923,6 +3080,8 @@ export interface components {
         };
         Story: {
             accountId: string;
+            /** @description Other spellings of the mail address that have some of these orders. The buyer sees such an order only after logging in with that spelling. Absent if there are none. */
+            otherAccounts?: string[];
             events: components["schemas"]["StoryEvent"][];
             /** @description The sales with a limit of unpaid reservations that are not over, and in which the person has any. Absent if there are none. */
             unpaidReservations?: components["schemas"]["UnpaidReservations"][];
@@ -2935,6 +3094,10 @@ export interface components {
             translation?: string;
             /** @description The buyer's, such as `Europe/Berlin`. */
             timeZone?: string;
+        };
+        LoginsEnd: {
+            /** @description For the audit log. */
+            reason: string;
         };
         Person: {
             accountId: components["schemas"]["Account"];
@@ -2969,6 +3132,8 @@ export interface components {
             reason?: string | null;
             /** @description The name of the key that has acted, or that is the subject. */
             keyName?: string;
+            /** @description For a refused attempt of a mail address: true if other entries show it as staff. */
+            isStaff?: boolean;
             /** @description Hash of this entry and all earlier ones. */
             hash?: string;
             /** @description Whether the hash matches the entry and the hash before it. */
@@ -3083,7 +3248,7 @@ export interface components {
         };
         /** @description Opaque; URL-safe characters. */
         Id: string;
-        /** @description The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. */
+        /** @description The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. In a request, a mail address with an international domain stands for its ASCII form. */
         Account: string;
         /** @description The shop's own name for a product: 1 to 100 characters, without control characters. Blanks at the ends are removed, and it is stored in Unicode NFC. */
         Sku: string;
@@ -3200,6 +3365,9 @@ export interface components {
             otherSession?: boolean;
             /** @description `limit` counts the reservations that the account has not paid in this sale, not units. */
             unpaidReservations?: boolean;
+            /** @description `limit` counts all variants of a product together. `itemId` is one of them, and `scope` is `item`. */
+            productLimit?: boolean;
+            itemId?: components["schemas"]["Id"];
         };
         /** @description A withdrawn sale counts as ended. */
         SaleClosedProblem: components["schemas"]["Problem"] & {

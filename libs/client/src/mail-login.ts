@@ -4,17 +4,22 @@ import type { Schemas } from './types.js';
 
 /** A login whose code was sent. */
 export type PendingLogin = Schemas['PendingLogin'];
+/** What the link in a login mail contains. */
+export type LoginLink = Pick<Schemas['LoginLinkTry'], 'email' | 'secret'>;
+/** `staff`: the login to the console. Buyers have none. */
+export type LoginArea = 'staff';
 
 /**
  * Sends a login code to a mail address, and solves a puzzle if the gateway demands one. It does not retry, because each request may send a
- * mail. To send a code again, pass the `loginId` of the first answer: then both codes work.
+ * mail. To send a code again, pass the `loginId` of the first answer: then both codes work. If `RATE_LIMITED` has `hasLink`, tell the
+ * buyer to open the link in the newest mail.
  */
 export async function requestLoginCode(
   client: Client,
   request: Omit<Schemas['LoginCodeRequest'], 'solution'>,
+  area?: LoginArea,
 ): Promise<Result<PendingLogin>> {
-  const send = (body: Schemas['LoginCodeRequest']): Promise<Result<PendingLogin>> =>
-    client.request('/v1/login/code', { method: 'POST', body, anonymous: true });
+  const send = (body: Schemas['LoginCodeRequest']): Promise<Result<PendingLogin>> => post(client, 'code', body, area);
   const first = await send(request);
   if (first.ok || first.code !== 'CHALLENGE_FAILED') return first;
   try {
@@ -30,5 +35,30 @@ export const logInWithCode = (
   client: Client,
   { email, loginId }: Pick<PendingLogin, 'email' | 'loginId'>,
   code: string,
-): Promise<Result<Schemas['MailLogin']>> =>
-  client.request('/v1/login/token', { method: 'POST', body: { email, loginId, code }, anonymous: true });
+  area?: LoginArea,
+): Promise<Result<Schemas['MailLogin']>> => post(client, 'token', { email, loginId, code }, area);
+
+/** Returns the buyer's token, and ends the link. Call it only after a person's click, because mail scanners open links too. */
+export const logInWithLink = (
+  client: Client,
+  link: Schemas['LoginLinkTry'],
+  area?: LoginArea,
+): Promise<Result<Schemas['MailLogin']>> => post(client, 'link', link, area);
+
+/** The end of a login link. Browsers send the part after `#` to no server, so it is in no log. */
+export function loginLinkHash({ email, secret }: LoginLink): string {
+  const address = btoa(email).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return `#login=${address}.${secret}`;
+}
+
+/** Null if the URL is no login link, or a part of it is missing. */
+export function parseLoginLink(url: string): LoginLink | null {
+  const [, address, secret] = /#login=([\w-]{4,340})\.([\w-]{43})(?![\w-])/.exec(url) ?? [];
+  if (address === undefined || secret === undefined || address.length % 4 === 1) return null;
+  const email = atob(address.replaceAll('-', '+').replaceAll('_', '/'));
+  // Pages show this text before the gateway has checked it, so it must not be a stranger's sentence.
+  return /^[!-~]+$/.test(email) ? { email, secret } : null;
+}
+
+const post = <T>(client: Client, step: string, body: object, area?: LoginArea): Promise<Result<T>> =>
+  client.request(`/v1/login/${area ? `${area}/` : ''}${step}`, { method: 'POST', body, anonymous: true });

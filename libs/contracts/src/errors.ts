@@ -61,5 +61,14 @@ export const refuseUnpaid = (limit: number | undefined): Refusal =>
     unpaidReservations: true,
   });
 
+/** Released programs know only three scopes, so the limit of a product is one of an item with a mark. */
+export const refuseProductLimit = (limit: number | undefined, itemId: string | undefined): Refusal =>
+  refuse('LIMIT_REACHED', 'The limit of this product is reached. It counts all its variants together.', {
+    limit,
+    scope: 'item',
+    productLimit: true,
+    itemId,
+  });
+
 export const refuseCursor = (): Refusal =>
   refuseField('/query/cursor', 'no page gave this cursor', 'No page gave this cursor.');

@@ -1,5 +1,5 @@
 import { createHmac, createSecretKey, hash, type KeyObject } from 'node:crypto';
-import { personOf } from './person.js';
+import { personKeyInSale, type CountingSale } from './person.js';
 
 /** One item of a request, reservation or order. `quantity` counts units, 1 to 100. */
 export interface ItemQuantity {
@@ -84,8 +84,8 @@ export const accountOfHolder = (holder: string): string =>
 export const itemId = (saleId: string, number: number): string => `${saleId}-${number}`;
 
 /** The lane of a buyer in a sale; it never changes. One person has one lane, which counts the limits. */
-export const laneOf = (accountId: string, lanes: number): number =>
-  lanes === 1 ? 0 : hash32(personOf(accountId)) % lanes;
+export const laneOf = (sale: CountingSale & { lanes: number }, accountId: string): number =>
+  sale.lanes === 1 ? 0 : hash32(personKeyInSale(sale, accountId)) % sale.lanes;
 
 /** The items as the reserve script takes them: `id:quantity`, joined by commas. The order shows them in this sequence. */
 export const packItems = (items: readonly ItemQuantity[]): string =>
@@ -109,18 +109,25 @@ export function hash32(text: string): number {
   return hash >>> 0;
 }
 
+type AudienceSale = CountingSale & { ridSecret: string };
+
+/** The hash under which a sale's audience stores the person. */
+export const memberHash = (sale: AudienceSale, accountId: string): number =>
+  audienceHash(sale.ridSecret, personKeyInSale(sale, accountId));
+
+/** The hashes under which a sale's audience may have the person. The first releases hashed a mail address with its capitals. */
+export function memberHashes(sale: AudienceSale, accountId: string): number[] {
+  const key = personKeyInSale(sale, accountId);
+  const keys = sale.personRule === 'mailbox' || key === accountId ? [key] : [key, accountId];
+  return keys.map((one) => audienceHash(sale.ridSecret, one));
+}
+
 /**
- * An account in a sale's audience: 53 bits of a hash keyed with the sale's `ridSecret`, as a safe integer. At eight bytes each,
- * millions fit into a gateway. With a million in the audience, one of 9,000 million other accounts matches by chance.
+ * The key of a person as 53 bits of a keyed hash, which is a safe integer. At eight bytes each, millions fit into a gateway. With a million
+ * in an audience, one of 9,000 million other people matches by chance.
  */
-export const audienceHash = (secretHex: string, accountId: string): number => exactHash(secretHex, personOf(accountId));
-
-/** The same, and then the hash that earlier releases have stored for a mail address with capitals. */
-export const audienceHashes = (secretHex: string, accountId: string): number[] =>
-  [...new Set([personOf(accountId), accountId])].map((one) => exactHash(secretHex, one));
-
-function exactHash(secretHex: string, accountId: string): number {
-  const digest = hash('sha256', `${secretHex}\naudience\n${accountId}`, 'buffer');
+export function audienceHash(secret: string, key: string): number {
+  const digest = hash('sha256', `${secret}\naudience\n${key}`, 'buffer');
   return (digest.readUInt32BE(0) & 0x1fffff) * 0x1_0000_0000 + digest.readUInt32BE(4);
 }
 

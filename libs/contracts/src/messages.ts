@@ -4,9 +4,11 @@ import { changedTerms } from './changed-price.js';
 import { idSchema, items, timeMs } from './message-fields.js';
 import { offerMessages } from './offer.js';
 import { orderNotices, orderNoticeSchema, parcelNotices } from './order-notices.js';
+import { personRules } from './person.js';
 import { storedSaleStates } from './sale-state.js';
 import { saleFrame } from './shop.js';
 import { switchStateSchema } from './switches.js';
+import { productLimitSchema } from './terms/product-limit.js';
 import { itemTerms, saleTerms } from './terms/sale-terms.js';
 import { messageShape } from './terms/term-forms.js';
 import { drawSchema } from './waiting-line.js';
@@ -35,6 +37,8 @@ export const saleDocumentSchema = z.object({
   /** Key of the reservation ids' HMAC, hex. */
   ridSecret: z.string().regex(/^[0-9a-f]{32,}$/),
   lanes: z.int().min(1),
+  /** How the sale counts people. Absent: `letter-case`. */
+  personRule: z.enum(personRules).optional(),
   /** When it was closed or withdrawn. Absent: it ends, or has ended, at its closing time. */
   endedAtMs: timeMs.optional(),
   /** True: it was withdrawn before it could sell, so the public list does not show it. */
@@ -72,6 +76,10 @@ export const laneLoadSchema = z.object({
   perIp: z.int().min(1).nullable(),
   /** How many reservations of one person may be open or abandoned. Absent: any number. */
   unpaidMax: z.int().min(1).optional(),
+  /** How the limits count people. Absent: `letter-case`. */
+  personRule: z.enum(personRules).optional(),
+  /** Absent: no product has a limit over its variants. */
+  productLimits: z.array(productLimitSchema).optional(),
   items: z
     .array(
       z.object({

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { shopTermsSchema, type Shop } from './shop.js';
+import type { ItemQuantity } from './ids.js';
+import { shopTermsSchema, type Shop, type ShopTerms } from './shop.js';
 import { itemTerms } from './terms/sale-terms.js';
 
 /** Who sells, as a receipt names it. `address` has the lines of the postal address. */
@@ -26,6 +27,25 @@ const itemWordingSchema = z.object({
   imageUrl: itemTerms.imageUrl.message,
 });
 export type ItemWording = z.infer<typeof itemWordingSchema>;
+
+/** What the buyer of an order has agreed to, as far as mails describe it. */
+export interface OrderOffer {
+  saleTitle: string;
+  /** `price` is that of one unit, in minor units. */
+  items: (ItemQuantity & {
+    title: string;
+    imageUrl?: string | null | undefined;
+    kind: 'goods' | 'voucher';
+    price: number;
+    taxRate: number | null;
+  })[];
+  /** The order's units, without those that were refunded before they left. */
+  keptUnits: readonly ItemQuantity[];
+  isPickup: boolean;
+  seller: Seller | null;
+  terms: ShopTerms | null;
+  createdAtMs: number;
+}
 
 /** Changes of what buyers are offered. Each has its own time, so they may arrive twice and in any order. Prices come with `sale.changed`. */
 export const offerMessages = {

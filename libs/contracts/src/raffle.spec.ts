@@ -1,17 +1,7 @@
 import { hash } from 'node:crypto';
 import { describe, expect, it } from '@jest/globals';
-import { mailboxOf, raffleDigest, raffleNumbers } from './raffle.js';
+import { raffleDigest, raffleNumbers } from './raffle.js';
 import { drawKey, drawSeed, pseudonymOf } from './waiting-line.js';
-
-it.each([
-  ['Ann+Shoes+2@Shop.example', 'ann@shop.example'],
-  ['ann+@shop.example', 'ann@shop.example'],
-  ['+ann@shop.example', '+ann@shop.example'],
-  ['ann@a+b.example', 'ann@a+b.example'],
-  ['auth0|5f+7C', 'auth0|5f+7C'],
-])('the mailbox of %j is %j', (accountId, mailbox) => {
-  expect(mailboxOf(accountId)).toBe(mailbox);
-});
 
 describe('the chance in a raffle', () => {
   const draws = 2_000;

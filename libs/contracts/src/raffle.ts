@@ -1,5 +1,5 @@
 import { createHash, hash } from 'node:crypto';
-import { personOf } from './person.js';
+import { letterCaseKey, personKey, type CountingSale } from './person.js';
 
 /** The most entries that one raffle takes. */
 export const raffleEntriesMax = 1_000_000;
@@ -13,11 +13,9 @@ export interface ListedEntry {
   itemId: string;
 }
 
-/**
- * The mailbox of an account, which has one entry in a raffle: its {@link personOf}, without a `+tag`. Ids that are no mail address stay as
- * they are.
- */
-export const mailboxOf = (accountId: string): string => personOf(accountId).replace(/^([^+@]+)\+[^@]*@/, '$1@');
+/** The key under which a raffle stores the one entry of a person. Raffles of earlier releases also drop a `+tag`, but keep Gmail's dots. */
+export const raffleEntryKey = ({ personRule }: CountingSale, accountId: string): string =>
+  personRule === 'mailbox' ? personKey(accountId) : letterCaseKey(accountId).replace(/^([^+@]+)\+[^@]*@/, '$1@');
 
 /** The line of an entry in the list. */
 export const raffleLine = ({ pseudonym, itemId }: ListedEntry): string => `${pseudonym} ${itemId}\n`;

@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { activityRequests } from './requests/activity.requests.js';
 import { apiKeyRequests } from './requests/api-key.requests.js';
+import { staffRequests } from './requests/staff.requests.js';
 import { buyerMessageRequests } from './requests/buyer-message.requests.js';
 import { buyerWithdrawalRequests } from './requests/buyer-withdrawal.requests.js';
 import { channelRequests } from './requests/channel.requests.js';
@@ -8,6 +9,7 @@ import { codeRequests } from './requests/code.requests.js';
 import { eventRequests } from './requests/event.requests.js';
 import { laneRequests } from './requests/lane.requests.js';
 import { loginRequests } from './requests/login.requests.js';
+import { mailCheckRequests } from './requests/mail-check.requests.js';
 import { operatorRequests } from './requests/operator.requests.js';
 import { resultRequests } from './requests/result.requests.js';
 import { orderExportRequests } from './requests/order-export.requests.js';
@@ -25,6 +27,7 @@ import { reminderRequests } from './requests/reminder.requests.js';
 import { reserveRequests } from './requests/reserve.requests.js';
 import { saleRequests } from './requests/sale.requests.js';
 import { soldOrderRequests } from './requests/sold-order.requests.js';
+import { staffMailRequests } from './requests/staff-mail.requests.js';
 import { unpaidRequests } from './requests/unpaid.requests.js';
 import { webhookRequests } from './requests/webhook.requests.js';
 import type { RequestQueueName } from './topology.js';
@@ -78,6 +81,7 @@ export const requests = {
   ...webhookRequests,
   /** promotion: the keys with which these systems call the API. */
   ...apiKeyRequests,
+  ...staffRequests,
   /** promotion: block list, audit log and switches. */
   ...platformRequests,
   /** all: the data of one person. */
@@ -87,6 +91,9 @@ export const requests = {
   /** notification: how buyers get the messages about their orders. */
   ...buyerMessageRequests,
   ...reminderRequests,
+  ...mailCheckRequests,
+  /** notification: staff see, repeat, preview and test the mails to buyers. */
+  ...staffMailRequests,
 } as const satisfies Record<string, { to: RequestQueueName; ask: z.ZodType; answer: z.ZodType }>;
 
 export type RequestName = keyof typeof requests;

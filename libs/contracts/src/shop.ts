@@ -21,8 +21,25 @@ const shopSchema = z.object({
 });
 export type Shop = z.infer<typeof shopSchema>;
 
-/** The legal terms of a shop at one time: their page, and the shop's name for their version. */
-export const shopTermsSchema = z.object({ url: z.string(), version: z.string().optional() });
+/** A shop with what only its mails need. Sales and their pages do not carry these fields. */
+export interface ShopProfile extends Shop {
+  replyTo?: string | undefined;
+  /** The merchant's own text about terms and withdrawal, for the confirmation of an order. */
+  termsText?: string | undefined;
+}
+
+/** Gmail cuts a mail off after 102 KB. A text of this length in Latin letters stays below that. */
+export const termsTextLengthMax = 50_000;
+
+/**
+ * The legal terms of a shop at one time: their page, and the shop's name for their version. `textId`: the SHA-256 of the shop's
+ * `termsText`, by which promotion finds it.
+ */
+export const shopTermsSchema = z.object({
+  url: z.string(),
+  version: z.string().optional(),
+  textId: z.string().optional(),
+});
 export type ShopTerms = z.infer<typeof shopTermsSchema>;
 
 /** The name under which a merchant groups several sales, its sessions. */

@@ -55,7 +55,7 @@ export const switches = {
     max: 1_000_000,
     default: 6_000,
     inDevelopment: 0,
-    meaning: 'Requests of one address (IPv6: of its /64). Thousands of honest phones share one.',
+    meaning: 'Requests of one address (IPv6: of its /64). Thousands of honest phones share one. Logins do not count.',
   },
   'limits.ip.burst': {
     type: 'integer',
@@ -120,7 +120,7 @@ export const switches = {
     max: 100_000,
     default: 120,
     meaning:
-      'Requests for login codes from one address (IPv6: its /64), and as many tries of codes. A code with a puzzle takes two requests.',
+      'Recent unused login codes of one address (IPv6: its /64) that make its puzzles twice as hard, per gateway. Also its tries a minute with a `loginId` or link that no gateway has made.',
   },
   'login.codes-per-minute-calm': {
     type: 'integer',

@@ -11,6 +11,7 @@ export * from './views/reconciliation.views.js';
 export * from './views/record.views.js';
 export * from './views/sale.views.js';
 export * from './views/shop-system.views.js';
+export * from './views/staff.views.js';
 export type { Schema };
 
 export type Money = Schema<'Money'>;

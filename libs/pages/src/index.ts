@@ -1,11 +1,12 @@
+export { finishLinkLogin } from './login/link-login.js';
 export { LoginForm } from './login/login-form.js';
 export { LoginSheet } from './login/login-sheet.js';
 export { LoginStore } from './login/login-store.js';
-export type { LoginOffer } from './login/login.js';
+export { SaleContext, type LoginOffer } from './login/login.js';
 export { finishReturnedLogin } from './login/returned-login.js';
 export { useStoredState } from './look/stored-state.js';
 export { useLater } from './look/use-later.js';
-export { languageKey, useLanguageChoice } from './texts/language-choice.js';
+export { chosenLanguage, languageKey, useLanguageChoice } from './texts/language-choice.js';
 export { buyerTextsOf, LanguageContext, textsOf } from './texts/texts-of.js';
 export { homePath, homeUrl } from './home.js';
 export type { Preview, PreviewNotice } from './preview.js';

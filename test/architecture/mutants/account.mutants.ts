@@ -32,8 +32,8 @@ export const accountMutants: readonly Mutant[] = [
     name: 'spellings-pass-limits',
     guard: 'a buyer with two spellings of a mail address has one limit',
     file: 'apps/seckill/src/stock/reserve.lua',
-    find: 'string.lower(accountId) or accountId',
-    replace: 'accountId or accountId',
+    find: 'personKey(personRule, accountId)',
+    replace: 'accountId',
     test: {
       path: 'apps/seckill/src/stock/reserve.limits.int-spec.ts',
       name: 'for all spellings of a mail address together',

@@ -1,6 +1,6 @@
 import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
-const verifier = 'apps/gateway/src/identity/api-keys/api-key.verifier.ts';
+const verifier = 'apps/gateway/src/identity/stored-secrets.ts';
 const store = 'apps/promotion/src/api-keys/api-key.store.ts';
 const rights = 'libs/contracts/src/requests/rights.ts';
 const verifierTest = 'apps/gateway/src/identity/api-keys/api-key.verifier.spec.ts';
@@ -29,7 +29,7 @@ export const keyMutants: readonly Mutant[] = [
     name: 'key-wrong-in-outage',
     guard: 'a key that cannot be checked gets 503, not 401',
     file: verifier,
-    find: ".catch(() => 'unavailable' as const)",
+    find: '.catch(() => this.inOutage(hash))',
     replace: '.catch(() => null)',
     test: { path: verifierTest, name: 'while promotion does not answer' },
   },

@@ -29,8 +29,8 @@ export const mutants: readonly Mutant[] = [
     name: 'arbiter-ignores-limits',
     guard: 'Postgres enforces the limits per account, even if Redis accepted more',
     file: 'apps/order/src/purchase/steps/hold-stock.ts',
-    find: "|| !isWithin(limits.perSale, '', total)) return false;",
-    replace: ') return false;',
+    find: '+ units > limit) return false;',
+    replace: '+ units > Infinity) return false;',
     test: {
       path: 'apps/order/src/purchase/steps/hold-stock.spec.ts',
       name: 'counts the units that the account has already, and those of its earlier attempts',

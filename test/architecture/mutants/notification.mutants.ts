@@ -20,20 +20,17 @@ export const notificationMutants: readonly Mutant[] = [
     find: 'older.version < due.version',
     replace: 'older.version < 0',
     test: {
-      path: 'apps/notification/src/tell-buyer/tell-buyer.consumer.int-spec.ts',
+      path: 'apps/notification/src/delivery/delivery.int-spec.ts',
       name: 'later news of its order follow it',
     },
   },
   {
     name: 'refused-mail-is-repeated',
     guard: 'a message that the receiver refuses for good is not sent again',
-    file: 'apps/notification/src/tell-buyer/deliver.job.ts',
-    find: 'if (error instanceof MessageRefusedError) {',
-    replace: 'if (error === null) {',
-    test: {
-      path: 'apps/notification/src/tell-buyer/tell-buyer.consumer.int-spec.ts',
-      name: 'that the receiver refuses is not sent again',
-    },
+    file: 'apps/notification/src/delivery/retry-policy.ts',
+    find: "problem === 'recipient-refused'",
+    replace: 'false',
+    test: { path: 'apps/notification/src/delivery/retry-policy.spec.ts', name: 'recipient-refused' },
   },
   {
     name: 'delivery-reads-all-waiting',

@@ -18,11 +18,11 @@ export const offerMutants: readonly Mutant[] = [
     name: 'mail-trusts-stored-titles',
     guard: 'a mail names the item as its buyer saw it, also if the news of an edit is late',
     file: 'apps/notification/src/sale/offer.client.ts',
-    find: 'purpose.isForLog ?',
-    replace: 'purpose ?',
+    find: '!purpose.isForLog ||',
+    replace: '!purpose ||',
     test: {
       path: 'apps/notification/src/tell-buyer/tell-buyer.consumer.int-spec.ts',
-      name: 'name the goods as the order does',
+      name: 'report the order, the payment and the release',
     },
   },
   {

@@ -44,7 +44,7 @@ export const personMutants: readonly Mutant[] = [
     name: 'erasure-of-any-word',
     guard: 'only a mail address is searched in the texts about other things',
     file: 'libs/platform/src/personal-data/declaration.ts',
-    find: '(:isMail AND ${text} ~* :mention)',
+    find: '(:mention IS NOT NULL AND ${text} ~* :mention)',
     replace: '(${text} ~* coalesce(:mention, :person))',
     test: {
       path: 'test/integration/retention/personal-columns.int-spec.ts',
@@ -74,9 +74,9 @@ export const personMutants: readonly Mutant[] = [
     name: 'erasure-of-one-spelling',
     guard: 'an erasure finds the orders of all spellings',
     file: 'apps/order/src/purchase/order/orders-of-person.sql.ts',
-    find: 'beginning || upper(letter)',
-    replace: 'beginning || letter',
-    test: { path: 'test/e2e/person.e2e-spec.ts', name: 'a person who has used every feature' },
+    find: 'upper(letter)',
+    replace: 'letter',
+    test: { path: 'test/integration/person-key.int-spec.ts', name: 'every rule agrees' },
   },
   {
     name: 'erased-order-takes-texts',

@@ -38,8 +38,8 @@ export const raffleGateMutants: readonly Mutant[] = [
     name: 'raffle-entry-by-other-tag',
     guard: 'a block holds for all spellings of a mailbox in a raffle',
     file: 'apps/gateway/src/entry/block-list.ts',
-    find: 'mailbox !== person',
-    replace: 'false',
+    find: 'this.people.get(personKey(accountId))',
+    replace: 'this.people.get(accountId)',
     test: { path: 'apps/gateway/src/raffle/raffle.spec.ts', name: 'any spelling of the mailbox is blocked' },
   },
   {

@@ -37,28 +37,12 @@ export const raffleMailMutants: readonly Mutant[] = [
     test: { path, name: 'no mail that is no longer true' },
   },
   {
-    name: 'raffle-mail-for-ever',
-    guard: 'a mail to an entrant is given up after a day',
-    file: 'apps/notification/src/raffle/raffle.mailer.ts',
-    find: 'result.attempts > attemptsMax',
-    replace: 'false',
-    test: { path, name: 'not after a day of attempts' },
-  },
-  {
     name: 'raffle-mail-unpaced',
     guard: 'mails to losers leave at the pace',
     file: 'apps/notification/src/raffle/tell-entrants.consumer.ts',
     find: 'waitMsOf(loser, reminders.perSecond)',
     replace: '0',
     test: { path, name: 'are told at the pace' },
-  },
-  {
-    name: 'raffle-mail-before-orders',
-    guard: 'mails to losers pause while mails about orders queue up',
-    file: 'apps/notification/src/raffle/raffle-mail.queue.ts',
-    find: '(${ordersQueueUpSql}) IS NOT TRUE',
-    replace: 'true',
-    test: { path, name: 'wait while mails about orders queue up' },
   },
   {
     name: 'raffle-digests-of-nothing',

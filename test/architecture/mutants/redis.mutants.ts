@@ -199,7 +199,7 @@ export const redisMutants: readonly Mutant[] = [
     name: 'account-counter-stays',
     guard: 'the counter of an account changes with each of its reservations',
     file: 'apps/seckill/src/stock/sync.lua',
-    find: "if perAccount then redis.call('HINCRBY', buyerKey, personOf(accountId), total) end",
+    find: "if perAccount then redis.call('HINCRBY', buyerKey, personKey(personRule, accountId), total) end",
     replace: '',
     test: {
       path: 'apps/seckill/src/stock/stock.model.int-spec.ts',

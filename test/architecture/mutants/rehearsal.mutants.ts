@@ -7,7 +7,7 @@ export const rehearsalMutants: readonly Mutant[] = [
   {
     name: 'virtual-buyers-everywhere',
     guard: 'the token of a virtual buyer opens nothing but its rehearsal',
-    file: 'apps/gateway/src/identity/callers.ts',
+    file: 'apps/gateway/src/identity/virtual-buyers.ts',
     find: '|| !forVirtualBuyers.has(id)',
     replace: '',
     test: { path: gatewayTest, name: 'gets nothing else with its token' },

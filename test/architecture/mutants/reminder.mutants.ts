@@ -38,8 +38,8 @@ export const reminderMutants: readonly Mutant[] = [
     name: 'reminder-not-claimed',
     guard: 'two instances send no reminder twice',
     file: 'apps/notification/src/remind/reminder.queue.ts',
-    find: '${after(claimMs)}',
-    replace: '${after(0)}',
+    find: 'SET ${claimSetSql}',
+    replace: 'SET attempts = attempts + 1',
     test: { path: 'apps/notification/src/remind/reminder.int-spec.ts', name: 'once each by two instances' },
   },
   {
@@ -53,9 +53,9 @@ export const reminderMutants: readonly Mutant[] = [
   {
     name: 'reminders-before-orders',
     guard: 'reminders pause while mails about orders queue up',
-    file: 'apps/notification/src/remind/reminder.queue.ts',
-    find: ' AND (${ordersQueueUpSql}) IS NOT TRUE',
-    replace: '',
+    file: 'apps/notification/src/delivery/mail.dispatcher.ts',
+    find: 'await this.messages.ordersQueueUp()',
+    replace: 'false',
     test: {
       path: 'apps/notification/src/remind/reminder.int-spec.ts',
       name: 'pause while mails about orders queue up',

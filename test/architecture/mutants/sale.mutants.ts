@@ -76,7 +76,7 @@ export const saleMutants: readonly Mutant[] = [
     name: 'own-consent',
     guard: 'a change of prices or of the opening needs a second person',
     file: 'apps/promotion/src/sale/change/change-sale.ts',
-    find: 'sale.proposal.by === actor.accountId',
+    find: 'isAuthor(actor, sale.proposal.by)',
     replace: 'false',
     test: { path: 'apps/promotion/src/sale/change/change-sale.spec.ts', name: 'is approved only by another person' },
   },

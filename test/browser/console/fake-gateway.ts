@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Route } from 'playwright-core';
 import { scopesOf } from '@floodgate/contracts';
 import { operations } from '../../../apps/gateway/src/openapi/openapi.document.js';
-import { consolePolicy, previewPolicy } from '../../../apps/gateway/src/pages/page-files.js';
+import { consolePolicy, mailFramePolicy, previewPolicy } from '../../../apps/gateway/src/pages/page-files.js';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import type { FakeGateway } from '../scene-tabs.js';
 import { noAnswer, refusalStatus, streamed, type Scene } from './scene.js';
@@ -15,6 +15,8 @@ const types: Record<string, string> = {
   '.css': 'text/css',
   '.svg': 'image/svg+xml',
 };
+
+const noMails = { items: [], byMail: true };
 
 /** Answers a browser with the built console, under the gateway's content security policy, and with the data of a scene. */
 export function fakeGateway({ roles, answers = {} }: Scene): FakeGateway & { sent: unknown[] } {
@@ -37,7 +39,7 @@ export function fakeGateway({ roles, answers = {} }: Scene): FakeGateway & { sen
     const { pathname, searchParams: query } = new URL(request.url());
     if (!pathname.startsWith('/v1/')) return serveFile(route, pathname);
     const method = request.method();
-    const found = given[`${method} ${pathname}`];
+    const found = given[`${method} ${pathname}`] ?? (pathname.endsWith('/mails') ? noMails : undefined);
     const answer = typeof found === 'function' ? found({ method, query, body: bodyOf(request) }) : found;
     if (answer === noAnswer) return route.abort('internetdisconnected');
     const stream = (answer as { [streamed]?: object[] } | undefined)?.[streamed];
@@ -62,6 +64,10 @@ function bodyOf(request: { postData(): string | null; postDataJSON(): unknown })
 }
 
 function serveFile(route: Route, pathname: string): Promise<void> {
+  if (pathname === '/console/mail-frame') {
+    const headers = { 'content-type': types['.html']!, 'content-security-policy': mailFramePolicy() };
+    return route.fulfill({ headers, body: '<!doctype html>' });
+  }
   const isPreview = pathname.startsWith('/console/preview/');
   const name = pathname.replace(/^\/console\/(?:preview\/)?/, '') || (isPreview ? 'preview.html' : 'index.html');
   const file = path.join(files, isPreview ? 'storefront' : 'console', name);

@@ -1,25 +1,39 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { loginLinkHash } from '@floodgate/client';
 import type { Page } from 'playwright-core';
+import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
 import { buttonOf, shows } from '../../support/storefront.js';
-import { layoutFaults, looks, SceneTabs, type FakeGateway } from '../scene-tabs.js';
+import { gatewayUrl, german, layoutFaults, looks, SceneTabs, type FakeGateway } from '../scene-tabs.js';
 import { fake } from './fake.js';
 import { scene, scenes, type Scene } from './scenes.js';
 
 const email = 'ann@shop.example';
 const loginId = 'a'.repeat(22);
+const secret = 's'.repeat(43);
 const inAnHour = (): string => new Date(Date.now() + 3.6e6).toISOString();
 
-/** A gateway whose code is `123 456`, and that sends two codes. @param requests gets the bodies of the requests for codes */
+/** The storefront as the gateway serves it at the path of a sale. */
+const salePage = (): string =>
+  readFileSync(path.join(repositoryRoot(), 'dist/storefront/index.html'), 'utf8')
+    .replaceAll('="./', '="/')
+    .replace('<title>', '<meta name="floodgate-home" content="/"><title>');
+
+/** A gateway whose code is `123 456`, and that sends two codes. @param requests gets the bodies of the requests for codes, and of links */
 function withMailLogin(made: Scene, kind = 'none', requests: object[] = []): FakeGateway {
   const gateway = fake({ ...made, account: null });
   const token = `e30.${Buffer.from(JSON.stringify({ sub: email })).toString('base64url')}.x`;
   const answers: Record<string, (body: Record<string, string>) => object> = {
     '/v1/login': () => ({ kind, mail: true }),
     '/v1/login/code': (body) => {
+      if (body['email'] === 'down@shop.example') return { code: 'UNAVAILABLE' };
       if (body['email'] !== email) return { code: 'INVALID_REQUEST' };
-      if (requests.push(body) > 2) return { code: 'RATE_LIMITED', retryAfterMs: 400_000 };
-      return { loginId, email, expiresAt: inAnHour() };
+      if (requests.push(body) > 2) return { code: 'RATE_LIMITED', retryAfterMs: 400_000, hasLink: requests.length > 3 };
+      return { loginId, email, expiresAt: inAnHour(), codeLength: 6 };
     },
+    '/v1/login/link': (body) =>
+      requests.push(body) === 1 ? { token, accountId: email, expiresAt: inAnHour() } : { code: 'UNAUTHENTICATED' },
     '/v1/login/token': ({ code }) =>
       code === '123 456'
         ? { token, accountId: email, expiresAt: inAnHour() }
@@ -28,7 +42,9 @@ function withMailLogin(made: Scene, kind = 'none', requests: object[] = []): Fak
   return {
     ...gateway,
     answer: (route) => {
-      const json = answers[new URL(route.request().url()).pathname]?.(route.request().postDataJSON());
+      const { pathname } = new URL(route.request().url());
+      if (pathname === '/sale/S1') return route.fulfill({ contentType: 'text/html', body: salePage() });
+      const json = answers[pathname]?.(route.request().postDataJSON());
       if (!json) return gateway.answer(route);
       return route.fulfill('code' in json ? { status: 400, json: { ...json, type: 'urn' } } : { json });
     },
@@ -53,6 +69,8 @@ describe('the login by mail', () => {
     await buttonOf(page, 'Buy Stoneware mug').click();
     await type(page, 'ann');
     await shows(page, 'Enter an email address');
+    await type(page, 'down@shop.example');
+    await shows(page, 'We cannot send emails right now');
     await type(page, email);
     await shows(page, `We sent a code to ${email}`);
     expect(await page.getByLabel('Login code').getAttribute('autocomplete')).toBe('one-time-code');
@@ -61,31 +79,69 @@ describe('the login by mail', () => {
     expect(await layoutFaults(page, 'mail-login-sheet')).toEqual([]);
     await type(page, '000000');
     await shows(page, 'This code has expired');
-    for (const text of ['We sent another code', 'Try again in 7 minutes']) {
+    for (const text of ['We sent another code', 'Try again in 7 minutes', 'open the link in our newest email']) {
       await buttonOf(page, 'Send a new code').click();
       await shows(page, text);
     }
     expect(requests.slice(0, 2)).toEqual([
-      { email, language: 'en' },
-      { email, language: 'en', loginId },
+      { email, language: 'en', saleId: 'S1' },
+      { email, language: 'en', saleId: 'S1', loginId },
     ]);
-    await type(page, '123 456');
+    expect(await layoutFaults(page, 'mail-login-limited')).toEqual([]);
+    await page.getByLabel('Login code').fill('123 456');
     await shows(page, 'Reserved for you. Please pay in time.');
     expect(await layoutFaults(page, 'mail-login-done')).toEqual([]);
   });
 
-  it('is offered before the opening, and still waits for the code after a reload', async () => {
+  it('is offered before the opening, and still waits for the code in a new tab', async () => {
     const page = await tabs.open(withMailLogin(scenes['before']!(), 'openid-connect'), '/#/sale/S1', looks[2]);
     await shows(page, '请在开始前登录');
     await page.getByLabel('邮箱地址').fill(email);
     expect(await layoutFaults(page, 'mail-login-before')).toEqual([]);
     await page.keyboard.press('Enter');
     await shows(page, `验证码已发送至 ${email}`);
+    await page.evaluate(() => sessionStorage.clear());
     await page.reload();
     await shows(page, `验证码已发送至 ${email}`);
     expect(await layoutFaults(page, 'mail-login-code')).toEqual([]);
     await buttonOf(page, '更换邮箱').click();
     await buttonOf(page, '其他登录方式').click();
     expect(await page.locator('.login button').allTextContents()).toEqual(['登录', '用邮箱登录']);
+  });
+
+  it.each([
+    ['ends on all devices by a press', 204],
+    ['is forgotten if another device has ended it', 401],
+  ])('%s', async (_, status) => {
+    const gateway = fake(scene());
+    const answer: FakeGateway['answer'] = (route) =>
+      route.request().method() === 'DELETE' && route.request().url().endsWith('/v1/me/logins')
+        ? route.fulfill({ status })
+        : gateway.answer(route);
+    const page = await tabs.open({ ...gateway, answer }, '/#/orders', looks[0]);
+    await buttonOf(page, 'Log out everywhere').waitFor();
+    expect(await layoutFaults(page, 'log-out-everywhere')).toEqual([]);
+    await buttonOf(page, 'Log out everywhere').click();
+    await page.locator('.login').waitFor();
+  });
+
+  it('has a link that only a press uses, and that leads to the sale', async () => {
+    const requests: object[] = [];
+    const link = `/${loginLinkHash({ email, secret })}`;
+    const page = await tabs.open(withMailLogin(scene(), 'none', requests), `/sale/S1${link.slice(1)}`, looks[0]);
+    await shows(page, `Log in as ${email}?`);
+    expect(await layoutFaults(page, 'mail-login-link')).toEqual([]);
+    expect(requests).toEqual([]);
+    await buttonOf(page, 'Log in').click();
+    await page.getByTitle(email).waitFor();
+    await buttonOf(page, 'Buy Stoneware mug').waitFor();
+    expect([requests, page.url()]).toEqual([[{ email, secret }], `${gatewayUrl}/sale/S1`]);
+
+    const again = await tabs.open(withMailLogin(scene(), 'none', requests), link, german);
+    await buttonOf(again, 'Anmelden').click();
+    await shows(again, 'Dieser Link ist abgelaufen');
+    expect(await layoutFaults(again, 'mail-login-link-spent')).toEqual([]);
+    await buttonOf(again, 'Weiter').click();
+    await again.getByLabel('E-Mail-Adresse').waitFor();
   });
 });

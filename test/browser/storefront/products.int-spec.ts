@@ -6,7 +6,7 @@ import { withPicturesOnFailure } from '../../support/picture.js';
 import { gatewayUrl, layoutFaults, looks, SceneTabs, type Look } from '../scene-tabs.js';
 import { fake, shopUrl } from './fake.js';
 import { manyProducts, productScenes, shoeSale } from './product-scenes.js';
-import { scene, scenes, withList, type Scene } from './scenes.js';
+import { reservation, scene, scenes, withList, type Scene } from './scenes.js';
 
 const screens = [
   { width: 390, height: 844 },
@@ -44,6 +44,35 @@ describe('products in the storefront', () => {
     of.evaluate((element, name) => (globalThis as any).getComputedStyle(element).getPropertyValue(name), property);
   const sourcesOf = (images: Locator) => images.evaluateAll((all) => all.map((one) => one.getAttribute('src')));
   const reserved = (made: Scene) => made.reservations.flatMap(({ items }) => items);
+
+  /** Gives the shoe a limit of one pair. */
+  function onePair(made: Scene): Scene {
+    for (const item of made.sale.items) if (item.product) item.productLimit = 1;
+    return made;
+  }
+
+  it('state the limit of a product, and offer no other size to a buyer who has a pair', async () => {
+    const made = onePair(shoeSale());
+    made.reservations.push(reservation('PAID', { items: [{ itemId: 'S1-Ocean-44', quantity: 1 }] }));
+    const page = await open(made);
+    await page.getByText('You have yours: one per customer.').waitFor();
+    expect(await page.locator('.status').textContent()).toContain('Up to 1 per customer');
+    expect(await button(page, 'Limit reached').getAttribute('aria-disabled')).toBe('true');
+  });
+
+  it('replace a selected size if the limit of the product allows only one', async () => {
+    const made = onePair(manyProducts(scene(), 3));
+    const page = await open(made);
+    const shoe = page.locator('.item', { hasText: 'Runner One' });
+    await shoe.getByText('Up to 1 per customer').waitFor();
+    await page.locator('.item .choose').first().click();
+    for (const size of ['40', '41']) {
+      await radio(page, size).check();
+      await shoe.locator('.choose').click();
+    }
+    await page.locator('.choice .primary').click();
+    await eventually(() => expect(reserved(made).map(({ itemId }) => itemId)).toEqual(['S1-1', 'S1-Ember-41']));
+  });
 
   it.each(Object.keys(productScenes).map((name, index) => [name, looks[(index + (index >> 2)) % 4]!] as const))(
     'fit a phone and a desktop with the first button above the fold, and axe finds nothing: %s',

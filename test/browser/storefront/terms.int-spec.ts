@@ -39,15 +39,26 @@ function withTerms(more: Partial<Scene> = {}): Scene {
   return made;
 }
 
-/** @param declared gets the body of each withdrawal */
-function open(made: Scene, place: string, declared: unknown[] = []): Promise<Page> {
+const byMail = { byMail: true, mailAddress: 'ann@mail.example' };
+
+/**
+ * @param declared gets the body of each withdrawal
+ * @param mail where the buyer's messages go
+ */
+function open(made: Scene, place: string, declared: unknown[] = [], mail: object = byMail): Promise<Page> {
   const gateway = fake(made);
   const { token } = JSON.parse(Object.values(gateway.stored)[0]!);
   const answer = (route: Route): Promise<void> => {
     const { pathname } = new URL(route.request().url());
     if (pathname === '/embed') return route.fulfill({ contentType: 'text/html', body: embed });
     if (pathname === '/token') return route.fulfill({ json: { token, expiresInSeconds: 600 } });
+    if (pathname === '/v1/login') return route.fulfill({ json: { kind: 'name' } });
+    if (pathname === '/v1/dev/login') return route.fulfill({ json: { token, expiresAt: '2090-01-01T00:00:00.000Z' } });
     if (pathname === '/v1/me') return route.fulfill({ json: { accountId: 'ann@example.com' } });
+    if (pathname === '/v1/me/messages') return route.fulfill({ json: { language: 'en', ...mail } });
+    if (pathname === `/v1/orders/${id}`) return route.fulfill({ json: order });
+    if (pathname === '/v1/orders/S1.other')
+      return route.fulfill({ status: 404, json: { type: 'urn', code: 'NOT_FOUND' } });
     if (pathname.endsWith('/page')) return route.fulfill({ json: payment });
     if (!pathname.endsWith('/buyer-withdrawals')) return gateway.answer(route);
     const body = route.request().postDataJSON();
@@ -105,6 +116,7 @@ it('a buyer withdraws from chosen items in two steps, by keyboard', async () => 
   await expectLinks(page.locator('.orders'), 'terms-2025');
   await page.getByRole('button', { name: 'Withdraw from contract here' }).press('Enter');
   await page.getByText('ann@example.com').waitFor();
+  await page.getByText('We will email the confirmation to ann@mail.example.').waitFor();
   expect(await layoutFaults(page, 'withdrawal-form')).toEqual([]);
   const confirm = page.getByRole('button', { name: 'Confirm withdrawal' });
   for (const item of ['Stoneware mug', 'Iron lantern']) await page.getByLabel(item).selectOption('0');
@@ -120,6 +132,29 @@ it('a buyer withdraws from chosen items in two steps, by keyboard', async () => 
   );
   expect(declared).toEqual([{ items: [lantern], reason: '<b>Too tall</b>' }]);
   expect(await layoutFaults(page, 'withdrawal-received')).toEqual([]);
+});
+
+it('the form of a withdrawal promises no mail to a buyer who gets none', async () => {
+  const page = await open(withTerms({ orders: [{ ...order, withdrawable: [mugs!] }] }), '/#/orders', [], {});
+  await page.getByRole('button', { name: 'Withdraw from contract here' }).click();
+  expect(await page.locator('.receipt-to').textContent()).toContain('We cannot email you a confirmation');
+});
+
+it('the link in a mail shows its order, after a guest has logged in, and also if the first page of the list lacks it', async () => {
+  const newer = { ...order, id: 'S1.newer', items: [{ ...order.items[0]!, title: 'Newer mug' }] };
+  const page = await open(withTerms({ orders: [newer] }), `/#/orders?id=${id}&utm_source=mail`);
+  await page.getByRole('button', { name: 'Log out' }).click();
+  await page.reload();
+  await page.getByText('Log in with the account that placed this order.').waitFor();
+  await page.locator('#login-name').fill('ann');
+  await page.keyboard.press('Enter');
+  await page.getByText('Iron lantern, tall').waitFor();
+  expect(await page.locator('.orders > li').count()).toBe(1);
+  expect(await layoutFaults(page, 'linked-order')).toEqual([]);
+  await page.getByRole('link', { name: 'All my orders' }).click();
+  await page.getByText('Newer mug').waitFor();
+  await page.goto(`${gatewayUrl}/#/orders?id=S1.other`);
+  await page.getByText('This account has no such order.').waitFor();
 });
 
 it('an order from which its buyer has withdrawn offers no pickup', async () => {

@@ -96,9 +96,11 @@ function tablesOf(statement: string): Set<string> {
 
 function watchRedis({ Redis }: any, { begin, report }: Watcher): void {
   const shaOf = (text: string): string => createHash('sha1').update(text).digest('hex');
-  const scripts = new Map(
-    globSync('*.lua', { cwd: folder }).map((file) => [shaOf(readFileSync(path.join(folder, file), 'utf8')), file]),
-  );
+  const textOf = (file: string): string =>
+    readFileSync(path.join(folder, file), 'utf8').replaceAll(/^-- include (\S+)$/gm, (_line, other: string) =>
+      textOf(other),
+    );
+  const scripts = new Map(globSync('*.lua', { cwd: folder }).map((file) => [shaOf(textOf(file)), file]));
   wrap(Redis.prototype, 'sendCommand', (call, args) => {
     const [{ name, args: values, promise }] = args;
     const script = name === 'evalsha' ? values[0] : name === 'eval' ? shaOf(values[0]) : '';

@@ -37,7 +37,7 @@ export class Belongings {
     readonly api: Api,
     readonly serverUrl: string,
   ) {
-    this.buyer = api.buyer(`${this.mark}-buyer`);
+    this.buyer = api.buyer(`${this.recipientMark}@shop.example`);
   }
 
   /** What no stranger may find in an answer, unless the request itself names it. */
@@ -153,7 +153,7 @@ export class Belongings {
   }
 
   private async withdraw(): Promise<void> {
-    const body = { items: [{ itemId: this.sale.items[0]!.id, quantity: 1 }], reason: this.mark };
+    const body = { items: [{ itemId: this.sale.items[0]!.id, quantity: 1 }], reason: this.recipientMark };
     const options = { token: this.buyer.token, key: randomUUID(), body };
     expectStatus(200, await this.api.call('POST', `/v1/orders/${this.orders.paid}/buyer-withdrawals`, options));
   }

@@ -3,8 +3,10 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import pg from 'pg';
 import { operationOf, type Operation } from '../../../apps/gateway/src/openapi/openapi.document.js';
 import { Api, expectStatus } from '../../support/api.js';
+import { storeSentMail } from '../../support/mail-operations.js';
 import { sharedPlatform, type Platform } from '../../support/platform.js';
 import { Belongings } from './belongings.js';
 import { callers, type Caller } from './callers.js';
@@ -37,6 +39,9 @@ beforeAll(async () => {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   theirs = new Belongings(api, `http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
   await theirs.create();
+  const sql = new pg.Client({ connectionString: platform.run.postgres.url });
+  await sql.connect();
+  await storeSentMail(sql, theirs.orders.paid, theirs.buyer.accountId).finally(() => sql.end());
 });
 afterAll(async () => {
   for (const kind of ['webhooks', 'partners'])

@@ -68,7 +68,7 @@ const written: Record<string, Row> = {
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
     getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
     listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
-    getRaffleEntry enterRaffle withdrawRaffleEntry`,
+    getRaffleEntry enterRaffle withdrawRaffleEntry logOutEverywhere`,
   ),
 
   // Sales.
@@ -155,6 +155,12 @@ const written: Record<string, Row> = {
   lookUpCode: { aim: ({ code }) => ({ body: { code } }) },
   redeemCodes: on(({ orders }) => orders.voucher)(({ code }) => ({ codes: [code] })),
   redeemAtTill: { aim: ({ code }) => ({ body: { codes: [code] } }) },
+
+  // Mails.
+  listOrderMails: paid(),
+  sendMailAgain: paid(() => ({ mailId: 'paid' })),
+  previewMail: { aim: ({ draft }) => ({ query: { kind: 'paid', saleId: draft.id } }) },
+  sendTestMail: { aim: ({ sale }) => ({ body: { kind: 'paid', saleId: sale.id, to: 'me@shop.example' } }) },
 
   // Connections to the merchant's systems.
   listEvents: { aim: ({ merchantId }) => ({ query: { merchantId, after: '0' } }), strangers: 403, hasRecipients: true },

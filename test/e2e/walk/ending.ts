@@ -20,13 +20,14 @@ import {
   compareReport,
 } from './comparisons.js';
 import { freeOf, hasEnded, payerOf, usable } from './fate.js';
+import { productLimitOf } from './features.js';
 import { compareOffers } from './offers.js';
 import { compareAudit, compareProof } from './proofs.js';
 import { handOver, payOnline, reserve, type Scene } from './purchase.js';
 import { compareEntries, serveEntries, waitingEntries } from './raffle.js';
 import { compareTax } from './tax.js';
 import { compareToDo } from './to-do.js';
-import { compareUnits, compareWriteOffs } from './units.js';
+import { compareProductLimit, compareUnits, compareWriteOffs } from './units.js';
 import { awaited, demand, Fault } from './waiting.js';
 import { hasOpenWithdrawal } from './withdrawals.js';
 import type { World } from './world.js';
@@ -57,6 +58,7 @@ export const closingPhases: readonly Phase[] = [
   compareLists,
   compareEvents,
   compareEntries,
+  compareProductLimit,
 ];
 
 /** An audit has no verdict while messages of any sale are under way, so these wait until all walks have ended. */
@@ -167,9 +169,10 @@ async function sellTheRest(scene: Scene, story: string[]): Promise<void> {
 
 async function buy(scene: Scene, session: Session, product: Product, units: number, story: string[]): Promise<void> {
   // An order gets all of its codes or none.
-  const quantity = product.kind === 'voucher' && scene.features.codes !== 'spare' ? 1 : units;
+  const most = product.kind === 'voucher' && scene.features.codes !== 'spare' ? 1 : units;
+  const quantity = Math.min(most, (product.kind === 'goods' && productLimitOf(scene.features)) || most);
   for (let left = units; left > 0; left -= quantity) {
-    const order = await reserve(scene, session, new Map([[product, quantity]]));
+    const order = await reserve(scene, session, new Map([[product, Math.min(quantity, left)]]));
     if (typeof order === 'string') return awaited(false, 'each free unit can be bought', `${product.name}: ${order}`);
     const isOnline = scene.features.payment === 'online';
     if (order.state === 'unpaid') await (isOnline ? payOnline(scene, order, 'capture') : handOver(scene, order, null));

@@ -42,6 +42,8 @@ const choices = {
   mode: ['race', 'race', 'race', 'race', 'lottery'],
   /** At the very end, an operator purges the first session. */
   purge: [false, false, false, true],
+  /** How many units of all sizes one buyer may have in a session. Only with `variants`. */
+  productLimit: [null, 2],
 } as const;
 
 export type Features = { readonly [Name in keyof typeof choices]: (typeof choices)[Name][number] };
@@ -64,6 +66,8 @@ export const countryTaxRates = [
   { country: 'AT', insteadOf: 19, taxRate: 20 },
   { country: 'AT', insteadOf: 7.7, taxRate: 10 },
 ] as const;
+
+export const productLimitOf = ({ variants, productLimit }: Features): number | null => (variants ? productLimit : null);
 
 export const hasCountryRates = ({ tax, shipping, recipient }: Features): boolean =>
   tax && shipping !== 'none' && recipient === 'address';

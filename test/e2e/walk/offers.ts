@@ -102,7 +102,7 @@ function compareMails({ mailServer }: Scene, order: Order, offer: Offer): void {
     .join('\n');
   const named = (pattern: RegExp): string[] => [...new Set(text.match(pattern))].toSorted();
   const titles = offeredItems(order, offer).map(({ title }) => title);
-  same(offerRule, `the items in the mails of ${order.name}`, named(/(?<=\d × )[^,.\n]+/g), titles.toSorted());
+  same(offerRule, `the items in the mails of ${order.name}`, named(/(?<=\d × )[^,.:\n]+/g), titles.toSorted());
   const others = named(/https:\/\/walk\.example\/terms\/\d+|Walk \d+ Ltd/g).filter(
     (one) => one !== offer.termsUrl && one !== offer.seller,
   );

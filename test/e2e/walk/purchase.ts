@@ -19,6 +19,12 @@ export interface Scene extends World {
 export const asBuyer = (account: string): Actor => ({ account, role: 'buyer' });
 export const newBuyer = ({ name, features }: World): string =>
   `${name}-${randomUUID()}${features.mails ? '@walk.example' : ''}`;
+/** One of the ways to write a buyer's mail address. An account that is no mail address has only one. */
+export function spellingOf(account: string, die: number): string {
+  if (!account.includes('@')) return account;
+  const spellings = [account, account.toUpperCase(), account.replace('@', `+${die}@`)];
+  return spellings[die % spellings.length]!;
+}
 export const outcomeOf = ({ status, body, isAccepted }: Answer): string =>
   isAccepted ? 'done' : `refused with ${status} (${body.detail})`;
 

@@ -91,9 +91,18 @@ export const scripts: readonly Script[] = [
   },
   {
     name: 'a hoarder',
-    features: { unpaidReservations: 2, units: 5 },
+    features: { unpaidReservations: 2, units: 5, mails: true },
     acts: [
       ['a hoarder reserves and cancels in % up to the limit, and the support resets the count', /reset gets order 3$/],
+    ],
+  },
+  {
+    name: 'the limit of a product',
+    features: { products: ['lamp', 'mug'], variants: true, productLimit: 2, mails: true },
+    acts: [
+      ['a buyer reserves one size after the other in %, and gives one back at the limit', /gets order 3$/],
+      ['a buyer buys in %', /refused with 409 \(The limit of this product/, 5],
+      buy('1 lamp, 1 mug'),
     ],
   },
   {

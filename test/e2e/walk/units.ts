@@ -1,6 +1,8 @@
+import { personKey } from '@floodgate/contracts';
 import { isOver, isVoucher, sum } from './books.js';
 import type { Item, Order, Product, Session } from './books.js';
 import { goneOf, redeemedOf, soldOf } from './fate.js';
+import { productLimitOf } from './features.js';
 import type { Scene } from './purchase.js';
 import { awaited, demand, same } from './waiting.js';
 
@@ -33,6 +35,17 @@ export async function compareUnits(scene: Scene): Promise<void> {
     const offered = sum(kept.map((units) => units.get(product)!));
     const detail = `${offered} ${product.name} were offered, by the books ${product.units}`;
     awaited(offered <= product.units && offered >= product.units - lostWaves, sumRule, detail);
+  }
+}
+
+/** The goods are the sizes of one product. No order may be unpaid. */
+export async function compareProductLimit({ books, features }: Scene): Promise<void> {
+  const limit = productLimitOf(features) ?? Infinity;
+  const byPerson = Map.groupBy(books.orders, ({ session, buyer }) => `${session.id} ${personKey(buyer)}`);
+  for (const orders of byPerson.values()) {
+    const kept = sum(orders.flatMap((order) => order.items.map((item) => (isVoucher(item) ? 0 : soldOf(order, item)))));
+    const detail = `${orders.map(({ name }) => name).join(', ')} have ${kept} units`;
+    demand(kept <= limit, 'no buyer keeps more of a product than its limit', detail);
   }
 }
 

@@ -131,7 +131,7 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
   const items = features.products.map((title, at) => ({
     skuId: books.products[at]!.skuId,
     ...(features.variants && catalogue[title].kind === 'goods'
-      ? { product: 'Runner', options: [{ name: 'Size', value: String(42 + at) }] }
+      ? { product: 'Runner', options: [{ name: 'Size', value: String(42 + at) }], productLimit: features.productLimit }
       : { title }),
     kind: catalogue[title].kind,
     price: yuan(catalogue[title].price),

@@ -60,6 +60,10 @@ const samples: Record<string, readonly [name: string, ...statements: string[]]> 
     'account_id',
     `INSERT INTO block_list (account_id, version, blocked, until, actor, blocked_at) VALUES ($1, (SELECT coalesce(max(version), 0) + 1 FROM block_list), true, $2, 'o', $2)`,
   ],
+  ended_login: [
+    'person_hash',
+    `INSERT INTO ended_login SELECT $1, 'all', $2, coalesce(max(version), 0) + 1 FROM ended_login`,
+  ],
   audience_member: ['sale_id', promotedSale, 'INSERT INTO audience_member (sale_id, hash) VALUES ($1, 1)'],
   audience_guest: ['sale_id', promotedSale, 'INSERT INTO audience_guest (sale_id, hash) VALUES ($1, 1)'],
   audience_code: ['sale_id', promotedSale, `INSERT INTO audience_code (sale_id, code, uses) VALUES ($1, 'c', 1)`],
@@ -86,6 +90,7 @@ const samples: Record<string, readonly [name: string, ...statements: string[]]> 
     'rid',
     `INSERT INTO buyer_message (rid, kind, account_id, version, state, claimed_until, created_at) VALUES ($1, 'paid', 'a', 1, 'delivered', $2, $2)`,
   ],
+  test_mail: ['sender', `INSERT INTO test_mail (sender, address_hash, created_at) VALUES ($1, 'h', $2)`],
   login_code: [
     'mail',
     `INSERT INTO login_code (mail, client, login_hash, code_hash, created_at) VALUES ($1, 'c', '', '', $2)`,

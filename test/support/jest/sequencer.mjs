@@ -23,11 +23,12 @@ const secondsOf = {
   'operators.e2e': 45,
   'console.e2e': 40,
   'line-pages.e2e': 30,
-  // The next six mostly wait, so they are good neighbours for the first one, which builds images.
+  // The next seven mostly wait, so they are good neighbours for the first one, which builds images.
   'containers.drill': 500,
   'real-shop.drill': 400,
   'outages.drill': 240,
   'without-broker.drill': 240,
+  'mail-quota.drill': 200,
   'alerts.drill': 190,
   'paging.drill': 180,
   'observe.drill': 170,

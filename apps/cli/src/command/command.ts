@@ -1,5 +1,6 @@
 import type { Ending } from '../exit-codes.js';
 import type { Gateway } from '../gateway/gateway.client.js';
+import type { SavedLogins } from '../staff/saved-logins.js';
 
 /** A positional argument. */
 export interface Parameter {
@@ -26,10 +27,22 @@ export interface Call<Args = unknown, Options = unknown> {
   readonly args: Args;
   readonly options: Options;
   readonly gateway: Gateway;
+  /** Only for commands `withoutToken`. */
+  readonly session: Session;
   readonly json: boolean;
   readonly stop: AbortSignal;
   /** For output while the command runs. Its final output is in its {@link Result}. */
   readonly screen: Screen;
+}
+
+/** What a command needs to log in or out. */
+export interface Session {
+  /** Of the gateway. Ends with a slash. */
+  readonly url: URL;
+  readonly timeoutMs: number;
+  readonly logins: SavedLogins;
+  /** Reads a line of the standard input. Null at its end. */
+  readonly prompt: (question: string) => Promise<string | null>;
 }
 
 export interface Screen {
@@ -63,6 +76,8 @@ export interface Command {
   readonly confirm?: (args: readonly string[]) => string;
   /** Set if the command needs no gateway. */
   readonly offline?: true;
+  /** Set if the command needs only the gateway's address. It gets a `session` instead of a `gateway`. */
+  readonly withoutToken?: true;
   run(call: Call): Promise<Result>;
 }
 

@@ -8,7 +8,7 @@ export const helpTopics: Readonly<Record<string, readonly string[]>> = {
     'Its data is in `~/.local/share/floodgate` (`$XDG_DATA_HOME/floodgate` if set; in a clone `.floodgate`), so `npm ci` does not delete it. `FLOODGATE_DATA` names another folder.',
   ],
   'Another platform': [
-    'Set `FLOODGATE_URL`, and `FLOODGATE_TOKEN_FILE` or `FLOODGATE_TOKEN`. The roles of the token decide what you may do, and the audit log records changes. A script of a shop uses an API key as its token.',
+    'Set `FLOODGATE_URL`. Then run `floodgate login ADDRESS`, or set `FLOODGATE_TOKEN_FILE` or `FLOODGATE_TOKEN`. The roles of the token decide what you may do, and the audit log records changes. A script of a shop uses an API key as its token.',
     'The token is never an argument, because other users of the machine can read arguments, and it is never printed. It is sent only over https or to this machine, unless you add `--allow-http`. Redirects are not followed.',
   ],
   Output: [

@@ -92,7 +92,7 @@ function add(parent: Commander, name: string, row: Command, found: (invocation: 
     .command(name)
     .summary(row.about)
     .description([row.about, ...(row.details ?? [])].join('\n\n'));
-  if (!row.offline) command.addHelpText('after', `\nNeeds the role ${row.role}.`);
+  if (row.role !== '') command.addHelpText('after', `\nNeeds the role ${row.role}.`);
   for (const { name, about, optional } of row.parameters ?? [])
     command.argument(optional ? `[${name}]` : `<${name}>`, about);
   for (const { flags, about, required, choices, parse, default: byDefault } of row.options ?? []) {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { CliConfig } from '../config.js';
 import { fileFailure, usageFailure } from '../failure.js';
+import { SavedLogins } from '../staff/saved-logins.js';
 import type { Connection } from './local-platform.js';
 
 export interface ConnectionOptions {
@@ -18,18 +19,21 @@ const tokenPattern = /^[\x21-\x7e]{1,8192}$/;
 const loopback = /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/;
 
 /**
- * Options override the environment, and a token file overrides a token. Messages never contain the token.
+ * Options override the environment, and a token file overrides a token, which overrides a saved login.
+ * Messages never contain the token.
  * @throws Failure usage, with the missing or invalid setting
  */
 export function readConnection(options: ConnectionOptions, config: CliConfig): Connection {
   if (config.local && options.url === undefined && options.tokenFile === undefined) return config.local;
-  return {
-    url: readUrl(options.url ?? config.url, options.allowHttp ?? false),
-    token: readToken(options.tokenFile, config),
-  };
+  const url = readGatewayUrl(options, config);
+  return { url, token: readToken(options.tokenFile, config, url) };
 }
 
-function readUrl(text: string | undefined, allowHttp: boolean): URL {
+/** @throws Failure usage */
+export function readGatewayUrl({ url: given, allowHttp = false }: ConnectionOptions, config: CliConfig): URL {
+  const text = given ?? config.url;
+  if (text === undefined && config.local)
+    throw usageFailure('which gateway? Give --url, or set FLOODGATE_URL; the platform on this machine needs no token');
   if (text === undefined)
     throw usageFailure('which gateway? Give --url, or set FLOODGATE_URL; no platform runs on this machine');
   const url = URL.canParse(text) ? new URL(text) : null;
@@ -47,12 +51,13 @@ function readUrl(text: string | undefined, allowHttp: boolean): URL {
   return url;
 }
 
-function readToken(tokenFile: string | undefined, { token, tokenFile: otherFile }: CliConfig): string {
+function readToken(tokenFile: string | undefined, config: CliConfig, url: URL): string {
+  const { token, tokenFile: otherFile } = config;
   const file = tokenFile ?? (token === undefined ? otherFile : undefined);
-  const text = file === undefined ? token : readTokenFile(file);
+  const text = file === undefined ? (token ?? savedToken(config, url)) : readTokenFile(file);
   if (text === undefined)
     throw usageFailure(
-      'who asks? Give --token-file FILE (- is the standard input), or set FLOODGATE_TOKEN or FLOODGATE_TOKEN_FILE',
+      'who asks? Run "floodgate login ADDRESS", give --token-file FILE (- is the standard input), or set FLOODGATE_TOKEN or FLOODGATE_TOKEN_FILE',
     );
   const trimmed = text.trim();
   if (!tokenPattern.test(trimmed))
@@ -60,6 +65,13 @@ function readToken(tokenFile: string | undefined, { token, tokenFile: otherFile 
       `the token ${file === undefined ? 'in FLOODGATE_TOKEN' : `in ${file}`} is not a single line of printable characters`,
     );
   return trimmed;
+}
+
+function savedToken({ loginsFile }: CliConfig, url: URL): string | undefined {
+  const login = new SavedLogins(loginsFile).find(url);
+  if (login && Date.parse(login.expiresAt) <= Date.now())
+    throw usageFailure(`your login has expired: run "floodgate login ${login.accountId}"`);
+  return login?.token;
 }
 
 function readTokenFile(file: string): string {

@@ -28,12 +28,30 @@ export const personCommands: readonly Command[] = [
     },
   }),
   command({
+    name: 'person end-logins',
+    about: 'log a buyer out on all devices, such as a lost phone; the buyer can log in again at once',
+    role: 'operator or support',
+    parameters: [account],
+    options: [auditReason],
+    async run({ gateway, args: [accountId], options: { reason } }) {
+      await gateway.call('endLogins', { path: { accountId }, body: { reason } });
+      return { value: { accountId }, lines: [`${accountId} is logged out everywhere`] };
+    },
+  }),
+  command({
     name: 'person export',
     about: 'everything that the platform has stored about an account, as JSON',
     role: 'operator',
     parameters: [account],
-    async run({ gateway, args: [accountId] }) {
-      const found = await gateway.call('exportPerson', { path: { accountId } });
+    options: [
+      {
+        flags: '--this-address',
+        about: "leave out spellings with another +tag or other dots, if they may be somebody else's",
+      },
+    ],
+    async run({ gateway, args: [accountId], options }) {
+      const query = { match: options.thisAddress && 'address' } as const;
+      const found = await gateway.call('exportPerson', { path: { accountId }, query });
       return { value: found, lines: [JSON.stringify(found, null, 2)] };
     },
   }),

@@ -2,8 +2,14 @@ import type { StoryView, View } from '@floodgate/contracts';
 import { table } from '../output/table.js';
 
 /** What happened to a person, one event a line. */
-export const storyLines = ({ accountId, events = [], unpaidReservations = [] }: Partial<StoryView>): string[] => [
+export const storyLines = ({
+  accountId,
+  otherAccounts = [],
+  events = [],
+  unpaidReservations = [],
+}: Partial<StoryView>): string[] => [
   `buyer ${accountId}`,
+  ...otherAccounts.map((other) => `has ordered as ${other}`),
   ...table(
     [
       { head: 'time', cell: (event) => event.at },

@@ -141,6 +141,10 @@ async function show({ gateway, args: [id] }: Call<readonly [string]>): Promise<R
           { head: 'price', cell: (item) => moneyText(item.price) },
           { head: 'quota', cell: (item) => item.quota },
           { head: 'per account', cell: (item) => item.perAccount },
+          // Released scripts read this table, so only sales with such a limit have the column.
+          ...(sale.items.some((item) => item.productLimit)
+            ? [{ head: 'product limit', cell: (item: (typeof sale.items)[number]) => item.productLimit }]
+            : []),
         ],
         sale.items,
       ),

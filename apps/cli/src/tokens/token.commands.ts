@@ -3,14 +3,13 @@ import { command, type Command } from '../command/command.js';
 import { integer } from '../command/options.js';
 import { readFile } from '../command/read-file.js';
 import { usageFailure } from '../failure.js';
+import { rolesOption } from '../staff/staff.commands.js';
 import { signToken } from './sign-token.js';
-
-const staffRoles = ['merchant', 'approver', 'operator', 'auditor', 'support'];
 
 export const tokenCommands: readonly Command[] = [
   command({
     name: 'token',
-    about: 'sign a token for a merchant or a member of staff, on a platform without an identity provider',
+    about: 'sign a token for a merchant or a member of staff, on a platform without another login',
     details: [
       'Paste the token into the console, or put it into `FLOODGATE_TOKEN`. A token cannot be revoked: only a new `JWT_SECRET` ends it early, together with all others. The gateway must have the defaults of `JWT_ROLES_CLAIM` and `JWT_TYPE`.',
     ],
@@ -18,7 +17,7 @@ export const tokenCommands: readonly Command[] = [
     offline: true,
     parameters: [{ name: 'account', about: 'the person, as the audit log names them; for a merchant, its id' }],
     options: [
-      { flags: '--roles <roles>', about: `comma-separated: ${staffRoles.join(', ')}`, required: true, parse: rolesIn },
+      rolesOption,
       { flags: '--secret-file <file>', about: "the file with the gateway's JWT_SECRET", required: true },
       { flags: '--hours <n>', about: 'how long it is valid', parse: integer('--hours', 1, 744), default: 12 },
       { flags: '--issuer <text>', about: "the gateway's JWT_ISSUER, if it has one" },
@@ -37,9 +36,3 @@ export const tokenCommands: readonly Command[] = [
     },
   }),
 ];
-
-function rolesIn(text: string): string[] {
-  const roles = text.split(',').map((role) => role.trim());
-  if (roles.every((role) => staffRoles.includes(role))) return roles;
-  throw usageFailure(`--roles must be some of ${staffRoles.join(', ')}`);
-}

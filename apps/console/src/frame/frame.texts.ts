@@ -6,6 +6,8 @@ export const useFrameTexts = textsOf({
     more: 'More',
     skip: 'Skip to the content',
     logOut: 'Log out',
+    logOutEverywhere: 'Log out everywhere',
+    notLoggedOut: 'The platform did not answer, so you are still logged in. Try again.',
     otherLanguage: '简体中文',
     loading: 'Loading…',
     roles: {
@@ -64,6 +66,8 @@ export const useFrameTexts = textsOf({
     more: '更多',
     skip: '跳到正文',
     logOut: '退出登录',
+    logOutEverywhere: '在所有设备上退出',
+    notLoggedOut: '平台没有响应，您仍处于登录状态。请重试。',
     otherLanguage: 'English',
     loading: '正在加载…',
     roles: { merchant: '商家', approver: '审批人', operator: '运营', support: '客服', auditor: '审计' },

@@ -7,6 +7,7 @@ const icons: Record<string, string> = {
   sales: 'M4.5 4.5h7l8 8-7 7-8-8zM8.6 8.6h.01',
   orders: 'm4.5 8 7.5-4 7.5 4v8L12 20l-7.5-4zM4.5 8l7.5 4 7.5-4M12 12v8',
   shop: 'M4 10l1.5-5.5h13L20 10zM5.5 10v9.5h13V10M10 19.5v-5h4v5',
+  mails: 'M4 6h16v12H4zM4 7l8 6 8-6',
   counter: 'M4 8.5V4.5h4M16 4.5h4v4M20 15.5v4h-4M8 19.5H4v-4M7 12h10',
   support: 'M4.5 5.5h15v10.5h-8L7.5 19.5V16h-3zM9 10.7h6',
   queues: 'm12 4 8.5 4.5L12 13 3.5 8.5zM3.5 12.5 12 17l8.5-4.5M3.5 16.3l8.5 4.5 8.5-4.5',

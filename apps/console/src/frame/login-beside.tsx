@@ -4,7 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { useShared } from '../parts/shared.js';
 import { useFrameTexts } from './frame.texts.js';
 import { StaffFields } from './login-page.js';
-import { client, logins, waiting } from './login.js';
+import { client, isMailLogin, logins, waiting } from './login.js';
 import { openLoginWindow } from './login-window.js';
 import type { Me } from './page.js';
 
@@ -15,7 +15,7 @@ export function LoginBeside({ me }: { me: Me }): JSX.Element | null {
   useEffect(() => {
     if (!request) return;
     return logins.subscribe(() => {
-      if (logins.current) void client.account().then((account) => request.settle(account === me.accountId));
+      if (logins.current) void accountOfLogin().then((account) => request.settle(account === me.accountId));
     });
   }, [request, me.accountId]);
   if (!request) return null;
@@ -30,3 +30,7 @@ export function LoginBeside({ me }: { me: Me }): JSX.Element | null {
     </LoginSheet>
   );
 }
+
+/** The token of a login by mail has no claims, but its name is the account. */
+const accountOfLogin = async (): Promise<string | null | undefined> =>
+  isMailLogin() ? logins.current?.name : client.account();

@@ -1,8 +1,7 @@
-import { LoginForm, type LoginOffer } from '@floodgate/pages';
+import { LoginForm } from '@floodgate/pages';
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
 import { useFrameTexts } from './frame.texts.js';
-import { logins } from './login.js';
+import { isMailLogin, logins, logOut, useLoginOffer } from './login.js';
 import { roles, type Me, type Role } from './page.js';
 import { TokenForm } from './token-form.js';
 
@@ -15,7 +14,11 @@ export function LoginPage({ onLanguage }: { onLanguage: () => void }): JSX.Eleme
     <main class="door">
       <img src="./favicon.svg" alt="" width="44" height="44" />
       <h1>{t.welcome}</h1>
-      <LoginForm logins={logins} reason={reasons[offer?.kind ?? 'openid-connect']} hasFocus>
+      <LoginForm
+        logins={logins}
+        reason={offer?.staffMail && offer.kind !== 'name' ? t.logIn : reasons[offer?.kind ?? 'openid-connect']}
+        hasFocus
+      >
         <StaffFields />
       </LoginForm>
       <button class="link" onClick={onLanguage}>
@@ -23,12 +26,6 @@ export function LoginPage({ onLanguage }: { onLanguage: () => void }): JSX.Eleme
       </button>
     </main>
   );
-}
-
-function useLoginOffer(): LoginOffer | null {
-  const [offer, setOffer] = useState<LoginOffer | null>(null);
-  useEffect(() => void logins.howToLogIn().then((answer) => answer.ok && setOffer(answer.value)), []);
-  return offer;
 }
 
 /** What the console adds to the login form. @param chosen the role at first */
@@ -60,8 +57,8 @@ export function NoRole({ me }: { me: Me }): JSX.Element {
   const t = useFrameTexts();
   const offer = useLoginOffer();
   const change = (): void => {
-    if (offer?.kind === 'openid-connect') void logins.redirect(true);
-    else logins.set(null);
+    if (offer?.kind === 'openid-connect' && !isMailLogin()) void logins.redirect(true);
+    else logOut();
   };
   return (
     <main class="door">

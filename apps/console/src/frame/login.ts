@@ -1,9 +1,40 @@
-import { LoginStore } from '@floodgate/pages';
+import type { Result } from '@floodgate/client';
+import { requestOf } from '@floodgate/contracts/api';
+import { LoginStore, type LoginOffer } from '@floodgate/pages';
+import { useEffect, useState } from 'preact/hooks';
 import { Shared } from '../parts/shared.js';
 
 /** The login of staff. It is stored apart from that of a buyer in the same browser. */
 export const logins = new LoginStore('', 'console ');
 export const { client } = logins;
+
+/** How people log in here; null until the gateway has answered. */
+export function useLoginOffer(): LoginOffer | null {
+  const [offer, setOffer] = useState<LoginOffer | null>(null);
+  useEffect(() => void logins.howToLogIn().then((answer) => answer.ok && setOffer(answer.value)), []);
+  return offer;
+}
+
+/** Whether the login is one of the staff list. Only those can be ended at the gateway. */
+export const isMailLogin = (): boolean => logins.current?.token.startsWith('fgs_') ?? false;
+
+/** The page forgets the login at once, because somebody who leaves a shared computer cannot wait for the network. */
+export function logOut(): void {
+  if (isMailLogin()) void endLogin(false);
+  logins.set(null);
+}
+
+/** The login stays if the gateway has not confirmed, so that its owner can try again. */
+export async function logOutEverywhere(): Promise<Result<unknown>> {
+  const ended = await endLogin(true);
+  if (ended.ok) logins.set(null);
+  return ended;
+}
+
+function endLogin(everywhere: boolean): Promise<Result<unknown>> {
+  const { method, url } = requestOf('logOutStaff', {});
+  return client.request(url, { method, body: { token: logins.current?.token, everywhere }, anonymous: true });
+}
 
 /** A request that waits for a login. */
 interface Waiting {

@@ -1,8 +1,9 @@
 import type { JSX } from 'preact';
 import { useLanguage } from '../parts/values.js';
+import { say } from '../parts/notice.js';
 import { useFrameTexts } from './frame.texts.js';
 import { Icon } from './icon.js';
-import { logins } from './login.js';
+import { isMailLogin, logins, logOut, logOutEverywhere } from './login.js';
 import type { Area, Me } from './page.js';
 import { addressOf } from './place.js';
 
@@ -65,6 +66,9 @@ function Account({ me, onLanguage, onDialog }: Pick<Props, 'me' | 'onLanguage' |
   const t = useFrameTexts();
   const name = logins.current?.name ?? me.accountId;
   const roles = me.roles.map((role) => t.roles[role]).join(', ');
+  const leaveEverywhere = async (): Promise<void> => {
+    if (!(await logOutEverywhere()).ok) say(t.notLoggedOut);
+  };
   return (
     <>
       <button class="account" popovertarget="account">
@@ -78,7 +82,8 @@ function Account({ me, onLanguage, onDialog }: Pick<Props, 'me' | 'onLanguage' |
         <button class="only-desktop" onClick={() => onDialog('keys')}>
           {t.keys} <kbd>?</kbd>
         </button>
-        <button onClick={() => logins.set(null)}>{t.logOut}</button>
+        <button onClick={logOut}>{t.logOut}</button>
+        {isMailLogin() && <button onClick={() => void leaveEverywhere()}>{t.logOutEverywhere}</button>}
       </div>
     </>
   );

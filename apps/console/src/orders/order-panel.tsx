@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { addressOf, type Place } from '../frame/place.js';
+import { OrderMails } from '../mails/mail-list.js';
 import { useAction } from '../parts/action.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
@@ -204,6 +205,7 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
       </dl>
       <h2>{t.happened}</h2>
       <Story order={order} />
+      <OrderMails id={order.id} heading="h2" maySend={may(me, 'sendMailAgain', order.sale)} />
     </>
   );
 }

@@ -19,6 +19,12 @@ export const refusalPhrases: readonly Phrase[] = [
     '未使用的兑换码不足。',
   ],
   [/^The codes of a sale can be moved when/, 'You can move codes after the sale ends.', '活动结束后才能转移兑换码。'],
+  [/^At most (\d+) test mails/, 'You can send $1 tests in 24 hours.', '24 小时内最多发送 $1 封测试邮件。'],
+  [
+    /^Test mails go to at most (\d+)/,
+    'Tests can go to $1 different addresses in 24 hours. Use one that you have used already.',
+    '24 小时内最多向 $1 个不同地址发送测试，请使用已用过的地址。',
+  ],
 ];
 
 /** What is wrong with a field or with a row of a file, and warnings. */

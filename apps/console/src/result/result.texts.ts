@@ -87,13 +87,13 @@ const obstaclesChinese: ObstacleTexts = {
 };
 
 const limitsEnglish: Partial<Record<string, string>> = {
-  item: 'Item limit reached',
+  item: 'Product limit reached',
   ip: 'IP address limit reached',
   unpaid: 'Too many unpaid reservations',
   session: 'Bought in another session',
 };
 const limitsChinese: typeof limitsEnglish = {
-  item: '已达单品限购',
+  item: '已达商品限购',
   ip: '同一地址限购',
   unpaid: '未付款订单过多',
   session: '已在其他场次购买',

@@ -47,6 +47,14 @@ const english: Readonly<Record<string, Sentences>> = {
   broker: ['Order processing is ready', 'Order processing is not ready. Contact your platform team.'],
   redis: ['Reservations are ready', 'Reservations are not ready. Contact your platform team.'],
   alerts: ['Your platform team gets alerts', 'Your platform team does not get alerts. The sale can still open.'],
+  mail: [
+    'Buyers get emails',
+    'Buyers may get no emails right now. The sale can still open. Contact your platform team.',
+  ],
+  'bulk-mail': [
+    'Reminders and raffle results can be sent in time',
+    'Not all reminders or raffle results can be sent in time. Ask your platform team for a higher email limit.',
+  ],
   clocks: ['The platform’s clocks are in sync', 'The platform’s clocks are out of sync. Contact your platform team.'],
   'loaded-stock': [
     'Stock is prepared for the opening',
@@ -77,6 +85,8 @@ const chinese: typeof english = {
   broker: ['订单处理已就绪', '订单处理尚未就绪，请联系平台团队。'],
   redis: ['预订功能已就绪', '预订功能尚未就绪，请联系平台团队。'],
   alerts: ['平台团队可收到告警', '平台团队收不到告警，但不影响开售。'],
+  mail: ['买家可收到邮件', '买家目前可能收不到邮件，但不影响开售。请联系平台团队。'],
+  'bulk-mail': ['开售提醒和抽签结果可按时发出', '部分开售提醒或抽签结果无法按时发出，请联系平台团队提高邮件限额。'],
   clocks: ['平台时钟一致', '平台时钟不一致，请联系平台团队。'],
   'loaded-stock': ['开售库存已备好', '开售库存尚未备好。如持续出现，请联系平台团队。'],
   arming: ['审批通过后将自动开售', '其他检查通过后才能开售。'],

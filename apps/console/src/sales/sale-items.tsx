@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { List } from '../parts/list.js';
 import { More } from '../parts/more.js';
 import { Amount } from '../parts/values.js';
+import { productLimitOf } from '../spreadsheet/products/check.js';
 import { taxRateText } from '../spreadsheet/tax-rate.js';
 import { AddCodes } from './add-codes.js';
 import type { Shortage } from './code-shortage.js';
@@ -35,7 +36,7 @@ export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element 
   const { items } = sale;
   const hasOldPrices = items.some(({ listPrice }) => listPrice);
   const hasRates = items.some(({ taxRate }) => taxRate !== undefined);
-  const hasLimits = items.some(({ perAccount }) => perAccount);
+  const hasLimits = items.some(({ perAccount, productLimit }) => perAccount || productLimit);
   const hasCodes = (mayAddCodes || shortages !== undefined) && items.some(({ kind }) => kind === 'voucher');
   const short = new Map(shortages?.[0]?.items.map(({ itemId, units, codes }) => [itemId, units - codes]));
   const isOpen = sale.state === 'SUBMITTED' && items.length <= unfoldedMax;
@@ -70,7 +71,7 @@ export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element 
           },
           hasRates && { title: rate, isNumber: true, show: ({ taxRate }) => taxRateText(taxRate) },
           { title: t.units, isNumber: true, show: ({ quota }) => formatCount(quota) },
-          hasLimits && { title: t.perAccount, isNumber: true, show: ({ perAccount }) => perAccount },
+          hasLimits && { title: t.perAccount, isNumber: true, show: (item) => <Limit item={item} /> },
           hasCodes && {
             title: t.codes,
             show: (item) =>
@@ -92,4 +93,21 @@ export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element 
 function Supply({ missing }: { missing: number | undefined }): JSX.Element {
   const t = useOutlookTexts();
   return missing ? <span class="chip bad">{t.missing(missing)}</span> : <span class="chip good">{t.enough}</span>;
+}
+
+/** A variant can have two limits: that of its product, and its own. */
+function Limit({ item }: { item: Schemas['SaleItem'] }): JSX.Element {
+  const t = useSalesTexts();
+  const { product, productLimit, perAccount } = item;
+  if (!product) return <>{productLimitOf(item)}</>;
+  return (
+    <>
+      {productLimit && (
+        <div>
+          {productLimit} <small>{t.allVariants}</small>
+        </div>
+      )}
+      {perAccount && <div>{t.thisVariant(perAccount)}</div>}
+    </>
+  );
 }

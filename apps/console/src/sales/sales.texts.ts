@@ -102,6 +102,8 @@ export const useSalesTexts = textsOf({
     after: 'After',
 
     perAccount: 'Limit per buyer',
+    allVariants: 'all variants together',
+    thisVariant: (limit: number) => `${limit} of this variant`,
     price: 'Price',
     oldPrice: 'Old price',
     codes: 'Codes',
@@ -211,6 +213,8 @@ export const useSalesTexts = textsOf({
     after: '之后',
 
     perAccount: '每位买家限购',
+    allVariants: '所有规格合计',
+    thisVariant: (limit) => `此规格 ${limit} 件`,
     price: '售价',
     oldPrice: '原价',
     codes: '兑换码',

@@ -1,6 +1,8 @@
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
 import { Sections, type Section } from '../sections/sections.js';
+import { StaffList } from '../staff/staff-list.js';
+import { useStaffTexts } from '../staff/staff.texts.js';
 import { BlockList } from './block-list.js';
 import { Channels } from './channels.js';
 import { Inventory } from './inventory.js';
@@ -13,8 +15,10 @@ import './settings.css';
 /** What operators change rarely. */
 export default function SettingsPage(props: PageProps): JSX.Element {
   const t = useSettingsTexts();
+  const staff = useStaffTexts();
   const rows: readonly Section[] = [
     { path: 'switches', title: t.switches, about: t.switchesAbout, show: Switches },
+    { path: 'staff', title: staff.title, about: staff.about, show: StaffList },
     { path: 'lines', title: t.lines, about: t.linesAbout, show: Lines },
     { path: 'blocks', title: t.blocks, about: t.blocksAbout, show: BlockList },
     { path: 'inventory', title: t.inventory, about: t.inventoryAbout, show: Inventory },

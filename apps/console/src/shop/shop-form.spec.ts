@@ -7,6 +7,8 @@ it('a profile that is saved unchanged keeps all its fields', () => {
     ...{ logoUrl: '/pictures/a.jpg', accentColor: '#0a7d4f', backgroundColor: '#ffffff', countries: ['DE'] },
     ...{ imprintUrl: 'https://e.example/i', returnsUrl: 'https://e.example/r', privacyUrl: 'https://e.example/p' },
     ...{ termsUrl: 'https://e.example/t', termsVersion: '2026-11' },
+    termsText: '§ 1\n\nYou may withdraw.',
+    replyTo: 'help@e.example',
   };
   expect(shopOf(formOfShop(shop))).toEqual(shop);
   expect(shopFaults(shop)).toEqual({});
@@ -22,6 +24,9 @@ it.each<[ShopForm, object]>([
   [{ privacyUrl: 'http://e.example' }, { privacyUrl: 'no-link' }],
   [{ accentColor: 'red' }, { accentColor: 'no-colour' }],
   [{ termsVersion: '2' }, { termsUrl: 'needs-terms' }],
+  [{ termsText: 'You may withdraw.' }, { termsUrl: 'needs-terms' }],
+  [{ termsUrl: 'e.example', termsText: 'a'.repeat(50_001) }, { termsText: 'long-terms' }],
+  [{ replyTo: 'a@e.example, b@e.example' }, { replyTo: 'no-mail-address' }],
   [{ address: 'a\n'.repeat(7) }, { address: 'long-address' }],
 ])('what the platform would refuse is named at its field: %j', (form, faults) => {
   expect(shopFaults(shopOf({ name: 'Ember', ...form }))).toEqual(faults);

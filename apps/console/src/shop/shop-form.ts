@@ -1,13 +1,33 @@
 import type { Schemas } from '@floodgate/client';
+import { parseTypedMailAddress } from '@floodgate/contracts/address';
 
 export const linkNames = ['imprintUrl', 'privacyUrl', 'returnsUrl', 'termsUrl'] as const;
 export const colourNames = ['accentColor', 'backgroundColor'] as const;
-const textNames = ['name', 'logoUrl', 'legalName', 'taxNumber', 'termsVersion', ...colourNames, ...linkNames] as const;
+const textNames = [
+  'name',
+  'logoUrl',
+  'legalName',
+  'taxNumber',
+  'termsVersion',
+  'termsText',
+  'replyTo',
+  ...colourNames,
+  ...linkNames,
+] as const;
 
 export type TextName = (typeof textNames)[number] | 'address';
 /** A shop's profile as people type it. */
 export type ShopForm = Partial<Record<TextName, string>> & { countries?: string[] };
-export type ShopFault = 'missing' | 'no-link' | 'no-colour' | 'needs-terms' | 'long-address';
+export type ShopFault =
+  | 'missing'
+  | 'no-link'
+  | 'no-colour'
+  | 'needs-terms'
+  | 'long-address'
+  | 'no-mail-address'
+  | 'long-terms';
+
+const termsTextLengthMax = 50_000;
 
 export const formOfShop = ({ address = [], ...shop }: Schemas['Shop']): ShopForm => ({
   ...shop,
@@ -35,7 +55,9 @@ export function shopFaults(shop: Schemas['Shop']): Partial<Record<TextName, Shop
   if (shop.name === '') faults.name = 'missing';
   for (const name of linkNames) if (!isLink(shop[name])) faults[name] = 'no-link';
   for (const name of colourNames) if (shop[name] && !isColour(shop[name])) faults[name] = 'no-colour';
-  if (shop.termsVersion && !shop.termsUrl) faults.termsUrl = 'needs-terms';
+  if ((shop.termsVersion || shop.termsText) && !shop.termsUrl) faults.termsUrl = 'needs-terms';
+  if ((shop.termsText ?? '').length > termsTextLengthMax) faults.termsText = 'long-terms';
+  if (shop.replyTo && !parseTypedMailAddress(shop.replyTo)) faults.replyTo = 'no-mail-address';
   if (address.length > 6 || address.some(({ length }) => length > 200)) faults.address = 'long-address';
   return faults;
 }

@@ -76,6 +76,11 @@ function Sections({ form, faults, onChange }: SectionsProps): JSX.Element {
     ...{ ...labels(name), name, value: form[name] ?? '' },
     onText: (next: string) => set(name, next),
   });
+  const lines = (name: TextName, rows: number): JSX.Element => (
+    <Field {...labels(name)}>
+      <textarea name={name} rows={rows} value={form[name]} onInput={(event) => set(name, event.currentTarget.value)} />
+    </Field>
+  );
   return (
     <>
       <section class="card">
@@ -110,16 +115,16 @@ function Sections({ form, faults, onChange }: SectionsProps): JSX.Element {
         <Input {...text('termsVersion')} maxLength={100} />
       </section>
       <section class="card">
+        <h2>{t.mails}</h2>
+        <p>{t.mailsHint}</p>
+        <Input {...text('replyTo')} inputMode="email" spellcheck={false} maxLength={254} />
+        {lines('termsText', 8)}
+      </section>
+      <section class="card">
         <h2>{t.seller}</h2>
         <p>{t.sellerHint}</p>
         <Input {...text('legalName')} maxLength={200} placeholder={form.name} />
-        <Field {...labels('address')}>
-          <textarea
-            name="address"
-            value={form.address}
-            onInput={(event) => set('address', event.currentTarget.value)}
-          />
-        </Field>
+        {lines('address', 3)}
         <Input {...text('taxNumber')} maxLength={50} />
       </section>
       <section class="card">

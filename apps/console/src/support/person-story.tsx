@@ -2,6 +2,7 @@ import type { Language, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { addressOf, type Place } from '../frame/place.js';
+import { OrderMails, SaleMails } from '../mails/mail-list.js';
 import { CancelOrder, Story } from '../orders/order-panel.js';
 import type { Order } from '../orders/order.js';
 import '../orders/orders.css';
@@ -15,6 +16,7 @@ import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/notice.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { answerFor, answerWithoutOrder, type Reader } from './answer.texts.js';
+import { EndLogins } from './end-logins.js';
 import type { Person } from './find-persons.js';
 import { useSupportTexts } from './support.texts.js';
 import { UnpaidCard } from './unpaid-card.js';
@@ -37,6 +39,11 @@ export function PersonStory({ person, place }: { person: Person; place: Place })
         {person.name && <small>{accountId}</small>}
       </div>
       <Fault fault={fault} onRetry={reload} />
+      {story?.otherAccounts && (
+        <p class="other-accounts">
+          {t.otherAccounts} <b>{story.otherAccounts.join(', ')}</b>
+        </p>
+      )}
       {story?.unpaidReservations?.map(
         (counts) => counts.abandoned > 0 && <UnpaidCard key={counts.saleId} {...{ accountId, counts }} />,
       )}
@@ -48,7 +55,13 @@ export function PersonStory({ person, place }: { person: Person; place: Place })
           {person.name ?? accountId} {t.noOrders}
         </p>
       )}
+      {story && <SaleMails accountId={accountId} />}
       {story && <SaleChoice place={place} story={story} reader={reader} isNeeded={orderIds.length === 0} />}
+      {story && (
+        <div>
+          <EndLogins accountId={accountId} />
+        </div>
+      )}
     </article>
   );
 }
@@ -99,6 +112,7 @@ function OrderCard({ id, reader, isFirst }: { id: string; reader: Reader; isFirs
               />
             </div>
           )}
+          {isOpen && <OrderMails id={id} heading="h4" maySend />}
           {isRefunding && <RefundDialog order={order} onClose={() => setRefunding(false)} />}
         </>
       )}

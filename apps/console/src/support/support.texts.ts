@@ -14,6 +14,8 @@ export const useSupportTexts = textsOf({
     several: 'Choose a buyer',
     last: 'Recent buyers',
     noOrders: 'has no order.',
+    otherAccounts:
+      'The buyer has also ordered with these spellings, and sees those orders only after logging in with them:',
     whichSale: 'Which sale is it about?',
     chooseSale: 'Choose a sale',
     answer: 'Answer for the buyer',
@@ -55,6 +57,7 @@ export const useSupportTexts = textsOf({
     several: '是哪一位？',
     last: '最近协助的买家',
     noOrders: '没有订单。',
+    otherAccounts: '该买家还用以下邮箱写法下过单，用相应写法登录后才能看到这些订单：',
     whichSale: '关于哪个活动？',
     chooseSale: '选择活动',
     answer: '给买家的答复',

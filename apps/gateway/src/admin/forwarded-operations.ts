@@ -211,6 +211,12 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
   removeChannel: ask('remove-channel', ({ actor, path }) => ({ actor, name: path.name })),
   testChannel: ask('test-channel', ({ actor, path }) => ({ actor, name: path.name })),
 
+  listOrderMails: ask('list-order-mails', ({ actor, path }) => ({ actor, rid: path.id })),
+  listPersonMails: ask('list-person-mails', ({ path }) => ({ accountId: path.accountId })),
+  sendMailAgain: ask('send-mail-again', ({ actor, path, body }) => ({ actor, rid: path.id, mailId: body.mailId })),
+  previewMail: ask('preview-mail', ({ actor, query }) => ({ language: null, saleId: null, ...query, actor })),
+  sendTestMail: ask('send-test-mail', ({ actor, body }) => ({ language: null, saleId: null, ...body, actor })),
+
   listPictures: ask('list-pictures', ({ actor, query }) => ({ actor, ...pageQuery(query) })),
   getShop: ask('get-shop', ({ actor }) => ({ actor })),
   saveShop: ask('save-shop', ({ actor, body }) => ({ actor, input: body })),

@@ -1,12 +1,16 @@
 import { accept, joinRecords, joinRemainders, type StoryView } from '@floodgate/contracts';
 import { Controller } from '@nestjs/common';
+import { BlockListKeeper } from '../entry/block-list.keeper.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
 
 /** Tells what happened to a person, and exports or erases all data about the account on the person's request. */
 @Controller()
 export class PersonController {
-  constructor(private readonly services: Services) {}
+  constructor(
+    private readonly services: Services,
+    private readonly keeper: BlockListKeeper,
+  ) {}
 
   /** Support answers in the buyer's language. */
   @Operation('tellPerson')
@@ -21,11 +25,11 @@ export class PersonController {
   }
 
   @Operation('exportPerson')
-  async exportPerson({ actor, path }: Call<'exportPerson'>): Promise<Answer> {
+  async exportPerson({ actor, path, query: { match } }: Call<'exportPerson'>): Promise<Answer> {
     const accountId = path.accountId;
-    const buyer = await this.services.ask('find-buyer', { accountId });
+    const buyer = await this.services.ask('find-buyer', { accountId, match });
     if (!buyer.ok) return buyer;
-    const account = await this.services.ask('find-account', { actor, accountId });
+    const account = await this.services.ask('find-account', { actor, accountId, match });
     if (!account.ok) return account;
     return { ok: true, value: { accountId, records: joinRecords([buyer.value, account.value]) } };
   }
@@ -38,8 +42,9 @@ export class PersonController {
     const buyer = await this.services.ask('erase-buyer', { accountId, ...abandon });
     if (!buyer.ok) return buyer;
     const account = await this.services.ask('erase-account', { actor, accountId });
-    return account.ok
-      ? { ok: true, value: { accountId, ...joinRemainders([buyer.value ?? {}, account.value]) } }
-      : account;
+    if (!account.ok) return account;
+    // The erasure has ended the person's logins, and the caller's next request must see that.
+    await this.keeper.catchUp();
+    return accept({ accountId, ...joinRemainders([buyer.value ?? {}, account.value]) });
   }
 }

@@ -1,6 +1,7 @@
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import { Shutdown } from '@floodgate/platform';
 import { PlatformClock } from '../board/platform-clock.js';
+import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { repeat } from '../repeat.js';
 import { Services, isRefusal } from '../services.js';
 import { BlockList } from './block-list.js';
@@ -13,7 +14,7 @@ const catchUpMs = 1_000;
 const retryMs = 300;
 const forgetEveryMs = 60_000;
 
-/** Keeps the block list complete: loads all of it at the start, then the changes. */
+/** Keeps the block list and the ended logins complete: loads all of both at the start, then the changes. */
 @Injectable()
 export class BlockListKeeper implements OnApplicationBootstrap {
   private forgottenMs = 0;
@@ -21,6 +22,7 @@ export class BlockListKeeper implements OnApplicationBootstrap {
   constructor(
     private readonly services: Services,
     private readonly list: BlockList,
+    private readonly endedLogins: EndedLogins,
     private readonly clock: PlatformClock,
     private readonly shutdown: Shutdown,
   ) {}
@@ -32,8 +34,10 @@ export class BlockListKeeper implements OnApplicationBootstrap {
   /** Loads all changes since the last known one. @returns whether promotion answered */
   async catchUp(): Promise<boolean> {
     for (let after = this.list.version ?? 0; ;) {
-      const answer = await this.services.ask('list-blocks', { after });
+      const answer = await this.services.ask('list-blocks', { after, endedLoginsAfter: this.endedLogins.version });
       if (isRefusal(answer)) return false;
+      this.endedLogins.apply(answer.endedLogins ?? []);
+      this.endedLogins.isLoaded ||= !answer.more;
       this.list.apply(answer.entries);
       after = answer.entries.at(-1)?.version ?? after;
       // The version stays null until the first listing is complete, so that a part of the list is not used as if it
@@ -49,6 +53,7 @@ export class BlockListKeeper implements OnApplicationBootstrap {
     if (nowMs - this.forgottenMs > forgetEveryMs) {
       this.forgottenMs = nowMs;
       this.list.forgetPast(this.clock.nowOrLocalMs());
+      this.endedLogins.forgetPast(this.clock.nowOrLocalMs());
     }
     return { pauseMs: isCurrent ? catchUpMs : retryMs };
   }

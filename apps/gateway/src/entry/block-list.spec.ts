@@ -29,6 +29,12 @@ describe('the block list of a gateway', () => {
     expect(['ann@shop.example', 'id5C', 'id5c'].map((one) => list.isBlocked(one, 0))).toEqual([true, true, false]);
   });
 
+  it('keeps the block of one +tag after an earlier release has lifted that of another', () => {
+    const list = new BlockList();
+    list.apply([entry('ann+1@shop.example', 1), entry('ann+2@shop.example', 2, { blocked: false })]);
+    expect(list.isBlocked('ann@shop.example', 0)).toBe(true);
+  });
+
   it('blocks until the end of the block, and forgets it later', () => {
     const list = new BlockList();
     list.apply([entry('a', 1, { untilMs: 1_000 })]);

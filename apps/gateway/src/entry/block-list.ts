@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { mailboxOf, personOf, type Block } from '@floodgate/contracts';
+import { letterCaseKey, personKey, type Block } from '@floodgate/contracts';
 
 interface Entry {
   version: number;
@@ -7,46 +7,46 @@ interface Entry {
   untilMs: number;
 }
 
-/** People who may not buy, by `personOf` their accounts. Changes may arrive twice and out of order, so each entry has a version. */
+/** People who may not buy. Changes may arrive twice and out of order, so each entry has a version. */
 @Injectable()
 export class BlockList {
   /** All changes up to this version are known. Null before the first listing. */
   version: number | null = null;
-  private readonly entries = new Map<string, Entry>();
-  /** The people among the entries whose address has a `+tag`, by their mailbox. */
-  private readonly tagged = new Map<string, Set<string>>();
+  /**
+   * By the key of the person, and then by the address. Earlier releases have blocked and unblocked each `+tag` by itself, so a lifted block
+   * of one address must not replace the block of another.
+   */
+  private readonly people = new Map<string, Map<string, Entry>>();
 
   apply(entries: readonly Block[]): void {
     for (const { accountId, version, blocked, untilMs } of entries) {
-      const person = personOf(accountId);
-      const known = this.entries.get(person);
-      if (!known || version > known.version)
-        this.entries.set(person, { version, blocked, untilMs: untilMs ?? Infinity });
-      const mailbox = mailboxOf(person);
-      if (mailbox !== person) this.tagged.set(mailbox, (this.tagged.get(mailbox) ?? new Set<string>()).add(person));
+      const person = personKey(accountId);
+      const addresses = this.people.get(person) ?? new Map<string, Entry>();
+      this.people.set(person, addresses);
+      const address = letterCaseKey(accountId);
+      const known = addresses.get(address);
+      if (!known || version > known.version) addresses.set(address, { version, blocked, untilMs: untilMs ?? Infinity });
     }
   }
 
-  /** @param nowMs by the platform's clock */
+  /**
+   * Whether any spelling of the account is blocked.
+   * @param nowMs by the platform's clock
+   */
   isBlocked(accountId: string, nowMs: number): boolean {
-    const entry = this.entries.get(personOf(accountId));
-    return entry !== undefined && entry.blocked && nowMs < entry.untilMs;
-  }
-
-  /** Whether any spelling of the account's mailbox is blocked. They share one entry in a raffle. */
-  isMailboxBlocked(accountId: string, nowMs: number): boolean {
-    const mailbox = mailboxOf(accountId);
-    return [mailbox, ...(this.tagged.get(mailbox) ?? [])].some((person) => this.isBlocked(person, nowMs));
+    if (this.people.size === 0) return false;
+    const addresses = this.people.get(personKey(accountId));
+    return addresses !== undefined && addresses.values().some(({ blocked, untilMs }) => blocked && nowMs < untilMs);
   }
 
   /** Drops expired and lifted blocks, up to {@link version} only: otherwise a late message could restore one. */
   forgetPast(nowMs: number): void {
     if (this.version === null) return;
-    for (const [person, { version, blocked, untilMs }] of this.entries) {
-      if (version <= this.version && (!blocked || untilMs < nowMs - keptAfterEndMs)) this.entries.delete(person);
+    for (const [person, addresses] of this.people) {
+      for (const [address, { version, blocked, untilMs }] of addresses)
+        if (version <= this.version && (!blocked || untilMs < nowMs - keptAfterEndMs)) addresses.delete(address);
+      if (addresses.size === 0) this.people.delete(person);
     }
-    for (const [mailbox, people] of this.tagged)
-      if (!people.values().some((person) => this.entries.has(person))) this.tagged.delete(mailbox);
   }
 }
 

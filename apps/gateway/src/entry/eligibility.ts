@@ -30,9 +30,7 @@ export class Eligibility {
     document: SaleDocument,
     accountId: string,
   ): 'clear' | 'buyer-blocked' | 'not-eligible' | 'other-session' | 'not-settled' {
-    const nowMs = this.clock.nowOrLocalMs();
-    if (this.blockList.isBlocked(accountId, nowMs)) return 'buyer-blocked';
-    if (document.mode === 'lottery' && this.blockList.isMailboxBlocked(accountId, nowMs)) return 'buyer-blocked';
+    if (this.blockList.isBlocked(accountId, this.clock.nowOrLocalMs())) return 'buyer-blocked';
     return this.audiences.has(document, accountId) ? this.sessionBuyers.check(document, accountId) : 'not-eligible';
   }
 }

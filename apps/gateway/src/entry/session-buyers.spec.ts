@@ -59,7 +59,7 @@ it('refuses only buyers of other sessions, before anything is reserved', async (
     202,
   ]);
   expect(client.bodies('list-session-buyers')).toEqual(
-    ['', 'ann', 'bob'].map((after) => ({ activityId: 'Hours', saleId: sale.saleId, after })),
+    ['', 'ann', 'bob'].map((after) => ({ activityId: 'Hours', saleId: sale.saleId, personRule: 'mailbox', after })),
   );
 });
 

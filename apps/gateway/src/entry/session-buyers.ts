@@ -1,4 +1,11 @@
-import { audienceHash, unpackHashes, type Answer, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import {
+  audienceHash,
+  personKeyInSale,
+  unpackHashes,
+  type Answer,
+  type Refusal,
+  type SaleDocument,
+} from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { PlatformClock } from '../board/platform-clock.js';
 import { isRefusal, Services } from '../services.js';
@@ -28,12 +35,14 @@ export class SessionBuyers {
     private readonly clock: PlatformClock,
   ) {}
 
-  check({ saleId, activity, opensAtMs }: SaleDocument, accountId: string): 'clear' | 'other-session' | 'not-settled' {
+  check(document: SaleDocument, accountId: string): 'clear' | 'other-session' | 'not-settled' {
+    const { saleId, activity, opensAtMs } = document;
     if (!activity?.oneSessionPerBuyer) return 'clear';
     const buyers = this.known.get(saleId);
     // Buyers that were read before the opening may be incomplete.
     if (!buyers || buyers.atMs < opensAtMs) return 'not-settled';
-    return buyers.hashes.has(audienceHash(activity.id, accountId)) ? 'other-session' : 'clear';
+    const hash = audienceHash(activity.id, personKeyInSale(document, accountId));
+    return buyers.hashes.has(hash) ? 'other-session' : 'clear';
   }
 
   /** Makes {@link check} current for this account. Returns null if nothing has to be read: a buyer's order may have been closed since. */
@@ -50,12 +59,13 @@ export class SessionBuyers {
     return load;
   }
 
-  private async load({ saleId, activity, closesAtMs }: SaleDocument, atMs: number): Promise<null> {
+  private async load({ saleId, activity, closesAtMs, personRule }: SaleDocument, atMs: number): Promise<null> {
     const hashes = new Set<number>();
     for (let after: string | null = ''; after !== null;) {
       const page: Answer<'list-session-buyers'> | Refusal = await this.services.ask('list-session-buyers', {
         activityId: activity!.id,
         saleId,
+        personRule,
         after,
       });
       if (isRefusal(page) || !page.isSettled) return null;

@@ -132,7 +132,7 @@ describe('the configuration', () => {
       AMQP_URL: 'amqp://nowhere',
     };
     const parse = (env: Record<string, string>) => testConfig({ ...env, JWT_SECRET: undefined as never });
-    expect(() => parse(others)).toThrow(/JWT_SECRET or JWKS_URL/);
+    expect(() => parse(others)).toThrow(/JWT_SECRET, JWKS_URL or STAFF_OPERATORS/);
     expect(parse({ ...others, JWKS_URL: 'https://id.example/keys' }).JWT_SECRET).toEqual([]);
   });
 

@@ -6,8 +6,8 @@ import type { Incoming } from '../http/incoming.js';
 import { trustedProxies, type Trusts } from '../http/trusted-proxies.js';
 import { ClientAddresses } from '../limits/client-address.js';
 
-/** Paths of the console, and of the operations for staff. */
-const isForStaff = (path: string): boolean => /^\/(?:v1\/admin|console)(?:[/?]|$)/.test(path);
+/** Paths of the console, of its login by mail, and of the operations for staff. */
+const isForStaff = (path: string): boolean => /^\/(?:v1\/admin|v1\/login\/staff|console)(?:[/?]|$)/.test(path);
 
 const nameOf = (host = ''): string => host.toLowerCase().replace(/\.?(?::\d+)?$/, '');
 

@@ -1,5 +1,4 @@
-import { accountSchema, type Actor } from '@floodgate/contracts';
-import { z } from 'zod';
+import { accountSchema, parseMailAddress, type Actor } from '@floodgate/contracts';
 
 /** Required claims of a token. Each is checked only if it is set. */
 export interface TokenRules {
@@ -25,6 +24,10 @@ export interface Verified {
   actor: Actor;
   /** Null if the token has none, or one that the provider has not verified. */
   mail: string | null;
+  /** Whether the platform's own login by mail has issued the token, and not a shop or an identity provider. */
+  isMailLogin: boolean;
+  /** The latest moment at which the token can have been issued. Null if the token does not say. */
+  issuedMs: number | null;
   notBeforeMs: number;
   expiresMs: number;
 }
@@ -43,7 +46,7 @@ export function claimsReader({
 }: TokenRules): (claims: unknown) => Verified | string {
   return (claims) => {
     if (!isRecord(claims)) return 'it has no claims';
-    const { sub, exp, nbf, iss, aud } = claims;
+    const { sub, exp, nbf, iat, iss, aud } = claims;
     const roles = rolesOf(claimAt(claims, rolesClaim) ?? defaultRole);
     const account = accountOfSubject(sub);
     if (issuer !== undefined && iss !== issuer) return mismatch('claim `iss`', iss, 'JWT_ISSUER');
@@ -63,11 +66,16 @@ export function claimsReader({
         mailClaim === undefined || String(claims['email_verified']) === 'false'
           ? null
           : mailOf(claimAt(claims, mailClaim)),
+      isMailLogin: false,
+      issuedMs: isSeconds(iat) ? latestMsOf(iat) : null,
       notBeforeMs: nbf === undefined ? 0 : nbf * 1_000,
       expiresMs: exp * 1_000,
     };
   };
 }
+
+/** Most issuers round `iat` down to whole seconds, so the token may be from the end of that second. */
+const latestMsOf = (iat: number): number => (Number.isInteger(iat) ? iat * 1_000 + 999 : Math.floor(iat * 1_000));
 
 /** Says that a part of a token differs from a setting of the gateway. It quotes the token, and never the setting. */
 export const mismatch = (part: string, value: unknown, setting: string): string =>
@@ -104,8 +112,7 @@ function claimAt(claims: unknown, name: string): unknown {
  */
 export const accountOfSubject = (subject: unknown): string | null => accountSchema.safeParse(subject).data ?? null;
 
-const mailSchema = z.email().max(254);
-const mailOf = (claim: unknown): string | null => mailSchema.safeParse(claim).data ?? null;
+const mailOf = (claim: unknown): string | null => (typeof claim === 'string' ? parseMailAddress(claim) : null);
 
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -1,14 +1,15 @@
 import type { KeyObject } from 'node:crypto';
-import type { Actor } from '@floodgate/contracts';
+import { isBuyer, type Actor } from '@floodgate/contracts';
 import { Logger } from '@nestjs/common';
 import QuickLRU from 'quick-lru';
 import { accountOfSubject, claimsReader, isRecord, mismatch, type TokenRules, type Verified } from './jwt-claims.js';
 import type { KeySet } from './key-set.js';
+import type { EndedLogins, Login } from './logout/ended-logins.js';
 import { mailLoginType, type MailLoginTokens } from './mail-login.tokens.js';
 import { isSignedBy, readPart, sign, signingKey, writePart } from './signature.js';
 
 /** Clocks of issuer and gateway may differ by this much. */
-const leewayMs = 5_000;
+export const leewayMs = 5_000;
 /** A sale's buyers send the same token many times within seconds. quick-lru keeps up to twice as many, about 10 MB. */
 const tokensMax = 10_000;
 /** Longer than any token we issue. Longer ones are refused without hashing them. */
@@ -29,11 +30,15 @@ export interface JwtKeys {
   rules?: TokenRules;
   /** For the tokens of buyers who have logged in by mail. `rules` do not apply to them. */
   mailLogin?: MailLoginTokens | null;
+  /** Refuses the tokens of buyers whose logins were ended. */
+  endedLogins?: EndedLogins | null;
   /** Called once for each token with a mail address. */
   seeMail?: ((accountId: string, mail: string) => void) | undefined;
 }
 
-interface CachedIdentity extends Verified {
+interface CachedIdentity extends Verified, Login {
+  /** Only logins of buyers can be ended, so that the support cannot log out an operator. */
+  isBuyer: boolean;
   /**
    * The edition of the key set that verified the token. Null for HS256, whose secrets do not change while the process
    * runs.
@@ -50,6 +55,7 @@ export class JwtVerifier {
   private readonly secrets: readonly KeyObject[];
   private readonly keySet: KeySet | undefined;
   private readonly mailLogin: MailLoginTokens | null;
+  private readonly endedLogins: EndedLogins | null;
   private readonly type: string | undefined;
   private readonly readClaims: (claims: unknown) => Verified | string;
   private readonly seeMail: JwtKeys['seeMail'];
@@ -58,8 +64,9 @@ export class JwtVerifier {
   private readonly cache = new QuickLRU<string, CachedIdentity>({ maxSize: tokensMax });
   private readonly refused = new QuickLRU<string, string>({ maxSize: refusedMax });
 
-  constructor({ secrets, keySet, rules = {}, mailLogin = null, seeMail }: JwtKeys) {
+  constructor({ secrets, keySet, rules = {}, mailLogin = null, endedLogins = null, seeMail }: JwtKeys) {
     this.mailLogin = mailLogin;
+    this.endedLogins = endedLogins;
     this.seeMail = seeMail;
     this.secrets = secrets.map(signingKey);
     this.keySet = keySet;
@@ -74,7 +81,8 @@ export class JwtVerifier {
   verify(token: string, nowMs: number): Identity | Promise<Identity> {
     const known = this.cache.get(token);
     // A token is not trusted for longer than the key that signed it.
-    if (known && (known.edition === null || known.edition === this.keySet?.edition)) return actorAt(known, nowMs);
+    if (known && (known.edition === null || known.edition === this.keySet?.edition))
+      return this.identityAt(known, nowMs);
     if (token.length > tokenCharactersMax) return null;
     const [header, payload, signature, ...rest] = token.split('.');
     if (header === undefined || payload === undefined || signature === undefined || rest.length > 0) return null;
@@ -96,8 +104,21 @@ export class JwtVerifier {
   whyRefused(token: string, nowMs: number): string | null {
     const known = this.cache.peek(token);
     if (!known) return this.refused.peek(token) ?? null;
-    if (actorAt(known, nowMs)) return null;
+    if (actorAt(known, nowMs)) return this.identityAt(known, nowMs) ? null : 'its login was ended';
     return nowMs < known.notBeforeMs ? 'it is not valid yet (claim `nbf`)' : 'it has expired (claim `exp`)';
+  }
+
+  /** When a token was issued that {@link verify} has just accepted. Null if it does not say. */
+  issuedMsOf(token: string): number | null {
+    return this.cache.peek(token)?.issuedMs ?? null;
+  }
+
+  /** Runs for each request, because a login can end while its token is cached. */
+  private identityAt(known: CachedIdentity, nowMs: number): Identity {
+    const actor = actorAt(known, nowMs);
+    if (actor === null || !known.isBuyer || this.endedLogins === null) return actor;
+    if (!this.endedLogins.isLoaded) return 'unavailable';
+    return this.endedLogins.hasEnded(known) ? null : actor;
   }
 
   private async verifyByKeySet(
@@ -112,11 +133,12 @@ export class JwtVerifier {
       : this.accept(token, this.read(token, head, signed.claims), signed.edition, nowMs);
   }
 
-  private accept(token: string, verified: Verified | null, edition: number | null, nowMs: number): Actor | null {
+  private accept(token: string, verified: Verified | null, edition: number | null, nowMs: number): Identity {
     if (!verified) return null;
-    this.cache.set(token, { ...verified, edition });
+    const known = { ...verified, edition, isBuyer: isBuyer(verified.actor), personHash: null };
+    this.cache.set(token, known);
     if (verified.mail !== null) this.seeMail?.(verified.actor.accountId, verified.mail);
-    return actorAt(verified, nowMs);
+    return this.identityAt(known, nowMs);
   }
 
   /** Reads a token with a valid signature. If it is refused, the settings are probably wrong, so the cause is logged once. */
@@ -153,7 +175,8 @@ export function issueJwt(
     roles: actor.roles,
     iss: issuer,
     aud: audience,
-    iat: Math.floor(nowMs / 1_000),
+    // The middle of the millisecond, because a whole number would stand for any moment of its second.
+    iat: (nowMs + 0.5) / 1_000,
     exp: Math.floor(expiresMs / 1_000),
   };
   const text = `${writePart({ alg: 'HS256', typ: type })}.${writePart(claims)}`;

@@ -3,13 +3,17 @@ import { gatewayConfigToken, type GatewayConfig } from '../config.js';
 import { sendTagged, tagged, type Tagged } from '../openapi/tagged-answer.js';
 import { Operation, type Call, type writtenByHandler } from '../openapi/operation.decorator.js';
 
-/** Tells the storefront's pages how a buyer logs in. */
+/** Tells storefront and console how people log in. */
 @Controller()
 export class LoginController {
   private readonly offer: Tagged;
 
   constructor(@Inject(gatewayConfigToken) config: GatewayConfig) {
-    this.offer = tagged({ ...offerOf(config), ...(config.MAIL_LOGIN_SECRET ? { mail: true } : {}) });
+    this.offer = tagged({
+      ...offerOf(config),
+      ...(config.MAIL_LOGIN_SECRET ? { mail: true } : {}),
+      ...(config.STAFF_MAIL_LOGIN ? { staffMail: true } : {}),
+    });
   }
 
   @Operation('getLogin')

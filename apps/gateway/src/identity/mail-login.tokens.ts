@@ -1,10 +1,11 @@
 import { isRecord, type Verified } from './jwt-claims.js';
 import { Keyring } from './keyring.js';
+import type { EndedLogins } from './logout/ended-logins.js';
 import { readPart, writePart } from './signature.js';
 
 /** The `typ` in the header. It tells these tokens from those of a shop or an identity provider. */
 export const mailLoginType = 'floodgate-mail-login+jwt';
-/** Long enough that buyers can log in when a sale is announced. */
+/** Long enough that buyers can log in when a sale is announced. It must stay below `endedLoginsKeptDays`. */
 const lifeSeconds = 30 * 86_400;
 
 /**
@@ -15,13 +16,17 @@ export class MailLoginTokens {
   private readonly keys: Keyring;
 
   /** @param secrets tokens are signed with the first, and accepted with any */
-  constructor(secrets: readonly string[]) {
+  constructor(
+    secrets: readonly string[],
+    private readonly endedLogins?: EndedLogins,
+  ) {
     this.keys = new Keyring(secrets, 'mail login');
   }
 
   issue(mail: string, nowMs: number): { token: string; expiresMs: number } {
-    const iat = Math.floor(nowMs / 1_000);
-    const exp = iat + lifeSeconds;
+    // With milliseconds, so that a login is not taken for one of those that were ended in the same second.
+    const iat = (this.endedLogins?.issueTimeFor(mail, nowMs) ?? nowMs) / 1_000;
+    const exp = Math.floor(iat) + lifeSeconds;
     const text = `${writePart({ alg: 'HS256', typ: mailLoginType, kid: this.keys.currentId })}.${writePart({ sub: mail, iat, exp })}`;
     return { token: `${text}.${this.keys.sign(text)}`, expiresMs: exp * 1_000 };
   }
@@ -31,13 +36,15 @@ export class MailLoginTokens {
     if (typeof keyId !== 'string' || !this.keys.hasSigned(keyId, `${header}.${payload}`, signature)) return null;
     const claims = readPart(payload);
     if (!isRecord(claims)) return null;
-    const { sub, exp } = claims;
-    if (typeof sub !== 'string' || typeof exp !== 'number') return null;
-    return { actor: { accountId: sub, roles: ['buyer'] }, mail: sub, notBeforeMs: 0, expiresMs: exp * 1_000 };
-  }
-
-  /** Stands for a client's address in the limits of a mail address, so that the database does not reveal it. */
-  clientHash(address: string): string {
-    return this.keys.sign(`client\n${address}`).slice(0, 22);
+    const { sub, iat, exp } = claims;
+    if (typeof sub !== 'string' || typeof iat !== 'number' || typeof exp !== 'number') return null;
+    return {
+      actor: { accountId: sub, roles: ['buyer'] },
+      mail: sub,
+      isMailLogin: true,
+      issuedMs: Math.round(iat * 1_000),
+      notBeforeMs: 0,
+      expiresMs: exp * 1_000,
+    };
   }
 }

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { personOf, type SaleDocument } from '@floodgate/contracts';
+import { personKeyInSale, type SaleDocument } from '@floodgate/contracts';
 import { Switches } from '../switches/switches.js';
 import type { Limited } from '../http/rate-limited.js';
 import { TokenBuckets } from './token-buckets.js';
@@ -8,7 +8,7 @@ const keysMax = 262_144;
 const salesMax = 1_024;
 
 /**
- * Limits attempts in a sale before they reach Redis, in each gateway separately: per account (`attemptsPerMinute` of
+ * Limits attempts in a sale before they reach Redis, in each gateway separately: per person (`attemptsPerMinute` of
  * the sale, all of which may come at once) and for all accounts together (`totalAttemptsPerMinute` of the sale, or the
  * switch for all sales, whichever is lower).
  */
@@ -22,7 +22,8 @@ export class AttemptLimits {
   constructor(private readonly switches: Switches) {}
 
   /** Counts an attempt. @returns the exceeded limit, if any */
-  count({ saleId, limits }: SaleDocument, accountId: string): Limited | null {
+  count(document: SaleDocument, accountId: string): Limited | null {
+    const { saleId, limits } = document;
     const { attemptsPerMinute, totalAttemptsPerMinute = Infinity } = limits;
     const ofSale = Math.min(
       totalAttemptsPerMinute,
@@ -31,7 +32,12 @@ export class AttemptLimits {
     if (!attemptsPerMinute && ofSale === Infinity) return null;
     const nowMs = this.now();
     let waitMs = attemptsPerMinute
-      ? this.ofAccounts.take(`${saleId}|${personOf(accountId)}`, attemptsPerMinute, attemptsPerMinute, nowMs)
+      ? this.ofAccounts.take(
+          `${saleId}|${personKeyInSale(document, accountId)}`,
+          attemptsPerMinute,
+          attemptsPerMinute,
+          nowMs,
+        )
       : 0;
     // A tenth of a minute's attempts may come at once: enough for the burst at the opening, without leaving the next
     // seconds empty.

@@ -2,7 +2,7 @@ import type { OperationName } from '@floodgate/contracts/api';
 import type { Operation } from '../openapi/openapi.document.js';
 
 /** Each class has its own limit of requests in flight, so that a flood of one does not block the others. */
-export type RequestClass = 'reservations' | 'payments' | 'reads' | 'streams' | 'staff' | 'probes';
+export type RequestClass = 'reservations' | 'payments' | 'reads' | 'logins' | 'streams' | 'staff' | 'probes';
 
 /** The limits of a route, determined once when it is registered. */
 export interface LimitedRoute {
@@ -25,21 +25,32 @@ const classes: Record<string, RequestClass> = {
   usePaymentPage: 'payments',
   cancelOrder: 'payments',
   receivePaymentCallback: 'payments',
+  getLogin: 'logins',
+  requestLoginCode: 'logins',
+  logInWithCode: 'logins',
+  logInWithLink: 'logins',
+  requestStaffLoginCode: 'logins',
+  logInStaffWithCode: 'logins',
+  logInStaffWithLink: 'logins',
+  logOutStaff: 'logins',
   streamReservation: 'streams',
   getLiveness: 'probes',
   getReadiness: 'probes',
 } satisfies Partial<Record<OperationName, RequestClass>>;
 
+const uncounted = new Set<RequestClass>(['staff', 'probes', 'logins']);
+
 /**
  * Rate limits do not apply to staff, who must be able to undo them, to payment callbacks and sales partners, which share
- * an address, nor to probes, because a refused probe would restart the gateway.
+ * an address, nor to probes, because a refused probe would restart the gateway. Logins have limits of their own, which a neighbour
+ * behind the same address cannot use up.
  */
 export function limitedRoute({ id, path }: Pick<Operation, 'id' | 'path'>): LimitedRoute {
   const isPartner = path.startsWith('/v1/partners/');
   const kind = path.startsWith('/v1/admin/') ? 'staff' : isPartner ? 'payments' : (classes[id] ?? 'reads');
   return {
     kind,
-    counted: kind !== 'staff' && kind !== 'probes' && id !== 'receivePaymentCallback' && !isPartner,
+    counted: !uncounted.has(kind) && id !== 'receivePaymentCallback' && !isPartner,
     defers: id === 'createReservation',
   };
 }

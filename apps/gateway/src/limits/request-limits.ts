@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { Refusal } from '@floodgate/contracts';
+import { personKey, type Refusal } from '@floodgate/contracts';
 import { ClientAddresses } from './client-address.js';
 import type { Incoming } from '../http/incoming.js';
 import { Switches } from '../switches/switches.js';
@@ -20,7 +20,7 @@ declare module 'fastify' {
 type MayHold = (request: Incoming) => boolean;
 
 /**
- * Limits the rate per address and per account, in each gateway separately. A request over the limit gets 429 at once. A
+ * Limits the rate per address and per person, in each gateway separately. A request over the limit gets 429 at once. A
  * reservation over the limit is only marked at first, because it may be a replay, which is answered even over the
  * limit. Beyond twice the rate it also gets 429 at once, unless it may be a replay.
  */
@@ -46,7 +46,7 @@ export class RequestLimits {
   checkAccount(route: LimitedRoute, request: Incoming, mayHold: MayHold): Refusal | null {
     const perMinute = this.switches.values['limits.account.requests-per-minute'];
     if (perMinute === 0 || !route.counted || request.actor.accountId === '') return null;
-    return this.check('account', request.actor.accountId, perMinute, { route, request, mayHold });
+    return this.check('account', personKey(request.actor.accountId), perMinute, { route, request, mayHold });
   }
 
   private check(

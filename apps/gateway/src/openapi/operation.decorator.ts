@@ -6,6 +6,7 @@ import { currentSpan, served } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Incoming } from '../http/incoming.js';
 import { sendProblem } from '../http/problem.js';
+import { isAboutStaff, visibleBody, visibleRefusal } from './hide-personal-data.js';
 import { operationOf, type Operation as OperationNode } from './openapi.document.js';
 import type { BodyRule, RequestParameters } from './request-validator.js';
 
@@ -37,7 +38,7 @@ export type Answer<T = unknown> = { ok: true; value: T; status?: number; headers
 export const withReplayHeader = <T>(value: T, isReplay: boolean | undefined): Answer<T> & { ok: true } =>
   isReplay ? { ok: true, value, headers: { 'idempotency-replayed': 'true' } } : { ok: true, value };
 
-/** Returned by a method that writes the response itself. */
+/** Returned by a method that writes the response itself. Nothing hides personal data in such a response. */
 export const writtenByHandler = Symbol('written by the handler');
 
 export interface OperationOptions {
@@ -68,8 +69,8 @@ type Handle<C> = (call: C) => Promise<Answer | typeof writtenByHandler> | Answer
 
 /**
  * Serves an operation of the OpenAPI document, which sets path, method, success status, roles and valid requests. The
- * method gets a validated {@link Call} and returns a value or a refusal. Its logs and requests to other services carry
- * the request's id, and are traced if sampled.
+ * method gets a validated {@link Call} and returns a value or a refusal, which is sent without the personal data that the caller may not see.
+ * Its logs and requests to other services carry the request's id, and are traced if sampled.
  */
 export const Operation = <N extends OperationName>(id: N, options: OperationOptions = {}) => {
   const operation = operationOf(id);
@@ -86,7 +87,7 @@ export const Operation = <N extends OperationName>(id: N, options: OperationOpti
     ): Promise<void> {
       await served(request.id, name, start, async () => {
         const answer = await handle.call(this, request.call);
-        if (answer !== writtenByHandler) sendAnswer(reply, operation, answer);
+        if (answer !== writtenByHandler) sendAnswer(reply, operation, answer, request.call.actor);
         currentSpan()?.set({ 'http.response.status_code': reply.statusCode, 'floodgate.request_id': request.id });
       });
     };
@@ -97,14 +98,15 @@ export const Operation = <N extends OperationName>(id: N, options: OperationOpti
   };
 };
 
-function sendAnswer(reply: FastifyReply, operation: OperationNode, answer: Answer): void {
+function sendAnswer(reply: FastifyReply, operation: OperationNode, answer: Answer, actor: Actor): void {
   if (!answer.ok) {
-    sendProblem(reply, answer);
+    sendProblem(reply, visibleRefusal(actor, answer));
     return;
   }
+  const body = isAboutStaff(operation.id) ? answer.value : visibleBody(actor, answer.value);
   const status = answer.status ?? operation.status;
   reply.code(status);
   if (answer.headers) reply.headers(answer.headers);
   if (status === 204 || answer.value === undefined) reply.send();
-  else reply.header('content-type', 'application/json; charset=utf-8').send(JSON.stringify(answer.value));
+  else reply.header('content-type', 'application/json; charset=utf-8').send(JSON.stringify(body));
 }

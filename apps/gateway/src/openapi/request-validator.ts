@@ -1,7 +1,7 @@
 import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
 import type { DataValidationCxt } from 'ajv/dist/types/index.js';
 import formatsPlugin from 'ajv-formats';
-import { skuSchema } from '@floodgate/contracts';
+import { asciiAccountOf, skuSchema } from '@floodgate/contracts';
 import type { IncomingCall } from '../http/incoming.js';
 import type { Fault } from '../http/fault.js';
 import { toFaults } from './fault-messages.js';
@@ -52,6 +52,17 @@ ajv.addKeyword({
     const ms = Date.parse(text.toUpperCase().replace(' ', 'T'));
     if (at && !Number.isNaN(ms)) at.parentData[at.parentDataProperty] = new Date(ms).toISOString();
     return !Number.isNaN(ms);
+  },
+});
+/** Gives a mail address with an international domain the form that its account has. The schema's other rules then check that form. */
+ajv.addKeyword({
+  keyword: 'x-account',
+  type: 'string',
+  modifying: true,
+  before: 'maxLength',
+  validate: (_schema: boolean, text: string, _parent?: unknown, at?: DataValidationCxt) => {
+    if (at?.parentData) at.parentData[at.parentDataProperty] = asciiAccountOf(text);
+    return true;
   },
 });
 /** Compiled schemas by their text, because many operations have the same parameters. */

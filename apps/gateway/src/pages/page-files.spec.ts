@@ -70,6 +70,12 @@ describe('the files of storefront and console', () => {
       expect((await get(url)).headers['content-security-policy']).toContain("frame-ancestors 'none'");
   });
 
+  it('include an empty frame for mails, which only the console can use, and which runs no script', async () => {
+    const { body, headers } = await get('/console/mail-frame');
+    expect([body, headers['x-frame-options']]).toEqual(['<!doctype html>', 'SAMEORIGIN']);
+    expect(headers['content-security-policy']).toMatch(/^default-src 'none'(?!.*script-src).*frame-ancestors 'self'$/);
+  });
+
   it("tell the console the buyers' address", async () => {
     const config = testConfig({ CONSOLE_DIR: path.join(folder, 'console'), PUBLIC_URL: 'https://shop.example/' });
     const other = await startGateway(undefined, config);

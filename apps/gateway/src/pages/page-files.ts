@@ -59,6 +59,7 @@ export class PageFiles {
     const options = { config: { outside: '/console/*' } };
     server.get('/console/', options, (request, reply) => send(page, request, reply));
     server.get('/console', options, (_request, reply) => reply.redirect('/console/', 308));
+    serveMailFrame(server, PUBLIC_URL);
     if (isBuilt(STOREFRONT_DIR, previewFile)) servePreview(server, STOREFRONT_DIR);
   }
 
@@ -94,6 +95,14 @@ function servePreview(server: FastifyInstance, folder: string): void {
   page.headers['x-frame-options'] = 'SAMEORIGIN';
   const options = { config: { outside: '/console/*' } };
   server.get('/console/preview/', options, (request, reply) => send(page, request, reply));
+}
+
+/** An empty page, into which the console writes the preview of a mail. */
+function serveMailFrame(server: FastifyInstance, publicUrl: string | undefined): void {
+  const page = pageOf('<!doctype html>', mailFramePolicy(publicUrl));
+  page.headers['x-frame-options'] = 'SAMEORIGIN';
+  const options = { config: { outside: '/console/*' } };
+  server.get('/console/mail-frame', options, (request, reply) => send(page, request, reply));
 }
 
 /** Serves all files of a folder but its pages. */
@@ -171,6 +180,17 @@ export const consolePolicy = (html: string, issuer?: string): string => `${pageP
 export const previewPolicy = pagePolicy('')
   .replace("connect-src 'self'", "connect-src 'none'")
   .replace("frame-ancestors 'none'", "frame-ancestors 'self'");
+
+/** A mail has inline styles, and loads only pictures. Uploaded ones come from the buyers' host. */
+export const mailFramePolicy = (publicUrl?: string): string =>
+  [
+    "default-src 'none'",
+    "style-src 'unsafe-inline'",
+    `img-src 'self' https:${publicUrl ? ` ${new URL(publicUrl).origin}` : ''}`,
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'self'",
+  ].join('; ');
 
 function send({ headers, bodies }: StoredFile, request: FastifyRequest, reply: FastifyReply): void {
   const accepted = codingsOf(request.headers['accept-encoding']);

@@ -6,6 +6,7 @@ import {
   packItems,
   refuse,
   refuseField,
+  refuseProductLimit,
   refuseUnpaid,
   reservationId,
   type AttemptResult,
@@ -118,7 +119,7 @@ export class ReserveItems {
     }
     const attempt = this.attemptOf(document, call, verdict);
     currentSpan()?.set({ 'floodgate.rid': attempt.rid });
-    const result = await this.seckill.reserve(saleId, laneOf(accountId, document.lanes), attempt, {
+    const result = await this.seckill.reserve(saleId, laneOf(document, accountId), attempt, {
       waitedMs: call.request.waitedMs,
       fromWaitingLine: this.gates.hasWaited(document, entryToken),
     });
@@ -222,6 +223,7 @@ function refusalOf(document: SaleDocument, attempt: BuyerAttempt, result: Checke
       return itemNotFound(result.itemId ?? '');
     case 'limit-reached':
       if (result.unpaid) return refuseUnpaid(result.limit);
+      if (result.ofProduct) return refuseProductLimit(result.limit, result.itemId);
       return refuse('LIMIT_REACHED', 'The limit is reached.', { limit: result.limit, scope: result.scope });
     case 'sold-out': {
       const { itemId = '', remaining = 0, mayReturn = false } = result;

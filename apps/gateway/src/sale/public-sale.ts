@@ -166,7 +166,7 @@ export function stockOf(
 
 function describedItem(item: Item, currency: string) {
   const { itemId, skuId, title, imageUrl, kind, price, listPrice, quota, perAccount } = item;
-  const { product, options, description, moreImageUrls, deliveryNote, taxRate } = item;
+  const { product, options, description, moreImageUrls, deliveryNote, taxRate, productLimit } = item;
   return {
     id: itemId,
     skuId,
@@ -183,5 +183,6 @@ function describedItem(item: Item, currency: string) {
     taxRate,
     quota,
     perAccount,
+    productLimit,
   };
 }

@@ -1,15 +1,15 @@
 import { Controller, type OnModuleInit } from '@nestjs/common';
 import { refuse } from '@floodgate/contracts';
 import { Readiness, RequestClient } from '@floodgate/platform';
-import { Board } from '../board/board.js';
-import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { PlatformClock } from '../board/platform-clock.js';
+import { Sales } from '../board/sales.js';
+import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { Operation, type Answer } from '../openapi/operation.decorator.js';
 
 const dependencies = ['rabbitmq', 'promotion', 'seckill'] as const;
 
 /**
- * Ready means: connected to the broker (or it is away for the other services too), with sales and clock received since the start. If the broker or another service
+ * Ready means: connected to the broker (or it is away for the other services too), with sales, ended logins and clock received since the start. If the broker or another service
  * fails later, this gateway stays ready: all gateways have the same fault, and if none of them were ready, even the
  * shop's pages would fail.
  */
@@ -18,9 +18,9 @@ export class HealthController implements OnModuleInit {
   constructor(
     private readonly readiness: Readiness,
     private readonly client: RequestClient,
-    private readonly catalogue: SaleCatalogue,
-    private readonly board: Board,
+    private readonly sales: Sales,
     private readonly clock: PlatformClock,
+    private readonly endedLogins: EndedLogins,
   ) {}
 
   onModuleInit(): void {
@@ -28,7 +28,7 @@ export class HealthController implements OnModuleInit {
       'rabbitmq',
       () => this.client.state === 'up' || this.client.fallback.isOutageConfirmed,
     );
-    this.readiness.register('promotion', () => this.catalogue.isLoaded);
+    this.readiness.register('promotion', () => this.sales.catalogue.isLoaded && this.endedLogins.isLoaded);
     this.readiness.register('seckill', () => this.clock.nowMs() !== null);
   }
 
@@ -43,7 +43,7 @@ export class HealthController implements OnModuleInit {
     const states: Record<string, string> = Object.fromEntries(
       [...dependencies, ...failing].map((name) => [name, failing.includes(name) ? 'failing' : 'ok']),
     );
-    if (states['seckill'] === 'ok' && !this.board.isCurrent()) states['seckill'] = 'silent';
+    if (states['seckill'] === 'ok' && !this.sales.board.isCurrent()) states['seckill'] = 'silent';
     if (states['rabbitmq'] === 'ok' && (this.client.state !== 'up' || this.client.fallback.way !== 'broker'))
       states['rabbitmq'] = 'silent';
     if (failing.length === 0) return { ok: true, value: { status: 'ready', dependencies: states } };

@@ -1,10 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { refuse, switchValues, type OrderNotice, type ReservationView } from '@floodgate/contracts';
+import { personHashOf, refuse, switchValues, type OrderNotice, type ReservationView } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import { callOperation } from '../testing/contract.js';
 import { aSale, bearer, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { streaming } from '../http/event-stream.js';
+import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { OrderNotices } from './order-notices.js';
 
 const sale = aSale();
@@ -96,6 +97,24 @@ async function eventually(check: () => void): Promise<void> {
 }
 
 describe('the stream of a reservation', () => {
+  it('ends with the login of its buyer, and cannot be opened again', async () => {
+    current = view(1);
+    const headers = bearer('buyer-1', 'buyer');
+    const phone = await open(headers);
+    const end = (accountId: string, version: number): void =>
+      gateway.app
+        .get(EndedLogins)
+        .apply([{ personHash: personHashOf(accountId), scope: 'all', endedMs: Date.now(), version }]);
+    end('buyer-2', 1);
+    move(view(2));
+    await eventually(() => expect(phone.ids()).toEqual([1, 2]));
+    let hasEnded = false;
+    void phone.ended.then(() => (hasEnded = true));
+    end('buyer-1', 2);
+    await eventually(() => expect(hasEnded).toBe(true));
+    expect((await open(headers)).response.statusCode).toBe(401);
+  });
+
   it('sends the reservation at once and with each new version, and ends after a terminal state', async () => {
     current = view(0, { state: 'QUEUED' });
     const stream = await open();

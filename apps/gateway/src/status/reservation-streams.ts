@@ -1,8 +1,9 @@
 import { Injectable, Logger, type OnModuleDestroy, type OnModuleInit } from '@nestjs/common';
-import { refuse, type Refusal, type ReservationView } from '@floodgate/contracts';
+import { personHashOf, refuse, type Refusal, type ReservationView } from '@floodgate/contracts';
 import { Shutdown, errorText } from '@floodgate/platform';
 import type { FastifyReply } from 'fastify';
 import { EventStream } from '../http/event-stream.js';
+import { EndedLogins } from '../identity/logout/ended-logins.js';
 import type { Call } from '../openapi/operation.decorator.js';
 import { Switches } from '../switches/switches.js';
 import { OrderWatchers } from './order-watchers.js';
@@ -23,10 +24,12 @@ export class ReservationStreams implements OnModuleInit, OnModuleDestroy {
     private readonly watchers: OrderWatchers,
     private readonly shutdown: Shutdown,
     private readonly switches: Switches,
+    private readonly endedLogins: EndedLogins,
   ) {}
 
   onModuleInit(): void {
     this.shutdown.onIntake('event streams', () => this.onModuleDestroy());
+    this.endedLogins.onEnded((personHashes) => this.endStreamsOf(personHashes));
   }
 
   /** Ends all streams. Clients reconnect to another gateway with their last version. */
@@ -44,7 +47,7 @@ export class ReservationStreams implements OnModuleInit, OnModuleDestroy {
       return refuse('OVERLOADED', 'Too many streams are open; poll instead.');
     if ((this.perAccount.get(accountId) ?? 0) >= this.switches.values['streams.per-account-max'])
       return refuse('RATE_LIMITED', 'Too many streams of this account are open.', { scope: 'account' });
-    const stream = new ReservationStream(() => this.reader.read(rid, accountId));
+    const stream = new ReservationStream(accountId, () => this.reader.read(rid, accountId));
     // Listens before the first read, so that a change in between is sent twice instead of never.
     const unwatch = this.watchers.watch(rid, (version) => stream.hint(version));
     this.count(accountId, 1);
@@ -57,6 +60,14 @@ export class ReservationStreams implements OnModuleInit, OnModuleDestroy {
     return stream.start(reply, headers['last-event-id']);
   }
 
+  /** Their clients reconnect, which only those can whose login is still valid. */
+  private endStreamsOf(personHashes: ReadonlySet<string>): void {
+    for (const stream of this.streams) {
+      stream.personHash ??= personHashOf(stream.accountId);
+      if (personHashes.has(stream.personHash)) stream.end();
+    }
+  }
+
   private count(accountId: string, by: number): void {
     const count = (this.perAccount.get(accountId) ?? 0) + by;
     if (count > 0) this.perAccount.set(accountId, count);
@@ -67,12 +78,17 @@ export class ReservationStreams implements OnModuleInit, OnModuleDestroy {
 /** One client's stream. Reads one at a time, and sends only newer versions. */
 class ReservationStream extends EventStream {
   private static readonly logger = new Logger('ReservationStream');
+  /** Computed when some login ends for the first time, so that opening a stream costs nothing more. */
+  personHash: string | null = null;
   private sentVersion = -1;
   private sentPayBy: string | null = null;
   private hintedVersion = -1;
   private reading = false;
 
-  constructor(private readonly read: () => Promise<{ ok: true; value: ReservationView } | Refusal>) {
+  constructor(
+    readonly accountId: string,
+    private readonly read: () => Promise<{ ok: true; value: ReservationView } | Refusal>,
+  ) {
     super();
   }
 
@@ -80,7 +96,7 @@ class ReservationStream extends EventStream {
     const first = await this.firstRead();
     if (!first.ok || this.ended) {
       this.end();
-      return first.ok ? refuse('UNAVAILABLE', 'This gateway is stopping.') : first;
+      return first.ok ? refuse('UNAVAILABLE', 'The stream has ended; open it again.') : first;
     }
     const isKnown = lastEventId === eventId(first.value);
     if (isKnown && first.value.terminal) {

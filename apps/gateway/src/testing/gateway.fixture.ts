@@ -130,6 +130,7 @@ export function aSale(changes: Partial<SaleDocument> = {}): SaleDocument {
     currency: 'GBP',
     ridSecret: 'ab'.repeat(16),
     lanes: 1,
+    personRule: 'mailbox',
     items: [item(1, 10), item(2, 5)],
     ...changes,
   };

@@ -11,6 +11,7 @@ import type { GatewayConfig } from '../config.js';
 import { BlockList } from '../entry/block-list.js';
 import { EntryTokens } from '../entry/entry-token.js';
 import { issueJwt, JwtVerifier } from '../identity/jwt.js';
+import { EndedLogins } from '../identity/logout/ended-logins.js';
 import { ClientAddresses } from '../limits/client-address.js';
 import { AnswerWriter } from '../direct/answer.writer.js';
 import { RushListener } from '../server/rush.listener.js';
@@ -32,11 +33,13 @@ export async function warmUpGateway(
   config: GatewayConfig,
   maxMs: number = warmUpMaxMs('production'),
 ): Promise<void> {
+  const endedLogins = new EndedLogins();
+  endedLogins.isLoaded = true;
   const objects = new SeparateObjects(gatewayModule(config), [
     [RequestClient, { ask }],
     [Shutdown, new Shutdown()],
     [ClientAddresses, new ClientAddresses(['127.0.0.0/8'])],
-    [JwtVerifier, new JwtVerifier({ secrets: [secret] })],
+    [JwtVerifier, new JwtVerifier({ secrets: [secret], endedLogins })],
   ]);
   const nowMs = Date.now();
   const sale = received(saleAt(nowMs));
@@ -139,6 +142,7 @@ function saleAt(nowMs: number): SaleDocument {
     currency: 'GBP',
     ridSecret: '00'.repeat(16),
     lanes: 1,
+    personRule: 'mailbox',
     audience: null,
     items: [
       {

@@ -3,6 +3,7 @@ import { expect, it, jest } from '@jest/globals';
 import { LogChannel } from '../channels/log.channel.js';
 import { MailChannel } from '../channels/mail.channel.js';
 import type { Mailer } from '../channels/mailer.js';
+import type { MailComposer } from '../compose/mail.composer.js';
 import type { OfferClient } from '../sale/offer.client.js';
 import { Settings } from '../settings.js';
 import type { BuyerMessageStore } from '../tell-buyer/buyer-message.store.js';
@@ -15,7 +16,7 @@ it('writes the confirmation to the log, without the reason, if the account is no
     {} as BuyerMessageStore,
     { salesOf: async () => new Map() } as unknown as OfferClient,
     { settingsOf: async () => new Map() } as unknown as ContactStore,
-    new MailChannel({} as Mailer, '{accountId}'),
+    new MailChannel({} as Mailer, '{accountId}', {} as MailComposer),
     new Settings({}),
   );
   const items = [{ itemId: 'Sale000001-1', quantity: 1 }];

@@ -1,7 +1,9 @@
 import { orderNumber } from '@floodgate/client';
 import type { MessageBody, MessageSettingsView } from '@floodgate/contracts';
-import type { SaleFacts } from '../sale/sale.store.js';
-import { letterTexts, oneLine, type Letter } from '../tell-buyer/letter.js';
+import type { OfferedSale } from '../sale/offer.client.js';
+import { describeUnits, listOf } from '../tell-buyer/letter.bill.js';
+import { oneLine } from '../tell-buyer/letter.formats.js';
+import { letterTexts, orderDetails, orderPageOf, senderOf, type Letter } from '../tell-buyer/letter.js';
 import { confirmationTexts } from './confirmation-texts.js';
 
 /**
@@ -9,28 +11,30 @@ import { confirmationTexts } from './confirmation-texts.js';
  * @param link the page with the buyer's order, with `{orderId}` and `{saleId}` in it; null: none is configured
  */
 export function confirmationOf(
-  { saleId, order, withdrawal }: MessageBody<'confirm-buyer-withdrawal'>,
-  sale: SaleFacts | undefined,
-  { language, timeZone }: MessageSettingsView,
+  { order, withdrawal }: MessageBody<'confirm-buyer-withdrawal'>,
+  sale: OfferedSale | undefined,
+  reader: MessageSettingsView,
   link: string | null,
 ): Letter {
-  const [t, { goods, names, buttons }] = [confirmationTexts(language), letterTexts(language)];
+  const { language, timeZone } = reader;
+  const t = confirmationTexts(language);
+  const texts = letterTexts(language);
   const format = { timeZone, dateStyle: 'long', timeStyle: 'long' } as const;
   const at = new Date(withdrawal.declaredAtMs).toLocaleString(language === 'en' ? 'en-GB' : language, format);
   const number = orderNumber(order.rid);
-  const titleOf = (itemId: string): string => sale?.goods?.find((one) => one.itemId === itemId)?.title ?? itemId;
-  const details = [
-    [t.reason, withdrawal.reason],
-    [names.sale, sale?.title],
-    [names.order, order.reference ? `${order.reference} (${number})` : number],
-  ] as const;
-  const page = link?.replaceAll('{orderId}', order.rid).replaceAll('{saleId}', saleId);
+  // The confirmation must name every item, so an unknown one gets its id as its title.
+  const items = withdrawal.items.map((units) => describeUnits([units], sale)[0] ?? { ...units, title: units.itemId });
+  const bill = listOf(items, texts);
+  const reason: Letter['details'] = withdrawal.reason ? [[t.reason, oneLine(withdrawal.reason)]] : [];
+  const page = orderPageOf(link, order.rid);
   return {
-    subject: `${t.heading}: ${names.order} ${number}`,
+    ...senderOf(order, sale),
+    subject: `${t.heading}: ${texts.names.order} ${number}`,
     heading: t.heading,
     sentences: [t.received(number, at), t.next],
-    goods: withdrawal.items.map(({ itemId, quantity }) => goods(quantity, oneLine(titleOf(itemId)))),
-    details: details.flatMap(([name, value]): Letter['details'] => (value ? [[name, oneLine(value)]] : [])),
-    button: page === undefined ? null : { label: buttons.order, link: page },
+    goods: bill.items.map(({ text }) => text),
+    bill,
+    details: [...reason, ...orderDetails(order, sale, reader)],
+    button: page === null ? null : { label: texts.buttons.order, link: page },
   };
 }

@@ -22,26 +22,23 @@ export interface BuyerMessage {
   body: string;
   /** Null for a message that an earlier release stored. */
   letter: Letter | null;
+  /** When staff had the message sent again. */
+  resentAtMs?: number | null;
 }
 
-/** The receiver will never take this message, so it is not sent again. */
-export class MessageRefusedError extends Error {}
-
-/** The channel accepts no messages at the moment, so the other messages are not tried either. */
-export class ChannelAwayError extends Error {}
+/** The kinds of messages that go to all buyers in a waiting line. They are bulk mails. */
+export const lineNewsKinds: readonly string[] = ['moved', 'called-off'] satisfies SaleNews['kind'][];
 
 /** Delivers messages to buyers: to a log in development, by mail elsewhere. */
 export abstract class Channel {
   /** Whether a delivery takes no time and never fails. Then each message is delivered as soon as its event arrives, and is not stored. */
   abstract readonly isInstant: boolean;
-  /** How many messages may be sent at the same time. */
-  abstract readonly parallelMax: number;
 
   /**
    * Delivers one message. It throws if the message may not have been delivered. After an error or a crash, the message is sent again: a
    * buyer may get it twice, but never misses it. Errors contain no personal data.
    * @param until when it is aborted, the delivery stops waiting for an answer
-   * @throws MessageRefusedError, ChannelAwayError
+   * @throws DeliveryError
    */
   abstract deliver(message: BuyerMessage, until: AbortSignal): Promise<void>;
 

@@ -12,7 +12,6 @@ const textsMax = 20;
 @Injectable()
 export class LogChannel extends Channel {
   override readonly isInstant = true;
-  override readonly parallelMax = 1;
   private readonly logger = createLogger('buyer-messages');
 
   override deliver(message: BuyerMessage): Promise<void> {

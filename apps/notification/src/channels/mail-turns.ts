@@ -9,17 +9,17 @@ export type MailPriority = (typeof priorities)[number];
 
 /**
  * Decides which mail gets the next connection. The server may take minutes for a mail, so the order alone is not enough: a login has one
- * connection more than the others, and bulk mails get at most half of them.
+ * connection more than the others, and bulk mails get at most half of them, unless the server is theirs alone.
  */
 export class MailTurns {
-  readonly bulkMax: number;
   private readonly waiting = new Map(priorities.map((priority) => [priority, new Denque<() => void>()]));
   private sending = 0;
   private sendingBulk = 0;
 
-  constructor(private readonly connections: number) {
-    this.bulkMax = Math.max(1, Math.floor(connections / 2));
-  }
+  constructor(
+    private readonly connections: number,
+    readonly bulkMax = Math.max(1, Math.floor(connections / 2)),
+  ) {}
 
   /** Calls `send` when it is this mail's turn. @throws the reason of `until`, if it is aborted before that */
   async take<T>(priority: MailPriority, until: AbortSignal, send: () => Promise<T>): Promise<T> {

@@ -1,5 +1,4 @@
 import { describe, expect, it } from '@jest/globals';
-import { MessageRefusedError } from './channel.js';
 import { mailboxFor } from './mail.channel.js';
 
 const buyer = { accountId: 'auth0|123', mail: 'ann@shop.example' };
@@ -16,12 +15,13 @@ describe('the mailbox of a buyer', () => {
 
   it('is the address in the tokens; before a token with an address has come, sending fails and is tried again later', () => {
     expect(mailboxFor('{mail}', buyer)).toBe('ann@shop.example');
-    expect(() => mailboxFor('{mail}', { ...buyer, mail: null })).toThrow(/no token/);
-    expect(() => mailboxFor('{mail}', { ...buyer, mail: null })).not.toThrow(MessageRefusedError);
+    expect(() => mailboxFor('{mail}', { ...buyer, mail: null })).toThrow(
+      expect.objectContaining({ problem: 'no-address' }),
+    );
   });
 
   it('can be the account id itself, if the id is a mail address', () => {
     expect(mailboxFor('{accountId}', { ...buyer, accountId: 'ann@shop.example' })).toBe('ann@shop.example');
-    expect(() => mailboxFor('{accountId}', buyer)).toThrow(MessageRefusedError);
+    expect(() => mailboxFor('{accountId}', buyer)).toThrow(expect.objectContaining({ problem: 'recipient-refused' }));
   });
 });

@@ -1,152 +1,164 @@
-import { errorText } from '@floodgate/platform';
+import { anyMailAddress, parseMailAddress } from '@floodgate/contracts';
+import { createLogger, errorText } from '@floodgate/platform';
 import type { OnApplicationShutdown } from '@nestjs/common';
-import nodemailer, { type Transporter } from 'nodemailer';
-import { MailTurns, type MailPriority } from './mail-turns.js';
+import { headerText } from '../compose/compose-mail.js';
+import { DeliveryError, type MailProblem } from './delivery-error.js';
+import type { MailPriority } from './mail-turns.js';
+import { countMail } from './mail.metrics.js';
+import type { BulkCeiling } from './smtp/bulk-ceiling.js';
+import { OutageDetector } from './smtp/outage-detector.js';
+import type { MailStream, OutageStore } from './smtp/outage.store.js';
+import { SmtpClient, type MailOptions } from './smtp/smtp-client.js';
+import { readFailure, type FailureCause } from './smtp/smtp-failure.js';
+import { smtpMessageOf, type MailMessage } from './smtp/smtp-message.js';
 import type { Sent, TeamMessage } from './team-channel.js';
 
-export interface Sender {
-  /** May be empty. */
-  name: string;
-  address: string;
-}
-
-export interface MailOptions {
-  /** `smtp://` or `smtps://`, with user and password. */
-  smtpUrl: string;
-  from: Sender;
-  /** Whether to refuse a server without TLS. */
-  requireTls: boolean;
-  /** How many connections stay open to the server. Each sends one mail after another. Login codes may open one more. */
-  connections: number;
-}
-
-export interface Mail {
-  to: string;
-  subject: string;
-  text: string;
-  html?: string;
-  /** The part of the Message-ID in front of the @. */
-  id?: string;
-  /** A POST to this URL stops such mails (RFC 8058). */
-  stopLink?: string;
+export interface Mail extends MailMessage {
   /** Default: `usual`. */
   priority?: MailPriority;
   /** When it is aborted, sending stops waiting for an answer. */
   until: AbortSignal;
 }
 
-const dnsMs = 10_000;
-/** RFC 5321, 4.5.3.2: a server may take 5 minutes for its greeting, and 10 to accept a complete mail. */
-const greetingMs = 300_000;
-const answerMs = 600_000;
 /**
  * The limit for messages to the team. Alerts are urgent, and a slow mail server must not delay the other channels: it is better to send a
  * mail twice. This is shorter than the time for which an instance claims a channel.
  */
 const teamMs = 20_000;
+/** A server that accepts no mail for this long counts as down, although the mail under way still waits for its answer. */
+const silenceMs = 60_000;
 
-/** Sends mail, if a server is configured. */
+/** What a failure means for its mail, unless it shows an outage. */
+const problems: Record<FailureCause, MailProblem> = {
+  recipient: 'recipient-refused',
+  mailbox: 'mailbox-unavailable',
+  unclear: 'rejected',
+  account: 'rejected',
+  server: 'outage',
+};
+
+/** Every mail leaves here. The mailer chooses the server, keeps the ceiling of bulk mails, and records outages. */
 export class Mailer implements OnApplicationShutdown {
-  private readonly transporter: Transporter | null;
-  private readonly turns: MailTurns;
+  private readonly log = createLogger('mail');
+  private readonly clients: Record<MailStream, SmtpClient> | null;
+  private readonly detectors = { transactional: new OutageDetector(), bulk: new OutageDetector() };
+  private readonly acceptedAtMs = { transactional: 0, bulk: 0 };
 
-  constructor(private readonly options: MailOptions | null) {
-    this.turns = new MailTurns(this.connections);
-    this.transporter =
-      options === null
-        ? null
-        : nodemailer.createTransport({
-            url: options.smtpUrl,
-            pool: true,
-            maxConnections: options.connections + 1,
-            requireTLS: options.requireTls,
-            // The time for connection and greeting together.
-            connectionTimeout: greetingMs,
-            dnsTimeout: dnsMs,
-            greetingTimeout: greetingMs,
-            socketTimeout: answerMs,
-            // The content of a message must never read a file or request a URL.
-            disableFileAccess: true,
-            disableUrlAccess: true,
-          });
+  constructor(
+    private readonly options: MailOptions | null,
+    private readonly outages: OutageStore,
+    private readonly ceiling: BulkCeiling,
+  ) {
+    this.clients = options && clientsOf(options);
   }
 
   get configured(): boolean {
-    return this.transporter !== null;
+    return this.clients !== null;
   }
 
-  get connections(): number {
-    return this.options?.connections ?? 1;
+  /** Whether bulk mails use the connections and the quota of all other mails. */
+  get sharesServer(): boolean {
+    return this.clients?.bulk === this.clients?.transactional;
   }
 
-  /** How many `bulk` mails are sent at the same time. More wait in memory, so a job should pass on only this many. */
-  get bulkConnections(): number {
-    return this.turns.bulkMax;
+  /** How many mails of a stream are sent at the same time. More wait in memory, so a job should pass on only this many. */
+  connectionsOf(stream: MailStream): number {
+    return (stream === 'bulk' ? this.clients?.bulk.turns.bulkMax : this.options?.connections) ?? 1;
   }
 
   /** Closes the connections, which would keep the process alive. */
   onApplicationShutdown(): void {
-    this.transporter?.close();
+    for (const client of new Set(Object.values(this.clients ?? {}))) client.close();
   }
 
-  /** @throws Error if the server has not accepted the mail; {@link mailFault} gives the reason */
-  async send({ to, subject, text, html, id, stopLink, priority = 'usual', until }: Mail): Promise<void> {
-    const { transporter } = this;
-    if (!transporter || !this.options) throw new Error('no mail server is configured (SMTP_URL)');
-    const { from } = this.options;
-    const mail = {
-      from,
-      to,
-      subject,
-      text,
-      ...(html === undefined ? {} : { html }),
-      signal: until,
-      headers: { 'auto-submitted': 'auto-generated', ...(stopLink === undefined ? {} : stopHeaders(stopLink)) },
-      ...(id === undefined ? {} : { messageId: `<${id}@${from.address.split('@')[1]}>` }),
+  /** Makes one attempt, also during an outage. @throws DeliveryError if the server has not accepted the mail */
+  async send(mail: Mail): Promise<void> {
+    const { clients, options } = this;
+    if (!clients || !options) throw new DeliveryError('outage', 'no mail server is configured (SMTP_URL)');
+    const to = parseMailAddress(mail.to, anyMailAddress);
+    if (to === null) throw new DeliveryError('recipient-refused', 'the recipient is no mail address');
+    const { priority = 'usual', until } = mail;
+    const stream = priority === 'bulk' ? 'bulk' : 'transactional';
+    const message = { ...smtpMessageOf({ ...mail, to }, options.from), signal: until };
+    const attempt = async (): Promise<void> => {
+      const client = clients[stream];
+      try {
+        await client.turns.take(priority, until, () => this.watchSilence(stream, client.send(message)));
+      } catch (error) {
+        if (until.aborted) throw new DeliveryError('outage', 'the mail server has not answered in time');
+        throw await this.noteFailed(stream, { to, priority }, error);
+      }
+      await this.noteAccepted(stream, to);
     };
-    await this.turns.take(priority, until, () => transporter.sendMail(mail));
+    return stream === 'bulk' ? this.ceiling.spend(attempt) : attempt();
   }
 
   /** @param url `mailto:` with one mailbox */
   async tell(url: string, { title, lines, link }: TeamMessage): Promise<Sent> {
     try {
       const text = [...lines, ...(link === null ? [] : ['', link])].join('\n');
-      await this.send({ to: mailboxOf(url) ?? '', subject: title, text, until: AbortSignal.timeout(teamMs) });
+      await this.send({
+        to: mailboxOf(url) ?? '',
+        subject: headerText(title),
+        text,
+        until: AbortSignal.timeout(teamMs),
+      });
+      countMail('team', 'sent');
       return { ok: true };
     } catch (error) {
-      return { ok: false, error: errorText(error) };
+      countMail('team', error instanceof DeliveryError ? error.problem : 'error');
+      // The server's own words help an operator, and name only the team's address.
+      return { ok: false, error: errorText((error as Error).cause ?? error) };
     }
+  }
+
+  private async watchSilence(stream: MailStream, sending: Promise<void>): Promise<void> {
+    const startMs = performance.now();
+    const timer = setTimeout(() => {
+      if (this.acceptedAtMs[stream] < startMs)
+        void this.record(this.outages.noteFailed(stream, 'the mail server does not answer'));
+    }, silenceMs);
+    await sending.finally(() => clearTimeout(timer));
+  }
+
+  private async noteAccepted(stream: MailStream, to: string): Promise<void> {
+    this.acceptedAtMs[stream] = performance.now();
+    this.detectors[stream].noteAccepted(to);
+    await this.record(this.outages.noteAccepted(stream));
+  }
+
+  private async noteFailed(
+    stream: MailStream,
+    { to, priority }: Pick<Mail, 'to' | 'priority'>,
+    error: unknown,
+  ): Promise<DeliveryError> {
+    const { cause, text } = readFailure(error, to);
+    // Strangers choose the recipients of login mails. A few addresses that the server dislikes must not close the login.
+    const provesNothing = cause === 'unclear' && (priority === 'login' || priority === 'frequent-login');
+    if (provesNothing || !this.detectors[stream].noteFailed(to, cause))
+      return new DeliveryError(problems[cause], text, { cause: error });
+    await this.record(this.outages.noteFailed(stream, text));
+    return new DeliveryError('outage', text, { cause: error });
+  }
+
+  /** A failure of Postgres must not make an accepted mail look unsent. */
+  private record(writing: Promise<void>): Promise<void> {
+    return writing.catch((error: unknown) =>
+      this.log.warn(`the state of the mail server was not stored: ${errorText(error)}`),
+    );
   }
 }
 
-/** `prepared`: a folded line would break the link for some mail programs. */
-const stopHeaders = (link: string) => ({
-  'List-Unsubscribe': { prepared: true, value: `<${link}>` },
-  'List-Unsubscribe-Post': 'List-Unsubscribe=One-Click',
-});
-
-/** The fields that we use of Nodemailer's errors. Its `message` is not used, because the server's text in it may contain the address. */
-interface MailError {
-  code?: string;
-  command?: string;
-  responseCode?: number;
-}
-
-/**
- * Why a mail was not sent, without personal data. `refused`: by RFC 5321, 4.2.1, the server would refuse the same mail again. `away`: the
- * server accepts no mail from us at all, for example because of our password or sender address. `later`: only this mail has to wait.
- */
-export function mailFault(error: unknown): { kind: 'refused' | 'away' | 'later'; text: string } {
-  const { code = 'no reason', command, responseCode } = error as MailError;
-  const text = `the mail server: ${[responseCode, code, command && `after ${command}`].filter(Boolean).join(' ')}`;
-  if ((code !== 'EENVELOPE' && code !== 'EMESSAGE') || command === 'MAIL FROM' || responseCode === 421)
-    return { kind: 'away', text };
-  // 503: the session was in a wrong state, and a new one can succeed.
-  const isFinal = responseCode === undefined || (responseCode >= 500 && responseCode !== 503);
-  return { kind: isFinal ? 'refused' : 'later', text };
+function clientsOf(options: MailOptions): Record<MailStream, SmtpClient> {
+  const { bulkSmtpUrl, connections } = options;
+  const transactional = new SmtpClient(options);
+  if (bulkSmtpUrl === undefined) return { transactional, bulk: transactional };
+  return { transactional, bulk: new SmtpClient({ ...options, smtpUrl: bulkSmtpUrl }, connections) };
 }
 
 /** The address in a `mailto:` URL. Null if the URL contains anything else, such as more receivers or a subject. */
 export function mailboxOf(url: string): string | null {
-  return /^mailto:([^\s@,;:<>"?&%]{1,64}@[A-Za-z0-9.-]{1,190})$/.exec(url)?.[1] ?? null;
+  // In a URL, `?` starts the fields of a mail, and `%` an escape.
+  const [, address] = /^mailto:([^?%]+)$/.exec(url) ?? [];
+  return address === undefined ? null : parseMailAddress(address, anyMailAddress);
 }

@@ -3,9 +3,10 @@ import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Settings } from '../settings.js';
 import { LoginCodeStore } from './login-code.store.js';
+import { loginLinkOf } from './login-link.js';
 import { LoginMails } from './login-mails.js';
 
-/** Sends login codes and checks them. It never looks whether an address has orders, so no answer can reveal that. */
+/** Sends login mails, and checks their codes and links. No response reveals whether an address is known here. */
 @Controller()
 export class LoginCodeController {
   constructor(
@@ -15,25 +16,39 @@ export class LoginCodeController {
   ) {}
 
   @Answers('send-login-code')
-  async send(ask: Ask<'send-login-code'>): Promise<Answer<'send-login-code'>> {
-    const refusal = this.mails.refusal();
+  async send(request: Ask<'send-login-code'>): Promise<Answer<'send-login-code'>> {
+    const refusal = await this.mails.refusal(request);
     if (refusal) return refusal;
-    const added = await this.codes.add(ask);
-    if (!added.ok) return added;
-    const { code, expiresMs } = added.value;
-    const { mail, language = this.settings.reader.language, hasSolvedPuzzle } = ask;
-    this.mails.start({ to: mail, code, language, priority: hasSolvedPuzzle ? 'frequent-login' : 'login' });
-    return accept({ expiresMs });
+    const link = loginLinkOf(request, this.settings.gatewayUrl);
+    const added = await this.codes.add(link === null ? { ...request, linkSecret: undefined } : request);
+    if (added.result === 'needs-puzzle') return refuse('CHALLENGE_FAILED', 'Solve a puzzle first.');
+    if (added.result === 'code') {
+      this.mails.start(request, { code: added.code, link });
+      return accept({ expiresMs: added.expiresMs, codeLength: added.code.length });
+    }
+    if (added.result === 'link-only') this.mails.start(request, { code: null, link });
+    const advice = link === null ? '' : ' The link in the newest mail logs in.';
+    return refuse('RATE_LIMITED', `Too many codes were requested for this mail address.${advice}`, {
+      scope: 'account',
+      retryAfterMs: added.waitMs,
+      hasLink: link !== null,
+    });
   }
 
   @Answers('use-login-code')
-  async use(ask: Ask<'use-login-code'>): Promise<Answer<'use-login-code'>> {
-    const { isRight, triesLeft } = await this.codes.use(ask);
+  async useCode(request: Ask<'use-login-code'>): Promise<Answer<'use-login-code'>> {
+    const { isRight, triesLeft } = await this.codes.useCode(request);
     if (isRight) return accept(null);
     const detail =
       triesLeft > 0
         ? 'The code is wrong.'
         : 'The code has expired, was used, or was tried too often. Request a new one.';
     return refuse('UNAUTHENTICATED', detail, { triesLeft });
+  }
+
+  @Answers('use-login-link')
+  async useLink(request: Ask<'use-login-link'>): Promise<Answer<'use-login-link'>> {
+    if (await this.codes.useLink(request)) return accept(null);
+    return refuse('UNAUTHENTICATED', 'The link has expired or was used. Request a new one.', { triesLeft: 0 });
   }
 }

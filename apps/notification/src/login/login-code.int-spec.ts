@@ -1,9 +1,13 @@
 import { randomBytes } from 'node:crypto';
-import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { parseLoginLink } from '@floodgate/client';
 import type { Ask } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { AppModule } from '../app.module.js';
+import { Mailer } from '../channels/mailer.js';
+import { OutageStore } from '../channels/smtp/outage.store.js';
+import { lookOfSale, ShopClient } from '../compose/shop.client.js';
 import { MailServer } from '../support/mail.server.js';
 
 let server: MailServer;
@@ -11,7 +15,9 @@ let service: RunningService;
 beforeAll(async () => {
   server = await MailServer.start();
   const mail = { SMTP_URL: server.url, MAIL_FROM: { name: 'Lamps', address: 'shop@shop.example' } };
-  service = await startService((urls) => AppModule.with({ ...urls, ...mail, BUYER_MAIL: '{accountId}' }));
+  service = await startService((urls) =>
+    AppModule.with({ ...urls, ...mail, BUYER_MAIL: '{accountId}', PUBLIC_URL: 'https://shop.example/' }),
+  );
 });
 afterAll(async () => {
   await service.stop();
@@ -22,9 +28,13 @@ type Login = Ask<'send-login-code'>;
 const newId = (): string => randomBytes(16).toString('base64url');
 const newLogin = (changes: Partial<Login> = {}): Login => ({
   mail: `${randomBytes(6).toString('hex')}@buyers.example`,
-  ...{ loginId: newId(), client: 'home', hasSolvedPuzzle: false, ...changes },
+  loginId: newId(),
+  client: 'home',
+  hasSolvedPuzzle: false,
+  ...changes,
 });
-const send = (login: Login) => service.client.ask('send-login-code', login);
+const send = (login: Login) =>
+  service.client.ask('send-login-code', { linkSecret: randomBytes(32).toString('base64url'), ...login });
 const mailsTo = (mail: string) => server.mails.filter(({ to }) => to.includes(mail));
 const sql = (text: string, ...values: unknown[]) => service.get(Database).query(text, values);
 const age = ({ mail }: Login, time: string) =>
@@ -39,13 +49,32 @@ async function codeOf(login: Login): Promise<string> {
 }
 
 /** `in`, or the tries that are left. */
-async function enter({ mail, loginId }: Login, code: string): Promise<unknown> {
-  const answer = await service.client.ask('use-login-code', { mail, loginId, code });
+async function enter({ mail, area, loginId }: Login, code: string): Promise<unknown> {
+  const answer = await service.client.ask('use-login-code', { mail, area, loginId, code });
   return answer.ok ? 'in' : answer.extra?.['triesLeft'];
+}
+
+/** The links in the mails to this address, in the order of their arrival. */
+const linksTo = (mail: string): string[] =>
+  mailsTo(mail).flatMap(({ text }) => /^https:\S+/m.exec(text.replaceAll('=\r\n', '').replaceAll('=3D', '=')) ?? []);
+
+async function follow(url: string, changes: Partial<Ask<'use-login-link'>> = {}): Promise<boolean> {
+  const { email, secret } = parseLoginLink(url)!;
+  return (await service.client.ask('use-login-link', { mail: email, linkSecret: secret, ...changes })).ok;
 }
 const wrong = 'no code';
 const times = <T>(count: number, call: (at: number) => Promise<T>): Promise<T[]> =>
   Promise.all(Array.from({ length: count }, (_, at) => call(at)));
+
+it("a login mail is the shop's", async () => {
+  const shop = { name: 'Pottery', replyTo: 'help@pottery.example' };
+  const look = jest.spyOn(service.get(ShopClient), 'lookOf').mockResolvedValue(lookOfSale({ items: [] }, shop));
+  const login = newLogin();
+  await codeOf(login).finally(() => look.mockRestore());
+  const { text } = mailsTo(login.mail)[0]!;
+  for (const line of ['From: Pottery <', 'Reply-To: help@pottery.example', 'Subject: Your login code for Pottery'])
+    expect(text).toContain(line);
+});
 
 describe('a login code', () => {
   it('works once, also if it is sent many times at once', async () => {
@@ -102,10 +131,11 @@ describe('a login code', () => {
     const code = await codeOf(login);
     expect(mailsTo(login.mail)[0]!.text).toContain('Subject: Your login code for Lamps\r\n');
     const rows = await sql(
-      "SELECT mail, client, encode(login_hash || code_hash, 'escape') FROM login_code WHERE mail = $1",
+      "SELECT mail, client, encode(login_hash || code_hash || link_hash, 'escape') FROM login_code WHERE mail = $1",
       login.mail,
     );
-    for (const secret of [code, login.loginId]) expect(JSON.stringify(rows)).not.toContain(secret);
+    for (const secret of [code, login.loginId, parseLoginLink(linksTo(login.mail)[0]!)!.secret])
+      expect(JSON.stringify(rows)).not.toContain(secret);
     const person = { accountId: login.mail.toUpperCase() };
     expect((await service.client.ask('find-buyer-contact', person))['notification.login_code']).toEqual([
       { mail: login.mail, tries: 0, is_used: false, created_at: expect.any(String) },
@@ -113,6 +143,49 @@ describe('a login code', () => {
     await service.client.ask('erase-buyer-contact', person);
     expect(await sql('SELECT FROM login_code WHERE mail = $1', login.mail)).toEqual([]);
   });
+});
+
+describe('the link in a login mail', () => {
+  it('leads to the sale at the storefront, and works once, also for a rare address', async () => {
+    const login = newLogin({ mail: "r&d=o'dea@buyers.example", saleId: 'Sale1', pageUrl: 'https://evil.example/' });
+    await codeOf(login);
+    const [link = ''] = linksTo(login.mail);
+    expect(link).toMatch(/^https:\/\/shop\.example\/sale\/Sale1#login=/);
+    expect((await times(8, () => follow(link))).filter(Boolean)).toHaveLength(1);
+  });
+
+  it('is for one address, and expires after an hour', async () => {
+    const [login, other] = [newLogin(), newLogin()];
+    for (const one of [login, login, other]) await codeOf(one);
+    const [first = '', second = ''] = linksTo(login.mail);
+    expect(await follow(first, { mail: other.mail })).toBe(false);
+    await age(login, '59 minutes');
+    expect(await follow(first)).toBe(true);
+    await age(login, '1 minute');
+    expect(await follow(second)).toBe(false);
+  });
+
+  it('ends with its code, and ends the code only in the browser that asked for it', async () => {
+    const [typed, here, elsewhere] = [newLogin(), newLogin(), newLogin()];
+    expect(await enter(typed, await codeOf(typed))).toBe('in');
+    expect(await follow(linksTo(typed.mail)[0]!)).toBe(false);
+    const codes = [await codeOf(here), await codeOf(elsewhere)];
+    await follow(linksTo(here.mail)[0]!, { loginId: here.loginId });
+    await follow(linksTo(elsewhere.mail)[0]!);
+    expect([await enter(here, codes[0]!), await enter(elsewhere, codes[1]!)]).toEqual([0, 'in']);
+  });
+});
+
+it('a login of staff has a long code and a link to the console, and neither works in the other area', async () => {
+  const staff = newLogin({ area: 'staff', pageUrl: 'https://staff.example/console/' });
+  const buyer = { ...staff, area: undefined };
+  const [code, buyerCode] = [await codeOf(staff), await codeOf(buyer)];
+  const [link = '', buyerLink = ''] = linksTo(staff.mail);
+  expect([code.length, link.split('#')[0]]).toEqual([10, staff.pageUrl]);
+  expect(mailsTo(staff.mail)[0]!.text).toContain('Subject: Your login code for the console of Lamps');
+  expect([await enter(buyer, code), await enter(staff, buyerCode)]).toEqual([4, 4]);
+  expect([await follow(link), await follow(buyerLink, { area: 'staff' })]).toEqual([false, false]);
+  expect([await follow(link, { area: 'staff' }), await enter(staff, code)]).toEqual([true, 'in']);
 });
 
 describe('requests for the codes of one address', () => {
@@ -136,26 +209,65 @@ describe('requests for the codes of one address', () => {
     expect(await enter(buyer, await codeOf(buyer))).toBe('in');
   });
 
-  it('are limited for all clients together, for ten minutes', async () => {
+  it('are limited for all clients together, and then the owner logs in with a link, again and again', async () => {
     const login = newLogin({ hasSolvedPuzzle: true });
     const answers = await times(20, (at) => send({ ...login, client: `bot ${at}` }));
-    expect(answers.filter(({ ok }) => ok)).toHaveLength(12);
-    await age(login, '9 minutes');
+    expect(answers.filter(({ ok }) => ok)).toHaveLength(8);
+    await times(5, () => enter(login, wrong));
+    await age(login, '29 minutes');
     const refused = await send(login);
-    expect(refused).toMatchObject({ code: 'RATE_LIMITED', extra: { scope: 'account' } });
+    expect(refused).toMatchObject({ code: 'RATE_LIMITED', extra: { scope: 'account', hasLink: true } });
     expect(!refused.ok && refused.extra?.['retryAfterMs']).toBeLessThanOrEqual(60_000);
+    await eventually(() => expect(linksTo(login.mail)).toHaveLength(8));
+    for (const link of linksTo(login.mail)) expect(await follow(link)).toBe(true);
+
+    await times(5, () => send(login));
+    await eventually(() => expect(linksTo(login.mail)).toHaveLength(9));
+    expect(mailsTo(login.mail)[8]!.text).toContain('Subject: Your login link for Lamps');
+    expect(await follow(linksTo(login.mail)[8]!)).toBe(true);
     await age(login, '1 minute');
     expect(await send(login)).toMatchObject({ ok: true });
   });
+
+  it("count all its spellings, and leave a way in for the buyer's own", async () => {
+    const spelling = (tag: string): Login => newLogin({ mail: `ann${tag}@spelled.example`, hasSolvedPuzzle: true });
+    await service.client.ask('set-message-settings', { accountId: spelling('+shop').mail, language: 'en' });
+    const answers = await times(20, (at) => send(spelling(`+${at}`)));
+    expect(answers.filter(({ ok }) => ok)).toHaveLength(8);
+    expect(await sql("SELECT FROM login_code WHERE person = 'ann@spelled.example'")).toHaveLength(9);
+    expect(await codeOf(spelling(''))).toHaveLength(6);
+    expect(await send(spelling('+shop'))).toMatchObject({ code: 'RATE_LIMITED' });
+    await eventually(() => expect(linksTo(spelling('+shop').mail)).toHaveLength(1));
+  });
+});
+
+it('addresses that get unclear refusals do not close the login for others', async () => {
+  const attempts = jest.spyOn(service.get(Mailer), 'send');
+  await times(6, (at) => {
+    const login = newLogin({ client: 'stranger', hasSolvedPuzzle: at % 2 === 0 });
+    server.answers.set(login.mail, { code: 550, text: 'Mailbox unavailable or access denied' });
+    return send(login);
+  });
+  await eventually(() => expect(attempts.mock.results.length).toBeGreaterThanOrEqual(6));
+  await Promise.allSettled(attempts.mock.results.map(({ value }) => value));
+  attempts.mockRestore();
+  expect(await send(newLogin())).toMatchObject({ ok: true });
 });
 
 it('the answer does not say whether a mailbox exists, but it says that the mail server takes no mails', async () => {
-  const [unknown, closing] = [newLogin(), newLogin()];
+  const [unknown, promised] = [newLogin(), newLogin()];
   server.answers.set(unknown.mail, { code: 550, text: 'no such user' });
-  expect(await send(unknown)).toEqual({ ok: true, value: { expiresMs: expect.any(Number) } });
-  server.answers.set(closing.mail, { code: 421, text: 'closing' });
-  await send(closing);
+  expect(await send(unknown)).toEqual({ ok: true, value: { expiresMs: expect.any(Number), codeLength: 6 } });
+  // An outage of bulk mails refuses no login.
+  await service.get(OutageStore).noteFailed('bulk', '454');
+  await codeOf(newLogin());
+  server.refusal = { at: 'AUTH', reply: '535 Authentication Credentials Invalid' };
+  expect(await send(promised)).toMatchObject({ ok: true });
   await eventually(async () => expect(await send(newLogin())).toMatchObject({ code: 'UNAVAILABLE' }));
-  server.answers.clear();
-  await eventually(() => expect(mailsTo(closing.mail)).toHaveLength(1), 20_000);
+  server.refusal = null;
+  await eventually(async () => {
+    await sql('UPDATE mail_outage SET probe_at = now()');
+    expect(mailsTo(promised.mail)).toHaveLength(1);
+    expect(await send(newLogin())).toMatchObject({ ok: true });
+  }, 20_000);
 });

@@ -1,19 +1,38 @@
 import type { Letter } from '../tell-buyer/letter.js';
 import { loginMailTexts } from './login-mail-texts.js';
 
-/**
- * The code is not in the subject, because mail servers log subjects, and locked phones show them.
- * @param shop may be empty
- */
-export function loginLetterOf(code: string, language: string, shop: string): Letter {
-  const { heading, subject, enter, secret, notAsked } = loginMailTexts(language);
+/** A mail has at least one of them. */
+export interface WaysIn {
+  code: string | null;
+  link: string | null;
+}
+
+export interface LoginReader {
+  language: string;
+  /** May be empty. */
+  shop: string;
+  isStaff: boolean;
+}
+
+/** The code is not in the subject, because mail servers log subjects, and locked phones show them. */
+export function loginLetterOf({ code, link }: WaysIn, { language, shop, isStaff }: LoginReader): Letter {
+  const t = loginMailTexts(language);
+  const heading = code === null ? t.linkHeading : t.heading;
+  const subjectFor = code === null ? t.linkSubject : t.subject;
+  const place = isStaff ? t.console(shop) : shop;
   return {
-    subject: shop === '' ? heading : subject(shop),
+    subject: place === '' ? heading : subjectFor(place),
     heading,
-    code,
-    sentences: [enter, secret, notAsked],
+    ...(code === null ? {} : { code }),
+    sentences: [
+      ...(isStaff ? [t.forConsole] : []),
+      code === null ? t.linkOnly : t.enter,
+      ...(code !== null && link !== null ? [t.orLink] : []),
+      link === null ? t.secret : t.doNotForward,
+      t.notAsked,
+    ],
     goods: [],
     details: [],
-    button: null,
+    button: link === null ? null : { label: t.logIn, link },
   };
 }

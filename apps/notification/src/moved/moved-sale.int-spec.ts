@@ -29,7 +29,6 @@ class WithPromotion {}
 
 class KeptChannel extends Channel {
   override readonly isInstant = false;
-  override readonly parallelMax = 3;
   readonly delivered: BuyerMessage[] = [];
   override async deliver(message: BuyerMessage): Promise<void> {
     this.delivered.push(message);

@@ -1,6 +1,7 @@
 import { InfrastructureError, isoTime, Job, RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { saleReader } from '../sale/sale.store.js';
+import { Settings } from '../settings.js';
 import { TeamMessageStore } from '../team/team-message.store.js';
 import { LineNews } from '../tell-buyer/line-news.js';
 import { MovedSaleStore, type MovedSale } from './moved-sale.store.js';
@@ -16,6 +17,7 @@ export class MovedSaleJob {
     private readonly client: RequestClient,
     private readonly team: TeamMessageStore,
     private readonly line: LineNews,
+    private readonly settings: Settings,
   ) {}
 
   @Job({ name: 'moved-sales', everyMs: 3_000, watches: ['digest_sale'] })
@@ -46,7 +48,8 @@ export class MovedSaleJob {
     // Buyers know the closing time only from the pages, which show the new one.
     if ((!isCalledOff && opensAtMs === toldOpensAtMs) || Math.max(opensAtMs, toldOpensAtMs) <= nowMs) return true;
     const kind = isCalledOff ? 'called-off' : 'moved';
-    return this.line.tell({ saleId, version: movedIn, title, kind, opensAtMs, toldOpensAtMs }, stopping);
+    const link = this.settings.reminders?.saleLink.replaceAll('{saleId}', saleId) ?? null;
+    return this.line.tell({ saleId, version: movedIn, title, kind, opensAtMs, toldOpensAtMs }, link, stopping);
   }
 
   private async titleOf(saleId: string): Promise<string> {

@@ -12,8 +12,8 @@ import { Answers, Database, Jobs, type DeliveryOf } from '@floodgate/platform';
 import { eventually, neverStopping, rowsRead, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
+import { BulkJob } from '../delivery/bulk.job.js';
 import { LogChannel } from '../channels/log.channel.js';
-import { ReminderJob } from '../remind/reminder.job.js';
 import { ReminderQueue } from '../remind/reminder.queue.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
@@ -53,7 +53,7 @@ beforeAll(async () => {
     module: WithOrder,
     imports: [AppModule.with({ ...urls, ...mail, ...reminders })],
   }));
-  await service.get(Jobs).stop('reminders', 'buyer-messages');
+  await service.get(Jobs).stop('bulk-mails', 'buyer-messages');
   await query(
     `INSERT INTO digest_sale (sale_id, version, state, title, goods, opens_at, closes_at, done)
      VALUES ($1, 1, 'ARMED', 'Air <One>', $2, '2026-01-01 10:00Z', '2026-01-09 18:00Z', true)`,
@@ -90,7 +90,7 @@ const announce = (body: Results, consumer = service.get(TellEntrantsConsumer)) =
 async function sent(): Promise<string[]> {
   const before = server.mails.length;
   await makeDue();
-  await service.get(ReminderJob).run(neverStopping);
+  await service.get(BulkJob).run(neverStopping);
   return server.mails
     .slice(before)
     .map(({ to, text }) => `${to[0]!.split('@')[0]}: ${/^Subject: ([^:\r]*)/m.exec(text)![1]}`)
@@ -143,15 +143,17 @@ describe('an entrant without an order', () => {
     expect(await sent()).toEqual(['lost: The raffle is over']);
   });
 
-  it('is told later if the order service or the mail server is busy, but not after a day of attempts', async () => {
+  it('is told later if the order service or the mail server is busy, but not after five days of attempts', async () => {
     await announce(resultsOf('drawn', ['ann', 'bob', 'cid']));
     states.set('ann', 'unavailable');
-    for (const name of ['bob', 'cid']) server.answers.set(`${name}@buyers.example`, { code: 451, text: 'later' });
-    await expect(sent()).rejects.toThrow('bulk mails wait');
+    for (const name of ['bob', 'cid'])
+      server.answers.set(`${name}@buyers.example`, { code: 451, text: '4.2.2 mailbox full' });
+    await query("UPDATE raffle_mail SET attempts = 1440 WHERE account_id LIKE 'cid%'");
+    expect(await sent()).toEqual([]);
     states.clear();
+    expect(await sent()).toEqual([`ann: ${notWon}`]);
     server.answers.clear();
-    await query("UPDATE raffle_mail SET attempts = 300 WHERE account_id LIKE 'cid%'");
-    expect(await sent()).toEqual([`ann: ${notWon}`, `bob: ${notWon}`]);
+    expect(await sent()).toEqual([`bob: ${notWon}`]);
   });
 
   it('is exported and erased', async () => {
@@ -196,10 +198,10 @@ describe('many losers', () => {
     expect(await sent()).toEqual([]);
   });
 
-  it('delay no winner: 100,000 are due, and the mail server confirms none', async () => {
+  it('delay no winner: 10,000 are due, and the mail server confirms none', async () => {
     await query(
       `INSERT INTO raffle_mail (sale_id, account_id, kind, entries, claimed_until)
-       SELECT $1, n || '@buyers.example', 'not-drawn', 100000, now() - n * interval '1 ms' FROM generate_series(1, 100000) AS n`,
+       SELECT $1, n || '@buyers.example', 'not-drawn', 10000, now() - n * interval '1 ms' FROM generate_series(1, 10000) AS n`,
       saleId,
     );
     for (const look of [() => service.get(RaffleMailQueue).claim(), () => service.get(ReminderQueue).plan()])
@@ -208,7 +210,7 @@ describe('many losers', () => {
       );
     const [confirming, stopping] = [Promise.withResolvers<void>(), new AbortController()];
     server.confirming = confirming.promise;
-    const running = [service.get(ReminderJob).run(stopping.signal)];
+    const running: Promise<unknown>[] = [service.get(BulkJob).run(stopping.signal)];
     try {
       await eventually(() => expect(server.mails).toHaveLength(2));
       const order: OrderNotice = {

@@ -1,7 +1,6 @@
-import { Database, numbers, texts } from '@floodgate/platform';
+import { Database, numbers, stateIs, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { claimMs } from '../channels/bulk-sender.js';
-import { ordersQueueUpSql } from '../tell-buyer/buyer-message.store.js';
+import { claimSetSql, MailRows, noProblemSql } from '../delivery/mail-rows.js';
 import type { RaffleNews } from './raffle.letter.js';
 
 /** A mail to an entrant that one instance sends. */
@@ -15,7 +14,13 @@ export interface ClaimedResult extends Pick<RaffleNews, 'kind' | 'entries'> {
 /** The mails to the entrants of raffles who have no order. A winner's mail is one about an order, and never waits here. */
 @Injectable()
 export class RaffleMailQueue {
-  constructor(private readonly database: Database) {}
+  readonly rows: MailRows;
+
+  constructor(private readonly database: Database) {
+    const key = ['sale_id', 'account_id', 'kind'];
+    const isOwed = stateIs('state', 'waiting');
+    this.rows = new MailRows(database, { name: 'raffle_mail', key, failedState: 'failed', isOwed });
+  }
 
   /** The end of a raffle replaces the news of its draw, also if that has not left yet. All other repetitions change nothing. */
   async add(
@@ -32,20 +37,17 @@ export class RaffleMailQueue {
     ]);
   }
 
-  /** Claims the mail that has been due the longest. There is none while mails about orders queue up. */
+  /** Claims the mail that has been due the longest. */
   async claim(): Promise<ClaimedResult | undefined> {
-    const [claimed] = await this.database.query<ClaimedResult>(claimSql, [claimMs]);
+    const [claimed] = await this.database.query<ClaimedResult>(claimSql);
     return claimed;
   }
 
-  async finish({ saleId, accountId, kind }: ClaimedResult, state: 'sent' | 'skipped' | 'failed'): Promise<void> {
-    await this.database.query(`UPDATE raffle_mail SET state = $4 WHERE ${isClaimed}`, [saleId, accountId, kind, state]);
-  }
-
-  async retryLater({ saleId, accountId, kind }: ClaimedResult, waitSeconds: number): Promise<void> {
+  /** From now on, `claimed_until` says when the mail left. */
+  async finish({ saleId, accountId, kind }: ClaimedResult, state: 'sent' | 'skipped'): Promise<void> {
     await this.database.query(
-      `UPDATE raffle_mail SET claimed_until = clock_timestamp() + $4 * interval '1 second' WHERE ${isClaimed}`,
-      [saleId, accountId, kind, waitSeconds],
+      `UPDATE raffle_mail SET state = $4, claimed_until = clock_timestamp(), ${noProblemSql} WHERE ${isClaimed}`,
+      [saleId, accountId, kind, state],
     );
   }
 
@@ -69,8 +71,7 @@ WHERE known.kind = 'not-drawn' AND excluded.kind <> 'not-drawn'`;
 export const dueRaffleMailsSql = `FROM raffle_mail WHERE state = 'waiting' AND claimed_until <= statement_timestamp() ORDER BY claimed_until`;
 
 const claimSql = `
-UPDATE raffle_mail SET claimed_until = clock_timestamp() + $1 * interval '1 millisecond', attempts = attempts + 1
-WHERE (${ordersQueueUpSql}) IS NOT TRUE
-  AND (sale_id, account_id) = (SELECT sale_id, account_id ${dueRaffleMailsSql} LIMIT 1 FOR UPDATE SKIP LOCKED)
+UPDATE raffle_mail SET ${claimSetSql}
+WHERE (sale_id, account_id) = (SELECT sale_id, account_id ${dueRaffleMailsSql} LIMIT 1 FOR UPDATE SKIP LOCKED)
 RETURNING sale_id AS "saleId", account_id AS "accountId", kind, entries, attempts,
   (SELECT mail FROM buyer_contact AS contact WHERE contact.account_id = raffle_mail.account_id) AS mail`;

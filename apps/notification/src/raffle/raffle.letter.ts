@@ -1,7 +1,8 @@
 import { buyerLanguage, formatCount } from '@floodgate/client';
 import type { MessageSettingsView } from '@floodgate/contracts';
 import type { StoredSale } from '../sale/sale.store.js';
-import { letterTexts, oneLine, timeFor, type Letter } from '../tell-buyer/letter.js';
+import { oneLine, timeFor } from '../tell-buyer/letter.formats.js';
+import { letterTexts, type Letter } from '../tell-buyer/letter.js';
 import { raffleTexts } from './raffle-texts.js';
 
 /** What an entrant without an order is told. `number` is null if the raffle has ended before its draw. */
@@ -36,6 +37,8 @@ export function raffleLetterOf(
   const details: Letter['details'] = [[letterTexts(reader.language).names.sale, title]];
   if (kind === 'not-drawn' && ahead !== null) details.unshift([t.ahead, count(ahead)]);
   return {
+    saleId: sale.saleId,
+    picture: { itemId },
     subject: `${heading}: ${title}`,
     heading,
     sentences,

@@ -1,11 +1,11 @@
 import { accept, refuseReminder, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { ListMailer } from '../delivery/list.mailer.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { Settings } from '../settings.js';
 import { ContactStore } from '../tell-buyer/contact.store.js';
 import { stopPageOf } from './reminder.letter.js';
-import { ReminderMailer } from './reminder.mailer.js';
 import { ReminderStore } from './reminder.store.js';
 
 /** Buyers ask for reminders and stop them, and merchants count them. */
@@ -14,7 +14,7 @@ export class ReminderController {
   constructor(
     private readonly reminders: ReminderStore,
     private readonly contacts: ContactStore,
-    private readonly mailer: ReminderMailer,
+    private readonly mailer: ListMailer,
     private readonly sales: SaleStore,
     private readonly settings: Settings,
   ) {}

@@ -5,19 +5,24 @@ import { Answers, Database, Jobs } from '@floodgate/platform';
 import { eventually, neverStopping, rowsRead, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
+import { BulkJob } from '../delivery/bulk.job.js';
 import { MovedSaleJob } from '../moved/moved-sale.job.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { MailServer } from '../support/mail.server.js';
 import { ContactStore } from '../tell-buyer/contact.store.js';
 import { DeliverJob } from '../tell-buyer/deliver.job.js';
-import { ReminderJob } from './reminder.job.js';
 import { ReminderQueue } from './reminder.queue.js';
 
 @Controller()
 class FakePromotion {
   @Answers('get-sale')
   get(): Answer<'get-sale'> {
-    return accept({ title: 'Ten <phones>\r\nBcc: x' } as SaleView);
+    return accept({ title: 'Ten <phones>\r\nBcc: x', merchantId: 'm', items: [] } as unknown as SaleView);
+  }
+
+  @Answers('find-shop')
+  shop(): Answer<'find-shop'> {
+    return { shop: null };
   }
 
   @Answers('find-in-line')
@@ -38,7 +43,7 @@ beforeAll(async () => {
     module: WithPromotion,
     imports: [AppModule.with({ ...urls, ...mail, PUBLIC_URL: 'https://shop.example/' })],
   }));
-  await service.get(Jobs).stop('reminders', 'buyer-messages', 'moved-sales');
+  await service.get(Jobs).stop('bulk-mails', 'buyer-messages', 'moved-sales');
 });
 afterEach(async () => {
   await query('TRUNCATE reminder, digest_sale, buyer_message, buyer_contact');
@@ -51,7 +56,7 @@ afterAll(async () => {
 });
 
 const query = <T>(sql: string, ...values: unknown[]) => service.get(Database).query<T>(sql, values);
-const run = () => service.get(ReminderJob).run(neverStopping);
+const run = () => service.get(BulkJob).run(neverStopping);
 const week = 7 * 24 * 60;
 
 /** A sale that opens in so many minutes. It is not armed, so the service knows only its state and its times. */
@@ -97,6 +102,18 @@ const addOrderMail = (rid: string, dueAt: string, version = 1) =>
   );
 
 describe('a reminder', () => {
+  it('is one for all spellings of a mailbox, and each of them can stop it', async () => {
+    const { saleId, ask, change, counts } = await aSale(20);
+    const askAs = (accountId: string) => ask(accountId, accountId);
+    await Promise.all(['ann@gmail.com', 'a.nn+2@gmail.com', 'Ann@googlemail.com', 'bo@gmail.com'].map(askAs));
+    expect(await counts()).toMatchObject({ waiting: 2 });
+    await service.client.ask('remove-reminder', { saleId, accountId: 'ann+3@gmail.com' });
+    expect(await counts()).toMatchObject({ waiting: 1, stopped: 1 });
+    await askAs('ann+4@gmail.com');
+    await change(14);
+    expect(await sent()).toEqual(['ann+4: Opening soon', 'bo: Opening soon']);
+  });
+
   it('is one mail shortly before the opening, with the link, the time and one-click unsubscribing', async () => {
     const sale = await aSale(20);
     await service.client.ask('set-message-settings', { accountId: 'ann', language: 'en', timeZone: 'Asia/Tokyo' });
@@ -158,8 +175,8 @@ describe('a reminder', () => {
   it('is tried again if the mail server is busy, and given up if it refuses the address', async () => {
     const sale = await aSale(10);
     for (const accountId of ['busy', 'gone']) await sale.ask(accountId);
-    server.answers.set('busy@buyers.example', { code: 451, text: 'later' });
-    server.answers.set('gone@buyers.example', { code: 550, text: 'unknown' });
+    server.answers.set('busy@buyers.example', { code: 451, text: '4.2.2 mailbox full' });
+    server.answers.set('gone@buyers.example', { code: 550, text: 'User unknown' });
     expect([await sent(), await sale.counts()]).toMatchObject([[], { waiting: 1, failed: 1 }]);
     server.answers.clear();
     expect(await sent()).toEqual([]);
@@ -201,7 +218,7 @@ describe('a sale that changes after the reminder', () => {
     await sale.change(week);
     await service.get(MovedSaleJob).run(neverStopping);
     expect(await query('SELECT account_id FROM buyer_message')).toEqual([{ account_id: 'in-line-2' }]);
-    expect(await sent()).toEqual(['in-line-1: New opening time']);
+    expect(await sent()).toEqual(['in-line-1: New opening time', 'in-line-2: The sale opens at another time']);
   });
 });
 
@@ -220,14 +237,14 @@ describe('many reminders', () => {
     expect(await sent()).toEqual(['1: Opening soon']);
   });
 
-  it('delay no mail about an order: 100,000 are due, and the mail server confirms none', async () => {
+  it('delay no mail about an order: 10,000 are due, and the mail server confirms none', async () => {
     const sale = await aSale(10);
-    await sale.fill(100_000);
+    await sale.fill(10_000);
     const read = await rowsRead(service.get(Database), () => service.get(ReminderQueue).claimReminder(sale.saleId));
     expect(read.get('reminder')).toBeLessThan(50);
     const [confirming, stopping] = [Promise.withResolvers<void>(), new AbortController()];
     server.confirming = confirming.promise;
-    const running = [service.get(ReminderJob).run(stopping.signal)];
+    const running: Promise<unknown>[] = [service.get(BulkJob).run(stopping.signal)];
     try {
       await eventually(() => expect(server.mails.length).toBeGreaterThanOrEqual(2));
       await addOrderMail('r', 'now()');

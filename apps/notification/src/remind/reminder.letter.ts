@@ -1,5 +1,6 @@
 import type { MessageSettingsView, StopPage } from '@floodgate/contracts';
-import { oneLine, timeFor, type Letter } from '../tell-buyer/letter.js';
+import { oneLine, timeFor } from '../tell-buyer/letter.formats.js';
+import type { Letter } from '../tell-buyer/letter.js';
 import { reminderTexts } from './reminder-texts.js';
 import type { ClaimedReminder } from './reminder.queue.js';
 import type { LinkedReminder } from './reminder.store.js';
@@ -12,7 +13,7 @@ export function kindOf({ isCalledOff, opensAtMs, toldOpensAtMs }: News): 'remind
 }
 
 export function reminderLetterOf(
-  news: News & { title: string },
+  news: News & { saleId: string; title: string },
   reader: MessageSettingsView,
   links: { sale: string; stop: string },
 ): Letter {
@@ -27,6 +28,8 @@ export function reminderLetterOf(
   }[kind];
   const title = oneLine(news.title);
   return {
+    saleId: news.saleId,
+    picture: { itemId: null },
     subject: `${heading}: ${title}`,
     heading,
     sentences,

@@ -1,14 +1,15 @@
 import { reminderLeavesByMs } from '@floodgate/contracts';
-import { Database } from '@floodgate/platform';
+import { Database, stateIs } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-import { claimMs } from '../channels/bulk-sender.js';
+import { claimSetSql, MailRows, noProblemSql } from '../delivery/mail-rows.js';
 import { dueRaffleMailsSql } from '../raffle/raffle-mail.queue.js';
-import { ordersQueueUpSql } from '../tell-buyer/buyer-message.store.js';
+import { dueMessagesSql } from '../tell-buyer/buyer-message.store.js';
 import type { ReminderKey } from './reminder.store.js';
 import { leadMaxMs, type ReminderList } from './schedule.js';
 
 interface Plan {
   lists: ReminderList[];
+  hasLineNews: boolean;
   hasRaffleMails: boolean;
 }
 
@@ -30,15 +31,25 @@ export interface ClaimedReminder extends ReminderKey {
 /** Finds the mails that are owed, by comparing reminders with their sales. So a change of a sale changes no reminder. */
 @Injectable()
 export class ReminderQueue {
-  constructor(private readonly database: Database) {}
+  readonly rows: MailRows;
 
-  /** The only statement of an idle job. */
+  constructor(private readonly database: Database) {
+    const isOwed = stateIs('state', 'waiting', 'sent');
+    this.rows = new MailRows(database, {
+      name: 'reminder',
+      key: ['sale_id', 'account_id'],
+      failedState: 'failed',
+      isOwed,
+    });
+  }
+
+  /** The only statement of an idle `BulkJob`, so it also looks at the other lists. */
   async plan(): Promise<Plan> {
     const [plan] = await this.database.query<Plan>({ name: 'reminder-lists', text: planSql, values: [] });
     return plan!;
   }
 
-  /** Claims the reminder that has waited the longest. There is none while mails about orders queue up. */
+  /** Claims the reminder that has waited the longest. */
   async claimReminder(saleId: string): Promise<ClaimedReminder | undefined> {
     return this.claim(saleId, claimReminderSql);
   }
@@ -54,24 +65,10 @@ export class ReminderQueue {
 
   async noteTold(reminder: ClaimedReminder, state: 'waiting' | 'sent' | 'called-off'): Promise<void> {
     await this.database.query(
-      `UPDATE reminder SET state = $3, told_opens_at = to_timestamp($4::bigint / 1000.0), attempts = 0, claimed_until = clock_timestamp()
+      `UPDATE reminder SET state = $3, told_opens_at = to_timestamp($4::bigint / 1000.0), attempts = 0, claimed_until = clock_timestamp(), ${noProblemSql}
        WHERE sale_id = $1 AND account_id = $2`,
       [reminder.saleId, reminder.accountId, state, reminder.opensAtMs],
     );
-  }
-
-  async retryLater({ saleId, accountId }: ReminderKey, waitSeconds: number): Promise<void> {
-    await this.database.query(
-      "UPDATE reminder SET claimed_until = clock_timestamp() + $3 * interval '1 second' WHERE sale_id = $1 AND account_id = $2",
-      [saleId, accountId, waitSeconds],
-    );
-  }
-
-  async giveUp({ saleId, accountId }: ReminderKey): Promise<void> {
-    await this.database.query("UPDATE reminder SET state = 'failed' WHERE sale_id = $1 AND account_id = $2", [
-      saleId,
-      accountId,
-    ]);
   }
 
   private async claim(saleId: string, sql: string): Promise<ClaimedReminder | undefined> {
@@ -118,15 +115,16 @@ SELECT s.sale_id AS "saleId", ${msOf('s.opens_at - statement_timestamp()')} AS "
 FROM digest_sale s WHERE ${isCurrent}`;
 
 const planSql = `
-SELECT coalesce(json_agg(list), '[]') AS lists, (SELECT true ${dueRaffleMailsSql} LIMIT 1) IS TRUE AS "hasRaffleMails"
+SELECT coalesce(json_agg(list), '[]') AS lists, (SELECT true ${dueRaffleMailsSql} LIMIT 1) IS TRUE AS "hasRaffleMails",
+  (SELECT true ${dueMessagesSql('bulk')} LIMIT 1) IS TRUE AS "hasLineNews"
 FROM (${listsSql}) AS list`;
 
 /** The sale is read in subqueries, so that Postgres reads the index in its order and stops at the first row. */
 const claimSql = (condition: string, order: string): string => `
 WITH claimed AS (
-  UPDATE reminder SET claimed_until = ${after(claimMs)}, attempts = attempts + 1
+  UPDATE reminder SET ${claimSetSql}
   WHERE sale_id = $1 AND account_id = (
-    SELECT account_id FROM reminder r WHERE r.sale_id = $1 AND ${condition} AND (${ordersQueueUpSql}) IS NOT TRUE
+    SELECT account_id FROM reminder r WHERE r.sale_id = $1 AND ${condition}
     ORDER BY ${order} LIMIT 1 FOR UPDATE SKIP LOCKED)
   RETURNING *)
 SELECT r.sale_id AS "saleId", r.account_id AS "accountId", token, attempts, mail, title, version,

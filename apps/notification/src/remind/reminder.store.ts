@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { reminderLeavesByMs, type View } from '@floodgate/contracts';
+import { personKey, reminderLeavesByMs, type View } from '@floodgate/contracts';
 import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
@@ -18,17 +18,29 @@ export interface LinkedReminder extends ReminderKey {
   isStopped: boolean;
 }
 
+/** The reminder of the account `$2`, or else that of another spelling with the key `$3`. Reminders of earlier releases have no key. */
+const ofPerson = `sale_id = $1 AND account_id = coalesce(
+  (SELECT account_id FROM reminder WHERE sale_id = $1 AND account_id = $2),
+  (SELECT account_id FROM reminder WHERE sale_id = $1 AND person = $3))`;
+
 /** What buyers have asked for. `ReminderQueue` has the statements for sending. */
 @Injectable()
 export class ReminderStore {
   constructor(private readonly database: Database) {}
 
-  /** A reminder that was sent stays sent. One that has failed is tried again, because the address may have changed. */
+  /**
+   * All spellings of an address share one reminder. It goes to the account that asked first, unless it was stopped or has failed. A reminder
+   * that was sent stays sent. One that has failed is tried again, because the address may have changed.
+   */
   async add({ saleId, accountId }: ReminderKey): Promise<void> {
     await this.database.query(
-      `INSERT INTO reminder AS r (sale_id, account_id, token) VALUES ($1, $2, $3)
-       ON CONFLICT (sale_id, account_id) DO UPDATE SET is_stopped = false, state = CASE r.state WHEN 'failed' THEN 'waiting' ELSE r.state END`,
-      [saleId, accountId, randomBytes(16).toString('hex')],
+      `WITH known AS (
+         UPDATE reminder SET is_stopped = false, attempts = 0, state = CASE state WHEN 'failed' THEN 'waiting' ELSE state END,
+           account_id = CASE WHEN is_stopped OR state = 'failed' THEN $2 ELSE account_id END
+         WHERE ${ofPerson} RETURNING 1)
+       INSERT INTO reminder (sale_id, account_id, person, token) SELECT $1, $2, $3, $4 WHERE NOT EXISTS (SELECT FROM known)
+       ON CONFLICT DO NOTHING`,
+      [saleId, accountId, personKey(accountId), randomBytes(16).toString('hex')],
     );
   }
 
@@ -36,16 +48,17 @@ export class ReminderStore {
     const [row] = await this.database.query<{ state: State }>({
       name: 'reminder-state',
       text: `SELECT CASE state WHEN 'called-off' THEN 'sent' ELSE state END AS state FROM reminder
-        WHERE sale_id = $1 AND account_id = $2 AND NOT is_stopped`,
-      values: [saleId, accountId],
+        WHERE ${ofPerson} AND NOT is_stopped`,
+      values: [saleId, accountId, personKey(accountId)],
     });
     return row?.state ?? 'none';
   }
 
   async stop({ saleId, accountId }: ReminderKey): Promise<void> {
-    await this.database.query('UPDATE reminder SET is_stopped = true WHERE sale_id = $1 AND account_id = $2', [
+    await this.database.query(`UPDATE reminder SET is_stopped = true WHERE ${ofPerson}`, [
       saleId,
       accountId,
+      personKey(accountId),
     ]);
   }
 
@@ -72,12 +85,24 @@ export class ReminderStore {
     return new Set(rows.map(({ accountId }) => accountId));
   }
 
+  /** The waiting reminders of a sale, and those of the sales that open in the day before it, which go first. */
+  async countWaiting(saleId: string, opensAtMs: number): Promise<{ own: number; earlier: number }> {
+    const [counts] = await this.database.query<{ own: number; earlier: number }>(waitingSql, [saleId, opensAtMs]);
+    return counts!;
+  }
+
   /** `dropped` is not stored: if the sale is postponed, these reminders wait again. */
   async count(saleId: string): Promise<Counts> {
     const [counts] = await this.database.query<Counts>(countSql, [saleId, reminderLeavesByMs]);
     return counts!;
   }
 }
+
+const waitingSql = `
+SELECT count(*) FILTER (WHERE sale_id = $1)::int AS own, count(*) FILTER (WHERE sale_id <> $1)::int AS earlier
+FROM reminder WHERE state = 'waiting' AND NOT is_stopped AND sale_id = ANY (ARRAY(
+  SELECT sale_id FROM digest_sale WHERE state IN ('APPROVED', 'ARMED') AND opens_at > statement_timestamp()
+    AND to_timestamp($2::bigint / 1000.0) BETWEEN opens_at AND opens_at + interval '1 day') || $1::text)`;
 
 const countSql = `
 SELECT count(*) FILTER (WHERE fate = 'waiting')::int AS waiting, count(*) FILTER (WHERE fate IN ('sent', 'called-off'))::int AS sent,

@@ -1,4 +1,4 @@
-import type { OrderDocumentView } from '@floodgate/contracts';
+import type { OrderOffer } from '@floodgate/contracts';
 import { RequestClient } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { SaleStore, type SaleFacts } from './sale.store.js';
@@ -7,10 +7,12 @@ import { SaleStore, type SaleFacts } from './sale.store.js';
 const ordersPerRequest = 200;
 const timeoutMs = 10_000;
 
-/**
- * Finds the titles that the buyers of orders saw. The order service has them. The stored sale cannot tell whether they differ from its
- * own, because an order's event can overtake the news of an edit.
- */
+/** A sale as the buyer of one order saw it. `goods` has the present delivery notes, because they say where buyers collect. */
+export interface OfferedSale extends SaleFacts {
+  offer?: OrderOffer;
+}
+
+/** Finds the titles, prices, seller and terms that the buyers of orders saw. The order service has them. */
 @Injectable()
 export class OfferClient {
   constructor(
@@ -19,44 +21,35 @@ export class OfferClient {
   ) {}
 
   /**
-   * The sale of each order, with the titles of its offer, by order. Orders of sales that are not stored are missing.
-   * @param purpose for the log, the order service is asked only about sales that are known to be reworded
-   * @throws if the order service does not answer: a message that comes later is better than one with a wrong size
+   * The sale of each order with its offer, by order. Orders that neither service knows are missing.
+   * @param purpose the log needs only titles, so the order service is asked only about sales that were reworded
+   * @throws if the order service does not answer: a mail that comes later is better than one with a wrong size or without prices
    */
   async salesOf(
     orders: readonly { saleId: string; rid: string }[],
-    purpose: { isForLog: boolean },
-  ): Promise<Map<string, SaleFacts>> {
+    purpose: { isForLog: boolean } = { isForLog: false },
+  ): Promise<Map<string, OfferedSale>> {
     const sales = await this.sales.find(orders.map(({ saleId }) => saleId));
-    const wanted = orders.filter(({ saleId }) =>
-      purpose.isForLog ? sales.get(saleId)?.isReworded : sales.has(saleId),
-    );
-    const documents = await this.describe([...new Set(wanted.map(({ rid }) => rid))]);
-    const found = new Map<string, SaleFacts>();
+    const wanted = orders.filter(({ saleId }) => !purpose.isForLog || sales.get(saleId)?.isReworded);
+    const offers = await this.describe([...new Set(wanted.map(({ rid }) => rid))]);
+    const found = new Map<string, OfferedSale>();
     for (const { saleId, rid } of orders) {
       const sale = sales.get(saleId);
-      const document = documents.get(rid);
-      if (sale) found.set(rid, document ? asOffered(sale, document) : sale);
+      const offer = offers.get(rid);
+      if (offer)
+        found.set(rid, { saleId, title: offer.saleTitle, goods: sale?.goods ?? null, isPickup: offer.isPickup, offer });
+      else if (sale) found.set(rid, sale);
     }
     return found;
   }
 
-  private async describe(rids: readonly string[]): Promise<Map<string, OrderDocumentView>> {
-    const documents = new Map<string, OrderDocumentView>();
+  private async describe(rids: readonly string[]): Promise<Map<string, OrderOffer>> {
+    const found = new Map<string, OrderOffer>();
     for (let from = 0; from < rids.length; from += ordersPerRequest) {
-      const request = { rids: rids.slice(from, from + ordersPerRequest), actor: null };
-      const { orders } = await this.client.ask('describe-orders', request, { timeoutMs });
-      for (const order of orders) documents.set(order.id, order);
+      const request = { rids: rids.slice(from, from + ordersPerRequest) };
+      const { offers } = await this.client.ask('describe-offers', request, { timeoutMs });
+      for (const offer of offers) found.set(offer.rid, offer);
     }
-    return documents;
+    return found;
   }
-}
-
-/** Delivery notes stay the present ones, because they say where buyers collect. */
-function asOffered(sale: SaleFacts, order: OrderDocumentView): SaleFacts {
-  const goods = order.items.flatMap(({ itemId, title }) => {
-    const item = sale.goods?.find((one) => one.itemId === itemId);
-    return item ? [{ ...item, title }] : [];
-  });
-  return { ...sale, title: order.sale.title, goods, terms: order.terms };
 }

@@ -3,7 +3,6 @@ import {
   serviceActor,
   type MessageBody,
   type SaleDocument,
-  type ShopTerms,
   type SaleView,
   type Wave,
 } from '@floodgate/contracts';
@@ -32,8 +31,6 @@ export interface SaleFacts {
   goods: Goods[] | null;
   /** Whether buyers pay when they collect the goods. */
   isPickup?: boolean;
-  /** The terms that the buyer of one order saw. */
-  terms?: ShopTerms | undefined;
 }
 
 export interface StoredSale extends SaleFacts {

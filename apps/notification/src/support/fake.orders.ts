@@ -1,13 +1,26 @@
-import type { Answer, Ask, OrderDocumentView } from '@floodgate/contracts';
+import type { Answer, Ask, OrderOffer } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+
+const units = { itemId: 'Sale000001-1', quantity: 1 };
 
 /** The order service, in which every buyer has seen other titles than those of the arming. */
 @Controller()
 export class FakeOrders {
-  @Answers('describe-orders')
-  describe({ rids }: Ask<'describe-orders'>): Answer<'describe-orders'> {
-    const offer = { sale: { title: 'Tea days' }, items: [{ itemId: 'Sale000001-1', title: 'Large teapot' }] };
-    return { orders: rids.map((id) => ({ id, ...offer }) as OrderDocumentView), purged: [] };
+  /** Null: it knows no order. */
+  offer: OrderOffer | null = {
+    saleTitle: 'Tea days',
+    items: [{ ...units, title: 'Large teapot', kind: 'goods', price: 199, taxRate: null }],
+    keptUnits: [units],
+    isPickup: false,
+    seller: null,
+    terms: null,
+    createdAtMs: Date.UTC(2026, 10, 27, 9),
+  };
+
+  @Answers('describe-offers')
+  describe({ rids }: Ask<'describe-offers'>): Answer<'describe-offers'> {
+    const { offer } = this;
+    return { offers: offer ? rids.map((rid) => ({ rid, ...offer })) : [] };
   }
 }

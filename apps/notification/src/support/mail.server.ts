@@ -1,6 +1,9 @@
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SMTPServer } from 'smtp-server';
+import type { SmtpRefusal } from './smtp-refusals.js';
+
+const smtpError = (responseCode: number, text: string): Error => Object.assign(new Error(text), { responseCode });
 
 /** A mail server for tests, on loopback. It accepts mail only from the user `floodgate` with the right password. */
 export class MailServer {
@@ -14,6 +17,10 @@ export class MailServer {
   delayMs = 0;
   /** The error that the server returns for a receiver, by mail address. */
   readonly answers = new Map<string, { code: number; text: string }>();
+  /** How the server refuses all mails; null: it takes them. */
+  refusal: SmtpRefusal | null = null;
+  /** How often the server has sent such a refusal. */
+  refusals = 0;
   private readonly server: SMTPServer;
 
   private constructor() {
@@ -21,20 +28,28 @@ export class MailServer {
       // The server's certificate is self-signed, so the client would refuse an encrypted connection.
       disabledCommands: ['STARTTLS'],
       allowInsecureAuth: true,
-      onAuth: ({ username, password }, _session, done) =>
-        done(username === 'floodgate' && password === 'the-password' ? null : new Error('535 no'), {
-          user: username ?? '',
-        }),
+      disableReverseLookup: true,
+      onConnect: (_session, done) => done(this.refusalAt('CONNECT')),
+      onAuth: ({ username, password }, _session, done) => {
+        const isKnown = username === 'floodgate' && password === 'the-password';
+        done(this.refusalAt('AUTH') ?? (isKnown ? null : smtpError(535, 'no')), { user: username ?? '' });
+      },
+      onMailFrom: (_address, _session, done) => {
+        // A connection that is already open has to end before its client meets these refusals.
+        const at = this.refusal?.at;
+        done(at === 'CONNECT' || at === 'AUTH' ? smtpError(421, 'closing') : this.refusalAt('MAIL FROM'));
+      },
       onRcptTo: ({ address }, _session, done) => {
         const answer = this.answers.get(address);
-        done(answer && Object.assign(new Error(answer.text), { responseCode: answer.code }));
+        done(answer ? smtpError(answer.code, answer.text) : this.refusalAt('RCPT TO', address));
       },
       onData: (stream, session, done) => {
         const chunks: Buffer[] = [];
         stream
           .on('data', (chunk: Buffer) => chunks.push(chunk))
           .on('end', () => {
-            if (this.isBusy) return done(Object.assign(new Error('busy'), { responseCode: 451 }));
+            const refusal = this.isBusy ? smtpError(451, 'busy') : this.refusalAt('DATA');
+            if (refusal) return done(refusal);
             const { mailFrom, rcptTo } = session.envelope;
             this.mails.push({
               from: mailFrom === false ? '' : mailFrom.address,
@@ -64,6 +79,13 @@ export class MailServer {
     return new Promise((resolve) => {
       this.server.close(resolve);
     });
+  }
+
+  private refusalAt(step: SmtpRefusal['at'], to = ''): Error | undefined {
+    const { refusal } = this;
+    if (refusal?.at !== step) return undefined;
+    this.refusals++;
+    return smtpError(Number(refusal.reply.slice(0, 3)), refusal.reply.slice(4).replace('{to}', to));
   }
 
   private async confirm(done: () => void): Promise<void> {

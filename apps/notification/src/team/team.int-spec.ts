@@ -3,8 +3,10 @@ import { randomUUID } from 'node:crypto';
 import type { Answer, Ask } from '@floodgate/contracts';
 import { Database, Jobs, OutboundClient, OutboundRefusedError } from '@floodgate/platform';
 import { eventually, neverStopping, FakeRobot, startService, type RunningService } from '@floodgate/platform/testing';
+import PostalMime from 'postal-mime';
 import { AppModule } from '../app.module.js';
 import { Channel } from '../channels/channel.js';
+import { Mailer } from '../channels/mailer.js';
 import { robots, type RobotKind } from '../robots/robots.js';
 import { MailServer } from '../support/mail.server.js';
 import { TeamMessageStore, type TeamNews } from './team-message.store.js';
@@ -279,6 +281,13 @@ describe('a channel', () => {
 });
 
 describe('mail', () => {
+  it("keeps a sale's title as text, also for a mail program", async () => {
+    const title = '<b>陶</b> =?UTF-8?Q?decoded?=';
+    await service.get(Mailer).tell('mailto:on-call@shop.example', { title, lines: [title], link: null });
+    const { subject, text, html } = await PostalMime.parse(mail.mails.pop()!.text);
+    expect([subject?.replace('\u2060', ''), text?.trim(), html]).toEqual([title, title, undefined]);
+  });
+
   it('carries messages to the team, and is tried again after a failure', async () => {
     expect(await save({ kind: 'mail', url: 'mailto:on-call@shop.example?bcc=me@elsewhere.example' })).toMatchObject({
       ok: false,

@@ -8,7 +8,6 @@ import { DeliverJob } from './deliver.job.js';
 /** Remembers the messages. */
 class KeptChannel extends Channel {
   override readonly isInstant = false;
-  override readonly parallelMax = 3;
   readonly delivered: BuyerMessage[] = [];
   override async deliver(message: BuyerMessage): Promise<void> {
     this.delivered.push(message);
@@ -22,16 +21,16 @@ beforeAll(async () => {
     (urls) => AppModule.with(urls),
     (builder) => builder.overrideProvider(Channel).useValue(channel),
   );
-  await service.get(Jobs).stop('buyer-messages');
+  await service.get(Jobs).stop('buyer-messages', 'bulk-mails');
 });
 afterAll(() => service.stop());
 
 /** Stores messages about that many orders. They are due at `at`, in SQL. */
-const store = (sale: string, orders: number, state: string, at: string) =>
+const store = (sale: string, orders: number, state: string, at: string, kind = 'created') =>
   service.get(Database).query(
     `INSERT INTO buyer_message (rid, kind, account_id, version, body, state, language, claimed_until)
-       SELECT $1 || '.' || n, 'created', 'buyer-' || n, 1, 'news', $2, 'en', ${at} FROM generate_series(1, ${orders}) AS n`,
-    [sale, state],
+       SELECT $1 || '.' || n, $3, 'buyer-' || n, 1, 'news', $2, 'en', ${at} FROM generate_series(1, ${orders}) AS n`,
+    [sale, state, kind],
   );
 
 it('a delivery does not read the messages that wait, although Postgres expects none', async () => {
@@ -40,6 +39,7 @@ it('a delivery does not read the messages that wait, although Postgres expects n
   await store('old', 20_000, 'delivered', 'now()');
   await database.query('ANALYZE buyer_message');
   await store('later', 2_000, 'pending', `now() + interval '1 hour'`);
+  await store('line', 2_000, 'pending', `now() - interval '1 hour'`, 'moved');
   await store('now', 10, 'pending', 'now()');
   const read = await rowsRead(database, () => service.get(DeliverJob).run(neverStopping));
   expect(channel.delivered).toHaveLength(10);

@@ -26,8 +26,8 @@ export class BuyerDataController {
   }
 
   @Answers('find-buyer-contact')
-  findContact({ accountId }: Ask<'find-buyer-contact'>): Promise<Answer<'find-buyer-contact'>> {
-    return personalData.read(this.database, { accountId });
+  findContact({ accountId, match }: Ask<'find-buyer-contact'>): Promise<Answer<'find-buyer-contact'>> {
+    return personalData.read(this.database, { accountId, match });
   }
 
   @Answers('erase-buyer-contact')

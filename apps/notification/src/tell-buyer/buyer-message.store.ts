@@ -1,9 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import { Database, numbers, stateIs, texts } from '@floodgate/platform';
-import type { BuyerMessage } from '../channels/channel.js';
-
-/** How long a message belongs to the instance that claimed it, unless the instance renews the claim. */
-export const claimMs = 30_000;
+import { lineNewsKinds, type BuyerMessage } from '../channels/channel.js';
+import type { MailStream } from '../channels/smtp/outage.store.js';
+import { claimSetSql, MailRows, noProblemSql } from '../delivery/mail-rows.js';
 
 /** The kind of a row that is no message. It says that the order's buyer was erased. */
 export const erasedKind = 'erased';
@@ -21,10 +20,15 @@ export interface News extends BuyerMessage {
 /** `superseded`: the buyer already has newer news of the order, so this message was not sent. */
 export type Fate = 'pending' | 'superseded';
 
-/** Stores the messages to buyers. Sent messages are kept, so that no buyer gets a message twice. */
+/** Stores the messages to buyers. Sent messages are kept, so that no buyer gets one twice, and so that support can send one again. */
 @Injectable()
 export class BuyerMessageStore {
-  constructor(private readonly database: Database) {}
+  readonly rows: MailRows;
+
+  constructor(private readonly database: Database) {
+    const table = { name: 'buyer_message', key: ['rid', 'kind'], failedState: 'given-up', isOwed: isPending };
+    this.rows = new MailRows(database, table);
+  }
 
   /**
    * Returns the messages that are not stored yet, each once and in the given order. `isOld`: a message about a newer version of the order
@@ -75,56 +79,41 @@ export class BuyerMessageStore {
     );
   }
 
-  /**
-   * Claims pending messages that may be sent now, for {@link claimMs}. A message is claimed only after the earlier messages about its order
-   * were sent, so that they arrive in order.
-   */
-  claim(limit: number): Promise<ClaimedMessage[]> {
-    return this.database.query({ name: 'claim-buyer-messages', text: claimSql, values: [limit, claimMs] });
+  /** Claims pending messages that may be sent now. A message waits for the earlier messages about its order, so that they arrive in order. */
+  claim(stream: MailStream, limit: number): Promise<ClaimedMessage[]> {
+    const name = stream === 'bulk' ? 'claim-line-news' : 'claim-buyer-messages';
+    return this.database.query({ name, text: claimSql(stream), values: [limit] });
   }
 
-  /** Extends the claims of messages that are still being sent. */
-  async renew(messages: readonly BuyerMessage[]): Promise<void> {
-    await this.database.query({ name: 'renew-buyer-messages', text: renewSql, values: [...keysOf(messages), claimMs] });
+  /** Mails about orders usually wait for up to a second. If they wait longer, they need all that the mail server takes. */
+  async ordersQueueUp(): Promise<boolean> {
+    const rows = await this.database.query({ name: 'order-mails-queue-up', text: ordersQueueUpSql, values: [] });
+    return rows.length > 0;
   }
 
   async noteDelivered({ rid, kind }: BuyerMessage): Promise<void> {
     await this.database.query({ name: 'buyer-message-delivered', text: deliveredSql, values: [rid, kind] });
   }
 
-  async noteFailed(message: BuyerMessage, waitSeconds: number): Promise<void> {
-    await this.database.query(
-      `UPDATE buyer_message SET claimed_until = clock_timestamp() + $3 * interval '1 second' WHERE rid = $1 AND kind = $2 AND ${isPending}`,
-      [message.rid, message.kind, waitSeconds],
-    );
-  }
-
-  async giveUp(message: BuyerMessage): Promise<void> {
-    await this.database.query(
-      `UPDATE buyer_message SET state = 'given-up', body = NULL, letter = NULL WHERE rid = $1 AND kind = $2 AND ${isPending}`,
-      [message.rid, message.kind],
-    );
-  }
-
   /**
-   * Gives up messages that could not be delivered for a day, because old news would mislead the buyer.
-   * @returns the number of these messages
+   * Gives up news to a waiting line after a day, because it would mislead. Other messages outlast any outage, but not the 30 days for
+   * which their personal data may be kept.
+   * @returns the kind of each of these messages
    */
-  async giveUpOld(): Promise<number> {
-    const rows = await this.database.query(
-      `UPDATE buyer_message SET state = 'given-up', body = NULL, letter = NULL
-       WHERE state = 'pending' AND claimed_until <= statement_timestamp() AND created_at < statement_timestamp() - interval '1 day' RETURNING rid`,
+  async giveUpOld(): Promise<string[]> {
+    const rows = await this.database.query<{ kind: string }>(
+      `UPDATE buyer_message SET state = 'given-up' WHERE state = 'pending' AND claimed_until <= statement_timestamp()
+         AND created_at < statement_timestamp() - CASE ${streamSql} WHEN 'bulk' THEN interval '1 day' ELSE interval '30 days' END RETURNING kind`,
     );
-    return rows.length;
+    return rows.map(({ kind }) => kind);
   }
 }
 
 const isPending = stateIs('state', 'pending');
 
-const keysOf = (messages: readonly BuyerMessage[]): [string, string] => [
-  texts(messages.map(({ rid }) => rid)),
-  texts(messages.map(({ kind }) => kind)),
-];
+/** The first column of the index `buyer_message_due`. */
+const streamSql = `(CASE WHEN kind IN (${lineNewsKinds.map((kind) => `'${kind}'`).join(', ')}) THEN 'bulk' ELSE 'transactional' END)`;
+export const isPendingIn = (stream: MailStream): string => `state = 'pending' AND ${streamSql} = '${stream}'`;
 
 const knownSql = `
 SELECT known.* FROM unnest($1::text[]) AS news (rid)
@@ -139,25 +128,21 @@ ORDER BY news.rid, news.kind
 ON CONFLICT (rid, kind) DO NOTHING`;
 
 /** The messages that may be sent now, the oldest first. */
-const dueMessagesSql = `
-FROM buyer_message AS due WHERE state = 'pending' AND claimed_until <= statement_timestamp()
+export const dueMessagesSql = (stream: MailStream): string => `
+FROM buyer_message AS due WHERE ${isPendingIn(stream)} AND claimed_until <= statement_timestamp()
   AND NOT EXISTS (SELECT FROM buyer_message AS older WHERE older.rid = due.rid AND ${stateIs('older.state', 'pending')} AND older.version < due.version)
 ORDER BY claimed_until`;
 
-/** Mails about orders usually wait for up to a second. If they wait longer, they need all that the mail server takes. */
-export const ordersQueueUpSql = `(SELECT claimed_until ${dueMessagesSql} LIMIT 1) < statement_timestamp() - interval '2 seconds'`;
+const ordersQueueUpSql = `
+SELECT WHERE (SELECT claimed_until ${dueMessagesSql('transactional')} LIMIT 1) < statement_timestamp() - interval '2 seconds'`;
 
-const claimSql = `
-UPDATE buyer_message SET claimed_until = clock_timestamp() + $2 * interval '1 millisecond', attempts = attempts + 1
-WHERE (rid, kind) IN (SELECT rid, kind ${dueMessagesSql} LIMIT $1 FOR UPDATE SKIP LOCKED)
-RETURNING rid, kind, account_id AS "accountId", body, letter, attempts, language,
+const claimSql = (stream: MailStream): string => `
+UPDATE buyer_message SET ${claimSetSql}
+WHERE (rid, kind) IN (SELECT rid, kind ${dueMessagesSql(stream)} LIMIT $1 FOR UPDATE SKIP LOCKED)
+RETURNING rid, kind, account_id AS "accountId", body, letter, attempts, language, (extract(epoch FROM resent_at) * 1000)::bigint AS "resentAtMs",
   (SELECT mail FROM buyer_contact AS contact WHERE contact.account_id = buyer_message.account_id) AS mail`;
 
-const renewSql = `
-UPDATE buyer_message SET claimed_until = clock_timestamp() + $3 * interval '1 millisecond'
-FROM unnest($1::text[], $2::text[]) AS sent (rid, kind)
-WHERE buyer_message.rid = sent.rid AND buyer_message.kind = sent.kind AND ${isPending}`;
-
+/** The letter stays for support. The body can be written again from it. */
 const deliveredSql = `
-UPDATE buyer_message SET state = 'delivered', delivered_at = clock_timestamp(), body = NULL, letter = NULL
+UPDATE buyer_message SET state = 'delivered', delivered_at = clock_timestamp(), body = NULL, ${noProblemSql}
 WHERE rid = $1 AND kind = $2 AND ${isPending}`;

@@ -19,7 +19,7 @@ export const chinese: LetterTexts = {
             ? []
             : [`请在 ${payBy} 前付款 ${amount}，在此之前商品为您保留。`],
     }),
-    paid: ({ amount, isFree }) => ({ sentences: [isFree ? '无需付款。' : `感谢您的购买，已收到 ${amount}。`] }),
+    paid: ({ amount, isFree }) => ({ sentences: [isFree ? '无需付款。' : `感谢您的购买，我们已收到 ${amount}。`] }),
     fulfilled: ({ order: { handedOver }, amount, isFree }) => ({
       sentences: [
         handedOver
@@ -28,15 +28,15 @@ export const chinese: LetterTexts = {
       ],
     }),
     kept: () => ({
-      heading: '商家取消了本场活动',
+      heading: '本场活动已取消',
       sentences: [
         '您的订单在此之前已交付。您收到的商品仍归您所有，付款不会自动退还。',
-        '如果您购买的是无法如期举行的演出或活动，请联系商家退款。',
+        '如果您购买的是无法如期举行的演出或活动，请联系我们退款。',
       ],
     }),
     'address-missing': () => ({ sentences: ['感谢您的订购。请在订单页面填写收货地址。'] }),
-    shipped: () => ({ sentences: ['商家已将您的包裹交给快递公司。'] }),
-    delivered: () => ({ sentences: ['您的包裹已送达。如未收到，请联系商家。'] }),
+    shipped: () => ({ sentences: ['我们已将您的包裹交给快递公司。'] }),
+    delivered: () => ({ sentences: ['您的包裹已送达。如未收到，请联系我们。'] }),
     replaced: ({ replacedBy }) => ({
       heading: '您的付款虽晚，但仍然有效',
       sentences: [
@@ -69,14 +69,23 @@ export const chinese: LetterTexts = {
       sentences: [`活动将于 ${opensAt} 开始，而不是 ${told}。`, '您在队伍中的位置不变。'],
     }),
     'called-off': ({ told }) => ({
-      heading: '商家取消了本场活动',
+      heading: '本场活动已取消',
       sentences: [`原定于 ${told} 开始的活动不再举行，您无需进行任何操作。`],
     }),
   },
   goods: (quantity, title) => `${quantity} × ${title}`,
-  names: { sale: '活动', amount: '金额', order: '订单', to: '收件人', terms: '条款' },
-  refundedGoods: (goods) => `已退款的商品：${goods.join('、')}。`,
-  buttons: { pay: '去付款', address: '填写收货地址', codes: '查看兑换码', order: '查看订单' },
+  names: { sale: '活动', order: '订单', orderedOn: '下单日期' },
+  bill: {
+    ordered: '订单明细',
+    refund: '退款明细',
+    subtotal: '商品小计',
+    total: '合计',
+    refunded: '本次退款',
+    refundedBefore: '此前已退款',
+    each: (price) => `单价 ${price}`,
+    inclTax: '价格已含增值税。',
+  },
+  buttons: { pay: '去付款', address: '填写收货地址', codes: '查看兑换码', order: '查看订单', sale: '前往活动页面' },
   noLink: '您可以在商店的订单列表中找到该订单。',
   show: '取货时请出示：',
 };

@@ -1,7 +1,8 @@
 import { Controller } from '@nestjs/common';
 import { browserLanguage, buyerLanguages } from '@floodgate/client';
-import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, refuse, type Answer, type Ask, type MessageChoiceView } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
+import { Channel } from '../channels/channel.js';
 import { Settings } from '../settings.js';
 import { ContactStore } from './contact.store.js';
 import { isTimeZone } from './letter.js';
@@ -12,6 +13,7 @@ export class ContactController {
   constructor(
     private readonly contacts: ContactStore,
     private readonly settings: Settings,
+    private readonly channel: Channel,
   ) {}
 
   @Answers('get-message-settings')
@@ -19,7 +21,12 @@ export class ContactController {
     const chosen = await this.contacts.settingsOf([accountId]);
     const { language: tag, timeZone } = chosen.get(accountId) ?? this.settings.reader;
     const language = browserLanguage([tag]);
-    return accept({ language, ...(language === tag ? {} : { translation: tag }), timeZone });
+    return accept({
+      language,
+      ...(language === tag ? {} : { translation: tag }),
+      timeZone,
+      ...(await this.mailOf(accountId)),
+    });
   }
 
   @Answers('set-message-settings')
@@ -36,5 +43,15 @@ export class ContactController {
   @Answers('note-addresses')
   async noteAddresses({ addresses }: Ask<'note-addresses'>): Promise<Answer<'note-addresses'>> {
     return { noted: await this.contacts.noteAddresses(addresses) };
+  }
+
+  /** Where the buyer's messages go. The form of a withdrawal shows it. */
+  private async mailOf(accountId: string): Promise<Pick<MessageChoiceView, 'byMail' | 'mailAddress'>> {
+    if (this.channel.of(accountId).isInstant) return {};
+    const { needsAddresses, mailsLogins } = this.settings;
+    // A relay finds the address.
+    if (!mailsLogins) return { byMail: true };
+    const mailAddress = needsAddresses ? await this.contacts.addressOf(accountId) : accountId;
+    return mailAddress === null ? {} : { byMail: true, mailAddress };
   }
 }

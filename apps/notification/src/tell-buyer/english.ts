@@ -20,7 +20,7 @@ export const english: LetterTexts = {
             : [`Please pay ${amount} by ${payBy}. Until then, it is yours.`],
     }),
     paid: ({ amount, isFree }) => ({
-      sentences: [isFree ? 'There is nothing to pay.' : `Thank you. We have received ${amount}.`],
+      sentences: [isFree ? 'There is nothing to pay.' : `Thank you for your order. We have received ${amount}.`],
     }),
     fulfilled: ({ order: { handedOver }, amount, isFree }) => ({
       sentences: [
@@ -30,20 +30,20 @@ export const english: LetterTexts = {
       ],
     }),
     kept: () => ({
-      heading: 'The shop called this sale off',
+      heading: 'We have cancelled this sale',
       sentences: [
         'Your order had been handed over before. You keep what you have received, and your payment is not refunded automatically.',
-        'If it was for an event that does not take place, please ask the shop for your money.',
+        'If it was for an event that does not take place, please contact us about a refund.',
       ],
     }),
     'address-missing': () => ({
       sentences: ['Thank you for your order. Please enter your delivery address on its page.'],
     }),
     shipped: () => ({
-      sentences: ['The shop has handed your parcel over for delivery.'],
+      sentences: ['We have handed your parcel over for delivery.'],
     }),
     delivered: () => ({
-      sentences: ['Your parcel was delivered. If you have not got it, please ask the shop.'],
+      sentences: ['Your parcel was delivered. If you have not received it, please contact us.'],
     }),
     replaced: ({ replacedBy }) => ({
       heading: 'Your late payment was in time after all',
@@ -77,20 +77,29 @@ export const english: LetterTexts = {
       sentences: [`It opens on ${opensAt}, and not on ${told}.`, 'You keep your place in the line.'],
     }),
     'called-off': ({ told }) => ({
-      heading: 'The shop called this sale off',
+      heading: 'We have cancelled this sale',
       sentences: [`It will not open on ${told}. You do not have to do anything.`],
     }),
   },
   goods: (quantity, title) => `${quantity} × ${title}`,
-  names: {
-    sale: 'Sale',
-    amount: 'Amount',
-    order: 'Order',
-    to: 'To',
-    terms: 'Terms',
+  names: { sale: 'Sale', order: 'Order', orderedOn: 'Ordered on' },
+  bill: {
+    ordered: 'Order summary',
+    refund: 'What was refunded',
+    subtotal: 'Subtotal',
+    total: 'Total',
+    refunded: 'Refunded',
+    refundedBefore: 'Refunded earlier',
+    each: (price) => `${price} each`,
+    inclTax: 'Prices include VAT.',
   },
-  refundedGoods: (goods) => `Refunded: ${goods.join(', ')}.`,
-  buttons: { pay: 'Pay now', address: 'Enter my address', codes: 'Show my codes', order: 'See my order' },
+  buttons: {
+    pay: 'Pay now',
+    address: 'Enter my address',
+    codes: 'Show my codes',
+    order: 'See my order',
+    sale: 'Go to the sale',
+  },
   noLink: 'You find your order in the shop, under your orders.',
   show: 'Show this when you collect your order:',
 };

@@ -70,10 +70,16 @@ export interface LetterTexts {
     Record<SaleNews['kind'], (times: { opensAt: string; told: string }) => { heading: string; sentences: string[] }>
   >;
   readonly goods: (quantity: number, title: string) => string;
-  readonly names: Readonly<Record<'sale' | 'amount' | 'order' | 'to' | 'terms', string>>;
-  /** Names the units for which a part of the money went back. */
-  readonly refundedGoods: (goods: string[]) => string;
-  readonly buttons: Readonly<Record<'pay' | 'address' | 'codes' | 'order', string>>;
+  readonly names: Readonly<Record<'sale' | 'order' | 'orderedOn', string>>;
+  readonly bill: Readonly<
+    Record<'ordered' | 'refund' | 'subtotal' | 'total' | 'refunded' | 'refundedBefore', string>
+  > & {
+    /** The price of one unit. */
+    readonly each: (price: string) => string;
+    /** Below the total of an order whose tax is not computed yet. */
+    readonly inclTax: string;
+  };
+  readonly buttons: Readonly<Record<'pay' | 'address' | 'codes' | 'order' | 'sale', string>>;
   /** Where the buyer finds the order, if the platform has no link to it. */
   readonly noLink: string;
   /** Above the code that the buyer shows when collecting the order. */

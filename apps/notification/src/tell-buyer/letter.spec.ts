@@ -1,9 +1,10 @@
 import { buyerLanguages, loadLanguage, orderNumber } from '@floodgate/client';
 import { endCauses, orderMoneyOf, releaseReasons, type MessageLanguage, type OrderNotice } from '@floodgate/contracts';
 import { beforeAll, describe, expect, it } from '@jest/globals';
+import type { OfferedSale } from '../sale/offer.client.js';
 import type { LetterKind, OrderNews } from './letter-texts.js';
 import { isTimeZone, letterOf, letterTexts } from './letter.js';
-import { html, plainText } from './letter.layout.js';
+import { plainText } from './letter.layout.js';
 
 const order: OrderNotice = {
   rid: 'S1.abc',
@@ -31,7 +32,7 @@ interface Case {
   language?: MessageLanguage;
   timeZone?: string;
   link?: string | null;
-  of?: ReturnType<typeof sale> & { isPickup?: boolean };
+  of?: OfferedSale;
 }
 const letter = (kind: LetterKind, { changes = {}, language = 'en', timeZone = 'UTC', link = page, of }: Case = {}) =>
   letterOf(kind, { ...order, ...changes }, of ?? sale(), { language, timeZone }, link);
@@ -67,12 +68,12 @@ describe('the money in a message', () => {
   it("is what the buyer paid after a shop's discount", () => {
     const mail = text('paid', { changes: paidWith(1_900) });
     expect(mail).toContain('We have received £19.00.');
-    expect(mail).toContain('Shipping: £4.90\nAmount: £24.90\nDiscount: −£5.90\nPaid: £19.00\n');
+    expect(mail).toContain('Subtotal: £20.00\nShipping: £4.90\nTotal: £24.90\nDiscount: −£5.90\nPaid: £19.00\n');
     expect(text('fulfilled', { changes: { ...paidWith(1_900), handedOver: true } })).toContain('You have paid £19.00.');
   });
 
   it('names what the buyer paid too much', () => {
-    expect(text('paid', { changes: paidWith(3_000) })).toContain('Amount: £24.90\nOverpaid: £5.10\nPaid: £30.00\n');
+    expect(text('paid', { changes: paidWith(3_000) })).toContain('Total: £24.90\nOverpaid: £5.10\nPaid: £30.00\n');
   });
 
   it('has a row for a charge of a later release', () => {
@@ -87,14 +88,66 @@ describe('the money in a message', () => {
       part: { id: 'r', amount: 500, items: [lamp] },
     };
     expect(letter('part-refunded', { changes, of }).subject).toMatch(/: 1 × Lamp$/);
-    expect(text('part-refunded', { changes, of })).toContain('Refunded: 1 × Lamp.');
+    expect(text('part-refunded', { changes, of })).toContain('What was refunded\n1 × Lamp\n\nRefunded: £5.00');
     expect(text('part-refunded', { changes, of })).not.toContain('Teapot');
+  });
+});
+
+describe('a message about an order whose offer is known', () => {
+  const teapots = { ...order.items[0]!, title: 'Teapot (blue)', kind: 'goods', price: 300, taxRate: 19 } as const;
+  const voucher = {
+    itemId: 'S1-2',
+    quantity: 1,
+    title: 'Tea course',
+    kind: 'voucher',
+    price: 334,
+    taxRate: null,
+  } as const;
+  const offer = {
+    saleTitle: 'Autumn',
+    items: [teapots, voucher],
+    keptUnits: [{ ...teapots, quantity: 2 }, voucher],
+    isPickup: false,
+    seller: { name: 'Tea house' },
+    terms: { url: 'https://shop.example/terms', textId: 'a' },
+    createdAtMs: order.updatedAtMs,
+  };
+  const about = { of: { ...sale(), offer }, changes: { items: offer.items } };
+
+  it('has the price of each item', () => {
+    expect(text('paid', about)).toContain('3 × Teapot (blue): £9.00 (£3.00 each)\n1 × Tea course: £3.34\n');
+  });
+
+  it('has the terms if it confirms the order: at the payment, or at once if it is paid at the counter', () => {
+    expect(kinds.filter((kind) => letter(kind, about).terms)).toEqual(['paid']);
+    expect(letter('created', { ...about, of: { ...about.of, isPickup: true } }).terms).toEqual(offer.terms);
+  });
+
+  it('names in a parcel neither vouchers nor refunded units', () => {
+    expect(letter('shipped', about).goods).toEqual(['2 × Teapot (blue)']);
+  });
+
+  it('names no item if only an amount was refunded', () => {
+    const refund = letter('part-refunded', { ...about, changes: { part: { id: 'r', amount: 100, items: null } } });
+    expect(refund.subject + plainText(refund)).not.toContain('Teapot');
+  });
+});
+
+describe('the link in a message', () => {
+  it("names the order also if it is set to the storefront's list", () => {
+    expect(letter('paid', { link: 'https://shop.example/#/orders' }).button?.link).toBe(
+      'https://shop.example/#/orders?id=S1.abc',
+    );
+  });
+
+  it('leads to the new order after a late payment', () => {
+    expect(letter('replaced', { changes: { replacedBy: 'S1.new' } }).button?.link).toMatch(/id=S1.new$/);
   });
 });
 
 describe('a message about an order with shipping', () => {
   it('has the fee above the amount', () => {
-    expect(text('paid', { changes: { shipping: 390 } })).toContain('Shipping: £3.90\nAmount: £12.34');
+    expect(text('paid', { changes: { shipping: 390 } })).toContain('Shipping: £3.90\nTotal: £12.34');
     expect(text('paid', { changes: { shipping: 0 } })).toContain('Shipping: Free\n');
   });
 
@@ -122,23 +175,23 @@ describe('a message to a buyer', () => {
 
 Please pay £12.34 by Friday 27 November at 11:32 CET. Until then, it is yours.
 
-3 × Teapot
-
 Pay now:
 https://shop.example/#/orders?of=S1&id=S1.abc
 
-Sale: Autumn
-Amount: £12.34
-Order: ${orderNumber('S1.abc')}`);
+Order summary
+3 × Teapot
+
+Total: £12.34
+
+Order: ${orderNumber('S1.abc')}
+Sale: Autumn`);
   });
 
   it.each(buyerLanguages().flatMap((language) => kinds.map((kind) => [language, kind] as const)))(
     'names goods, sale, order and page: %s, %s',
     (language, kind) => {
-      const parts = [text(kind, { language }), html(letter(kind, { language }), language)];
-      for (const part of parts)
-        for (const fact of ['3 × Teapot', 'Autumn', orderNumber('S1.abc'), 'https://shop.example/#/orders'])
-          expect(part).toContain(fact);
+      for (const fact of ['3 × Teapot', 'Autumn', orderNumber('S1.abc'), 'https://shop.example/#/orders'])
+        expect(text(kind, { language })).toContain(fact);
       expect(letter(kind, { language }).subject).toContain('3 × Teapot');
     },
   );
@@ -149,13 +202,7 @@ Order: ${orderNumber('S1.abc')}`);
     expect(plainText(made)).toContain('Please collect it by Friday 27 November at 10:32 UTC.\nYou pay £12.34 when');
     expect(plainText(made)).toContain('Show this when you collect your order:\n' + orderNumber(order.rid));
     expect(plainText(made)).not.toContain('Pay now');
-    const cells = [...html(made, 'en').matchAll(/<tr height="5">(.*?)<\/tr>/g)].map(([, row = '']) =>
-      [...row.matchAll(/colspan="(\d+)"/g)].reduce((sum, [, span]) => sum + Number(span), 0),
-    );
-    // A square, whatever the number of cells with the same colour.
-    expect(new Set(cells)).toEqual(new Set([cells.length]));
-    expect(cells.length).toBeGreaterThanOrEqual(29);
-    expect(html(letter('paid', { of }), 'en')).not.toContain('<table');
+    expect(letter('paid', { of }).shown).toBeUndefined();
   });
 
   it('speaks of codes only if the order has some', () => {
@@ -213,28 +260,15 @@ Order: ${orderNumber('S1.abc')}`);
     },
   );
 
-  it.each(builtInLanguages)('says where a parcel goes, as its recipient has written it: %s', (language) => {
-    const to = `=HYPERLINK("http://x"), =O'Neil, <img src=x onerror=y>, ${'收'.repeat(200)}, 01067 Dresden`;
-    const parcel = { carrier: 'DHL', trackingNumber: '00340434161094000001', to };
-    for (const fact of [to, 'DHL', '00340434161094000001'])
-      expect(text('shipped', { language, changes: { parcel } })).toContain(fact);
-    expect(html(letter('shipped', { language, changes: { parcel } }), language)).toContain(
-      '&lt;img src=x onerror=y&gt;',
-    );
+  it('names the parcel, and leaves its address out of what is stored and logged', () => {
+    const parcel = { carrier: 'DHL', trackingNumber: '00340434161094000001', to: 'Ann, 01067 Dresden' };
+    expect(text('shipped', { changes: { parcel } })).toContain('DHL 00340434161094000001');
+    expect(JSON.stringify(letter('shipped', { changes: { parcel } }))).not.toContain('Dresden');
   });
 
   it('says where the order is if no link is configured', () => {
     expect(text('fulfilled', { link: null })).toContain('in the shop, under your orders');
-    expect(html(letter('fulfilled', { link: null }), 'en')).not.toContain('<a ');
-  });
-
-  it('keeps text of merchants as text', () => {
-    const title = '<img src=x onerror=alert(1)>"\r\nBcc: me@elsewhere.example\u202Eevil';
-    const about = letter('created', { of: sale(title, title), changes: { reference: title } });
-    expect(about.subject).not.toMatch(/[\r\n\u202E]/);
-    expect(plainText(about)).not.toMatch(/^Bcc|\u202E/m);
-    expect(html(about, 'en')).toContain('&lt;img src=x onerror=alert(1)&gt;&quot; Bcc');
-    expect(html(about, 'en')).not.toContain('<img');
+    expect(letter('fulfilled', { link: null }).button).toBeNull();
   });
 });
 

@@ -1,24 +1,27 @@
 import { buyerLanguage, describeOrder, orderNumber, textTable } from '@floodgate/client';
-import { currencyDecimals, type MessageLanguage, type MessageSettingsView } from '@floodgate/contracts';
+import type { MessageSettingsView, Seller, ShopTerms } from '@floodgate/contracts';
 import { raffleTexts } from '../raffle/raffle-texts.js';
-import type { SaleFacts } from '../sale/sale.store.js';
+import type { OfferedSale } from '../sale/offer.client.js';
 import { chinese } from './chinese.js';
 import { english } from './english.js';
-import type { LetterKind, OrderNews, SaleNews, Wording } from './letter-texts.js';
-import { moneyDetails } from './money-details.js';
+import type { LetterKind, LetterTexts, OrderNews, SaleNews, Wording } from './letter-texts.js';
+import { billOf, itemsOf, type Bill } from './letter.bill.js';
+import { dayFor, moneyFor, oneLine, timeFor } from './letter.formats.js';
 import { factsOf } from './order-facts.js';
-import { taxDetails } from './tax-details.js';
-import QuickLRU from 'quick-lru';
 
-/** A message to a buyer in its parts, from which the mail's text and HTML are made. All of it is plain text. */
+/**
+ * What a message to a buyer says, in its parts. All of it is plain text. Letters are stored until they are sent, and earlier releases
+ * read and write them too, so each new field is optional. The shop's look and the delivery address are added when the mail is sent.
+ */
 export interface Letter {
   subject: string;
   heading: string;
   /** A code to type, below the heading. */
   code?: string;
   sentences: string[];
-  /** What the order contains, one line for each item. */
+  /** What the letter is about, one line for each item. They are shown if there is no `bill`. */
   goods: string[];
+  bill?: Bill;
   /** Names and values, such as the order's number. */
   details: [name: string, value: string][];
   button: { label: string; link: string } | null;
@@ -26,6 +29,16 @@ export interface Letter {
   shown?: { label: string; orderId: string };
   /** Why the buyer gets this mail, and the link that stops such mails. Absent in mails about orders. */
   stop?: { reason: string; label: string; link: string };
+  /** The sale whose shop sends the mail. */
+  saleId?: string;
+  /** The mail shows the picture of this item, or else that of the sale. */
+  picture?: { itemId: string | null };
+  /** Who has sold the order. Absent: the mail names the shop as it is today. */
+  seller?: Seller;
+  /** The terms that the buyer has agreed to. Only the confirmation of an order has them. */
+  terms?: ShopTerms;
+  /** The order whose delivery address the mail shows. */
+  addressOf?: string;
 }
 
 export const letterTexts = textTable('mails', { en: english, 'zh-CN': chinese });
@@ -47,48 +60,71 @@ export function isTimeZone(name: string): boolean {
 export function letterOf(
   kind: LetterKind,
   order: OrderNews,
-  sale: SaleFacts | undefined,
+  sale: OfferedSale | undefined,
   reader: Reader,
   link: string | null,
 ): Letter {
   const texts = letterTexts(reader.language);
-  const { heading, sentences, isToCollect } = wordsOf(kind, order, sale, reader);
-  const number = orderNumber(order.rid);
-  const goods = goodsOf(order, sale, reader);
-  const saleId = order.rid.split('.', 1)[0]!;
-  const page = link?.replaceAll('{orderId}', order.rid).replaceAll('{saleId}', saleId) ?? null;
-  const isToPay = kind === 'created' && order.amount > 0 && !isToCollect;
-  const button = isToPay ? 'pay' : kind === 'fulfilled' && !order.handedOver ? 'codes' : 'order';
+  const { heading, sentences, isToCollect, isRefunded } = wordsOf(kind, order, sale, reader);
+  const items = itemsOf(kind, order, sale);
+  const goods = items.map(({ quantity, title }) => texts.goods(quantity, title));
+  const about = goods[0] ?? `${texts.names.order} ${orderNumber(order.rid)}`;
+  const page = orderPageOf(link, kind === 'replaced' ? (order.replacedBy ?? order.rid) : order.rid);
+  // An order that is paid at the counter binds its buyer from the start.
+  const isConfirmation = kind === 'paid' || (kind === 'created' && isToCollect);
+  const terms = isConfirmation && (sale?.offer?.terms ?? order.terms);
+  const orderedAtMs = isConfirmation && sale?.offer?.createdAtMs;
   return {
-    subject: goods.length === 0 ? heading : `${heading}: ${goods[0]}${goods.length === 1 ? '' : ' …'}`,
+    ...senderOf(order, sale),
+    subject: `${heading}: ${about}${goods.length > 1 ? ' …' : ''}`,
     heading,
     sentences: page === null ? [...sentences, texts.noLink] : sentences,
     goods,
+    bill: billOf({ kind, order, items, isRefunded }, texts, reader.language),
     details: [
-      ...(sale ? [[texts.names.sale, oneLine(sale.title)] as [string, string]] : []),
-      ...moneyDetails(order, reader.language, texts.names.amount, ({ amount, currency }) =>
-        moneyFor(amount, currency, reader.language),
-      ),
-      ...taxDetails(kind, order.tax ?? [], reader.language, {
-        money: (minorUnits) => moneyFor(minorUnits, order.currency, reader.language),
-        percent: (rate) => percentFormat(reader.language, '').format(rate / 100),
-      }),
-      ...(order.parcel?.to ? [[texts.names.to, oneLine(order.parcel.to)] as [string, string]] : []),
-      [texts.names.order, order.reference ? `${oneLine(order.reference)} (${number})` : number],
-      ...(kind === 'created' || kind === 'paid' ? termsDetail(sale?.terms ?? order.terms, reader) : []),
+      ...orderDetails(order, sale, reader),
+      ...(orderedAtMs ? [[texts.names.orderedOn, dayFor(orderedAtMs, reader)] satisfies Detail] : []),
     ],
-    button:
-      page === null ? null : { label: texts.buttons[kind === 'address-missing' ? 'address' : button], link: page },
-    ...(isToCollect ? { shown: { label: texts.show, orderId: order.rid } } : {}),
+    button: page === null ? null : { label: texts.buttons[buttonOf(kind, order, isToCollect)], link: page },
+    ...(isToCollect && { shown: { label: texts.show, orderId: order.rid } }),
+    ...(terms && { terms }),
+    ...(showsAddress(kind, sale) && { addressOf: order.rid }),
   };
 }
 
-/** The units that a letter is about: those that a refund names, or else the whole order. */
-function goodsOf(order: OrderNews, sale: SaleFacts | undefined, { language }: Reader): string[] {
-  return (order.part?.items ?? order.items).flatMap(({ itemId, quantity }) => {
-    const item = sale?.goods?.find((one) => one.itemId === itemId);
-    return item ? [letterTexts(language).goods(quantity, oneLine(item.title))] : [];
-  });
+type Detail = Letter['details'][number];
+
+/** The storefront's list of orders needs no placeholder: it shows the order that `id` names. */
+export function orderPageOf(link: string | null, orderId: string): string | null {
+  const template = link?.endsWith('/#/orders') ? `${link}?id={orderId}` : link;
+  return template?.replaceAll('{orderId}', orderId).replaceAll('{saleId}', saleIdOf(orderId)) ?? null;
+}
+
+const saleIdOf = (orderId: string): string => orderId.split('.', 1)[0]!;
+
+/** The shop that sends a letter about this order, and the seller of its offer. */
+export function senderOf({ rid }: OrderNews, sale: OfferedSale | undefined): Pick<Letter, 'saleId' | 'seller'> {
+  const seller = sale?.offer?.seller;
+  return { saleId: saleIdOf(rid), ...(seller && { seller }) };
+}
+
+/** What each letter about an order names. */
+export function orderDetails({ rid, reference }: OrderNews, sale: OfferedSale | undefined, reader: Reader): Detail[] {
+  const { names } = letterTexts(reader.language);
+  const number = orderNumber(rid);
+  const order: Detail = [names.order, reference ? `${oneLine(reference)} (${number})` : number];
+  return sale ? [order, [names.sale, oneLine(sale.title)]] : [order];
+}
+
+function buttonOf(kind: LetterKind, order: OrderNews, isToCollect: boolean): keyof LetterTexts['buttons'] {
+  if (kind === 'address-missing') return 'address';
+  if (kind === 'created' && order.amount > 0 && !isToCollect) return 'pay';
+  return kind === 'fulfilled' && !order.handedOver ? 'codes' : 'order';
+}
+
+function showsAddress(kind: LetterKind, sale: OfferedSale | undefined): boolean {
+  if (kind === 'shipped' || kind === 'delivered') return true;
+  return kind === 'paid' && !sale?.isPickup && (sale?.offer?.items.some((item) => item.kind === 'goods') ?? false);
 }
 
 function partFor({ part, shipping, lines }: OrderNews): Wording['partFor'] {
@@ -97,23 +133,19 @@ function partFor({ part, shipping, lines }: OrderNews): Wording['partFor'] {
   return shipping && lines?.every(({ ordered, refunded }) => refunded === ordered) ? 'allItems' : 'items';
 }
 
-function termsDetail(terms: OrderNews['terms'], { language }: Reader): Letter['details'] {
-  const { names } = letterTexts(language);
-  return terms ? [[names.terms, oneLine(terms.version ? `${terms.url} (${terms.version})` : terms.url)]] : [];
-}
-
 /** The order's state in the words of the pages, and what only this letter says. */
 function wordsOf(
   kind: LetterKind,
   order: OrderNews,
-  sale: SaleFacts | undefined,
+  sale: OfferedSale | undefined,
   reader: Reader,
-): Pick<Letter, 'heading' | 'sentences'> & { isToCollect: boolean } {
+): Pick<Letter, 'heading' | 'sentences'> & { isToCollect: boolean; isRefunded: boolean } {
   const money = (minorUnits: number): string => moneyFor(minorUnits, order.currency, reader.language);
   const { status, title, details } = describeOrder(factsOf(kind, order, sale), buyerLanguage([reader.language]), {
     time: (time) => timeFor(Date.parse(time), reader),
     money: ({ amount }) => money(amount),
   });
+  const isRefunded = status === 'refunded';
   const taken = order.taken ?? order.amount;
   const returned = order.part?.amount ?? taken - (order.returnedBefore ?? 0);
   const returnedInAll = order.returned ?? taken;
@@ -124,88 +156,36 @@ function wordsOf(
     returnedInAll: returnedInAll > returned ? money(returnedInAll) : null,
     partFor: partFor(order),
     isFree: taken === 0,
-    isRefunded: status === 'refunded',
+    isRefunded,
     replacedBy: order.replacedBy === undefined ? null : orderNumber(order.replacedBy),
     isPickup: sale?.isPickup ?? false,
     payBy: order.payByMs === null ? null : timeFor(order.payByMs, reader),
     at: timeFor(order.returnedAtMs ?? order.updatedAtMs, reader),
   });
-  const refunded = order.part?.items ? goodsOf(order, sale, reader) : [];
-  if (refunded.length > 0) sentences.push(letterTexts(reader.language).refundedGoods(refunded));
   const described = details.map(oneLine);
   // Why an order has ended comes before what happens to its money.
   const all = kind === 'closed' ? [...described, ...sentences] : [...sentences, ...described];
   const isToCollect = status === 'to-collect';
-  if (!order.won) return { heading, sentences: all, isToCollect };
+  if (!order.won) return { heading, sentences: all, isToCollect, isRefunded };
   const { won, orNext } = raffleTexts(reader.language);
-  return { heading: won, sentences: order.amount > 0 ? [...all, orNext] : all, isToCollect };
+  return { heading: won, sentences: order.amount > 0 ? [...all, orNext] : all, isToCollect, isRefunded };
 }
 
-export function saleLetterOf({ kind, title, opensAtMs, toldOpensAtMs }: SaleNews, reader: Reader): Letter {
+/** @param link the sale's page; null: none is configured */
+export function saleLetterOf(news: SaleNews, reader: Reader, link: string | null): Letter {
+  const { kind, saleId, opensAtMs, toldOpensAtMs } = news;
+  const texts = letterTexts(reader.language);
   const times = { opensAt: timeFor(opensAtMs, reader), told: timeFor(toldOpensAtMs, reader) };
-  const { heading, sentences } = letterTexts(reader.language).saleLetters[kind](times);
+  const { heading, sentences } = texts.saleLetters[kind](times);
+  const title = oneLine(news.title);
   return {
-    subject: `${heading}: ${oneLine(title)}`,
+    saleId,
+    subject: `${heading}: ${title}`,
     heading,
     sentences,
-    goods: [],
-    details: [[letterTexts(reader.language).names.sale, oneLine(title)]],
-    button: null,
+    goods: [title],
+    picture: { itemId: null },
+    details: [],
+    button: kind === 'moved' && link !== null ? { label: texts.buttons.sale, link } : null,
   };
 }
-
-/**
- * Replaces control characters, and those that change the direction of the text after them: a title must not imitate a line of ours, or
- * turn it around.
- */
-export const oneLine = (text: string): string =>
-  text.replaceAll(/[\p{Cc}\u2028\u2029\u202A-\u202E\u2066-\u2069]+/gu, ' ').trim();
-
-/**
- * Keeps the formats that were used last. Making one takes 60 times as long as using it, and each order needs three.
- * @param make a format for a language, and a time zone or currency
- */
-function keptFormats<Format>(
-  make: (language: MessageLanguage, name: string) => Format,
-): (language: MessageLanguage, name: string) => Format {
-  const formats = new QuickLRU<string, Format>({ maxSize: 500 });
-  return (language, name) => {
-    const key = `${language} ${name}`;
-    const format = formats.get(key) ?? make(language, name);
-    formats.set(key, format);
-    return format;
-  };
-}
-
-const timeFormat = keptFormats(
-  (language, timeZone) =>
-    new Intl.DateTimeFormat(language === 'en' ? 'en-GB' : language, {
-      timeZone,
-      weekday: 'long',
-      day: 'numeric',
-      month: 'long',
-      hour: '2-digit',
-      minute: '2-digit',
-      hourCycle: 'h23',
-      timeZoneName: 'short',
-    }),
-);
-
-const decimalsOf = (currency: string): number => currencyDecimals.get(currency) ?? 2;
-const moneyFormat = keptFormats((language, currency) => {
-  const digits = decimalsOf(currency);
-  const decimals = { minimumFractionDigits: digits, maximumFractionDigits: digits };
-  return new Intl.NumberFormat(language, { style: 'currency', currency, ...decimals });
-});
-
-const percentFormat = keptFormats(
-  (language) => new Intl.NumberFormat(language, { style: 'percent', maximumFractionDigits: 3 }),
-);
-
-/** For example `Tuesday 22 December at 19:32 CET`. */
-export const timeFor = (ms: number, { language, timeZone }: Reader): string =>
-  timeFormat(language, timeZone).format(ms);
-
-/** For example `£12.34`, always with the currency's own number of decimals. */
-const moneyFor = (amount: number, currency: string, language: MessageLanguage): string =>
-  moneyFormat(language, currency).format(amount / 10 ** decimalsOf(currency));

@@ -29,7 +29,7 @@ export class LetterWriter implements OnModuleInit {
     await Promise.all(buyerLanguages().map(loadLanguage));
   }
 
-  /** @param isPersonal false: every message is in the platform's default language and time zone */
+  /** @param isPersonal false: the messages are for the log. They have the default language and time zone, and no prices of items */
   async write(changes: readonly OrderChange[], { isPersonal }: { isPersonal: boolean }): Promise<News[]> {
     const orders = changes.map(({ saleId, order }) => ({ saleId, rid: order.rid }));
     const sales = await this.offers.salesOf(orders, { isForLog: !isPersonal });

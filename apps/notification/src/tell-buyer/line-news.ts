@@ -26,8 +26,11 @@ export class LineNews {
     private readonly reminders: ReminderStore,
   ) {}
 
-  /** @returns whether all were told; if not, a repeated call tells only the others */
-  async tell(news: SaleNews, stopping: AbortSignal): Promise<boolean> {
+  /**
+   * @param link the sale's page; null: none is configured
+   * @returns whether all were told; if not, a repeated call tells only the others
+   */
+  async tell(news: SaleNews, link: string | null, stopping: AbortSignal): Promise<boolean> {
     const { saleId } = news;
     for (let after = ''; ;) {
       if (stopping.aborted) return false;
@@ -42,7 +45,9 @@ export class LineNews {
       // Buyers who have had a reminder get its correction instead.
       const reminded = await this.reminders.toldAmong(saleId, answer.value.accountIds);
       const waiting = new Set(answer.value.accountIds).difference(reminded);
-      const letters = contacts.filter(({ accountId }) => waiting.has(accountId)).map((one) => this.write(news, one));
+      const letters = contacts
+        .filter(({ accountId }) => waiting.has(accountId))
+        .map((one) => this.write(news, link, one));
       for (const [channel, some] of Map.groupBy(letters, ({ accountId }) => this.channel.of(accountId))) {
         if (channel.isInstant) await channel.deliverAll(some, stopping);
         else await this.messages.keep(some.map((letter) => ({ ...letter, fate: 'pending' })));
@@ -50,9 +55,9 @@ export class LineNews {
     }
   }
 
-  private write(news: SaleNews, { accountId, ...reader }: Contact): News {
+  private write(news: SaleNews, link: string | null, { accountId, ...reader }: Contact): News {
     const { saleId, version, kind } = news;
-    const letter = saleLetterOf(news, reader);
+    const letter = saleLetterOf(news, reader, link);
     const account = createHash('sha256').update(accountId).digest('base64url').slice(0, 22);
     const rid = `${saleId}.${version}.${account}`;
     return { rid, kind, accountId, language: reader.language, mail: null, version, letter, body: plainText(letter) };

@@ -4,7 +4,7 @@ import { erasedKind } from './buyer-message.store.js';
 /** Which columns of the schema `notification` have personal data. */
 export const personalColumns: Declaration = {
   buyer_message: {
-    plain: 'rid kind state',
+    plain: 'rid kind state problem last_error',
     rules: [
       { rows: `t.rid = ANY (:rids) AND t.kind <> '${erasedKind}'`, deletes: 'account_id body letter language' },
       // Messages about a sale belong to no order.
@@ -18,11 +18,19 @@ export const personalColumns: Declaration = {
     rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id language mail time_zone translation' }],
   },
   login_code: {
-    rules: [{ rows: 't.mail = :person', deletes: 'mail client login_hash code_hash' }],
+    rules: [{ rows: isPerson('t.mail'), deletes: 'mail person client login_hash code_hash link_hash' }],
     exports: 'mail tries is_used created_at',
   },
-  reminder: { plain: 'sale_id state', rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id token' }] },
-  raffle_mail: { plain: 'sale_id kind state', rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id' }] },
+  reminder: {
+    plain: 'sale_id state problem last_error',
+    rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id person token' }],
+  },
+  raffle_mail: {
+    plain: 'sale_id kind state problem last_error',
+    rules: [{ rows: isPerson('t.account_id'), deletes: 'account_id' }],
+  },
+  mail_outage: { plain: 'stream last_error' },
+  test_mail: { plain: 'address_hash', staff: 'sender' },
   outbox: outboxDeclaration,
   channel: { plain: 'name kind url secret hears sent_at last_error', staff: 'saved_by' },
   digest: { plain: 'sale_id occasion' },

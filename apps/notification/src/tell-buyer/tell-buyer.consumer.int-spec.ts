@@ -1,23 +1,19 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import { accept, rehearsalId, type Answer, type Ask, type OrderNotice, type SaleView } from '@floodgate/contracts';
-import { Answers, Database, Jobs } from '@floodgate/platform';
-import { eventually, gate, neverStopping, startService, type RunningService } from '@floodgate/platform/testing';
+import { Answers, Database } from '@floodgate/platform';
+import { eventually, startService, type RunningService } from '@floodgate/platform/testing';
 import { Controller, Module, type DynamicModule } from '@nestjs/common';
 import { AppModule } from '../app.module.js';
 import { SaleStore } from '../sale/sale.store.js';
-import { Channel, ChannelAwayError, MessageRefusedError, type BuyerMessage } from '../channels/channel.js';
+import { Channel, type BuyerMessage } from '../channels/channel.js';
 import { FakeOrders } from '../support/fake.orders.js';
 import { DeliverJob } from './deliver.job.js';
 
-/** Records the messages that it delivers. Tests can make deliveries fail. */
+/** Records the messages that it delivers. */
 class KeptChannel extends Channel {
   isInstant = false;
-  override readonly parallelMax = 3;
   readonly delivered: BuyerMessage[] = [];
-  /** Functions that run before a delivery and can make it fail, by account id. The key `all` applies to all accounts. */
-  readonly faults = new Map<string, (message: BuyerMessage) => Promise<void>>();
   override async deliver(message: BuyerMessage): Promise<void> {
-    await (this.faults.get(message.accountId) ?? this.faults.get('all'))?.(message);
     this.delivered.push(message);
   }
 }
@@ -50,7 +46,7 @@ afterAll(() => service.stop());
 beforeEach(() => {
   channel.delivered.length = 0;
   channel.isInstant = false;
-  channel.faults.clear();
+  service.get(FakeOrders).offer = new FakeOrders().offer;
 });
 
 const newOrder = (changes: Partial<OrderNotice> = {}): OrderNotice => ({
@@ -81,29 +77,13 @@ const stateOf = async (rid: string) =>
         rid,
       ])
   ).map((row) => `${row.kind} ${row.state}`);
-const rowOf = async (rid: string) =>
-  (
-    await service
-      .get(Database)
-      .query('SELECT state, attempts, body FROM buyer_message WHERE rid = $1 ORDER BY version', [rid])
-  )[0];
-const job = () => service.get(DeliverJob);
-/**
- * Makes the messages that wait for their next attempt due now. It first waits until the job is not running, because a running job also has
- * claims.
- */
-const letClaimsPass = async () => {
-  await service.get(Jobs).run('buyer-messages');
-  await service
-    .get(Database)
-    .query("UPDATE buyer_message SET claimed_until = clock_timestamp() WHERE state = 'pending'");
-};
 
 describe('messages to buyers', () => {
   it('confirm a withdrawal once, with its content and time, also after newer news', async () => {
     const order = newOrder({ version: 2, state: 'PAID', terms: { url: 'https://shop.example/terms', version: 'v7' } });
     await publish('order.paid', order);
-    await eventually(() => expect(toldTo(order.rid)[0]).toContain('Terms: https://shop.example/terms (v7)'));
+    await eventually(() => expect(toldTo(order.rid)).toHaveLength(1));
+    expect(channel.delivered.find(({ rid }) => rid === order.rid)!.letter!.terms).toMatchObject(order.terms!);
     const withdrawal = {
       number: 1,
       items: order.items,
@@ -139,7 +119,7 @@ describe('messages to buyers', () => {
       expect.stringContaining('We have received £1.99.'),
       expect.stringContaining('Your codes are ready'),
     ]);
-    expect(toldTo(closed.rid).at(-1)).toContain('The time to pay is over');
+    expect(toldTo(closed.rid).at(-1)).toMatch(/The time to pay is over[^]*Large teapot/);
   });
 
   it('are sent once, even if the event arrives several times, in one batch or later', async () => {
@@ -166,16 +146,15 @@ describe('messages to buyers', () => {
     expect(toldTo(order.rid)[1]).toContain('We still need your address');
   });
 
-  it('name the goods as the order does, also if the stored sale lacks them or the news of an edit', async () => {
+  it('name the goods, also if an earlier release stored the sale without them', async () => {
+    service.get(FakeOrders).offer = null;
     await service
       .get(Database)
       .query("INSERT INTO digest_sale (sale_id, version, state, title) VALUES ('Sale000001', 1, 'APPROVED', 'Autumn')");
     const order = newOrder({ items: [{ itemId: 'Sale000001-1', quantity: 3 }] });
     await publish('order.created', order);
-    await eventually(() =>
-      expect(toldTo(order.rid)).toEqual([expect.stringMatching(/^3 × Large teapot$[^]*Tea days/m)]),
-    );
-    expect(channel.delivered.at(-1)!.letter!.subject).toBe('Reserved for you. Please pay in time: 3 × Large teapot');
+    await eventually(() => expect(toldTo(order.rid)).toEqual([expect.stringMatching(/^3 × Teapot$[^]*Autumn/m)]));
+    expect(channel.delivered.at(-1)!.letter!.subject).toBe('Reserved for you. Please pay in time: 3 × Teapot');
   });
 
   it('of a reworded sale have the titles of their order, and the newest delivery note', async () => {
@@ -207,6 +186,14 @@ describe('messages to buyers', () => {
     await publish('order.created', order);
     await eventually(async () => expect(await stateOf(order.rid)).toEqual(['created superseded', 'closed delivered']));
     expect(toldTo(order.rid)).toHaveLength(1);
+  });
+
+  it('confirm the payment also after newer news', async () => {
+    const order = newOrder({ version: 2, state: 'PAID' });
+    await publish('order.fulfilled', { ...order, version: 3, state: 'FULFILLED' });
+    await eventually(async () => expect(await stateOf(order.rid)).toEqual(['fulfilled delivered']));
+    await publish('order.paid', order);
+    await eventually(async () => expect(await stateOf(order.rid)).toEqual(['paid delivered', 'fulfilled delivered']));
   });
 });
 
@@ -258,7 +245,7 @@ describe('a buyer', () => {
       expect(channel.delivered).toEqual([expect.objectContaining({ accountId, mail: 'ann@shop.example' })]),
     );
     await service.get(Database).query("UPDATE buyer_contact SET mail_at = mail_at - interval '91 days'");
-    await job().tidy();
+    await service.get(DeliverJob).tidy();
     expect(
       await service.get(Database).query('SELECT mail FROM buyer_contact WHERE account_id = $1', [accountId]),
     ).toEqual([{ mail: null }]);
@@ -276,109 +263,12 @@ describe('an instant channel', () => {
   });
 });
 
-describe('a message', () => {
-  it('that could not be delivered keeps its text, and is delivered later', async () => {
-    const order = newOrder();
-    channel.faults.set(order.accountId, () => Promise.reject(new Error('the mailbox is busy')));
-    await publish('order.created', order);
-    await eventually(async () =>
-      expect(await rowOf(order.rid)).toEqual({
-        state: 'pending',
-        attempts: 1,
-        body: expect.stringContaining('Reserved for you'),
-      }),
-    );
-    channel.faults.clear();
-    await letClaimsPass();
-    await eventually(async () => {
-      expect(await rowOf(order.rid)).toMatchObject({ state: 'delivered', body: null });
-    });
-    expect(toldTo(order.rid)).toEqual([expect.stringContaining('Reserved for you')]);
-  });
-
-  it('that the receiver refuses is not sent again', async () => {
-    const order = newOrder();
-    let attempts = 0;
-    channel.faults.set(order.accountId, () => {
-      attempts++;
-      return Promise.reject(new MessageRefusedError('no such mailbox'));
-    });
-    await publish('order.created', order);
-    await eventually(async () => expect(await rowOf(order.rid)).toMatchObject({ state: 'given-up', body: null }));
-    await letClaimsPass();
-    await job().run(neverStopping);
-    expect(attempts).toBe(1);
-  });
-
-  it('that takes long does not delay other buyers, and later news of its order follow it', async () => {
-    const [slow, quick] = [newOrder(), newOrder()];
-    const answer = gate();
-    channel.faults.set(slow.accountId, ({ kind }) => (kind === 'created' ? answer.opened : Promise.resolve()));
-    await publish('order.created', slow);
-    await eventually(async () => expect(await rowOf(slow.rid)).toMatchObject({ attempts: 1 }));
-    await publish('order.paid', { ...slow, version: 2, state: 'PAID' });
-    await publish('order.created', quick);
-    await eventually(() => expect(toldTo(quick.rid)).toHaveLength(1));
-    const early = toldTo(slow.rid);
-    answer.open();
-    expect(early).toEqual([]);
-    await eventually(() =>
-      expect(toldTo(slow.rid)).toEqual([expect.stringMatching(/^Reserved/), expect.stringMatching(/^Paid/)]),
-    );
-  });
-
-  it('waits if the channel accepts no messages, and few other messages are tried', async () => {
-    const orders = Array.from({ length: 40 }, () => newOrder());
-    let attempts = 0;
-    channel.faults.set('all', () => {
-      attempts++;
-      return Promise.reject(new ChannelAwayError('no connection'));
-    });
-    await publish('order.created', ...orders);
-    await eventually(() => expect(attempts).toBeGreaterThan(0));
-    await expect(job().run(neverStopping)).rejects.toThrow('no connection');
-    expect(attempts).toBeLessThan(orders.length);
-    channel.faults.clear();
-    await letClaimsPass();
-    await eventually(async () => {
-      expect(orders.map(({ rid }) => toldTo(rid).length)).toEqual(orders.map(() => 1));
-    });
-  });
-
-  it('is not made for virtual buyers', async () => {
-    const [virtual, real] = [newOrder({ rid: `${rehearsalId('0000001')}.${'0'.repeat(22)}` }), newOrder()];
-    await service.publisher.publish('order.created', { saleId: rehearsalId('0000001'), orders: [virtual] });
-    await publish('order.created', real);
-    await eventually(() => expect(toldTo(real.rid)).toHaveLength(1));
-    expect([toldTo(virtual.rid), await stateOf(virtual.rid)]).toEqual([[], []]);
-  });
-
-  it('is delivered once, even if several jobs run at the same time', async () => {
-    const orders = Array.from({ length: 40 }, () => newOrder());
-    await publish('order.created', ...orders);
-    await eventually(async () => {
-      await Promise.all([job().run(neverStopping), job().run(neverStopping), job().run(neverStopping)]);
-      expect(channel.delivered.map(({ rid }) => rid).sort()).toEqual(orders.map(({ rid }) => rid).sort());
-    });
-  });
-
-  it('that could not be delivered for a day is given up', async () => {
-    const order = newOrder();
-    channel.faults.set(order.accountId, () => Promise.reject(new Error('the mailbox is full')));
-    await publish('order.created', order);
-    await eventually(async () => expect(await rowOf(order.rid)).toMatchObject({ attempts: 1 }));
-    await eventually(async () => {
-      // The job may be trying it again just now.
-      await service
-        .get(Database)
-        .query(
-          "UPDATE buyer_message SET created_at = now() - interval '25 hours', claimed_until = '-infinity' WHERE rid = $1 AND state = 'pending'",
-          [order.rid],
-        );
-      await job().tidy();
-      expect(await rowOf(order.rid)).toMatchObject({ state: 'given-up', body: null });
-    });
-  });
+it('a message is not made for virtual buyers', async () => {
+  const [virtual, real] = [newOrder({ rid: `${rehearsalId('0000001')}.${'0'.repeat(22)}` }), newOrder()];
+  await service.publisher.publish('order.created', { saleId: rehearsalId('0000001'), orders: [virtual] });
+  await publish('order.created', real);
+  await eventually(() => expect(toldTo(real.rid)).toHaveLength(1));
+  expect([toldTo(virtual.rid), await stateOf(virtual.rid)]).toEqual([[], []]);
 });
 
 it('an erased buyer gets no message, neither for an event that was on its way nor under the pseudonym', async () => {

@@ -39,8 +39,12 @@ export class TellBuyerConsumer {
     const news = await this.letters.write(changes, { isPersonal: !channel.isInstant });
     if (channel.isInstant) return channel.deliverAll(news, this.shutdown.stopping);
     const unknown = await this.messages.unknown(news);
+    // The mail about the payment confirms the contract, so newer news does not replace it.
     await this.messages.keep(
-      unknown.map(({ news: one, isOld }) => ({ ...one, fate: isOld ? 'superseded' : 'pending' })),
+      unknown.map(({ news: one, isOld }) => ({
+        ...one,
+        fate: isOld && one.kind !== 'paid' ? 'superseded' : 'pending',
+      })),
     );
   }
 }

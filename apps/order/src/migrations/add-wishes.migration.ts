@@ -1,4 +1,4 @@
-import { personSql } from '@floodgate/contracts';
+import { letterCaseKeySql } from '@floodgate/contracts';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 /** Whether units that come back are for people who wished for them, and these wishes. */
@@ -20,8 +20,8 @@ export class AddWishes1769000045001 implements MigrationInterface {
         rid text COLLATE "C",
         PRIMARY KEY (sale_id, number)
       );
-      CREATE UNIQUE INDEX wish_of_person ON wish (sale_id, ${personSql('account_id')}) WHERE rid IS NULL;
-      CREATE INDEX wish_with_order ON wish (sale_id, ${personSql('account_id')}) WHERE rid IS NOT NULL;
+      CREATE UNIQUE INDEX wish_of_person ON wish (sale_id, ${letterCaseKeySql('account_id')}) WHERE rid IS NULL;
+      CREATE INDEX wish_with_order ON wish (sale_id, ${letterCaseKeySql('account_id')}) WHERE rid IS NOT NULL;
       CREATE INDEX wish_by_item ON wish (sale_id, item_id, number) WHERE rid IS NULL;
     `);
   }

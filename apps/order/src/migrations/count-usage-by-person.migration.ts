@@ -1,13 +1,13 @@
-import { personSql } from '@floodgate/contracts';
+import { letterCaseKeySql } from '@floodgate/contracts';
 import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 /** The limits count people: all spellings of a mail address together. */
 export class CountUsageByPerson1769000031001 implements MigrationInterface {
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(`
-      WITH spelled AS (DELETE FROM account_usage WHERE account_id <> ${personSql('account_id')} RETURNING *)
+      WITH spelled AS (DELETE FROM account_usage WHERE account_id <> ${letterCaseKeySql('account_id')} RETURNING *)
       INSERT INTO account_usage AS u (sale_id, account_id, item_id, units)
-        SELECT sale_id, ${personSql('account_id')}, item_id, sum(units) FROM spelled GROUP BY 1, 2, 3
+        SELECT sale_id, ${letterCaseKeySql('account_id')}, item_id, sum(units) FROM spelled GROUP BY 1, 2, 3
         ON CONFLICT (sale_id, account_id, item_id) DO UPDATE SET units = u.units + excluded.units`);
   }
 

@@ -31,6 +31,8 @@ import { AddOffers1776000076101 } from './add-offers.migration.js';
 import { AddOrderReference1767000021001 } from './add-order-reference.migration.js';
 import { AddOutboxOrigin1765000011001 } from './add-outbox-origin.migration.js';
 import { LightenLedgerSeals1766000012001 } from './lighten-ledger-seals.migration.js';
+import { AddPersonRule1777000077102 } from './add-person-rule.migration.js';
+import { AddProductLimits1777000077201 } from './add-product-limits.migration.js';
 import { AddRaffles1775000068101 } from './add-raffles.migration.js';
 import { AddSaleArchive1768000023031 } from './add-sale-archive.migration.js';
 import { AddSaleExports1765000009002 } from './add-sale-exports.migration.js';
@@ -149,4 +151,6 @@ export const migrations = [
   IndexLateOrders1776000076601,
   IndexRefundMoves1776000076602,
   AddReturnedSurplus1776000076701,
+  AddPersonRule1777000077102,
+  AddProductLimits1777000077201,
 ];

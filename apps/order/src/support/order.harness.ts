@@ -134,6 +134,7 @@ export class OrderHarness {
       currency,
       ridSecret: randomBytes(32).toString('hex'),
       lanes: 1,
+      personRule: 'mailbox',
       items: [
         {
           itemId: itemId(saleId, 1),

@@ -21,7 +21,9 @@ interface SaleOptions {
    * The quota of an item is 10 by default. With `inventory`, an operator counts that many units after the sale was
    * created.
    */
-  items?: { skuId?: string; quota?: number; perAccount?: number | null; inventory?: number; price?: number }[];
+  items?: (Partial<
+    Pick<SaleDocument['items'][number], 'skuId' | 'quota' | 'price' | 'perAccount' | 'product' | 'productLimit'>
+  > & { inventory?: number })[];
   merchantId?: string;
   perAccount?: number | null;
   lanes?: number;
@@ -109,6 +111,7 @@ export class PurchaseFixture {
       currency: 'GBP',
       ridSecret: 'ab'.repeat(16),
       lanes,
+      personRule: 'mailbox',
       items: items.map((item, index) => ({
         itemId: `${saleId}-${index + 1}`,
         skuId: item.skuId ?? `${saleId}-sku-${index + 1}`,
@@ -119,6 +122,8 @@ export class PurchaseFixture {
         listPrice: null,
         quota: item.quota ?? 10,
         perAccount: item.perAccount ?? null,
+        product: item.product,
+        productLimit: item.productLimit,
       })),
       ...more,
     };

@@ -3,7 +3,7 @@ import { Controller } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import {
   accept,
-  audienceHash,
+  memberHash,
   authorOf,
   codeText,
   entryCodeText,
@@ -82,7 +82,7 @@ export class AudienceController {
     return this.database.transaction(async (tx) => {
       const [sale] = await findSales(tx.with(this.rows), { where: { id: saleId, state: publicState } });
       if (!sale) return refuse('SALE_NOT_FOUND', 'There is no such sale.');
-      const hash = audienceHash(sale.ridSecret, accountId);
+      const hash = memberHash(sale, accountId);
       // Admits one guest of a sale at a time, so that guests are numbered in the order of the commits. Gateways ask for the guests after
       // the last number that they know.
       await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('guests of ' || $1, 0))", [saleId]);

@@ -2,6 +2,8 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { audienceHash, unpackHashes, type Actor, type SaleView } from '@floodgate/contracts';
 import { Database, type RequestClient } from '@floodgate/platform';
 import type { RunningService } from '@floodgate/platform/testing';
+import type { QueryRunner } from 'typeorm';
+import { PersonRule1777000077101 } from '../migrations/1777000077101-person-rule.migration.js';
 import { saleInput } from '../support/sale.samples.js';
 import { PromotionFixture } from '../support/promotion.fixture.js';
 
@@ -209,5 +211,27 @@ describe('an audience', () => {
     expect(JSON.stringify(await service.get(Database).query('SELECT * FROM audience_code'))).not.toContain(
       'twice-only',
     );
+  });
+});
+
+describe('the rule for spellings', () => {
+  it('stores the key of the mailbox in a new sale', async () => {
+    const sale = await draft({ accounts: ['A.nn+news@googlemail.com'] });
+    expect(await members(sale.id, 'ann@gmail.com')).toEqual([true]);
+  });
+
+  it('changes at the update only for drafts without an audience', async () => {
+    const sales = [await draft(), await draft(), await draft({ accounts: ['ann'] })];
+    await approve(sales[1]!.id);
+    const rules = await service.get(Database).transaction(async (tx) => {
+      const migration = new PersonRule1777000077101();
+      await migration.down(tx as unknown as QueryRunner);
+      await migration.up(tx as unknown as QueryRunner);
+      const sql = 'SELECT person_rule AS rule FROM sale WHERE id = ANY ($1) ORDER BY position';
+      return tx.query<{ rule: string }>(sql, [sales.map(({ id }) => id)]);
+    });
+    expect(rules.map(({ rule }) => rule)).toEqual(['mailbox', 'letter-case', 'letter-case']);
+    await patch(sales[2]!.id, { audience: { accounts: ['A.nn+news@gmail.com'] } });
+    expect(await members(sales[2]!.id, 'a.nn+news@gmail.com', 'ann@gmail.com')).toEqual([true, false]);
   });
 });

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { audienceHash, audienceHashes, packHashes, personOf } from '@floodgate/contracts';
+import { memberHash, memberHashes, packHashes, personKeyInSale } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import type { Sale } from '../sale/sale.js';
 
@@ -11,12 +11,12 @@ export class AudienceMembers {
   constructor(private readonly database: Database) {}
 
   /** @returns the number of new members */
-  async add(tx: Transaction, { id, ridSecret }: Sale, accounts: readonly string[]): Promise<number> {
+  async add(tx: Transaction, sale: Sale, accounts: readonly string[]): Promise<number> {
     if (accounts.length === 0) return 0;
     const [row] = await tx.query<{ added: number }>(
       `WITH added AS (INSERT INTO audience_member (sale_id, hash) SELECT $1, unnest($2::bigint[]) ON CONFLICT DO NOTHING RETURNING 1)
        SELECT count(*)::int AS added FROM added`,
-      [id, accounts.map((account) => audienceHash(ridSecret, account))],
+      [sale.id, accounts.map((account) => memberHash(sale, account))],
     );
     return row?.added ?? 0;
   }
@@ -29,6 +29,7 @@ export class AudienceMembers {
   async change(tx: Transaction, sale: Sale, before: Sale['audience']): Promise<void> {
     if (!sale.audience) return this.remove(tx, sale.id);
     const { accounts } = sale.audience;
+    const personOf = (account: string): string => personKeyInSale(sale, account);
     if (sale.approvedBy !== null) {
       const known = new Set(before?.accounts.map(personOf));
       await this.grow(
@@ -43,7 +44,7 @@ export class AudienceMembers {
     if (gone.length > 0)
       await tx.query('DELETE FROM audience_member WHERE sale_id = $1 AND hash = ANY($2::bigint[])', [
         sale.id,
-        gone.flatMap((account) => audienceHashes(sale.ridSecret, account)),
+        gone.flatMap((account) => memberHashes(sale, account)),
       ]);
     await this.add(tx, sale, accounts);
   }
@@ -53,14 +54,13 @@ export class AudienceMembers {
    * once. @returns the number of new accounts
    */
   async grow(tx: Transaction, sale: Sale, accounts: readonly string[]): Promise<number> {
-    const { id, ridSecret, approvedBy } = sale;
-    if (approvedBy === null) return this.add(tx, sale, accounts);
+    if (sale.approvedBy === null) return this.add(tx, sale, accounts);
     // Guests are numbered in the order of the commits: see `AudienceController.join`.
-    await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('guests of ' || $1, 0))", [id]);
+    await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('guests of ' || $1, 0))", [sale.id]);
     const rows = await tx.query(
       `INSERT INTO audience_guest (sale_id, hash) SELECT $1, hash FROM unnest($2::bigint[]) AS hash
        WHERE NOT EXISTS (SELECT FROM audience_member m WHERE m.sale_id = $1 AND m.hash = hash.hash) ON CONFLICT DO NOTHING RETURNING 1`,
-      [id, accounts.map((account) => audienceHash(ridSecret, account))],
+      [sale.id, accounts.map((account) => memberHash(sale, account))],
     );
     return rows.length;
   }

@@ -1,4 +1,13 @@
-import { accept, audienceHashes, joinRemainders, type Answer, type Ask } from '@floodgate/contracts';
+import {
+  accept,
+  joinRemainders,
+  memberHashes,
+  personHashOf,
+  personKey,
+  type Answer,
+  type Ask,
+  type PersonRule,
+} from '@floodgate/contracts';
 import {
   Answers,
   bindPerson,
@@ -10,6 +19,7 @@ import {
   type Transaction,
 } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { EndedLoginStore } from '../block-list/ended-login.store.js';
 import { AuditLogStore } from './audit-log.store.js';
 import { accountColumns, auditColumns } from './personal-columns.js';
 
@@ -22,12 +32,13 @@ export class AccountDataController {
   constructor(
     private readonly database: Database,
     private readonly auditLog: AuditLogStore,
+    private readonly endedLogins: EndedLoginStore,
   ) {}
 
   @Answers('find-account')
-  find({ actor, accountId }: Ask<'find-account'>): Promise<Answer<'find-account'>> {
+  find({ actor, accountId, match }: Ask<'find-account'>): Promise<Answer<'find-account'>> {
     return this.database.transaction(async (tx) => {
-      const person = await withHashes(tx, accountId);
+      const person = { ...(await withHashes(tx, accountId)), match };
       const found = { ...(await accountData.read(tx, person)), ...(await auditData.read(tx, person)) };
       await this.auditLog.add(tx, { accountId: actor.accountId, action: 'export-person', subject: accountId });
       return accept(found);
@@ -37,6 +48,8 @@ export class AccountDataController {
   /** The audit log comes last, because every transaction takes its lock last. */
   @Answers('erase-account')
   async erase({ actor, accountId }: Ask<'erase-account'>): Promise<Answer<'erase-account'>> {
+    // In its own transaction: a block takes the lock of the ended logins after that of the rows that are erased below.
+    await this.database.transaction((tx) => this.endedLogins.endByMail(tx, accountId));
     await accountData.awaitOutbox(this.database, { accountId });
     return this.database.transaction(async (tx) => {
       const left = await accountData.erase(tx, await withHashes(tx, accountId));
@@ -61,18 +74,25 @@ export class AccountDataController {
   }
 }
 
-/** The person's hashes in all audiences. Earlier releases have stored a hash for each spelling. */
+/** The person's hashes in all audiences, and in the ended logins. Earlier releases have stored a hash for each spelling. */
 async function withHashes(tx: Transaction, accountId: string): Promise<Person> {
-  const sales = await tx.query<{ id: string; secret: string; spellings: string[] }>(
+  const sales = await tx.query<{ id: string; ridSecret: string; personRule: PersonRule; spellings: string[] }>(
     ...bindPerson(
-      `SELECT id, rid_secret AS secret,
+      `SELECT id, rid_secret AS "ridSecret", person_rule AS "personRule",
          ARRAY(SELECT account FROM jsonb_array_elements_text(audience->'accounts') AS account WHERE ${isPerson('account')}) AS spellings
        FROM sale WHERE audience IS NOT NULL`,
       { accountId },
     ),
   );
-  const hashes = sales.flatMap(({ id, secret, spellings }) =>
-    [accountId, ...spellings].flatMap((spelling) => audienceHashes(secret, spelling)).map((hash) => ({ id, hash })),
+  const hashes = sales.flatMap((sale) =>
+    [accountId, personKey(accountId), ...sale.spellings]
+      .flatMap((spelling) => memberHashes(sale, spelling))
+      .map((hash) => ({ id: sale.id, hash })),
   );
-  return { accountId, hashSaleIds: hashes.map(({ id }) => id), hashes: hashes.map(({ hash }) => String(hash)) };
+  return {
+    accountId,
+    personHash: personHashOf(accountId),
+    hashSaleIds: hashes.map(({ id }) => id),
+    hashes: hashes.map(({ hash }) => String(hash)),
+  };
 }

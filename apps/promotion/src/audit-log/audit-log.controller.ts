@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { accept, refuseCursor, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, isPersonalAddress, refuseCursor, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Consume, type DeliveryOf } from '@floodgate/platform';
 import { ApiKeyStore } from '../api-keys/api-key.store.js';
 import { AuditLogStore } from './audit-log.store.js';
@@ -22,9 +22,13 @@ export class AuditLogController {
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
     const { items, next } = await this.log.page({ accountId, subject }, cursor, limit);
     const names = await this.keys.namesOf(items.flatMap((entry) => [entry.accountId, entry.subject]));
+    // The gateway hides the mail address of a refused caller, unless it is that of a member of staff.
+    const refused = items.filter((entry) => entry.action === 'refused' && isPersonalAddress(entry.accountId));
+    const staff = await this.log.staffAmong(refused.map((entry) => entry.accountId));
     const named = items.map((entry) => {
       const keyName = names.get(entry.accountId) ?? names.get(entry.subject);
-      return keyName === undefined ? entry : { ...entry, keyName };
+      const isStaff = entry.action === 'refused' && staff.has(entry.accountId);
+      return { ...entry, ...(keyName !== undefined && { keyName }), ...(isStaff && { isStaff }) };
     });
     return accept({ items: named, nextCursor: next });
   }

@@ -1,5 +1,5 @@
 import type { AuditLogEntryView } from '@floodgate/contracts';
-import { Database, isoTime, storableJson, type Transaction } from '@floodgate/platform';
+import { Database, isoTime, storableJson, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import { LessThan, Raw, type Repository } from 'typeorm';
@@ -76,6 +76,17 @@ export class AuditLogStore {
   async since(subject: string, action: string): Promise<EarlierValues | null> {
     const [row] = await withTexts(this.database, await this.database.query<EarlierValues>(sinceSql, [subject, action]));
     return row ?? null;
+  }
+
+  /** Those of the accounts that have an entry of their own, apart from refused attempts. Buyers have none. */
+  async staffAmong(accountIds: readonly string[]): Promise<Set<string>> {
+    if (accountIds.length === 0) return new Set();
+    const rows = await this.database.query<{ accountId: string }>(
+      `SELECT account_id AS "accountId" FROM pseudonym p WHERE account_id = ANY ($1::text[])
+       AND EXISTS (SELECT FROM audit_log a WHERE a.account_id = p.pseudonym AND a.action <> 'refused')`,
+      [texts(accountIds)],
+    );
+    return new Set(rows.map(({ accountId }) => accountId));
   }
 
   /** Takes the lock that the table's trigger also takes. No entry is added until the transaction ends. */

@@ -3,7 +3,16 @@ import type { AuditEntry } from './audit-entry.js';
 type Json = Record<string, unknown>;
 
 /** Actions whose subject is an account. */
-const onAccounts: ReadonlySet<string> = new Set(['block', 'unblock', 'export-person', 'erase-person']);
+const onAccounts: ReadonlySet<string> = new Set([
+  'block',
+  'unblock',
+  'end-logins',
+  'export-person',
+  'erase-person',
+  'save-staff-member',
+  'remove-staff-member',
+  'end-staff-logins',
+]);
 /** Fields of `before` and `after` that contain an account. */
 const accountMembers: ReadonlySet<string> = new Set([
   'accountId',
@@ -14,8 +23,9 @@ const accountMembers: ReadonlySet<string> = new Set([
   'editedBy',
   'proposedBy',
 ]);
-/** Paths of refused requests that end with an account, which may contain slashes. */
-const accountPath = /^\/v1\/admin\/(?:block-list|persons)\/(.+)$/;
+/** Paths of refused requests with an account, which may contain slashes. */
+const accountPath =
+  /^\/v1\/admin\/(?:block-list|persons|staff)\/(.+?)(?:\/story|\/logins(?:\/end)?|\/unpaid-reservations\/reset)?$/;
 const idCharacters = String.raw`[\w.~-]`;
 
 /** All accounts that an entry names, in any of its fields. */

@@ -1,4 +1,4 @@
-import { erasedText } from '@floodgate/contracts';
+import { endedLoginsKeptDays, erasedText } from '@floodgate/contracts';
 import { isPerson, mentionsPerson, namesPerson, outboxDeclaration, type Declaration } from '@floodgate/platform';
 import { textMembers, tokenPattern } from './audit-texts.js';
 
@@ -30,8 +30,18 @@ export const accountColumns: Declaration = {
       },
     ],
   },
+  ended_login: {
+    rules: [
+      {
+        rows: 't.person_hash = :personHash',
+        pseudonyms: 'person_hash scope',
+        stays: `a hash of the account refuses its old tokens, and is deleted after ${endedLoginsKeptDays} days`,
+      },
+    ],
+    exports: 'ended_at',
+  },
   sale: {
-    plain: `id state title mode late_payment limits challenge items rid_secret arm_error former_items codes after_decline
+    plain: `id state title mode late_payment limits challenge items rid_secret person_rule arm_error former_items codes after_decline
       description image_urls request_key request_body returns activity_id recipient copied_from more_terms`,
     staff: 'merchant_id submitted_by approved_by edited_by',
     rules: [
@@ -62,7 +72,18 @@ export const accountColumns: Declaration = {
   refusal_report: { plain: 'report_id' },
   sale_words: { plain: 'sale_id words' },
   shop: { plain: 'profile', staff: 'merchant_id' },
+  staff_login: {
+    rules: [{ rows: isPerson('t.email'), deletes: 'hash email' }],
+    exports: 'email expires_at',
+  },
+  staff_member: {
+    plain: 'roles',
+    staff: 'merchant_id',
+    // The erasure of a buyer must not lock a colleague out.
+    rules: [{ rows: isPerson('t.email'), keeps: 'email', because: 'the address is on the staff list' }],
+  },
   switch: { plain: 'name value', staff: 'changed_by' },
+  terms_text: { plain: 'id text' },
 };
 
 /** `:rids` are the subjects of entries here. */

@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import type { Ask } from '@floodgate/contracts';
+import { personKey, type Ask } from '@floodgate/contracts';
 import { Database, isoTime, retention, type Transaction } from '@floodgate/platform';
 import { AuditLogStore, platformAccount } from '../audit-log/audit-log.store.js';
 import { SwitchStore } from '../switches/switch.store.js';
 import { BlockListStore } from './block-list.store.js';
 
 /**
- * Forged attempts of an account are counted within this time. Operators set the allowed number and the duration of the block by switches.
+ * Forged attempts of a person are counted within this time. Operators set the allowed number and the duration of the block by switches.
  */
 const countedMs = 60_000 * retention.find(({ table }) => table === 'abuse')!.keepMinutes;
 
@@ -30,8 +30,10 @@ export class AbuseStore {
       if (first.length === 0) return false;
       // Every transaction locks the accounts in the same order, and the audit log last. Otherwise concurrent reports and operators could
       // deadlock.
-      for (const abuse of abuses.toSorted((a, b) => compare(a.accountId, b.accountId) || compare(a.saleId, b.saleId)))
-        await this.count(tx, abuse);
+      const sorted = abuses.toSorted(
+        (a, b) => compare(personKey(a.accountId), personKey(b.accountId)) || compare(a.saleId, b.saleId),
+      );
+      for (const abuse of sorted) await this.count(tx, abuse);
       for (const { accountId, operation, path, count, firstMs, lastMs } of forbidden) {
         const after = { path: plainPath(path), count, firstAt: isoTime(firstMs), lastAt: isoTime(lastMs) };
         await this.auditLog.add(tx, { accountId, action: 'refused', subject: operation, reason: 'FORBIDDEN', after });
@@ -44,7 +46,7 @@ export class AbuseStore {
     tx: Transaction,
     { accountId, saleId, count }: Ask<'report-refusals'>['abuses'][number],
   ): Promise<void> {
-    const [row] = await tx.query<{ attempts: number; now: Date }>(countSql, [accountId, saleId, count]);
+    const [row] = await tx.query<{ attempts: number; now: Date }>(countSql, [personKey(accountId), saleId, count]);
     const { attempts, now } = row!;
     const { 'block-list.forged-attempts-max': attemptsMax, 'block-list.block-minutes': minutes } =
       await this.switches.valuesIn(tx);

@@ -3,6 +3,7 @@ import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { AbuseStore } from './abuse.store.js';
 import { BlockListStore } from './block-list.store.js';
+import { EndedLoginStore } from './ended-login.store.js';
 
 /**
  * Requests about the accounts that may not buy. Operators block accounts; gateways read the list and report abuse. The gateway has already
@@ -13,6 +14,7 @@ export class BlockListController {
   constructor(
     private readonly blockList: BlockListStore,
     private readonly abuse: AbuseStore,
+    private readonly endedLogins: EndedLoginStore,
   ) {}
 
   @Answers('get-block')
@@ -32,8 +34,11 @@ export class BlockListController {
   }
 
   @Answers('list-blocks')
-  list({ after }: Ask<'list-blocks'>): Promise<Answer<'list-blocks'>> {
-    return this.blockList.changes(after);
+  async list({ after, endedLoginsAfter }: Ask<'list-blocks'>): Promise<Answer<'list-blocks'>> {
+    const blocks = await this.blockList.changes(after);
+    if (endedLoginsAfter === undefined) return blocks;
+    const logins = await this.endedLogins.changes(endedLoginsAfter);
+    return { entries: blocks.entries, endedLogins: logins.entries, more: blocks.more || logins.more };
   }
 
   @Answers('report-refusals')

@@ -103,6 +103,25 @@ describe('the block list', () => {
     expect(await get('id5c')).toMatchObject({ code: 'NOT_FOUND' });
   });
 
+  it('changes and lifts the blocks of all +tags and dots together', async () => {
+    const spellings = ['e.ve+1@gmail.com', 'eve+2@googlemail.com'];
+    await block(spellings[0]!);
+    await block(spellings[1]!, { untilMs: 1 });
+    expect(await get('eve@gmail.com')).toMatchObject({ code: 'NOT_FOUND' });
+    await block(spellings[0]!);
+    expect(await get('eve@gmail.com')).toMatchObject({ ok: true });
+    expect(await get('eve@gmail.com.example')).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await client.ask('lift-block', { actor: operator, accountId: 'Eve@gmail.com' })).toMatchObject({ ok: true });
+    for (const accountId of spellings)
+      await eventually(() => expect(published(accountId)).toContainEqual(expect.objectContaining({ blocked: false })));
+  });
+
+  it('counts the forged attempts of all spellings together', async () => {
+    await report([{ accountId: 'mal+1@shop.example', saleId: 'S1', count: attemptsMax }]);
+    await report([{ accountId: 'mal+2@shop.example', saleId: 'S1', count: 1 }]);
+    expect(await get('mal@shop.example')).toMatchObject({ ok: true });
+  });
+
   it('ends a block at its given time', async () => {
     await block('past', { untilMs: 1 });
     expect(await get('past')).toMatchObject({ code: 'NOT_FOUND' });

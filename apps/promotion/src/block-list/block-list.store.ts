@@ -1,10 +1,19 @@
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
-import { In, MoreThan, Raw, type Repository } from 'typeorm';
-import { accept, personSql, refuse, type Block, type BlockView, type Outcome } from '@floodgate/contracts';
+import { In, MoreThan, Raw, type FindOptionsWhere, type Repository } from 'typeorm';
+import {
+  accept,
+  letterCaseKey,
+  refuse,
+  spellingsPattern,
+  type Block,
+  type BlockView,
+  type Outcome,
+} from '@floodgate/contracts';
 import { Database, isoTime, Outbox, serverTime, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { BlockListEntity } from './block-list.entity.js';
+import { EndedLoginStore } from './ended-login.store.js';
 
 const pageMax = 5_000;
 
@@ -26,6 +35,7 @@ export class BlockListStore {
     @InjectRepository(BlockListEntity) private readonly blocks: Repository<BlockListEntity>,
     private readonly auditLog: AuditLogStore,
     private readonly outbox: Outbox,
+    private readonly endedLogins: EndedLoginStore,
   ) {}
 
   /** The account's block, or null if it has none now. */
@@ -38,17 +48,21 @@ export class BlockListStore {
     return this.database.transaction((tx) => this.blockIn(tx, entry));
   }
 
-  /** Blocks an account, or changes its block, in the caller's transaction. */
+  /** Blocks a person, or changes the block of all spellings, in the caller's transaction. The person's logins by mail end. */
   async blockIn(tx: Transaction, { accountId, reason, untilMs, actor }: NewBlock): Promise<BlockView> {
     const before = await this.lock(tx, accountId);
     const blocks = tx.with(this.blocks);
-    const known = await blocks.findOne({ where: ofPerson(accountId), order: { version: 'DESC' } });
-    const key = { accountId: known?.accountId ?? accountId };
+    const rows = await blocks.find({ where: ofPerson(accountId), order: { version: 'DESC' } });
+    // Each address gets a row, because gateways of earlier releases block only the addresses that they are sent.
+    const own = rows.find((row) => letterCaseKey(row.accountId) === letterCaseKey(accountId))?.accountId ?? accountId;
+    const others = rows.filter((row) => row.blocked && row.accountId !== own).map((row) => row.accountId);
     const until = untilMs === null ? null : new Date(untilMs);
     const block = { version: nextVersion, blocked: true, reason, until, actor, blockedAt: serverTime };
-    await blocks.upsert({ ...key, ...block }, ['accountId']);
-    const row = await blocks.findOneByOrFail(key);
-    const after = viewOf(row);
+    const spellings = [...others, own];
+    for (const spelling of spellings) await blocks.upsert({ accountId: spelling, ...block }, ['accountId']);
+    const changed = await blocks.find({ where: { accountId: In(spellings) }, order: { version: 'ASC' } });
+    const after = viewOf(changed.at(-1)!);
+    await this.endedLogins.endByMail(tx, accountId);
     await this.auditLog.add(tx, {
       accountId: actor,
       action: 'block',
@@ -57,7 +71,7 @@ export class BlockListStore {
       before: before && { ...before },
       after: { ...after },
     });
-    await this.tell(tx, [row]);
+    await this.tell(tx, changed);
     return after;
   }
 
@@ -97,10 +111,13 @@ export class BlockListStore {
   }
 }
 
-/** Earlier releases have stored one row for each spelling of a person's account. */
-const ofPerson = (accountId: string) => ({
-  accountId: Raw((column) => `${personSql(column)} = ${personSql('CAST(:accountId AS text)')}`, { accountId }),
-});
+/** The rows of all spellings of an account. */
+function ofPerson(accountId: string): FindOptionsWhere<BlockListEntity> {
+  const spellings = spellingsPattern(accountId);
+  if (spellings === null) return { accountId };
+  return { accountId: Raw((column) => `${column} COLLATE "C" ~* :pattern`, { pattern: `^${spellings}$` }) };
+}
+
 const active = { blocked: true, until: Raw((until) => `(${until} IS NULL OR ${until} > clock_timestamp())`) };
 /** Contains the time, so that versions still increase after a backup was restored. Gateways keep the newest version of each block. */
 const nextVersion = (): string =>

@@ -1,5 +1,5 @@
 import { Column, Entity, PrimaryColumn, VirtualColumn, type ColumnOptions } from 'typeorm';
-import type { Activity, Shop } from '@floodgate/contracts';
+import type { Activity, PersonRule, Shop } from '@floodgate/contracts';
 import type { Proposal, Sale, SaleItem } from './sale.js';
 
 /** A column of the type `timestamptz`, as epoch milliseconds. */
@@ -13,7 +13,9 @@ const time = (name: string, options?: ColumnOptions): ColumnOptions => ({
   },
 });
 
-const shopSql = (sale: string): string => `SELECT profile FROM shop WHERE shop.merchant_id = ${sale}.merchant_id`;
+/** Sales are public, so they leave out what only mails need. */
+const shopSql = (sale: string): string =>
+  `SELECT profile - 'replyTo' - 'termsTextId' FROM shop WHERE shop.merchant_id = ${sale}.merchant_id`;
 const activitySql = (sale: string): string => `
   SELECT json_strip_nulls(json_build_object('id', a.id, 'title', a.title, 'oneSessionPerBuyer', nullif(a.one_session_per_buyer, false)))
   FROM activity a WHERE a.id = ${sale}.activity_id`;
@@ -62,6 +64,7 @@ export class SaleEntity {
   @Column('jsonb', { nullable: true }) proposal: Proposal | null;
 
   @Column('integer') lanes: number;
+  @Column({ type: 'text', update: false }) personRule: PersonRule;
   @Column({ type: 'text', update: false }) ridSecret: string;
   @Column('text', { nullable: true }) armError: string | null;
   /** How often the arming was requested, and when last. */

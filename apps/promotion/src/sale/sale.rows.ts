@@ -80,6 +80,7 @@ export function saleOf(row: SaleEntity): Sale {
 export function auditedPart(sale: Sale): Record<string, unknown> {
   const {
     ridSecret: _secret,
+    personRule: _rule,
     createdAtMs: _birth,
     updatedAtMs: _write,
     opensAtMs,

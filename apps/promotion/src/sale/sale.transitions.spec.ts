@@ -65,6 +65,14 @@ describe('transitions of a sale', () => {
     });
   });
 
+  it.each(['submittedBy', 'editedBy'] as const)('approve is refused for another spelling of %s', (field) => {
+    const submitted = { ...sale('SUBMITTED'), [field]: 'ann.lee@gmail.com' };
+    const approve = (accountId: string) =>
+      judgeAction(submitted, 'approve', { accountId, roles: ['approver'] }, null, times.before);
+    expect(approve('annlee+approver@googlemail.com')).toMatchObject({ code: 'FORBIDDEN' });
+    expect(approve('ann.lee@shop.example')).toMatchObject({ ok: true });
+  });
+
   it('store who submitted and who approved', () => {
     expect(judgeAction(sale('DRAFT'), 'submit', holder('submit'), null, 0)).toMatchObject({
       value: { submittedBy: 'colleague' },

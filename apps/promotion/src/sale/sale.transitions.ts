@@ -16,6 +16,7 @@ import {
   type SaleState,
 } from '@floodgate/contracts';
 import type { Sale } from './sale.js';
+import { isAuthor } from './second-person.js';
 
 /** The right that each action needs. The table `saleTransitions` defines in which states each action is possible. */
 export const actionRights = {
@@ -58,7 +59,7 @@ export function judgeAction(
   const isAsOwner = !hasRight(actor, right);
   if (isAsOwner && !(alsoForOwners.includes(action) && isOwner(sale, actor)))
     return refuse('FORBIDDEN', `To ${action} a sale takes the role ${rolesWith(right)}.`);
-  if (judgements.includes(action) && (sale.submittedBy === actor.accountId || sale.editedBy === actor.accountId)) {
+  if (judgements.includes(action) && isAuthor(actor, sale.submittedBy, sale.editedBy)) {
     return refuse('FORBIDDEN', `A person who edited or submitted a sale may not ${action} it.`);
   }
   if (action === 'reject' && !reason) {

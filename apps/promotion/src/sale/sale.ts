@@ -2,6 +2,7 @@ import {
   itemId,
   type Activity,
   type itemTerms,
+  type PersonRule,
   type saleTerms,
   type Shop,
   type StoredSaleState,
@@ -85,6 +86,8 @@ export interface Sale extends SaleContent {
   purgedAtMs?: number;
   /** The number of lanes. It is 1 until the approval. */
   lanes: number;
+  /** How the sale counts people. It never changes. */
+  personRule: PersonRule;
   /** The key that signs the ids of reservations (HMAC), as hex digits. It must never leave the platform. */
   ridSecret: string;
   /** The activity to which the sale belongs as a session. */

@@ -57,6 +57,7 @@ export function saleDocument(sale: Sale): SaleDocument {
   const { id: saleId, version, state, shop, activity, ridSecret, lanes, endedAtMs } = sale;
   return {
     ...{ saleId, version, state, shop, activity, ridSecret, lanes, endedAtMs },
+    personRule: sale.personRule,
     ...terms,
     paymentWindowMs: paymentWindowSeconds * 1_000,
     ...(codes === 'all' ? { needsAllCodes: true } : {}),

@@ -4,6 +4,7 @@ import { editSale } from './draft/edit-sale.js';
 import { numberItems } from './draft/item-numbers.js';
 import { copiedContent } from './draft/new-draft.js';
 import { readSaleInput } from './draft/sale-input.js';
+import { approveProposal } from './change/change-sale.js';
 import { differences } from './change/proposal.view.js';
 import type { Sale } from './sale.js';
 import { saleDocument, saleView } from './sale.view.js';
@@ -23,6 +24,45 @@ function saleWith(...items: object[]): Sale {
   if (!content.ok) throw new Error(content.detail);
   return draftSale(numberItems(content.value.items));
 }
+
+describe('the limit of a product', () => {
+  const merchant = { accountId: 'merchant-1', roles: ['merchant' as const] };
+  const one = { productLimit: 1 };
+  const court = { product: 'Court' };
+  const edit = (sale: Sale, ...changes: object[]) => {
+    const items = saleView(sale, 0).items.map((item, at) => ({ ...item, ...changes[at] }));
+    return editSale(sale, { items }, merchant, sale.opensAtMs - 3_600_000);
+  };
+
+  it('must be the same for all its variants', () => {
+    const message = 'must be the same for all variants of a product: SKU shoe-41 has 1';
+    expect(read(shoe(41, one), shoe(42))).toMatchObject({
+      extra: { errors: [{ path: '/items/1/productLimit', message }] },
+    });
+    expect(read(shoe(41, one), shoe(42, one), shoe(43, court))).toMatchObject({ ok: true });
+  });
+
+  it('keeps its variants after the approval, but not its name', () => {
+    const items = [shoe(41, one), shoe(42, one), shoe(43, { ...one, ...court }), shoe(44, { ...one, ...court })];
+    const sale: Sale = { ...saleWith(...items), state: 'ARMED' };
+    const refused = { code: 'INVALID_TRANSITION', detail: expect.stringContaining('cannot get or lose a variant') };
+    expect(edit(sale, {}, { product: 'Racer' })).toMatchObject(refused);
+    expect(edit(sale, {}, court, {}, { product: 'Runner' })).toMatchObject(refused);
+    expect(edit(sale, { product: 'Racer' }, { product: 'Racer' })).toMatchObject({ ok: true });
+    expect(edit({ ...sale, state: 'DRAFT' }, {}, court)).toMatchObject({ ok: true });
+  });
+
+  it('is not approved if its product got another variant while it waited', () => {
+    const sale: Sale = { ...saleWith(shoe(41), shoe(42, court)), state: 'APPROVED' };
+    const [proposed, moved] = [edit(sale, one), edit(sale, {}, { product: 'Runner' })];
+    if (!proposed.ok || !moved.ok) throw new Error('a change was refused');
+    const changed = { ...sale, ...moved.value, ...proposed.value };
+    const { atMs } = changed.proposal!;
+    expect(approveProposal(changed, { accountId: 'approver-1', roles: ['approver'] }, atMs, atMs)).toMatchObject({
+      detail: expect.stringContaining('would have different limits'),
+    });
+  });
+});
 
 describe('the title of a variant', () => {
   it.each([

@@ -1,7 +1,7 @@
 import type { Fault, SaleInput } from './draft/sale-input.schema.js';
 import type { SaleItem } from './sale.js';
 
-type Item = Pick<SaleInput['items'][number], 'title' | 'product' | 'options'>;
+type Item = Pick<SaleInput['items'][number], 'title' | 'product' | 'options' | 'productLimit'>;
 type StoredItem = Item & Pick<SaleItem, 'formerTitles'>;
 
 /** A page shows all variants of a product on one card. */
@@ -38,7 +38,7 @@ function madeTitles(item: StoredItem): string[] {
 const fullTitle = ({ product, options }: Item): string | undefined =>
   product && options?.length ? `${product} (${options.map(({ value }) => value).join(', ')})` : undefined;
 
-/** Finds variants that a page cannot offer with one row of buttons for each option, or that an order cannot tell apart. */
+/** Finds variants that a page cannot offer with one row of buttons for each option, that an order cannot tell apart, or that disagree about their limit. */
 export function variantFaults(items: SaleInput['items'], stored: SaleInput['items'] = []): Fault[] {
   const before = new Map(stored.map((item) => [item.skuId, item]));
   const variants = items.flatMap((item, index): Variant[] => {
@@ -46,14 +46,27 @@ export function variantFaults(items: SaleInput['items'], stored: SaleInput['item
     if (!product || !options?.length) return [];
     const names = JSON.stringify(options.map(({ name }) => name));
     const values = JSON.stringify(options.map(({ value }) => value));
-    return [{ index, skuId, product, names, values, title: titleOf(item, before.get(skuId)) }];
+    return [
+      {
+        index,
+        skuId,
+        product,
+        names,
+        values,
+        limit: item.productLimit ?? null,
+        title: titleOf(item, before.get(skuId)),
+      },
+    ];
   });
   const products = Map.groupBy(variants, ({ product }) => product);
   return [...items.flatMap(itemFaults), ...[...products.values()].flatMap(productFaults)];
 }
 
 /** `names` and `values` are JSON, so that they can be compared. */
-type Variant = { index: number } & Record<'skuId' | 'product' | 'names' | 'values' | 'title', string>;
+type Variant = { index: number; limit: number | null } & Record<
+  'skuId' | 'product' | 'names' | 'values' | 'title',
+  string
+>;
 
 const faultAt = (index: number, field: keyof Item, message: string): Fault[] => [
   { path: `/items/${index}/${field}`, message },
@@ -70,11 +83,17 @@ function itemFaults({ title, product, options }: Item, index: number): Fault[] {
 function productFaults(variants: readonly Variant[]): Fault[] {
   const surplus = variants[variantsMax];
   if (surplus) return faultAt(surplus.index, 'product', `can have at most ${variantsMax} variants`);
-  return variants.flatMap(({ index, names, values, title }, place) => {
+  return variants.flatMap(({ index, names, values, title, limit }, place) => {
     const earlier = variants.slice(0, place);
     const [first] = earlier;
     if (first && names !== first.names)
       return faultAt(index, 'options', `must have the names ${first.names} in this order, like SKU ${first.skuId}`);
+    if (first && limit !== first.limit)
+      return faultAt(
+        index,
+        'productLimit',
+        `must be the same for all variants of a product: SKU ${first.skuId} has ${first.limit ?? 'none'}`,
+      );
     const twin = earlier.find((other) => other.names === names && other.values === values);
     if (twin) return faultAt(index, 'options', `are the same as those of SKU ${twin.skuId}`);
     const namesake = earlier.find((other) => other.title === title);

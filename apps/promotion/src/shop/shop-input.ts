@@ -4,10 +4,12 @@ import {
   countryCodes,
   countryFault,
   isCountry,
+  parseTypedMailAddress,
   pictureSchema,
+  termsTextLengthMax,
   textSchema,
   type Outcome,
-  type Shop,
+  type ShopProfile,
 } from '@floodgate/contracts';
 import { z } from 'zod';
 import { faultsOf, invalid } from '../sale/draft/sale-input.js';
@@ -21,6 +23,13 @@ const countries = z
   .array(z.string().refine(isCountry, countryFault))
   .max(countryCodes.length)
   .transform((codes) => [...new Set(codes.map(correctedCountry))]);
+const mailAddress = z
+  .string()
+  .transform((text) => parseTypedMailAddress(text))
+  .refine((address) => address !== null, 'must be one mail address, such as help@shop.example');
+const termsText = textSchema(termsTextLengthMax)
+  .refine((text) => text.trim() !== '', 'must not be blank')
+  .refine((text) => !/[^\P{Cc}\t\r\n]/u.test(text), 'must have no control characters except line breaks and tabs');
 
 const shopInputSchema = z.strictObject({
   name: textSchema(100),
@@ -37,15 +46,18 @@ const shopInputSchema = z.strictObject({
   termsVersion: textSchema(100)
     .refine((text) => !/\p{Cc}/u.test(text), 'must be one line of text')
     .nullish(),
+  termsText: termsText.nullish(),
+  replyTo: mailAddress.nullish(),
   countries: countries.nullish(),
-}) satisfies z.ZodType<{ [Field in keyof Shop]: Shop[Field] | null }>;
+}) satisfies z.ZodType<{ [Field in keyof ShopProfile]: ShopProfile[Field] | null }>;
 
 /** Checks a profile, and leaves out the fields that are null. Refuses with `INVALID_REQUEST` and every fault in `errors`. */
-export function readShop(raw: unknown): Outcome<Shop> {
+export function readShop(raw: unknown): Outcome<ShopProfile> {
   const parsed = shopInputSchema.safeParse(raw);
   if (!parsed.success) return invalid(parsed.error.issues.flatMap(faultsOf));
-  if (parsed.data.termsVersion && !parsed.data.termsUrl)
-    return invalid([{ path: '/termsUrl', message: 'is needed with termsVersion' }]);
+  const needsTerms = (['termsVersion', 'termsText'] as const).find((field) => parsed.data[field]);
+  if (needsTerms && !parsed.data.termsUrl)
+    return invalid([{ path: '/termsUrl', message: `is needed with ${needsTerms}` }]);
   const given = Object.entries(parsed.data).filter(([, value]) => value !== null && value !== undefined);
-  return accept(Object.fromEntries(given) as unknown as Shop);
+  return accept(Object.fromEntries(given) as unknown as ShopProfile);
 }

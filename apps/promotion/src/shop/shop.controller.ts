@@ -4,7 +4,7 @@ import { Controller } from '@nestjs/common';
 import { readShop } from './shop-input.js';
 import { ShopStore } from './shop.store.js';
 
-/** Lets merchants change how their shop appears on the pages of its sales. */
+/** Lets merchants change how their shop appears on the pages of its sales and in its mails. */
 @Controller()
 export class ShopController {
   constructor(private readonly shops: ShopStore) {}
@@ -23,6 +23,16 @@ export class ShopController {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const shop = readShop(input);
     return shop.ok ? this.shops.save(merchantOf(actor), shop.value, actor.accountId) : shop;
+  }
+
+  @Answers('find-shop')
+  async find({ merchantId }: Ask<'find-shop'>): Promise<Answer<'find-shop'>> {
+    return { shop: await (merchantId === null ? this.shops.findOnly() : this.shops.find(merchantId)) };
+  }
+
+  @Answers('find-terms-text')
+  async findTermsText({ textId }: Ask<'find-terms-text'>): Promise<Answer<'find-terms-text'>> {
+    return { text: await this.shops.termsText(textId) };
   }
 }
 

@@ -1,5 +1,8 @@
+import { hash } from 'node:crypto';
+import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import type { Actor } from '@floodgate/contracts';
+import { SaleStore } from '../sale/sale.store.js';
 import { entriesAbout } from '../support/entries-about.js';
 import { merchant, operator, PromotionFixture } from '../support/promotion.fixture.js';
 import { saleInput } from '../support/sale.samples.js';
@@ -46,9 +49,47 @@ it.each([
   ['terms that run a script', { termsUrl: 'javascript:alert(1)' }, '/termsUrl'],
   ['a version without terms', { termsVersion: '2026-11' }, '/termsUrl'],
   ['a version of two lines', { termsUrl: 'https://lantern.example', termsVersion: 'a\nb' }, '/termsVersion'],
+  ['a text without terms', { termsText: 'You may withdraw.' }, '/termsUrl'],
+  ['a blank text', { termsUrl: 'https://lantern.example', termsText: ' \n' }, '/termsText'],
+  ['a reply address with a header in it', { replyTo: 'a@lantern.example\r\nBcc: b@lantern.example' }, '/replyTo'],
   ['an unknown field', { phone: '1' }, '/phone'],
 ])('refuses %s', async (_what, change, path) => {
   expect(await save({ ...shop, ...change })).toMatchObject({ code: 'INVALID_REQUEST', extra: { errors: [{ path }] } });
+});
+
+it('keeps every version of the text of the terms, and sales carry neither it nor the reply address', async () => {
+  const withTerms = { ...shop, termsUrl: 'https://lantern.example/terms', replyTo: 'help@lantern.example' };
+  const texts = ['You may withdraw for 14 days.', 'You may withdraw\nfor 30 days.'];
+  const { id } = await promotion.approved({
+    opensAt: '2090-02-01T00:00:00.000Z',
+    closesAt: '2090-02-02T00:00:00.000Z',
+  });
+  for (const termsText of texts) await save({ ...withTerms, termsText });
+  for (const text of texts) {
+    const textId = hash('sha256', text, 'hex');
+    expect(await promotion.client.ask('find-terms-text', { textId })).toEqual({ text });
+    await eventually(() =>
+      expect(promotion.service.heard).toContainEqual(
+        expect.objectContaining({
+          name: 'shop.saved',
+          body: expect.objectContaining({ terms: { url: withTerms.termsUrl, textId } }),
+        }),
+      ),
+    );
+  }
+  const found = await promotion.client.ask('find-shop', { merchantId: merchant.accountId });
+  expect(found).toEqual({ shop: { ...withTerms, termsText: texts[1] } });
+  const sale = (await published()).sales.find(({ saleId }) => saleId === id);
+  expect(sale?.shop).toEqual({ ...shop, termsUrl: withTerms.termsUrl });
+  // The reader's schema drops unknown fields, so only the store shows what is sent.
+  expect((await promotion.service.get(SaleStore).find(id))?.shop).toEqual(sale?.shop);
+});
+
+it('a mail about no sale belongs to a shop only while the platform has no other', async () => {
+  await save(shop);
+  expect(await promotion.client.ask('find-shop', { merchantId: null })).toEqual({ shop });
+  await save({ name: 'Other' }, { ...merchant, accountId: 'other-merchant' });
+  expect(await promotion.client.ask('find-shop', { merchantId: null })).toEqual({ shop: null });
 });
 
 it('only merchants have a profile', async () => {

@@ -1,13 +1,14 @@
+import { hash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import type { Repository } from 'typeorm';
-import { accept, sellerOf, type Outcome, type Shop } from '@floodgate/contracts';
+import { accept, sellerOf, type Outcome, type ShopProfile } from '@floodgate/contracts';
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { notePictureUses, refuseMissingPictures, usesOfShop } from '../picture/picture-use.js';
-import { ShopEntity } from './shop.entity.js';
+import { ShopEntity, type StoredProfile } from './shop.entity.js';
 
-/** Stores one profile for each merchant. */
+/** Stores one profile for each merchant, and every version of its terms' text. */
 @Injectable()
 export class ShopStore {
   constructor(
@@ -17,19 +18,32 @@ export class ShopStore {
     private readonly outbox: Outbox,
   ) {}
 
-  async find(merchantId: string): Promise<Shop | null> {
-    return (await this.shops.findOneBy({ merchantId }))?.profile ?? null;
+  async find(merchantId: string): Promise<ShopProfile | null> {
+    const row = await this.shops.findOneBy({ merchantId });
+    return row && this.withTermsText(row.profile);
+  }
+
+  /** Null unless the platform has exactly one shop. */
+  async findOnly(): Promise<ShopProfile | null> {
+    const rows = await this.shops.find({ take: 2 });
+    return rows.length === 1 ? this.withTermsText(rows[0]!.profile) : null;
+  }
+
+  async termsText(textId: string): Promise<string | null> {
+    const [row] = await this.database.query<{ text: string }>('SELECT text FROM terms_text WHERE id = $1', [textId]);
+    return row?.text ?? null;
   }
 
   /** Refuses with `INVALID_REQUEST` if the logo is an uploaded picture that the merchant does not have. */
-  save(merchantId: string, shop: Shop, accountId: string): Promise<Outcome<Shop>> {
+  save(merchantId: string, shop: ShopProfile, accountId: string): Promise<Outcome<ShopProfile>> {
     return this.database.transaction(async (tx) => {
       const shops = tx.with(this.shops);
       const before = await shops.findOne({ where: { merchantId }, lock: { mode: 'pessimistic_write' } });
       const pictures = { merchantId, before: usesOfShop(before?.profile), after: usesOfShop(shop) };
       const refusal = await refuseMissingPictures(tx, pictures);
       if (refusal) return refusal;
-      await shops.upsert({ merchantId, profile: shop }, ['merchantId']);
+      const profile = await storeTermsText(tx, shop);
+      await shops.upsert({ merchantId, profile }, ['merchantId']);
       // An unchanged write marks the merchant's sales as changed, so the next listing of each gateway has them with the new profile.
       await tx.query(
         `UPDATE sale SET merchant_id = merchant_id WHERE id IN (
@@ -37,19 +51,32 @@ export class ShopStore {
         [merchantId],
       );
       await notePictureUses(tx, pictures);
-      await this.announce(tx, merchantId, shop);
+      await this.announce(tx, merchantId, profile);
       const entry = { accountId, action: 'save-shop', subject: merchantId };
-      await this.auditLog.add(tx, { ...entry, before: before && { ...before.profile }, after: { ...shop } });
+      await this.auditLog.add(tx, { ...entry, before: before && { ...before.profile }, after: { ...profile } });
       return accept(shop);
     });
   }
 
+  private async withTermsText({ termsTextId, ...shop }: StoredProfile): Promise<ShopProfile> {
+    const termsText = termsTextId && (await this.termsText(termsTextId));
+    return termsText ? { ...shop, termsText } : shop;
+  }
+
   /** Call it while the profile is locked, so that the times of its changes rise. */
-  private async announce(tx: Transaction, merchantId: string, shop: Shop): Promise<void> {
-    const { termsUrl, termsVersion } = shop;
+  private async announce(tx: Transaction, merchantId: string, shop: StoredProfile): Promise<void> {
+    const { termsUrl, termsVersion, termsTextId } = shop;
     const [now] = await tx.query<{ ms: number }>('SELECT (extract(epoch FROM clock_timestamp()) * 1000)::float8 AS ms');
-    const terms = termsUrl === undefined ? null : { url: termsUrl, version: termsVersion };
+    const terms = termsUrl === undefined ? null : { url: termsUrl, version: termsVersion, textId: termsTextId };
     await this.outbox.add(tx, 'shop.saved', [{ merchantId, terms, savedAtMs: now!.ms }]);
     await this.outbox.add(tx, 'seller.changed', [{ merchantId, fromMs: now!.ms, seller: sellerOf(shop) }]);
   }
+}
+
+/** Returns the profile with the id of its text in place of the text. Texts are never changed or deleted, because orders name them. */
+async function storeTermsText(tx: Transaction, { termsText, ...shop }: ShopProfile): Promise<StoredProfile> {
+  if (termsText === undefined) return shop;
+  const termsTextId = hash('sha256', termsText, 'hex');
+  await tx.query('INSERT INTO terms_text (id, text) VALUES ($1, $2) ON CONFLICT DO NOTHING', [termsTextId, termsText]);
+  return { ...shop, termsTextId };
 }

@@ -80,6 +80,7 @@ export const draftSale = (changes: Partial<Sale> = {}): Sale => ({
   neverOpened: false,
   ridSecret: '00'.repeat(32),
   lanes: 1,
+  personRule: 'mailbox',
   createdAtMs: Date.UTC(2026, 10, 20),
   updatedAtMs: Date.UTC(2026, 10, 20),
   ...changes,

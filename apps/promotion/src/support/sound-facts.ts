@@ -37,6 +37,7 @@ export function soundFacts(sale: Sale, changes: Partial<Facts> = {}): Facts {
     ],
     clocks: { redis: clock, postgres: clock },
     alerts: 'works',
+    mail: null,
     ...changes,
   };
 }

@@ -4,7 +4,8 @@ export interface LaneKeys {
   readonly sale: string;
   /**
    * Hash: item → free units, item|unsettled → reserved units that may return, item|moving → the part of these that is in transfer to
-   * another lane, item|limit → units per account.
+   * another lane, item|limit → units per account. If a product has a limit, also item|product → its first variant, and for that variant
+   * item|variants → `limit|item,item,…`.
    */
   readonly stock: string;
   /** Hash: item → `version|units`: the lane's allotment, and the version that Postgres gave it. */

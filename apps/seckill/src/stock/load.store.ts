@@ -43,6 +43,8 @@ export class LoadStore {
       lane.lane,
       lane.lanes ?? 1,
       lane.unpaidMax ?? '',
+      JSON.stringify(lane.productLimits ?? []),
+      lane.personRule ?? 'letter-case',
     ];
     for (const item of lane.items)
       args.push(item.itemId, item.allotment, item.allotmentVersion ?? 0, item.perAccount ?? '');

@@ -11,15 +11,13 @@ local saleKey, stockKey, resvKey, buyerKey, ipKey, admittedKey = KEYS[1], KEYS[2
 local load, cursor, count = ARGV[1], ARGV[2], ARGV[3]
 local RECORD = '^(%d+)|([01])|([01])|(%d+)|(%d+)|([^|]*)|([^|]*)|([^|]*)|([^|]*)|(.*)$'
 
-local sale = redis.call('HMGET', saleKey, 'load', 'selling', 'perAccount', 'perIp', 'seq', 'unpaidMax')
+local sale = redis.call('HMGET', saleKey, 'load', 'selling', 'perAccount', 'perIp', 'seq', 'unpaidMax', 'personRule')
 if sale[1] ~= load or sale[2] ~= '0' then return { 'superseded', '0' } end
 local perAccount, perIp, seq = sale[3] ~= '', sale[4] ~= '', tonumber(sale[5] or '0')
 local limitsUnpaid = sale[6] and sale[6] ~= ''
+local personRule = sale[7]
 
--- One person has one limit for all spellings of a mail address: see libs/contracts/src/person.ts.
-local function personOf(accountId)
-  return string.find(accountId, '@', 2, true) and string.lower(accountId) or accountId
-end
+-- include person-key.lua
 
 local function take(settled, accountId, ipHash, items)
   local total = 0
@@ -30,18 +28,18 @@ local function take(settled, accountId, ipHash, items)
       redis.call('HINCRBY', stockKey, itemId, -quantity)
       if settled == '0' then redis.call('HINCRBY', stockKey, itemId .. '|unsettled', quantity) end
       if string.sub(accountId, 1, 5) == '@lane' then redis.call('HINCRBY', stockKey, itemId .. '|moving', quantity) end
-      if row[2] then redis.call('HINCRBY', buyerKey, personOf(accountId) .. '|' .. itemId, quantity) end
+      if row[2] then redis.call('HINCRBY', buyerKey, personKey(personRule, accountId) .. '|' .. itemId, quantity) end
     end
     total = total + quantity
   end
-  if perAccount then redis.call('HINCRBY', buyerKey, personOf(accountId), total) end
+  if perAccount then redis.call('HINCRBY', buyerKey, personKey(personRule, accountId), total) end
   if perIp and ipHash ~= '' then redis.call('HINCRBY', ipKey, ipHash, total) end
 end
 
 -- Only Postgres knows which ended reservations count as unpaid: sync.lua adds them.
 local function countOpen(rid, accountId)
   if string.sub(accountId, 1, 1) ~= '@' and redis.call('HSETNX', buyerKey, '|' .. rid, '1') == 1 then
-    redis.call('HINCRBY', buyerKey, personOf(accountId) .. '|#unpaid', 1)
+    redis.call('HINCRBY', buyerKey, personKey(personRule, accountId) .. '|#unpaid', 1)
   end
 end
 

@@ -5,7 +5,10 @@ import { ReplyError, type Redis } from 'ioredis';
 
 const asking = { kind: 'client', attributes: { 'db.system.name': 'redis', 'db.operation.name': 'EVALSHA' } } as const;
 
-/** A Lua script for Redis. Its file is read at the start of the process, from the folder of the source or of the bundle. */
+/**
+ * A Lua script for Redis. Its file is read at the start of the process, from the folder of the source or of the bundle. Scripts cannot
+ * import, so a line `-- include FILE` is replaced by that file.
+ */
 export class RedisScript {
   readonly text: string;
   readonly sha: string;
@@ -15,7 +18,8 @@ export class RedisScript {
     readonly name: string,
     beside: string = import.meta.url,
   ) {
-    this.text = readFileSync(new URL(`./${name}`, beside), 'utf8');
+    const read = (file: string): string => readFileSync(new URL(`./${file}`, beside), 'utf8');
+    this.text = read(name).replaceAll(/^-- include (\S+)$/gm, (_line, file: string) => read(file));
     this.sha = createHash('sha1').update(this.text).digest('hex');
   }
 

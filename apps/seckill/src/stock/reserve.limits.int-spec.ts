@@ -2,6 +2,67 @@ import { describe, expect, it } from '@jest/globals';
 import { LaneFixture } from '../support/lane.fixture.js';
 import { lane, redis } from '../support/test.lane.js';
 
+describe('the limit of a product', () => {
+  /** Items 1 to 3 are the sizes of a shoe, of which size 3 has a lower limit of its own. Item 4 is another product. */
+  const shoe = () => ({
+    productLimits: [{ limit: 2, itemIds: [1, 2, 3].map((size) => lane.item(size)) }],
+    items: [2, 2, 1, 2].map((perAccount, at) => ({ itemId: lane.item(at + 1), allotment: 50, perAccount })),
+  });
+  const ofProduct = (size: number) => ({
+    word: 'limit-reached',
+    scope: 'item',
+    limit: 2,
+    ofProduct: true,
+    itemId: lane.item(size),
+  });
+  const reserved = expect.objectContaining({ word: 'reserved' });
+
+  it('counts all variants together: in one basket, in one batch and in later ones', async () => {
+    await lane.load(shoe());
+    expect(
+      await lane.results(
+        lane.attempt('ada', '1', [
+          [4, 1],
+          [1, 2],
+          [2, 1],
+        ]),
+        lane.attempt('ada', '2', [[3, 2]]),
+        lane.attempt('ada', '3', [
+          [1, 1],
+          [2, 1],
+          [4, 2],
+        ]),
+        lane.attempt('ada', '4', [[3, 1]]),
+        lane.attempt('bob', '1', [[3, 1]]),
+      ),
+    ).toEqual([ofProduct(1), { word: 'limit-reached', scope: 'item', limit: 1 }, reserved, ofProduct(3), reserved]);
+    expect(await lane.results(lane.attempt('ada', '5', [[3, 1]]), lane.attempt('bob', '2'))).toEqual([
+      ofProduct(3),
+      reserved,
+    ]);
+  });
+
+  it('holds after a rebuild, and is free again after a refund or a release', async () => {
+    await lane.load(shoe());
+    const pairs = lane.attempt('ada', '1', [
+      [1, 1],
+      [2, 1],
+    ]);
+    const third = lane.attempt('ada', '2', [[3, 1]]);
+    await lane.decide(pairs);
+    await lane.load(shoe());
+    expect(await lane.results(third)).toEqual([ofProduct(3)]);
+    await lane.drop();
+    await lane.load(shoe(), [lane.row(pairs, 2, 'paid')]);
+    expect(await lane.results(third)).toEqual([ofProduct(3)]);
+    await lane.sync({ ...lane.row(pairs, 2, 'paid'), refunded: [{ itemId: lane.item(2), quantity: 1 }] });
+    const fourth = lane.attempt('ada', '3', [[2, 1]]);
+    expect(await lane.results(third, fourth)).toEqual([reserved, ofProduct(2)]);
+    await lane.sync(lane.row(third, 1, 'closed'));
+    expect(await lane.results(fourth)).toEqual([reserved]);
+  });
+});
+
 describe('limits count reserved and paid units', () => {
   it('per item, per sale and per address', async () => {
     await lane.load({

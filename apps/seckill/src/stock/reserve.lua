@@ -12,7 +12,8 @@
 -- Returns { word, nowMs, epoch, relayId ('' if nothing was reserved), attempt... }
 --   word: selling | forgotten | stale-epoch | not-selling | late (only `selling` is followed by attempts)
 --   attempt: reserved|number|reservedAtMs   replayed|number|reservedAtMs|unconfirmed (0, 1)|ipHash   key-reused   not-open   paused   ended
---            gated   item-not-found|itemId   limit-reached|scope|limit   sold-out|itemId|remaining|mayReturn (0, 1)   overloaded   malformed
+--            gated   item-not-found|itemId   limit-reached|scope|limit (scope `product`: also |itemId)
+--            sold-out|itemId|remaining|mayReturn (0, 1)   overloaded   malformed
 local saleKey, stockKey, resvKey, buyerKey, ipKey, relayKey, admittedKey = KEYS[1], KEYS[2], KEYS[3], KEYS[4], KEYS[5], KEYS[6], KEYS[7]
 local epoch, deadlineAtMs, judgedWithinMs = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3])
 local FIRST, WIDTH, ITEMS_MAX, VECTOR_MAX = 4, 5, 20, 256
@@ -23,10 +24,11 @@ local time = redis.call('TIME')
 local nowMs = tonumber(time[1]) * 1000 + math.floor(tonumber(time[2]) / 1000)
 local nowText = string.format('%.0f', nowMs)
 local sale = redis.call('HMGET', saleKey, 'epoch', 'selling', 'state', 'opensAtMs', 'closesAtMs', 'perAccount', 'perIp', 'seq', 'load',
-  'judgedNumber', 'judgedAtMs', 'behindSinceMs', 'lanes', 'unpaidMax')
+  'judgedNumber', 'judgedAtMs', 'behindSinceMs', 'lanes', 'unpaidMax', 'personRule')
 local laneEpoch, selling, state = sale[1], sale[2], sale[3]
 local opensAtMs, closesAtMs = tonumber(sale[4]), tonumber(sale[5])
 local perAccount, perIp, unpaidMax = tonumber(sale[6] or ''), tonumber(sale[7] or ''), tonumber(sale[14] or '')
+local personRule = sale[15]
 -- A lane gives every `lanes`-th number; the other lanes give the numbers in between.
 local number, load, lanes = tonumber(sale[8] or '0'), sale[9], tonumber(sale[13] or '1')
 -- The sluice. Postgres must decide every reservation, so without a limit orders would come later and later. Postgres counts as behind
@@ -48,16 +50,29 @@ local records = redis.call('HMGET', resvKey, unpack(rids))
 -- The values that this vector has read and changed; written at the end.
 local available, unsettled, itemLimit = {}, {}, {}
 local used, usedByIp = {}, {}
+local productOf, products = {}, {}
 local fresh, admitted, parsed = {}, {}, {}
 local moving = {}
 local stockForgotten = false
 
+-- A product with a limit over its variants. `used` has the units of each person that this vector has looked at.
+local function readProduct(first)
+  if not products[first] then
+    local limit, itemIds = string.match(redis.call('HGET', stockKey, first .. '|variants'), '^(%d+)|(.*)$')
+    local suffixes = {}
+    for itemId in string.gmatch(itemIds, '[^,]+') do suffixes[#suffixes + 1] = '|' .. itemId end
+    products[first] = { limit = tonumber(limit), suffixes = suffixes, used = {}, refusal = 'limit-reached|product|' .. limit .. '|' }
+  end
+  return products[first]
+end
+
 local function readStock(itemId)
   if available[itemId] ~= nil then return end
-  local row = redis.call('HMGET', stockKey, itemId, itemId .. '|unsettled', itemId .. '|limit')
+  local row = redis.call('HMGET', stockKey, itemId, itemId .. '|unsettled', itemId .. '|limit', itemId .. '|product')
   available[itemId] = row[1] and tonumber(row[1]) or false
   unsettled[itemId] = tonumber(row[2] or '0')
   itemLimit[itemId] = tonumber(row[3] or '')
+  if row[4] then productOf[itemId] = readProduct(row[4]) end
   if not row[1] and redis.call('EXISTS', stockKey) == 0 then stockForgotten = true end
 end
 
@@ -66,7 +81,21 @@ local function readUnits(cache, key, field)
   return cache[field]
 end
 
+-- A product has no counter of its own: each of its variants has a limit, so a person's units are counted for each.
+local function readProductUnits(product, person)
+  if not product.used[person] then
+    local fields, total = {}, 0
+    for i, suffix in ipairs(product.suffixes) do fields[i] = person .. suffix end
+    for _, units in ipairs(redis.call('HMGET', buyerKey, unpack(fields))) do
+      if units then total = total + tonumber(units) end
+    end
+    product.used[person] = total
+  end
+  return product.used[person]
+end
+
 -- Returns a list of { itemId, quantity }, or false if malformed: a quantity like -5, 1e3 or nan must never reach the arithmetic.
+-- `ofProduct` has the units of each product with a limit.
 local function parse(items, quantities)
   local list, seen, total, length = {}, {}, 0, 0
   for pair in string.gmatch(items .. ',', '([^,]*),') do
@@ -77,6 +106,11 @@ local function parse(items, quantities)
     length, total = length + 1, total + quantity
     list[length] = { itemId, quantity }
     readStock(itemId)
+    local product = productOf[itemId]
+    if product then
+      list.ofProduct = list.ofProduct or {}
+      list.ofProduct[product] = (list.ofProduct[product] or 0) + quantity
+    end
     if not available[itemId] and not list.missing then list.missing = itemId end
   end
   if length == 0 or length > ITEMS_MAX then return false end
@@ -130,10 +164,7 @@ local function replay(rid, record, accountId, items)
   return 'replayed|' .. recNumber .. '|' .. reservedAtMs .. '|' .. (unconfirmed and '1' or '0') .. '|' .. recIp
 end
 
--- One person has one limit for all spellings of a mail address: see libs/contracts/src/person.ts.
-local function personOf(accountId)
-  return string.find(accountId, '@', 2, true) and string.lower(accountId) or accountId
-end
+-- include person-key.lua
 
 -- A buyer with a late payment has paid. A sales partner needs one reservation for each voucher of an order.
 local function hasTooManyUnpaid(person, gate)
@@ -144,7 +175,8 @@ end
 local function limitRefusal(list, total, person, ipHash, gate)
   if perAccount and readUnits(used, buyerKey, person) + total > perAccount then return 'limit-reached|sale|' .. sale[6] end
   for _, item in ipairs(list) do
-    local limit = itemLimit[item[1]]
+    local limit, product = itemLimit[item[1]], productOf[item[1]]
+    if product and readProductUnits(product, person) + list.ofProduct[product] > product.limit then return product.refusal .. item[1] end
     if limit and readUnits(used, buyerKey, person .. '|' .. item[1]) + item[2] > limit then return 'limit-reached|item|' .. limit end
   end
   if unpaidMax and hasTooManyUnpaid(person, gate) then return 'limit-reached|unpaid|' .. sale[14] end
@@ -173,7 +205,7 @@ local function decide(rid, record, accountId, ipHash, gate, items)
   if not list then return 'malformed' end
   if list.missing then return 'item-not-found|' .. list.missing end
   if rateLimited then return 'gated' end
-  local total, person = list.total, personOf(accountId)
+  local total, person = list.total, personKey(personRule, accountId)
   refusal = (not byOperator and limitRefusal(list, total, person, ipHash, gate)) or stockRefusal(list)
   if refusal then return refusal end
   if overloaded and gate == 'clear' then return 'overloaded' end
@@ -183,6 +215,8 @@ local function decide(rid, record, accountId, ipHash, gate, items)
     unsettled[itemId] = unsettled[itemId] + quantity
     if transfer then moving[itemId] = (moving[itemId] or 0) + quantity end
     if itemLimit[itemId] then used[person .. '|' .. itemId] = readUnits(used, buyerKey, person .. '|' .. itemId) + quantity end
+    local product = productOf[itemId]
+    if product then product.used[person] = readProductUnits(product, person) + quantity end
   end
   if perAccount then used[person] = readUnits(used, buyerKey, person) + total end
   if unpaidMax and gate == 'readmitted' then

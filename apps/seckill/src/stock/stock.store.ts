@@ -190,7 +190,7 @@ export class StockStore {
    * @throws InfrastructureError
    */
   renameBuyer(keys: LaneKeys, rids: readonly string[], name: string): Promise<'renamed' | 'no-lane'> {
-    return scripts.renameBuyer.run(this.redis, [keys.resv, keys.buyer, keys.admitted], [name, ...rids]);
+    return scripts.renameBuyer.run(this.redis, [keys.resv, keys.buyer, keys.admitted, keys.sale], [name, ...rids]);
   }
 
   /** Writes the state and the times of the sale, if the version is newer. @throws InfrastructureError */
@@ -262,6 +262,7 @@ function readResult(details: readonly string[]): AttemptResult {
     case 'item-not-found':
       return { word, itemId: a };
     case 'limit-reached':
+      if (a === 'product') return { word, scope: 'item', limit: Number(b), itemId: c, ofProduct: true };
       if (a === 'unpaid') return { word, scope: 'sale', limit: Number(b), unpaid: true };
       return { word, scope: a as 'item' | 'sale' | 'ip', limit: Number(b) };
     case 'sold-out':

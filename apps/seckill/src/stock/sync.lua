@@ -18,10 +18,11 @@ local rowsFrom = 2 + tonumber(ARGV[1]) * 3
 local WIDTH = 11
 local RECORD = '^%d+|([01])|([01])|(%d+)|(%d+)|[^|]*|([^|]*)|([^|]*)|([^|]*)|(.*)$'
 
-local sale = redis.call('HMGET', saleKey, 'epoch', 'selling', 'perAccount', 'perIp', 'seq', 'load', 'judgedNumber', 'unpaidMax')
+local sale = redis.call('HMGET', saleKey, 'epoch', 'selling', 'perAccount', 'perIp', 'seq', 'load', 'judgedNumber', 'unpaidMax', 'personRule')
 if not sale[1] then return { 'no-lane', 0, 0, 0, 0 } end
 local selling, perAccount, perIp = sale[2] == '1', sale[3] and sale[3] ~= '', sale[4] and sale[4] ~= ''
 local limitsUnpaid = sale[8] and sale[8] ~= ''
+local personRule = sale[9]
 local seq, load = tonumber(sale[5] or '0'), sale[6]
 -- A wish may get added units before Redis has given any number. Its order has number 1, and comes with the larger allotment.
 -- All orders of a raffle have this number too; its limit per account is 0.
@@ -35,10 +36,7 @@ local judgedNumber, judgedAtMs = tonumber(sale[7] or '0'), nil
 local applied, adopted, behind, restocked = 0, 0, 0, 0
 local stockChanged = false
 
--- One person has one limit for all spellings of a mail address: see libs/contracts/src/person.ts.
-local function personOf(accountId)
-  return string.find(accountId, '@', 2, true) and string.lower(accountId) or accountId
-end
+-- include person-key.lua
 
 -- Changes the counters by the units of one reservation: sign 1 takes them, -1 returns them.
 local function move(sign, settled, accountId, ipHash, items)
@@ -51,11 +49,11 @@ local function move(sign, settled, accountId, ipHash, items)
       redis.call('HINCRBY', stockKey, itemId, -quantity)
       if settled == '0' then redis.call('HINCRBY', stockKey, itemId .. '|unsettled', quantity) end
       if string.sub(accountId, 1, 5) == '@lane' then redis.call('HINCRBY', stockKey, itemId .. '|moving', quantity) end
-      if row[2] and row[2] ~= '' then redis.call('HINCRBY', buyerKey, personOf(accountId) .. '|' .. itemId, quantity) end
+      if row[2] and row[2] ~= '' then redis.call('HINCRBY', buyerKey, personKey(personRule, accountId) .. '|' .. itemId, quantity) end
     end
     total = total + quantity
   end
-  if perAccount then redis.call('HINCRBY', buyerKey, personOf(accountId), total) end
+  if perAccount then redis.call('HINCRBY', buyerKey, personKey(personRule, accountId), total) end
   if perIp and ipHash ~= '' then redis.call('HINCRBY', ipKey, ipHash, total) end
 end
 
@@ -65,7 +63,7 @@ local function countUnpaid(rid, accountId, counts)
   local mark = redis.call('HGET', buyerKey, '|' .. rid)
   if mark == '0' or (mark == '1' and counts) then return end
   redis.call('HSET', buyerKey, '|' .. rid, counts and '1' or '0')
-  if counts or mark then redis.call('HINCRBY', buyerKey, personOf(accountId) .. '|#unpaid', counts and 1 or -1) end
+  if counts or mark then redis.call('HINCRBY', buyerKey, personKey(personRule, accountId) .. '|#unpaid', counts and 1 or -1) end
 end
 
 local function unitsIn(items)
@@ -79,9 +77,9 @@ local function countForLimits(sign, accountId, ipHash, items)
   if items == '' then return end
   for itemId, digits in string.gmatch(items, '([^,:]+):(%d+)') do
     local limit = redis.call('HGET', stockKey, itemId .. '|limit')
-    if limit and limit ~= '' then redis.call('HINCRBY', buyerKey, personOf(accountId) .. '|' .. itemId, sign * tonumber(digits)) end
+    if limit and limit ~= '' then redis.call('HINCRBY', buyerKey, personKey(personRule, accountId) .. '|' .. itemId, sign * tonumber(digits)) end
   end
-  if perAccount then redis.call('HINCRBY', buyerKey, personOf(accountId), sign * unitsIn(items)) end
+  if perAccount then redis.call('HINCRBY', buyerKey, personKey(personRule, accountId), sign * unitsIn(items)) end
   if perIp and ipHash ~= '' then redis.call('HINCRBY', ipKey, ipHash, sign * unitsIn(items)) end
 end
 

@@ -37,6 +37,7 @@ export const laneLoad = (saleId: string, change: Partial<LaneLoad> = {}): LaneLo
   closesAtMs: Date.now() + hourMs,
   perAccount: null,
   perIp: null,
+  personRule: 'mailbox',
   items: [
     { itemId: `${saleId}-1`, allotment: 5, perAccount: null },
     { itemId: `${saleId}-2`, allotment: 3, perAccount: null },

@@ -1,6 +1,21 @@
 import { buyerTextsOf } from '@floodgate/pages';
 
 export const useCardTexts = buyerTextsOf('orderCard', {
-  en: { total: 'Total', refunded: (count: number) => `${count} refunded` },
-  'zh-CN': { total: '合计', refunded: (count) => `已退款 ${count} 件` },
+  en: {
+    total: 'Total',
+    refunded: (count: number) => `${count} refunded`,
+    yourOrder: 'Your order',
+    logInToSeeOne: 'Log in with the account that placed this order.',
+    otherAccount:
+      'This account has no such order. If you ordered with another account or email address, log out and use that one.',
+    allOrders: 'All my orders',
+  },
+  'zh-CN': {
+    total: '合计',
+    refunded: (count) => `已退款 ${count} 件`,
+    yourOrder: '您的订单',
+    logInToSeeOne: '请使用下单时的账号登录。',
+    otherAccount: '当前账号下没有这笔订单。如果您是用其他账号或邮箱下单的，请退出后用该账号登录。',
+    allOrders: '我的全部订单',
+  },
 });

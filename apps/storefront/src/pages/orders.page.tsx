@@ -1,16 +1,19 @@
-import { listMyOrders, refusalText, type Client, type Order, type Refusal } from '@floodgate/client';
-import { LoginForm, type LoginStore } from '@floodgate/pages';
+import { getOrder, listMyOrders, refusalText, type Client, type Order, type Refusal } from '@floodgate/client';
+import { LoginForm, useLater, type LoginStore } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useCallback, useEffect, useState, type Dispatch, type StateUpdater } from 'preact/hooks';
 import { whileVisible } from '../look/while-visible.js';
 import { lookAtOrdersMs } from '../sale/use-order-facts.js';
 import { useWords } from '../texts/words.js';
+import { useCardTexts } from './order-card-texts.js';
 import { OrderCard } from './order-card.js';
 import { shopOf, useListedShop, useSalesOf, type SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
 import type { Shop } from './shop-frame.js';
 
 interface Props {
+  /** The page shows only this order. */
+  orderId: string | undefined;
   logins: LoginStore;
   isLoggedIn: boolean;
   /** The storefront lists only the sales of this merchant. */
@@ -19,46 +22,73 @@ interface Props {
   onShop: (shop: Shop) => void;
 }
 
-/** The buyer's orders in all sales, newest first. */
-export function OrdersPage({ logins, isLoggedIn, merchantId, onShop }: Props): JSX.Element {
+/** The buyer's orders in all sales, newest first, or the one to which a mail links. */
+export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: Props): JSX.Element {
   const { t } = useWords();
+  const { yourOrder, logInToSeeOne, allOrders } = useCardTexts();
   const [sales, setSales] = useState<SaleDescription[] | null>(null);
   const listed = useListedShop(logins.client, merchantId, !isLoggedIn || sales?.length === 0);
   const shop = shopOf(sales ?? []) ?? listed;
+  // It stands below the orders, so it is loaded after them.
+  const logout = useLater(isLoggedIn && sales !== null, () => import('./log-out-everywhere.js'));
   useEffect(() => void (shop && onShop(shop)), [shop]);
   return (
     <>
-      <h1>{t.myOrders}</h1>
+      <h1>{orderId ? yourOrder : t.myOrders}</h1>
       {isLoggedIn ? (
-        <Orders key={logins.current?.name} client={logins.client} onSales={setSales} />
+        <Orders
+          key={`${logins.current?.name} ${orderId}`}
+          client={logins.client}
+          orderId={orderId}
+          onSales={setSales}
+        />
       ) : (
-        <LoginForm logins={logins} reason={t.logInToSee} />
+        <LoginForm logins={logins} reason={orderId ? logInToSeeOne : t.logInToSee} />
       )}
+      {isLoggedIn && orderId && (
+        <p class="more">
+          <a href={linkTo.orders}>{allOrders}</a>
+        </p>
+      )}
+      {isLoggedIn && logout && <logout.LogOutEverywhere logins={logins} />}
     </>
   );
 }
 
-function Orders({ client, onSales }: { client: Client; onSales: (sales: SaleDescription[]) => void }): JSX.Element {
+interface OrdersProps {
+  client: Client;
+  orderId: string | undefined;
+  onSales: (sales: SaleDescription[]) => void;
+}
+
+function Orders({ client, orderId, onSales }: OrdersProps): JSX.Element {
   const { t, language } = useWords();
+  const { otherAccount } = useCardTexts();
   const [orders, setOrders] = useState<Order[] | null>(null);
   const [cursor, setCursor] = useState<string | null>(null);
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const load = useCallback(
     async (from: string | null): Promise<void> => {
-      const answer = await listMyOrders(client, from);
+      const answer = await loadOrders(client, orderId, from);
       setRefusal(answer.ok ? null : answer);
       if (!answer.ok) return;
       setOrders((known) => [...(from === null ? [] : (known ?? [])), ...answer.value.items]);
       setCursor(answer.value.nextCursor);
     },
-    [client],
+    [client, orderId],
   );
   useEffect(() => void load(null), [load]);
-  const renewAll = useCallback(() => void renew(client, setOrders), [client]);
+  const renewAll = useCallback(() => void renew(client, orderId, setOrders), [client, orderId]);
   useEffect(() => whileVisible(renewAll, lookAtOrdersMs), [renewAll]);
   const sales = useSalesOf(client, orders);
   const isEmpty = orders?.length === 0;
   useEffect(() => void ((isEmpty || sales.size > 0) && onSales([...sales.values()])), [sales, isEmpty]);
+  if (orderId && refusal?.code === 'NOT_FOUND')
+    return (
+      <p class="notice" role="alert">
+        {otherAccount}
+      </p>
+    );
   return (
     <>
       {refusal && (
@@ -97,9 +127,24 @@ function Orders({ client, onSales }: { client: Client; onSales: (sales: SaleDesc
   );
 }
 
+/** One page of the buyer's orders, or a page with the one that is named. */
+async function loadOrders(
+  client: Client,
+  orderId: string | undefined,
+  cursor: string | null,
+): ReturnType<typeof listMyOrders> {
+  if (!orderId) return listMyOrders(client, cursor);
+  const response = await getOrder(client, orderId);
+  return response.ok ? { ...response, value: { items: [response.value], nextCursor: null } } : response;
+}
+
 /** Loads the newest orders again. The older ones stay as they are. */
-async function renew(client: Client, setOrders: Dispatch<StateUpdater<Order[] | null>>): Promise<void> {
-  const answer = await listMyOrders(client);
+async function renew(
+  client: Client,
+  orderId: string | undefined,
+  setOrders: Dispatch<StateUpdater<Order[] | null>>,
+): Promise<void> {
+  const answer = await loadOrders(client, orderId, null);
   if (!answer.ok) return;
   const { items } = answer.value;
   const isNew = new Set(items.map(({ id }) => id));

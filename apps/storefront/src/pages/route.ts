@@ -6,7 +6,7 @@ export type Route =
   | { page: 'sales' }
   | { page: 'sale'; saleId: string }
   | { page: 'activity'; activityId: string }
-  | { page: 'orders' };
+  | { page: 'orders'; orderId: string | undefined };
 
 /** Only the gateway also serves the storefront at `/sale/ID`. */
 const hasPaths = homePath() !== undefined;
@@ -30,7 +30,9 @@ function routeOf({ hash, pathname }: Location | HTMLAnchorElement): Route {
   const place = hash.startsWith('#/') || !hasPaths ? hash.slice(1) : pathname;
   const [, page, id] = /^\/(sale|activity)\/([\w.~-]{1,64})$/.exec(place) ?? [];
   if (id !== undefined) return page === 'sale' ? { page, saleId: id } : { page: 'activity', activityId: id };
-  return { page: place === '/orders' ? 'orders' : 'sales' };
+  // Mails link to one order. Their servers may add parameters.
+  const [isOrders, orderId] = /^\/orders(?:\?id=([\w.~-]+).*)?$/.exec(place) ?? [];
+  return isOrders ? { page: 'orders', orderId } : { page: 'sales' };
 }
 
 /** Also turns `/#/sale/ID` into `/sale/ID`, because buyers share what the address bar shows. */

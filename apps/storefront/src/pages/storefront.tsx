@@ -1,5 +1,5 @@
 import { LanguageContext, useLater, type LoginStore } from '@floodgate/pages';
-import { h, type JSX } from 'preact';
+import { h, type JSX, type RefObject } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { useMailLanguage } from '../login/mail-language.js';
 import { showColours } from '../look/shop-colours.js';
@@ -29,15 +29,25 @@ export function Storefront({ logins, merchantId }: StorefrontProps): JSX.Element
   );
 }
 
+/** After a click on a link, the focus moves to the new page, for keyboards and screen readers. */
+function useFocusOfNewPage(place: string, texts: object): RefObject<HTMLElement | null> {
+  const main = useRef<HTMLElement>(null);
+  const firstPlace = useRef(place);
+  useEffect(() => {
+    if (place !== firstPlace.current) main.current?.focus();
+    firstPlace.current = '';
+  }, [place, texts]);
+  return main;
+}
+
 function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const { t, language } = useWords();
   const route = useRoute();
   const account = useAccount(logins, noChange, null);
   useMailLanguage(logins.client, account);
   const login = logins.current;
-  const main = useRef<HTMLElement>(null);
   const place = JSON.stringify(route);
-  const firstPlace = useRef(place);
+  const main = useFocusOfNewPage(place, t);
   const [shop, setShop] = useState<Shop>();
   const [activity, setActivity] = useState<ShownActivity | null>(null);
   const sessions = useLater(route.page === 'activity' || activity !== null, () => import('./sessions.js'));
@@ -48,11 +58,6 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   useEffect(() => {
     document.title = title;
   }, [place, route.page === 'sale' ? t : title]);
-  useEffect(() => {
-    // After a click on a link, the focus moves to the new page, for keyboards and screen readers.
-    if (place !== firstPlace.current) main.current?.focus();
-    firstPlace.current = '';
-  }, [place, t]);
   const showSale = ({ detail }: CustomEvent<SaleSteps['shown']>): void => {
     const { activityId: id, activityTitle = '' } = detail;
     setActivity(id !== undefined && route.page === 'sale' ? { id, title: activityTitle, saleId: route.saleId } : null);
@@ -88,7 +93,13 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
         {route.page === 'sale' &&
           h('floodgate-sale', { sale: route.saleId, lang: language, 'onfloodgate-shown': showSale })}
         {route.page === 'orders' && orders && (
-          <orders.OrdersPage logins={logins} isLoggedIn={login !== null} merchantId={merchantId} onShop={setShop} />
+          <orders.OrdersPage
+            orderId={route.orderId}
+            logins={logins}
+            isLoggedIn={login !== null}
+            merchantId={merchantId}
+            onShop={setShop}
+          />
         )}
       </main>
       <Footer shop={shop} />

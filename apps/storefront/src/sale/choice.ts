@@ -1,4 +1,4 @@
-import type { Reservation, ReservationItem, Sale, SaleView } from '@floodgate/client';
+import type { Reservation, ReservationItem, Sale, SaleItem, SaleView } from '@floodgate/client';
 
 /** The items that a buyer has selected in a sale. They are reserved together. */
 export interface Choice {
@@ -24,17 +24,32 @@ export function laterIn({ phase, canReserve, place }: SaleView): Later {
 /** The most items of one order. */
 const itemsMax = 20;
 
-/** Removes the oldest items until the sale's limit allows the rest. So with one unit per customer, another size replaces the first. */
+/**
+ * Removes the oldest items until the limits of the sale and of the newest item's product allow the rest. So with one unit per customer,
+ * another size replaces the first.
+ */
 export function withinLimit(
   items: readonly ReservationItem[],
-  { limits }: Pick<Sale, 'limits'>,
+  sale: Sale,
   reservations: readonly Reservation[],
 ): readonly ReservationItem[] {
   const held = reservations.filter(({ state }) => state !== 'RELEASED').flatMap((one) => one.items);
   const kept = items.slice(-itemsMax);
-  while (kept.length > 1 && unitsOf([...held, ...kept]) > (limits.perAccount ?? Infinity)) kept.shift();
+  const keepWithin = (limit: number, counts: (item: ReservationItem) => boolean): void => {
+    while (kept.filter(counts).length > 1 && unitsOf([...held, ...kept].filter(counts)) > limit)
+      kept.splice(kept.findIndex(counts), 1);
+  };
+  const newest = sale.items.find(({ id }) => id === kept.at(-1)?.itemId);
+  if (newest?.productLimit) keepWithin(newest.productLimit, ofSameProduct(newest, sale));
+  keepWithin(sale.limits.perAccount ?? Infinity, () => true);
   return kept;
 }
+
+/** A filter for the units of this item and of the other variants of its product. */
+export const ofSameProduct =
+  ({ id, product }: SaleItem, { items }: Sale) =>
+  ({ itemId }: ReservationItem): boolean =>
+    itemId === id || (!!product && items.find((item) => item.id === itemId)?.product === product);
 
 export const unitsOf = (items: readonly ReservationItem[]): number =>
   items.reduce((sum, { quantity }) => sum + quantity, 0);

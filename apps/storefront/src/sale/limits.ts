@@ -1,4 +1,5 @@
 import type { Reservation, Sale, SaleItem } from '@floodgate/client';
+import { ofSameProduct, unitsOf } from './choice.js';
 
 /** An order has at most so many units of an item; more choices would make the list too long to use. */
 const quantityMax = 10;
@@ -10,15 +11,19 @@ export interface Allowance {
   reached: number | null;
 }
 
-/** What the limits of the sale and of the item leave for a buyer who holds these reservations. */
+/** What the limits of the sale, the product and the item leave for a buyer who holds these reservations. */
 export function allowanceOf(item: SaleItem, sale: Sale, reservations: readonly Reservation[]): Allowance {
   const held = reservations.filter(({ state }) => state !== 'RELEASED').flatMap(({ items }) => items);
-  const unitsOf = (items: typeof held): number => items.reduce((sum, { quantity }) => sum + quantity, 0);
   const limits = [
     { limit: sale.limits.perAccount ?? Infinity, held: unitsOf(held) },
+    { limit: item.productLimit ?? Infinity, held: unitsOf(held.filter(ofSameProduct(item, sale))) },
     { limit: item.perAccount ?? Infinity, held: unitsOf(held.filter(({ itemId }) => itemId === item.id)) },
   ];
   const reached = limits.find((one) => one.held >= one.limit)?.limit ?? null;
   const left = Math.min(quantityMax, item.quota || 1, ...limits.map((one) => one.limit - one.held));
   return { left: Math.max(0, left), reached };
 }
+
+/** The most units of this item's product that one buyer may have. The limit of a single variant is not the product's. */
+export const productLimitOf = ({ product, productLimit = Infinity, perAccount }: SaleItem): number =>
+  Math.min(productLimit, (!product && perAccount) || Infinity);

@@ -1,5 +1,5 @@
 import { buyerLanguage, type BuyerLanguage } from '@floodgate/client';
-import { LanguageContext } from '@floodgate/pages';
+import { LanguageContext, SaleContext } from '@floodgate/pages';
 import { render } from 'preact';
 import { loginStoreOf, ShopLogin, tokensFrom, type Logins, type TokenSource } from '../login/logins.js';
 import { showColours } from '../look/shop-colours.js';
@@ -54,13 +54,15 @@ class FloodgateSale extends HTMLElement {
     render(
       <LanguageContext.Provider value={language}>
         <div lang={language}>
-          <SalePanel
-            key={saleId}
-            saleId={saleId}
-            logins={this.logins}
-            tell={this.tell}
-            isPaidInShop={this.getAttribute('checkout') === 'shop'}
-          />
+          <SaleContext.Provider value={saleId}>
+            <SalePanel
+              key={saleId}
+              saleId={saleId}
+              logins={this.logins}
+              tell={this.tell}
+              isPaidInShop={this.getAttribute('checkout') === 'shop'}
+            />
+          </SaleContext.Provider>
         </div>
       </LanguageContext.Provider>,
       this.shadowRoot,

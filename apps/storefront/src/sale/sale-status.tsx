@@ -1,6 +1,7 @@
 import { nextUnitsAt, type Sale, type ServerClock, type SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Countdown } from '../look/countdown.js';
+import { productLimitOf } from './limits.js';
 import { Picture } from '../look/picture.js';
 import { useShipping } from '../shipping/use-shipping.js';
 import { isOneProduct, nameOf } from './product/products.js';
@@ -23,17 +24,18 @@ export function SaleStatus({ sale, view, clock, pictureBase, hasPlace, isBrief }
   const { phase } = view;
   const shipping = useShipping(sale.shipping);
   if (phase === 'loading') return <></>;
-  const { perAccount } = sale.limits;
   const more = phase === 'sold-out' ? nextUnitsAt(sale) : null;
   // A product page has the pictures and the description itself, and often the same title.
   const isPage = isOneProduct(sale.items);
+  const ofProduct = isPage && sale.mode === 'race' && sale.items[0] ? productLimitOf(sale.items[0]) : Infinity;
+  const limit = Math.min(sale.limits.perAccount ?? Infinity, ofProduct);
   const isRepeated = isPage && sale.items[0] && nameOf(sale.items[0]) === sale.title;
   const picture = !isPage && sale.imageUrls?.[0];
   const terms =
     phase === 'ended'
       ? [Date.parse(sale.closesAt) <= clock.now() && t.endedAt(time(sale.closesAt))]
       : [
-          perAccount && t.perAccount(perAccount),
+          limit < Infinity && t.perAccount(limit),
           sale.oneSessionPerBuyer && t.oneSession,
           sale.payment !== 'at-pickup' && t.payWithin(duration(sale.paymentWindowSeconds)),
         ];

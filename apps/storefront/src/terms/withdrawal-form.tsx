@@ -23,11 +23,12 @@ interface Props {
 export const titleIn = ({ items }: Order, itemId: string): string =>
   items.find((item) => item.itemId === itemId)?.title ?? itemId;
 
-/** The second step of a withdrawal: the buyer sees who withdraws from what, and confirms it. All units are chosen at first. */
+/** The second step of a withdrawal: the buyer sees who withdraws from what, and where its confirmation goes. All units are chosen at first. */
 export function WithdrawalForm({ order, client, withdrawable, onSent, onKeep }: Props): JSX.Element {
   const t = useWithdrawalTexts();
   const { language } = useWords();
-  const account = useAccountId(client);
+  const account = useLoaded(client, '/v1/me')?.accountId;
+  const messages = useLoaded(client, '/v1/me/messages');
   const [chosen, setChosen] = useState<Record<string, number>>({});
   const [reason, setReason] = useState('');
   const [isSending, setSending] = useState(false);
@@ -70,6 +71,7 @@ export function WithdrawalForm({ order, client, withdrawable, onSent, onKeep }: 
         <span>{t.reason}</span>
         <input maxLength={500} value={reason} onInput={({ currentTarget }) => setReason(currentTarget.value)} />
       </label>
+      {messages && <p class="receipt-to">{messages.byMail ? t.byMail(messages.mailAddress ?? null) : t.noMail}</p>}
       <small>{t.hint}</small>
       {fault && (
         <p class="fault" role="alert">
@@ -108,10 +110,16 @@ const Units = ({ title, max, units, onChange }: UnitsProps): JSX.Element => (
   </label>
 );
 
-function useAccountId(client: Client): string | null {
-  const [accountId, setAccountId] = useState<string | null>(null);
+interface Loaded {
+  '/v1/me': Schemas['Me'];
+  '/v1/me/messages': Schemas['MessageSettings'];
+}
+
+/** Null until the gateway has responded. A withdrawal never waits for it. */
+function useLoaded<Path extends keyof Loaded>(client: Client, path: Path): Loaded[Path] | null {
+  const [value, setValue] = useState<Loaded[Path] | null>(null);
   useEffect(() => {
-    void client.request<Schemas['Me']>('/v1/me').then((answer) => answer.ok && setAccountId(answer.value.accountId));
-  }, [client]);
-  return accountId;
+    void client.request<Loaded[Path]>(path).then((response) => response.ok && setValue(response.value));
+  }, [client, path]);
+  return value;
 }

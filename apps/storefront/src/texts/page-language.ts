@@ -22,6 +22,8 @@ export function chooseLanguage(language: string): Promise<void> {
   return show();
 }
 
+export const shownLanguage = (): BuyerLanguage => shown;
+
 /** The language of the page, for its root component. */
 export function usePageLanguage(): BuyerLanguage {
   [, onShown] = useState(shown);

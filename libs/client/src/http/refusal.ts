@@ -18,9 +18,13 @@ interface Members {
   CHALLENGE_FAILED: Partial<Pick<Schemas['LoginPuzzleProblem'], 'puzzle'>>;
   INVALID_TRANSITION: Pick<Schemas['InvalidTransitionProblem'], 'state'>;
   SOLD_OUT: Pick<Schemas['SoldOutProblem'], 'itemId' | 'remaining' | 'mayReturn' | 'nextUnitsAt'>;
-  LIMIT_REACHED: Pick<Schemas['LimitReachedProblem'], 'limit' | 'scope' | 'otherSession' | 'unpaidReservations'>;
+  LIMIT_REACHED: Pick<
+    Schemas['LimitReachedProblem'],
+    'limit' | 'scope' | 'otherSession' | 'unpaidReservations' | 'productLimit' | 'itemId'
+  >;
   SALE_NOT_OPEN: Pick<Schemas['SaleNotOpenProblem'], 'opensAt'>;
-  RATE_LIMITED: Pick<Schemas['RateLimitedProblem'], 'scope' | 'number' | 'counter'>;
+  RATE_LIMITED: Pick<Schemas['RateLimitedProblem'], 'scope' | 'number' | 'counter'> &
+    Pick<Schemas['LoginLimitProblem'], 'hasLink'>;
   OUTCOME_UNKNOWN: Pick<Schemas['OutcomeUnknownProblem'], 'reservationId'>;
   /** The page's origin, if the browser hides the gateway's answers from it (CORS). */
   NO_ANSWER: { blockedOrigin?: string };

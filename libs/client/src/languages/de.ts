@@ -45,13 +45,13 @@ export const client = {
     },
     NOT_SOLD_OUT: 'Der Artikel ist wieder verfügbar: Sie können ihn jetzt kaufen.',
     NO_WISHES: 'In dieser Aktion gibt es keine Warteliste. Was wieder frei wird, erscheint auf dieser Seite.',
-    LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations }) =>
+    LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
       unpaidReservations
         ? `Sie haben die Höchstzahl unbezahlter Reservierungen in dieser Aktion erreicht (${limit}). Bitte bezahlen Sie eine offene Reservierung, oder wenden Sie sich an den Shop.`
         : otherSession
           ? 'Sie haben bereits zu einem anderen Termin gekauft. Pro Person ist nur ein Termin möglich.'
           : {
-              item: `Von diesem Artikel gibt es höchstens ${limit} Stück pro Person.`,
+              item: `Von diesem Artikel gibt es höchstens ${limit} Stück pro Person${productLimit ? ', alle Größen und Varianten zusammen' : ''}.`,
               sale: `In dieser Aktion gibt es höchstens ${limit} Stück pro Person.`,
               ip: `Pro Internetanschluss gibt es höchstens ${limit} Stück.`,
             }[scope],
@@ -348,6 +348,12 @@ export const storefront = {
 
 export const zoom = { close: 'Schließen', previous: 'Vorheriges Bild', next: 'Nächstes Bild' };
 
+export const logout = {
+  question: 'Handy verloren oder einen fremden Computer benutzt?',
+  action: 'Überall abmelden',
+  hint: 'Ihre Bestellungen bleiben erhalten. Kann das Gerät Ihre E-Mails lesen, ändern Sie zuerst Ihr E-Mail-Passwort.',
+};
+
 export const unpaid = {
   lastOne:
     'Sie können noch einmal reservieren. Wenn Sie dann stornieren oder nicht rechtzeitig bezahlen, können Sie in dieser Aktion nicht mehr reservieren.',
@@ -390,6 +396,15 @@ export const mailLogin = {
     'Ihr Browser hat die Prüfung gegen Bots nicht bestanden. Versuchen Sie es erneut oder mit einem anderen Browser.',
   offline: 'Keine Verbindung. Prüfen Sie Ihr Netzwerk und versuchen Sie es erneut.',
   unavailable: 'Die Anmeldung ist gerade nicht möglich. Versuchen Sie es gleich noch einmal.',
+  mailIsDown: 'Wir können gerade keine E-Mails senden. Versuchen Sie es in ein paar Minuten noch einmal.',
+  useLink:
+    'Für diese Adresse wurden viele Codes angefordert. Melden Sie sich mit dem Link in unserer neuesten E-Mail an.',
+  logInAs: (email: string) => `Als ${email} anmelden?`,
+  spentLink:
+    'Dieser Link ist abgelaufen oder wurde schon benutzt. Auf der nächsten Seite können Sie einen neuen anfordern.',
+  goOn: 'Weiter',
+  notListed:
+    'Diese Adresse steht nicht auf der Mitarbeiterliste. Prüfen Sie die Schreibweise, oder lassen Sie sie eintragen.',
   byMail: 'Mit E-Mail anmelden',
   otherWay: 'Anders anmelden',
 };
@@ -401,9 +416,27 @@ export const loginMails = {
     'Geben Sie diesen Code auf der Seite ein, auf der Sie ihn angefordert haben. Er gilt einmal und 10 Minuten lang.',
   secret: 'Geben Sie ihn nicht weiter. Wir werden Sie nie danach fragen.',
   notAsked: 'Wenn Sie keinen Code angefordert haben, können Sie diese E-Mail ignorieren.',
+  orLink: 'Oder melden Sie sich mit dem Link unten an. Er gilt einmal und eine Stunde lang.',
+  doNotForward:
+    'Geben Sie diese E-Mail nicht weiter: Mit ihr kann sich jeder in Ihrem Namen anmelden. Wir werden Sie nie danach fragen.',
+  logIn: 'Anmelden',
+  linkHeading: 'Ihr Anmeldelink',
+  linkSubject: (shop: string) => `Ihr Anmeldelink für ${shop}`,
+  linkOnly:
+    'Für Ihre Adresse wurden viele Codes angefordert. Deshalb enthält diese E-Mail nur einen Link. Er gilt einmal und eine Stunde lang.',
+  console: (shop: string) => (shop === '' ? 'die Konsole' : `die Konsole von ${shop}`),
+  forConsole: 'Diese Anmeldung gilt für die Konsole, in der Mitarbeitende und Händler Aktionen verwalten.',
 };
 
-export const orderCard = { total: 'Gesamt', refunded: (count: number) => `${count} erstattet` };
+export const orderCard = {
+  total: 'Gesamt',
+  refunded: (count: number) => `${count} erstattet`,
+  yourOrder: 'Ihre Bestellung',
+  logInToSeeOne: 'Melden Sie sich mit dem Konto an, mit dem Sie bestellt haben.',
+  otherAccount:
+    'Zu diesem Konto gibt es keine solche Bestellung. Haben Sie mit einem anderen Konto oder einer anderen E-Mail-Adresse bestellt? Dann melden Sie sich bitte ab und damit wieder an.',
+  allOrders: 'Alle Bestellungen',
+};
 
 export const receipt = {
   show: 'Beleg ansehen',
@@ -523,7 +556,10 @@ export const buyerWithdrawal = {
   units: 'Diese Artikel widerrufen',
   noUnits: 'Wählen Sie mindestens einen Artikel.',
   reason: 'Grund (optional)',
-  hint: 'Sie erhalten eine Bestätigung per E-Mail. Der Shop kümmert sich um Rücksendung und Erstattung.',
+  byMail: (address: string | null) => `Sie erhalten die Bestätigung per E-Mail${address ? ` an ${address}` : ''}.`,
+  noMail:
+    'Wir können Ihnen keine Bestätigung per E-Mail senden. Sie erscheint hier; bitte speichern oder drucken Sie diese Seite.',
+  hint: 'Der Shop kümmert sich um Rücksendung und Erstattung.',
   keep: 'Bestellung behalten',
   received: 'Widerruf eingegangen',
   yourReason: (reason: string) => `Grund: ${reason}`,
@@ -539,7 +575,7 @@ export const buyerWithdrawalMails = {
   heading: 'Ihr Widerruf ist eingegangen',
   received: (order: string, at: string) =>
     `Sie haben am ${at} den Kauf der folgenden Artikel widerrufen (Bestellung ${order}).`,
-  next: 'Der Shop ist informiert und kümmert sich um Rücksendung und Erstattung. Bitte bewahren Sie diese E-Mail als Bestätigung auf.',
+  next: 'Wir kümmern uns um Rücksendung und Erstattung. Bitte bewahren Sie diese E-Mail als Bestätigung auf.',
   reason: 'Ihr Grund',
 };
 
@@ -645,18 +681,18 @@ export const mails = {
       ],
     }),
     kept: () => ({
-      heading: 'Der Shop hat diese Aktion abgesagt',
+      heading: 'Wir haben diese Aktion abgesagt',
       sentences: [
         'Ihre Bestellung wurde bereits vorher übergeben. Sie behalten, was Sie erhalten haben; Ihre Zahlung wird nicht automatisch erstattet.',
-        'Gilt die Bestellung für eine Veranstaltung, die ausfällt, wenden Sie sich für die Erstattung bitte an den Shop.',
+        'Gilt die Bestellung für eine Veranstaltung, die ausfällt, wenden Sie sich für die Erstattung bitte an uns.',
       ],
     }),
     'address-missing': () => ({
       sentences: ['Vielen Dank für Ihre Bestellung. Bitte geben Sie auf der Bestellseite Ihre Lieferadresse an.'],
     }),
-    shipped: () => ({ sentences: ['Der Shop hat Ihr Paket an den Versanddienstleister übergeben.'] }),
+    shipped: () => ({ sentences: ['Wir haben Ihr Paket an den Versanddienstleister übergeben.'] }),
     delivered: () => ({
-      sentences: ['Ihr Paket wurde zugestellt. Falls Sie es nicht erhalten haben, wenden Sie sich bitte an den Shop.'],
+      sentences: ['Ihr Paket wurde zugestellt. Falls Sie es nicht erhalten haben, melden Sie sich bitte bei uns.'],
     }),
     replaced: ({ replacedBy }: { replacedBy: string | null }) => ({
       heading: 'Ihre Zahlung kam doch noch rechtzeitig',
@@ -694,22 +730,47 @@ export const mails = {
       sentences: [`Sie beginnt am ${opensAt} statt am ${told}.`, 'Ihr Platz in der Warteschlange bleibt erhalten.'],
     }),
     'called-off': ({ told }: { told: string }) => ({
-      heading: 'Der Shop hat diese Aktion abgesagt',
+      heading: 'Wir haben diese Aktion abgesagt',
       sentences: [`Die Aktion am ${told} findet nicht statt. Sie brauchen nichts weiter zu tun.`],
     }),
   },
   goods: (quantity: number, title: string) => `${quantity} × ${title}`,
-  names: {
-    sale: 'Aktion',
-    amount: 'Betrag',
-    order: 'Bestellnummer',
-    to: 'Lieferung an',
-    terms: 'AGB',
+  names: { sale: 'Aktion', order: 'Bestellung', orderedOn: 'Bestellt am' },
+  bill: {
+    ordered: 'Bestellübersicht',
+    refund: 'Das wurde erstattet',
+    subtotal: 'Zwischensumme',
+    total: 'Gesamt',
+    refunded: 'Erstattet',
+    refundedBefore: 'Bereits erstattet',
+    each: (price: string) => `je ${price}`,
+    inclTax: 'Alle Preise inkl. MwSt.',
   },
-  refundedGoods: (goods: string[]) => `Erstattet: ${goods.join(', ')}.`,
-  buttons: { pay: 'Jetzt bezahlen', address: 'Adresse angeben', codes: 'Codes anzeigen', order: 'Bestellung ansehen' },
+  buttons: {
+    pay: 'Jetzt bezahlen',
+    address: 'Adresse angeben',
+    codes: 'Codes anzeigen',
+    order: 'Bestellung ansehen',
+    sale: 'Zur Aktion',
+  },
   noLink: 'Sie finden Ihre Bestellung im Shop unter „Bestellungen“.',
   show: 'Bitte zeigen Sie dies bei der Abholung vor:',
+};
+
+export const shopMails = {
+  address: 'Lieferadresse',
+  seller: 'Verkäufer',
+  taxNumber: (number: string) => `Steuernummer: ${number}`,
+  questions: (address: string) => `Fragen? Antworten Sie einfach auf diese E-Mail, oder schreiben Sie an ${address}.`,
+  links: { imprintUrl: 'Impressum', termsUrl: 'AGB', returnsUrl: 'Widerruf und Rückgabe', privacyUrl: 'Datenschutz' },
+  terms: 'AGB und Widerrufsrecht',
+  agreed: (version: string | null) =>
+    `Für Ihre Bestellung gelten unsere AGB${version ? ` in der Fassung ${version}` : ''}.`,
+  withdraw: 'Dort ist Ihr Widerrufsrecht beschrieben. Eine bezahlte Bestellung können Sie auf ihrer Seite widerrufen.',
+  keep: 'Der vollständige Text steht am Ende dieser E-Mail. Bitte bewahren Sie sie auf.',
+  fullText: 'Vertragsbedingungen',
+  testMark: '[Test]',
+  testNotice: 'Dies ist eine Test-E-Mail mit Beispieldaten. Sie müssen nichts tun.',
 };
 
 export const remind = {
@@ -752,7 +813,7 @@ export const reminderMails = {
   moved: 'Neue Startzeit',
   movedTo: (time: string, told: string) => `Die Aktion beginnt am ${time} statt am ${told}.`,
   calledOff: 'Aktion abgesagt',
-  willNotOpen: (told: string) => `Der Shop hat die Aktion am ${told} abgesagt.`,
+  willNotOpen: (told: string) => `Wir haben die Aktion am ${told} abgesagt.`,
   goToSale: 'Zur Aktion',
   youAsked: 'Sie haben eine Erinnerung an diese Aktion angefordert.',
   stop: 'Abbestellen',

@@ -24,13 +24,13 @@ export const chinese: TextTable = {
         : `${remaining > 0 ? `仅剩 ${remaining} 件。` : '已售罄。'}${mayReturn ? '若有人未按时付款，商品会重新放出。' : ''}`,
     NOT_SOLD_OUT: '现在又有货了，您可以直接购买。',
     NO_WISHES: '本场活动中，退回的商品会直接卖给当时在页面上的用户。',
-    LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations }) =>
+    LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
       unpaidReservations
         ? `您的未付款订单已达本场上限（${limit} 笔）。请先支付待付款订单，或联系商家。`
         : otherSession
           ? '您已在其他场次购买过，每位顾客只能在其中一场购买。'
           : {
-              item: `该商品每人限购 ${limit} 件。`,
+              item: `该商品每人限购 ${limit} 件${productLimit ? '（所有规格合计）' : ''}。`,
               sale: `本场活动每人限购 ${limit} 件。`,
               ip: `同一网络最多可购买 ${limit} 件。`,
             }[scope],

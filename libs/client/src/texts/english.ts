@@ -28,13 +28,13 @@ export const english: TextTable = {
         : `${remaining > 0 ? `Only ${remaining} left.` : 'Sold out.'}${mayReturn ? ' If others do not pay in time, units come back.' : ''}`,
     NOT_SOLD_OUT: 'There are units again: you can buy now.',
     NO_WISHES: 'In this sale, units that come back are sold to the people on this page.',
-    LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations }) =>
+    LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
       unpaidReservations
         ? `You have reached this sale's limit of unpaid reservations (${limit}). Pay for an open one, or contact the shop.`
         : otherSession
           ? 'You have bought in another session. Each customer can buy in one of them.'
           : {
-              item: `Each customer can buy at most ${limit} of this item.`,
+              item: `Each customer can buy at most ${limit} of this ${productLimit ? 'product, in any size or style' : 'item'}.`,
               sale: `Each customer can buy at most ${limit} in this sale.`,
               ip: `At most ${limit} can be bought over one internet connection.`,
             }[scope],

@@ -1,3 +1,4 @@
+import { isMailAddress } from '../mail-address.js';
 import type { Recipient, RecipientKind } from '../recipient.js';
 import type { AddressFormat } from './address-format.js';
 import { isLatin } from './address-lines.js';
@@ -63,7 +64,7 @@ const plain = (text: string): string => text.normalize('NFKC').trim();
 
 const checks: Partial<Record<Field, (text: string, format: AddressFormat) => boolean>> = {
   country: isCountry,
-  mail: (text) => /^[^\s@,;<>]+@(?:[\p{L}\p{M}\p{N}-]+\.)+[\p{L}\p{M}\p{N}-]{2,}$/u.test(text),
+  mail: (text) => isMailAddress(text, { allowsRareName: true }),
   // The shortest numbers have five digits. An extension may follow, in any language.
   phone: (text) => /^[+(]*(?:\p{Nd}[ ()/.\p{Pd}]*){5,17}(?:\P{Nd}{1,15}\p{Nd}{1,6}\)?)?$/u.test(text),
   postalCode: (text, { postalPattern = '.*', postalPrefix = '' }) =>

@@ -1,4 +1,5 @@
 // Pages import this part alone, because it needs no schemas.
+export { parseTypedMailAddress } from '../mail-address.js';
 export type { AddressFormat } from './address-format.js';
 export { faultsOf, recipientOf, regionIn, rowsOf, typedOf } from './address-form.js';
 export type { Faults, Field, Region, Row, Typed } from './address-form.js';

@@ -140,6 +140,8 @@ export interface Schemas {
         taxRate?: number;
         quota: number;
         perAccount: number | null;
+        /** @description The limit per person for all variants of the product together. */
+        productLimit?: number;
     };
     SaleStock: {
         id: Schemas["Id"];
@@ -185,6 +187,8 @@ export interface Schemas {
         taxRate?: number;
         quota: number;
         perAccount: number | null;
+        /** @description The limit per person for all variants of the product together. */
+        productLimit?: number;
         /** @description Units that can be reserved now. */
         remaining: number;
         /** @description `remaining` is 0. */
@@ -217,6 +221,8 @@ export interface Schemas {
         kind: "openid-connect" | "name" | "none";
         /** @description True: buyers can also log in with a code in a mail (`requestLoginCode`). */
         mail?: boolean;
+        /** @description True: the addresses of the staff list can log in by mail (`requestStaffLoginCode`). */
+        staffMail?: boolean;
         /** Format: uri */
         issuer?: string;
         clientId?: string;
@@ -225,26 +231,36 @@ export interface Schemas {
     /** @description A code works only together with the `loginId` of its request. Keep it as secret as the code. */
     LoginId: string;
     LoginCodeRequest: {
-        /** @description In ASCII, in any letter case. */
+        /** @description In any letter case. The domain may be international; the part before the `@` must be ASCII. */
         email: string;
         /** @description Of the mail, such as `zh-CN`. Default: `BUYER_LANGUAGE`. */
         language?: string;
         /** @description To send a code again: that of the first answer. Then the earlier codes stay valid, too. */
         loginId?: Schemas["LoginId"];
+        /** @description The link in the mail leads to this sale. Default: to the buyer's orders. */
+        saleId?: Schemas["Id"];
         /** @description For the `puzzle` of a refusal, as in `createEntryToken`. */
         solution?: string;
     };
     PendingLogin: {
         loginId: Schemas["LoginId"];
-        /** @description In small letters. */
+        /** @description In small letters, with its domain in ASCII. */
         email: string;
         expiresAt: Schemas["Timestamp"];
+        /** @description The digits of this code, so that a page can send it at the last one. */
+        codeLength?: number;
     };
     LoginCodeTry: {
         email: string;
         loginId: Schemas["LoginId"];
         /** @description Blanks and dashes are ignored. */
         code: string;
+    };
+    LoginLinkTry: {
+        email: string;
+        secret: string;
+        /** @description If this browser has requested the mail. Then its code ends too, and no longer counts against the mailbox. */
+        loginId?: Schemas["LoginId"];
     };
     MailLogin: {
         token: string;
@@ -256,6 +272,10 @@ export interface Schemas {
         code: "CHALLENGE_FAILED";
         /** @description An ALTCHA (version 2) puzzle. It is valid for this mail address, once, for three minutes. */
         puzzle: unknown;
+    };
+    LoginLimitProblem: Schemas["RateLimitedProblem"] & {
+        /** @description True: the newest login mail in the mailbox has a link that logs in. If there was none, it is being sent. */
+        hasLink?: boolean;
     };
     LoginCodeProblem: Schemas["Problem"] & {
         /** @constant */
@@ -588,6 +608,10 @@ export interface Schemas {
         translation?: string;
         /** @description An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set. */
         timeZone?: string;
+        /** @description True if the caller gets these messages by mail, and absent otherwise. It is ignored in a request. */
+        byMail?: boolean;
+        /** @description Where the mails go. Absent also if a mail server of the operator forwards them. It is ignored in a request. */
+        mailAddress?: string;
     };
     Me: {
         accountId: Schemas["Account"];
@@ -677,7 +701,7 @@ export interface Schemas {
         buyerWithdrawals?: Schemas["BuyerWithdrawal"][];
         /** @description The units from which the buyer can withdraw: those of a paid order with `terms` that are neither refunded nor withdrawn. Absent: none. */
         withdrawable?: Schemas["ReservationItem"][];
-        /** @description The buyer. Only in answers to staff. */
+        /** @description The buyer. Only in answers to staff. `[hidden]` in place of a mail address for keys and roles that may not see recipients. */
         accountId?: string;
         /** @description Absent before the order is packed. */
         parcels?: Schemas["Parcel"][];
@@ -724,6 +748,8 @@ export interface Schemas {
     OrderPage: {
         items: Schemas["Order"][];
         nextCursor: Schemas["NextCursor"];
+        /** @description Only in the list of a sale's orders. */
+        merchantId?: string;
     };
     OrderCancelled: {
         id: Schemas["Id"];
@@ -1010,7 +1036,7 @@ export interface Schemas {
         name: string;
         /** @description The seller on receipts. Absent: `name`. */
         legalName?: string | null;
-        /** @description The lines of the seller's postal address, for receipts. They are public, as the whole profile is. */
+        /** @description The lines of the seller's postal address, for receipts. They are public. */
         address?: string[] | null;
         /** @description For receipts, such as a VAT ID. */
         taxNumber?: string | null;
@@ -1026,6 +1052,10 @@ export interface Schemas {
         termsUrl?: string | null;
         /** @description Your name for the present terms, such as `2026-11`. One line of at most 100 characters. Needs `termsUrl`. */
         termsVersion?: string | null;
+        /** @description Your terms and your instructions on withdrawal, as plain text. The mail that confirms an order has the text that applied when its buyer ordered. Needs `termsUrl`. */
+        termsText?: string | null;
+        /** @description The mail address that gets the replies to your mails. Absent: replies go to the sender address of the platform. */
+        replyTo?: string | null;
         /** @description Codes such as `DE`. The address form offers these countries first, and all others after them. */
         countries?: string[] | null;
     };
@@ -1033,6 +1063,8 @@ export interface Schemas {
     OrderTerms: {
         url: string;
         version?: string;
+        /** @description The SHA-256 of the shop's `termsText` in UTF-8, as hex. Absent if the shop had none. */
+        textId?: string;
     };
     /** @description How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent. */
     Shop: {
@@ -1048,6 +1080,10 @@ export interface Schemas {
         privacyUrl?: string;
         termsUrl?: string;
         termsVersion?: string;
+        /** @description Only from `getShop` and `saveShop`. */
+        termsText?: string;
+        /** @description Only from `getShop` and `saveShop`. */
+        replyTo?: string;
         countries?: string[];
     };
     Picture: {
@@ -1265,12 +1301,14 @@ export interface Schemas {
         quota?: number;
         /** @description Releases the units in parts. The first wave may come at the opening. Each must come at least 10 s after the one before it, and at least 10 s before the closing. If a change moves only the opening, the waves move with it. */
         waves?: Schemas["WaveInput"][] | null;
-        /** @description Absent or null means no limit. */
+        /** @description The limit per person for this item alone. Absent or null means no limit. */
         perAccount?: number | null;
+        /** @description The limit per person for all variants of the product together. All of them need the same value. After the approval, a product with this limit cannot get or lose a variant. */
+        productLimit?: number | null;
         id?: Schemas["SetByPlatform"];
         stockVersion?: Schemas["SetByPlatform"];
     };
-    /** @description In a patch, accounts that are missing are removed and new ones are added. Accounts from uploaded lists, and presale codes, stay until `audience` is null. */
+    /** @description In a patch, accounts that are missing are removed and new ones are added. Accounts from uploaded lists, and presale codes, stay until `audience` is null. A key that may not see recipients can add mail addresses, but removes none. */
     AudienceInput: {
         accounts: Schemas["Account"][];
         /** @description Above 0 in a patch: the audience stays as it is. */
@@ -1278,7 +1316,7 @@ export interface Schemas {
     };
     Audience: {
         accounts: Schemas["Account"][];
-        /** @description In lists of sales: the number of accounts that are not shown. */
+        /** @description The number of accounts that are not shown: all in lists of sales, and mail addresses for keys and roles that may not see recipients. */
         omitted?: number;
     };
     Sale: {
@@ -1376,6 +1414,8 @@ export interface Schemas {
         /** @description When the units are released. Absent: all at the opening. */
         waves?: Schemas["Wave"][];
         perAccount?: number | null;
+        /** @description The limit per person for all variants of the product together. */
+        productLimit?: number;
         /** @description Rises with each change of the quota after the approval. Absent before the first. */
         stockVersion?: number;
     };
@@ -1739,6 +1779,38 @@ export interface Schemas {
         items: Schemas["ApiKey"][];
         nextCursor: Schemas["NextCursor"];
     };
+    /** @enum {string} */
+    ListedRole: "merchant" | "approver" | "operator" | "support" | "auditor";
+    StaffMemberInput: {
+        roles: Schemas["ListedRole"][];
+        /** @description The merchant for whom the person works. Buyers see it. Required with the role `merchant`, and refused without it. */
+        merchantId?: Schemas["Account"] | null;
+    };
+    StaffMember: {
+        /** @description In small letters. Also the account, for example in the audit log. */
+        email: string;
+        roles: Schemas["ListedRole"][];
+        merchantId: string | null;
+        /** @description True: the setting `STAFF_OPERATORS` has the address. */
+        isFixedOperator: boolean;
+        /** @description How many logins are valid now. */
+        logins: number;
+    };
+    StaffPage: {
+        items: Schemas["StaffMember"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    StaffLogin: {
+        /** @description A bearer token. It is random, and has no claims. */
+        token: string;
+        accountId: Schemas["Account"];
+        expiresAt: Schemas["Timestamp"];
+    };
+    StaffLogout: {
+        token: string;
+        /** @description True: also ends all other staff logins of the same address. */
+        everywhere?: boolean;
+    };
     WebhookInput: {
         /** @description An https URL without a user name. */
         url: string;
@@ -1958,7 +2030,7 @@ export interface Schemas {
     DeliveryState: "open" | "packed" | "shipped" | "delivered";
     /** @description Everything about an order, for staff and other systems. An order system can store it as it is. */
     OrderDocument: Schemas["Order"] & {
-        /** @description The buyer. */
+        /** @description The buyer. `[hidden]` in place of a mail address for keys and roles that may not see recipients. */
         accountId: string;
         sale: {
             id: Schemas["Id"];
@@ -2223,7 +2295,7 @@ export interface Schemas {
          */
         state: "open" | "refunded" | "answered";
         items: Schemas["ReservationItem"][];
-        /** @description Null if the buyer gave none, or if the buyer's data was erased. */
+        /** @description Null if the buyer gave none, if the buyer's data was erased, or if the caller may not see recipients. */
         reason: string | null;
         declaredAt: Schemas["Timestamp"];
         answeredAt: Schemas["Timestamp"] | null;
@@ -2238,6 +2310,91 @@ export interface Schemas {
     BuyerWithdrawals: {
         buyerWithdrawals?: Schemas["BuyerWithdrawal"][];
         withdrawable?: Schemas["ReservationItem"][];
+    };
+    /**
+     * @description `paid` is the confirmation of an order. `docs/build/mails.md` lists the kinds by topic.
+     * @enum {string}
+     */
+    MailKind: "login-code" | "login-link" | "reminder" | "reminder-moved" | "reminder-called-off" | "moved" | "called-off" | "raffle-won" | "not-drawn" | "raffle-over" | "raffle-cancelled" | "created" | "to-collect" | "paid" | "address-missing" | "fulfilled" | "collected" | "shipped" | "delivered" | "buyer-withdrew" | "part-refunded" | "refunded" | "closed" | "replaced" | "returned" | "kept";
+    /** @description `en`, `zh-CN`, or a translation such as `de`. Absent: the platform's `BUYER_LANGUAGE`. */
+    MailLanguage: string;
+    /**
+     * @description Why a mail has not left. Later releases may add words.
+     *
+     *     - `recipient-refused`: the address does not exist, or is invalid
+     *     - `no-address`: no address of the buyer is known
+     *     - `mailbox-unavailable`: the mailbox takes no mail at the moment, for example because it is full
+     *     - `rejected`: the mail server has refused this mail
+     *     - `outage`: the mail server takes no mails
+     *     - `ceiling`: the bulk mails of this hour or day are used up
+     *     - `error`: the platform could not write the mail
+     *     - `earlier-mail`: an earlier mail about the order has to leave first
+     *     - `too-late`: the reminder had not left a minute before the opening
+     *     - `stopped`: the buyer has stopped the reminder
+     *     - `no-server`: the platform has no mail server
+     */
+    MailProblem: string;
+    BuyerMail: {
+        /** @description Identifies the mail within its order. Absent in mails about sales. */
+        id?: string;
+        /** @description As in `previewMail`. A pickup or a win has the general kind `created` or `fulfilled`, and a refund `closed`. */
+        kind: string;
+        saleId: Schemas["Id"];
+        /** @description Only in mails about sales. */
+        saleTitle?: string;
+        /** @description Only in mails about orders whose text is stored. */
+        subject?: string;
+        /**
+         * @description `sent`: the mail server has accepted it; it may still bounce, or count as spam. `skipped`: it was no longer true or wanted. `failed`: it is not tried again.
+         * @enum {string}
+         */
+        state: "waiting" | "sent" | "skipped" | "failed";
+        problem?: Schemas["MailProblem"];
+        /** @description The last failure in words, such as the mail server's codes. */
+        error?: string;
+        createdAt?: Schemas["Timestamp"];
+        sentAt?: Schemas["Timestamp"];
+        /** @description How often staff have had it sent again. */
+        timesSentAgain?: number;
+        canSendAgain: boolean;
+    };
+    BuyerMails: {
+        items: Schemas["BuyerMail"][];
+        /** @description False: the messages to this buyer are only logged, and not listed. */
+        byMail: boolean;
+        /** @description Where the buyer's next mail goes. Absent if no address is known. `[hidden]` for keys and roles that may not see recipients. */
+        address?: string;
+        serverDownSince?: Schemas["Timestamp"];
+    };
+    MailRepetition: {
+        /** @description The `id` in `listOrderMails`, such as `paid`. */
+        mailId: string;
+    };
+    MailPreview: {
+        from: {
+            name: string;
+            /** @description Null if the platform has no mail server. */
+            address: string | null;
+        };
+        replyTo: string | null;
+        subject: string;
+        text: string;
+        /** @description A whole document with inline styles. Show it only in a sandboxed frame. */
+        html: string;
+    };
+    TestMailInput: {
+        kind: Schemas["MailKind"];
+        /** @description One mail address. */
+        to: string;
+        language?: Schemas["MailLanguage"];
+        /** @description The mail has this sale's shop and items. Absent: invented items, and the caller's shop; for an operator, the platform's only one. */
+        saleId?: Schemas["Id"];
+    };
+    TestMail: {
+        isSent: boolean;
+        problem?: Schemas["MailProblem"];
+        /** @description The failure in words. Merchants get the mail server's codes, and operators its whole reply. */
+        error?: string;
     };
     SoldItems: {
         saleId: Schemas["Id"];
@@ -2920,6 +3077,8 @@ export interface Schemas {
     };
     Story: {
         accountId: string;
+        /** @description Other spellings of the mail address that have some of these orders. The buyer sees such an order only after logging in with that spelling. Absent if there are none. */
+        otherAccounts?: string[];
         events: Schemas["StoryEvent"][];
         /** @description The sales with a limit of unpaid reservations that are not over, and in which the person has any. Absent if there are none. */
         unpaidReservations?: Schemas["UnpaidReservations"][];
@@ -2932,6 +3091,10 @@ export interface Schemas {
         translation?: string;
         /** @description The buyer's, such as `Europe/Berlin`. */
         timeZone?: string;
+    };
+    LoginsEnd: {
+        /** @description For the audit log. */
+        reason: string;
     };
     Person: {
         accountId: Schemas["Account"];
@@ -2966,6 +3129,8 @@ export interface Schemas {
         reason?: string | null;
         /** @description The name of the key that has acted, or that is the subject. */
         keyName?: string;
+        /** @description For a refused attempt of a mail address: true if other entries show it as staff. */
+        isStaff?: boolean;
         /** @description Hash of this entry and all earlier ones. */
         hash?: string;
         /** @description Whether the hash matches the entry and the hash before it. */
@@ -3080,7 +3245,7 @@ export interface Schemas {
     };
     /** @description Opaque; URL-safe characters. */
     Id: string;
-    /** @description The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. */
+    /** @description The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. In a request, a mail address with an international domain stands for its ASCII form. */
     Account: string;
     /** @description The shop's own name for a product: 1 to 100 characters, without control characters. Blanks at the ends are removed, and it is stored in Unicode NFC. */
     Sku: string;
@@ -3197,6 +3362,9 @@ export interface Schemas {
         otherSession?: boolean;
         /** @description `limit` counts the reservations that the account has not paid in this sale, not units. */
         unpaidReservations?: boolean;
+        /** @description `limit` counts all variants of a product together. `itemId` is one of them, and `scope` is `item`. */
+        productLimit?: boolean;
+        itemId?: Schemas["Id"];
     };
     /** @description A withdrawn sale counts as ended. */
     SaleClosedProblem: Schemas["Problem"] & {
@@ -3325,6 +3493,14 @@ export interface Operations {
     logInWithCode: {
         input: {
             body: Schemas["LoginCodeTry"];
+        };
+        answer: Schemas["MailLogin"];
+        /** @constant */
+        answerName: "MailLogin";
+    };
+    logInWithLink: {
+        input: {
+            body: Schemas["LoginLinkTry"];
         };
         answer: Schemas["MailLogin"];
         /** @constant */
@@ -3615,6 +3791,9 @@ export interface Operations {
         answer: Schemas["Me"];
         /** @constant */
         answerName: "Me";
+    };
+    logOutEverywhere: {
+        input: Record<string, never>;
     };
     listMyReservations: {
         input: {
@@ -4307,6 +4486,74 @@ export interface Operations {
         /** @constant */
         answerName: "ApiKey";
     };
+    requestStaffLoginCode: {
+        input: {
+            body: Schemas["LoginCodeRequest"];
+        };
+        answer: Schemas["PendingLogin"];
+        /** @constant */
+        answerName: "PendingLogin";
+    };
+    logInStaffWithCode: {
+        input: {
+            body: Schemas["LoginCodeTry"];
+        };
+        answer: Schemas["StaffLogin"];
+        /** @constant */
+        answerName: "StaffLogin";
+    };
+    logInStaffWithLink: {
+        input: {
+            body: Schemas["LoginLinkTry"];
+        };
+        answer: Schemas["StaffLogin"];
+        /** @constant */
+        answerName: "StaffLogin";
+    };
+    logOutStaff: {
+        input: {
+            body: Schemas["StaffLogout"];
+        };
+    };
+    listStaff: {
+        input: {
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["StaffPage"];
+        /** @constant */
+        answerName: "StaffPage";
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    saveStaffMember: {
+        input: {
+            path: {
+                email: string;
+            };
+            body: Schemas["StaffMemberInput"];
+        };
+        answer: Schemas["StaffMember"];
+        /** @constant */
+        answerName: "StaffMember";
+    };
+    removeStaffMember: {
+        input: {
+            path: {
+                email: string;
+            };
+        };
+    };
+    endStaffLogins: {
+        input: {
+            path: {
+                email: string;
+            };
+        };
+    };
     listWebhooks: {
         input: {
             query?: {
@@ -4640,6 +4887,57 @@ export interface Operations {
         answer: Schemas["BuyerWithdrawals"];
         /** @constant */
         answerName: "BuyerWithdrawals";
+    };
+    listOrderMails: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+        };
+        answer: Schemas["BuyerMails"];
+        /** @constant */
+        answerName: "BuyerMails";
+    };
+    sendMailAgain: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            body: Schemas["MailRepetition"];
+        };
+        answer: Schemas["BuyerMails"];
+        /** @constant */
+        answerName: "BuyerMails";
+    };
+    listPersonMails: {
+        input: {
+            path: {
+                accountId: Schemas["Account"];
+            };
+        };
+        answer: Schemas["BuyerMails"];
+        /** @constant */
+        answerName: "BuyerMails";
+    };
+    previewMail: {
+        input: {
+            query: {
+                kind: Schemas["MailKind"];
+                language?: Schemas["MailLanguage"];
+                saleId?: Schemas["Id"];
+            };
+        };
+        answer: Schemas["MailPreview"];
+        /** @constant */
+        answerName: "MailPreview";
+    };
+    sendTestMail: {
+        input: {
+            body: Schemas["TestMailInput"];
+        };
+        answer: Schemas["TestMail"];
+        /** @constant */
+        answerName: "TestMail";
     };
     auditSale: {
         input: {
@@ -5119,10 +5417,22 @@ export interface Operations {
         /** @constant */
         answerName: "Story";
     };
+    endLogins: {
+        input: {
+            path: {
+                accountId: Schemas["Account"];
+            };
+            body: Schemas["LoginsEnd"];
+        };
+    };
     exportPerson: {
         input: {
             path: {
                 accountId: Schemas["Account"];
+            };
+            query?: {
+                /** @enum {string} */
+                match?: "person" | "address";
             };
         };
         answer: Schemas["Person"];

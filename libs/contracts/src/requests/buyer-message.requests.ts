@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { accountSchema } from '../account.js';
+import { accountSchema, mailAddressSchema } from '../account.js';
 import { accountId, listOf } from './fields.js';
 import { toNotification } from './row.js';
 
@@ -17,6 +17,10 @@ export interface MessageChoiceView {
   language: 'en' | 'zh-CN';
   translation?: MessageLanguage;
   timeZone: string;
+  /** Absent: the buyer gets no mail. */
+  byMail?: true;
+  /** Absent also if a relay forwards the mail. */
+  mailAddress?: string;
 }
 
 /** The most addresses in one `note-addresses` request. */
@@ -33,6 +37,6 @@ export const buyerMessageRequests = {
   }).outcome<MessageChoiceView>(),
   /** The mail addresses in the tokens of buyers who have an order. */
   'note-addresses': toNotification({
-    addresses: listOf(z.object({ accountId: accountSchema, mail: z.email().max(254) }), addressesMax),
+    addresses: listOf(z.object({ accountId: accountSchema, mail: mailAddressSchema }), addressesMax),
   }).checkedAnswer({ noted: z.boolean() }),
 };

@@ -3,6 +3,7 @@ import { accountSchema } from '../account.js';
 import { idSchema } from '../message-fields.js';
 import { laneLoadSchema, syncRowSchema, type Allotment, type Reservation } from '../messages.js';
 import { skuSchema } from '../sku.js';
+import type { ProductLimit } from '../terms/product-limit.js';
 import { lane, listOf, readsMax, rid, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';
 
@@ -82,6 +83,8 @@ export interface StockCheck {
     perIp: number | null;
     /** Absent: the sale has no limit of unpaid reservations. */
     unpaidMax?: number;
+    /** Absent: no product has a limit over its variants. */
+    productLimits?: ProductLimit[];
     items: { itemId: string; allotment: number; free: number; perAccount: number | null }[];
   } | null;
   /** The counted SKUs of the merchant, with the units that this sale can still offer. */

@@ -48,7 +48,8 @@ export const operatorRequests = {
     accountId: accountSchema.nullish(),
     id: rid.nullish(),
     reference: z.string().nullish(),
-  }).page<View.OrderView>(),
+    ...page,
+  }).outcome<View.Page<View.OrderView> & { merchantId?: string }>(),
   'get-sale-report': toOrder({ actor, saleId }).outcome<View.ReportView>(),
   /** How many orders of a sale there are, by state. Reads each of its orders once. `asOfMs`: when, by the clock of Postgres. */
   'count-orders': toOrder({ saleId }).outcome<View.OrderCounts & { asOfMs: number }>(),

@@ -7,13 +7,16 @@ const rids = z.array(rid).max(1_000);
 /** The ids of a person's orders, payments, refunds and dead letters. */
 const subjects = z.array(z.string().min(1)).max(1_000);
 
+/** `address`: only the spellings that differ in letter case. Absent: all spellings. */
+const match = z.enum(['person', 'address']).optional();
+
 /** An instance of an earlier release answers without these lists, and has erased less. */
 type Erased = Partial<Remainders>;
 
 /** The data of one person, in all spellings of the account: exported and erased on request. Each step can be repeated. */
 export const personRequests = {
   /** Orders, and what belongs to them in all services. */
-  'find-buyer': toOrder({ accountId }).outcome<PersonalRecords>(),
+  'find-buyer': toOrder({ accountId, match }).outcome<PersonalRecords>(),
   /** INVALID_TRANSITION with the reason in `state` while the law or the sale still needs the data. */
   'erase-buyer': toOrder({ accountId, unfinished, actor: actor.optional() }).outcome<Erased | null>(),
   'rename-buyer': toSeckill({ saleId, lane, rids, name: accountId }).outcome<null>(),
@@ -22,12 +25,12 @@ export const personRequests = {
   /** Who gets these orders, and all else that fulfilment has about them. */
   'find-recipients': toFulfilment({ rids, accountId: accountId.optional() }).answer<PersonalRecords>(),
   'erase-recipients': toFulfilment({ rids, accountId: accountId.optional() }).answer<Erased>(),
-  'find-buyer-contact': toNotification({ accountId }).answer<PersonalRecords>(),
+  'find-buyer-contact': toNotification({ accountId, match }).answer<PersonalRecords>(),
   'erase-buyer-contact': toNotification({ accountId }).answer<Erased>(),
   /** The reasons and references in the audit log's entries about these subjects. */
   'find-audit-texts': toPromotion({ subjects }).answer<PersonalRecords>(),
   'erase-audit-texts': toPromotion({ subjects }).answer<Erased>(),
   /** Blocks, audiences and the audit log. Both write who asked into the audit log. */
-  'find-account': toPromotion({ actor, accountId }).outcome<PersonalRecords>(),
+  'find-account': toPromotion({ actor, accountId, match }).outcome<PersonalRecords>(),
   'erase-account': toPromotion({ actor, accountId }).outcome<Erased>(),
 };

@@ -1,13 +1,14 @@
 import { z } from 'zod';
 import { accountSchema } from '../account.js';
+import { endedLoginsSchema } from '../ended-logins.js';
 import { idSchema } from '../message-fields.js';
 import { blockSchema } from '../messages.js';
 import { switchStateSchema } from '../switches.js';
 import type * as View from '../views.js';
-import { accountId, actor, nowMs, saleId } from './fields.js';
+import { accountId, actor, nowMs, reason, saleId } from './fields.js';
 import { toPromotion } from './row.js';
 
-/** Requests about the whole platform: block list, audit log, switches, and refusals that are recorded. */
+/** Requests about the whole platform: block list, ended logins, audit log, switches, and refusals that are recorded. */
 export const platformRequests = {
   'get-block': toPromotion({ accountId }).outcome<View.BlockView>(),
   'set-block': toPromotion({
@@ -17,9 +18,16 @@ export const platformRequests = {
     untilMs: nowMs.nullable(),
   }).outcome<View.BlockView>(),
   'lift-block': toPromotion({ actor, accountId }).outcome<null>(),
-  /** The changes of the block list after this version, oldest first; 0 returns all. */
-  'list-blocks': toPromotion({ after: z.int().min(0) }).checkedAnswer({
+  /** `issuedMs` is the time in the caller's token, which ends also if its issuer's clock is ahead. */
+  'log-out-everywhere': toPromotion({ accountId, issuedMs: nowMs }).outcome<null>(),
+  'end-logins': toPromotion({ actor, accountId, reason }).outcome<null>(),
+  /**
+   * The changes of the block list and of the ended logins after these versions, oldest first; 0 returns all. Instances of an earlier
+   * release know no ended logins.
+   */
+  'list-blocks': toPromotion({ after: z.int().min(0), endedLoginsAfter: z.int().min(0).optional() }).checkedAnswer({
     entries: z.array(blockSchema),
+    endedLogins: z.array(endedLoginsSchema).optional(),
     more: z.boolean(),
   }),
   /** Refusals of a gateway that go into the audit log or may block an account. `reportId` makes a repetition harmless. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { personRules } from '../person.js';
 import type { Outcome } from '../errors.js';
 import { itemQuantitySchema } from '../message-fields.js';
 import { reservationSchema } from '../messages.js';
@@ -26,10 +27,15 @@ export const purchaseRequests = {
    */
   'explain-line': toOrder({ saleId, accountId }).answer<{ place: View.WaitingLineExplanationView | null }>(),
   /**
-   * The accounts that have bought in the other sessions of an activity, and whose orders are not closed: hashes (`audienceHash` with the
-   * activity's id), packed by `packHashes`. `isSettled` is false, and the list empty, while another session can still get buyers.
+   * The people who have bought in the other sessions of an activity, and whose orders are not closed: hashes of their keys by `personRule`
+   * (`audienceHash` with the activity's id), packed by `packHashes`. `isSettled` is false, and the list empty, while another session can still get buyers.
    */
-  'list-session-buyers': toOrder({ activityId: saleId, saleId, after: z.string() }).checkedAnswer({
+  'list-session-buyers': toOrder({
+    activityId: saleId,
+    saleId,
+    personRule: z.enum(personRules).optional(),
+    after: z.string(),
+  }).checkedAnswer({
     isSettled: z.boolean(),
     hashes: z.string(),
     next: z.string().nullable(),

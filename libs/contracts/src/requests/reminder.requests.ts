@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { mailAddressSchema } from '../account.js';
 import { refuse, type Refusal } from '../errors.js';
 import { idSchema } from '../message-fields.js';
 import type { Schema } from '../views/schema.js';
@@ -31,7 +32,7 @@ export const refuseReminder = (reason: keyof typeof noReminderBecause): Refusal 
 export const reminderRequests = {
   'offers-reminders': toNotification({}).checkedAnswer({ available: z.boolean() }),
   /** The gateway has checked that the account may buy in the sale. `mail`: the address in the buyer's token. */
-  'set-reminder': toNotification({ saleId, accountId, mail: z.email().max(254).nullable() }).outcome<
+  'set-reminder': toNotification({ saleId, accountId, mail: mailAddressSchema.nullable() }).outcome<
     Schema<'Reminder'>
   >(),
   'get-reminder': toNotification({ saleId, accountId }).outcome<Schema<'Reminder'>>(),

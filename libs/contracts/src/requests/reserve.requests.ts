@@ -58,7 +58,7 @@ const attemptResultSchema = z.object({
   /** reserved, replayed: the number of the admission, and its time by Redis's clock. */
   number: z.int().optional(),
   reservedAtMs: z.int().optional(),
-  /** item-not-found, sold-out */
+  /** item-not-found, sold-out, and limit-reached with `ofProduct` */
   itemId: z.string().optional(),
   /** sold-out: the units that are left, and whether unpaid ones may return. */
   remaining: z.int().optional(),
@@ -68,6 +68,8 @@ const attemptResultSchema = z.object({
   limit: z.int().optional(),
   /** limit-reached: `limit` counts unpaid reservations, not units. */
   unpaid: z.boolean().optional(),
+  /** limit-reached: `limit` counts all variants of the item's product together. */
+  ofProduct: z.boolean().optional(),
 });
 export type AttemptResult = z.infer<typeof attemptResultSchema>;
 

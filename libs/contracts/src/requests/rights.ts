@@ -14,7 +14,7 @@ const rights = {
   buy: { buyer: 'own' },
   /** Reach a sale and its orders. */
   see: { merchant: 'own', approver: 'all', operator: 'all', auditor: 'all', support: 'all' },
-  /** Names and addresses are only for people who deliver orders or help buyers. */
+  /** Names, postal and mail addresses, and reasons for withdrawals are only for people who deliver orders or help buyers. */
   'see-recipients': { merchant: 'own', operator: 'all', support: 'all' },
   /** Act as the merchant of a sale. */
   sell: { merchant: 'own' },
@@ -79,6 +79,17 @@ export function scopeOfRight({ roles, eachRolePermits, key }: Actor, right: Righ
 
 /** Whether the actor has a right for any sales at all. */
 export const hasRight = (actor: Actor, right: Right): boolean => scopeOfRight(actor, right) !== null;
+
+/** As `hasRight(actor, 'buy')`, but quick enough for each new token. */
+export const isBuyer = ({ roles }: Actor): boolean => roles.some((role) => Object.hasOwn(rights.buy, role));
+
+/** Whether the actor may see the buyers of all sales that it reaches. Buyers, and callers without a token, reach none. */
+export function seesAllRecipients(actor: Actor): boolean {
+  // The hot path: most actors are buyers.
+  if (actor.roles.length === 1 && isBuyer(actor)) return true;
+  const reach = scopeOfRight(actor, 'see');
+  return reach === null || reach === scopeOfRight(actor, 'see-recipients');
+}
 
 /** Whether the actor has a right for a sale, or for something else that belongs to a merchant. */
 export function may(actor: Actor, right: Right, { merchantId }: { merchantId: string }): boolean {

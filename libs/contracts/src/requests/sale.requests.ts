@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { saleDocumentSchema } from '../messages.js';
 import { saleStates, saleTransitions, type SaleAction } from '../sale-state.js';
-import type { Shop } from '../shop.js';
+import type { ShopProfile } from '../shop.js';
 import type * as View from '../views.js';
 import { accountId, actor, listOf, nowMs, saleId } from './fields.js';
 import { toPromotion } from './row.js';
@@ -22,8 +22,12 @@ export type CreatedSale = View.SaleView & { replayed?: true };
 /** Sales and their audiences, from the draft to the published sale. */
 export const saleRequests = {
   /** The profile of the actor's shop. */
-  'get-shop': toPromotion({ actor }).outcome<Shop>(),
-  'save-shop': toPromotion({ actor, input: z.unknown() }).outcome<Shop>(),
+  'get-shop': toPromotion({ actor }).outcome<ShopProfile>(),
+  'save-shop': toPromotion({ actor, input: z.unknown() }).outcome<ShopProfile>(),
+  /** For mails: a merchant's profile, or null. Without a merchant: the platform's only shop, or null if it has several. */
+  'find-shop': toPromotion({ merchantId: z.string().nullable() }).answer<{ shop: ShopProfile | null }>(),
+  /** A present or earlier `termsText`, by the `textId` in the terms of an order. */
+  'find-terms-text': toPromotion({ textId: z.string() }).answer<{ text: string | null }>(),
   'create-sale': toPromotion({ actor, input: z.unknown(), key: idempotencyKey }).outcome<CreatedSale>(),
   /** Makes a draft that differs from a sale only in its times. */
   'copy-sale': toPromotion({

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { itemQuantitySchema } from '../message-fields.js';
+import type { OrderOffer } from '../offer.js';
 import { orderLineSchema } from '../order-lines.js';
 import { deliveryStates, listedStates, soldStates } from '../sold-order.js';
 import type * as View from '../views.js';
@@ -65,6 +66,8 @@ export const soldOrderRequests = {
     orders: View.OrderDocumentView[];
     purged: string[];
   }>(),
+  /** The offers of these orders, for mails. Orders that do not exist are left out. Two statements answer it, so it fits into a rush. */
+  'describe-offers': toOrder({ rids: listOf(rid, 200) }).answer<{ offers: (OrderOffer & { rid: string })[] }>(),
   /**
    * Paid orders by the id of a payment or a voucher's code, or the newest thousand of an account; orders that wait for their pickup by
    * account, reference or short number. Merchant and sale apply before the limits. The caller must still filter the answer by them.

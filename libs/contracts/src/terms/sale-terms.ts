@@ -73,7 +73,7 @@ export const saleTerms = {
 /** The terms of each item of a sale. */
 export const itemTerms = {
   title: itemTerm(kind.itemTitle, always, kept),
-  /** Items with the same name here are variants of one product. Only pages use it: each variant has its own units. */
+  /** Items with the same name here are variants of one product. Each has its own units, and they share `productLimit`. */
   product: itemTerm(kind.product, always, kept),
   /** What tells a variant from the others of its product, such as its size. */
   options: itemTerm(kind.options, always, kept),
@@ -87,6 +87,8 @@ export const itemTerms = {
   /** In percent, included in the price. Absent: the sale says nothing about the tax of this item. */
   taxRate: itemTerm(kind.taxRate, beforeArming, kept),
   perAccount: itemTerm(kind.limit, beforeArming, kept),
+  /** The most units that one person may have of all variants of the product together. Each variant states the same number. */
+  productLimit: itemTerm(kind.optionalLimit, beforeArming, kept),
   /** The units that this sale offers. */
   quota: itemTerm(kind.quota, beforeArming, kept),
   /** When the units are released. Absent: all at the opening. They move with the opening, which is no change of this term. */

@@ -145,6 +145,7 @@ export const shipping = {
 
 /** Null means no limit. */
 export const limit = orNull(z.int().min(1).max(1e9), z.int().min(1));
+export const optionalLimit = readAs(limit.input, z.int().min(1).optional(), (given) => given ?? undefined);
 
 const givenLimits = z.strictObject({
   perAccount: limit.input,

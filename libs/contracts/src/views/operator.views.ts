@@ -30,7 +30,7 @@ export type DeadLetterRunView = Schema<'DeadLetterRun'>;
 export type WithdrawalView = Schema<'Withdrawal'>;
 /** `until` is null for a block that lasts until an operator lifts it. */
 export type BlockView = Schema<'BlockedAccount'>;
-export type AuditLogEntryView = Always<'AuditLogEntry', Exclude<keyof Schema<'AuditLogEntry'>, 'keyName'>>;
+export type AuditLogEntryView = Always<'AuditLogEntry', Exclude<keyof Schema<'AuditLogEntry'>, 'keyName' | 'isStaff'>>;
 
 /** A switch with its bounds. `changedAt` and `changedBy` are null while it has its default. */
 export interface SwitchView extends Schema<'Switch'> {

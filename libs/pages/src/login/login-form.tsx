@@ -19,7 +19,7 @@ interface Props {
   children?: ComponentChildren;
 }
 
-/** The login of this platform: a button to the identity provider, a code in a mail for buyers, or a name in development. */
+/** The login of this platform: a button to the identity provider, a code in a mail, or a name in development. */
 export function LoginForm({ logins, reason, hasFocus = false, onRedirect, children }: Props): JSX.Element {
   const t = useLoginTexts();
   const [offer, setOffer] = useState<LoginOffer | null>(null);
@@ -38,7 +38,7 @@ export function LoginForm({ logins, reason, hasFocus = false, onRedirect, childr
       setFailed(true);
     }
   };
-  const isByMail = !logins.area && !!offer?.mail;
+  const isByMail = !!(logins.area ? offer?.staffMail : offer?.mail);
   const mail = useLater(isByMail, () => import('./mail-login.js'));
   const form = (
     <>
@@ -59,7 +59,8 @@ export function LoginForm({ logins, reason, hasFocus = false, onRedirect, childr
     <div class="login card">
       <p>{offer?.kind === 'none' && !isByMail && !children ? t.noLogin : reason}</p>
       {isByMail
-        ? mail && (
+        ? mail &&
+          offer && (
             <mail.MailLogin logins={logins} kind={offer.kind} hasFocus={hasFocus}>
               {form}
             </mail.MailLogin>

@@ -25,7 +25,7 @@ export class LoginStore {
     private readonly onLogin?: (client: Client) => unknown,
   ) {
     this.key = `floodgate ${area}login ${url}`;
-    this.client = createClient({ url, token: () => this.token(), fetch: fetchEarly });
+    this.client = createClient({ url, token: () => this.token(), fetch: (to, init) => this.send(to, init) });
     addEventListener('storage', ({ key }) => {
       if (key === this.key || key === null) this.changed();
     });
@@ -71,6 +71,14 @@ export class LoginStore {
   subscribe(callback: () => void): () => void {
     this.subscribers.add(callback);
     return () => void this.subscribers.delete(callback);
+  }
+
+  /** Forgets a buyer's login that was ended elsewhere, so that the page offers a new one. The console asks staff in a dialog. */
+  private async send(url: string, init: RequestInit): Promise<Response> {
+    const response = await fetchEarly(url, init);
+    const isRefused = response.status === 401 && this.area === '';
+    if (isRefused && new Headers(init.headers).get('authorization') === `Bearer ${this.current?.token}`) this.set(null);
+    return response;
   }
 
   private get expiresSoon(): boolean {

@@ -1,4 +1,8 @@
 import type { Schemas } from '@floodgate/client';
+import { createContext } from 'preact';
+
+/** The sale in whose page a login is offered. The link in a login mail leads back to it. */
+export const SaleContext = createContext<string | null>(null);
 
 /** How people log in, from the gateway. */
 export type LoginOffer = Schemas['LoginOffer'];

@@ -1,3 +1,4 @@
+import type { PendingLogin } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { LoginStore } from './login-store.js';
@@ -19,16 +20,19 @@ interface Props {
 export function MailLogin({ logins, kind, hasFocus, children }: Props): JSX.Element {
   const t = useMailLoginTexts();
   const steps = useMailLogin(logins);
-  const [isByMail, setByMail] = useState(kind !== 'name' || steps.pending !== null);
+  const [wantsMail, setByMail] = useState(kind !== 'name' || steps.pending !== null);
+  const isByMail = wantsMail || steps.pending !== null;
   // A field takes the focus only after the buyer has done something here. Otherwise the page would scroll to it.
   const isUsed = useRef(false);
   const noteUse = (): void => void (isUsed.current = true);
+  // Staff can always paste a token, which also works while no mail arrives.
+  const hasOtherWay = kind !== 'none' || logins.area !== '';
   const field = { steps, hasFocus: hasFocus || isUsed.current };
   return (
     <div class="login" style={{ display: 'contents' }} onFocusIn={noteUse} onClick={noteUse}>
       {!isByMail && children}
-      {isByMail && (steps.pending ? <CodeStep {...field} email={steps.pending.email} /> : <EmailStep {...field} />)}
-      {kind !== 'none' && !steps.pending && (
+      {isByMail && (steps.pending ? <CodeStep {...field} pending={steps.pending} /> : <EmailStep {...field} />)}
+      {hasOtherWay && !steps.pending && (
         <div class="row">
           <button class="link" onClick={() => setByMail(!isByMail)}>
             {isByMail ? t.otherWay : t.byMail}
@@ -54,7 +58,8 @@ function EmailStep({ steps, hasFocus }: StepProps): JSX.Element {
         <input
           ref={field}
           id="login-email"
-          type="email"
+          inputMode="email"
+          autocorrect="off"
           autocomplete="email"
           autocapitalize="none"
           spellcheck={false}
@@ -72,7 +77,8 @@ function EmailStep({ steps, hasFocus }: StepProps): JSX.Element {
   );
 }
 
-function CodeStep({ steps, hasFocus, email }: StepProps & { email: string }): JSX.Element {
+function CodeStep({ steps, hasFocus, pending }: StepProps & { pending: PendingLogin }): JSX.Element {
+  const { email, codeLength } = pending;
   const t = useMailLoginTexts();
   const { logIn } = useLoginTexts();
   const { field, submit } = useField(hasFocus, steps.enter);
@@ -80,6 +86,11 @@ function CodeStep({ steps, hasFocus, email }: StepProps & { email: string }): JS
     await steps.send(email);
     field.current?.select();
     field.current?.focus();
+  };
+  const enterAtLastDigit = (): void => {
+    const typed = field.current?.value ?? '';
+    steps.clearFault();
+    if (typed.replaceAll(/\P{Nd}/gu, '').length === codeLength) void steps.enter(typed);
   };
   return (
     <>
@@ -95,7 +106,7 @@ function CodeStep({ steps, hasFocus, email }: StepProps & { email: string }): JS
             maxLength={64}
             aria-describedby="login-hint"
             aria-invalid={steps.fault?.step === 'enter'}
-            onInput={steps.clearFault}
+            onInput={enterAtLastDigit}
           />
           <button class="primary" aria-disabled={steps.busy !== null}>
             {logIn}
@@ -143,7 +154,10 @@ function Hint({ fault, children }: { fault: Fault | null; children: string }): J
 function faultText({ step, refusal }: Fault, t: ReturnType<typeof useMailLoginTexts>): string {
   if (refusal.code === 'INVALID_REQUEST') return step === 'send' ? t.emailFault : t.codeFault;
   if (refusal.code === 'UNAUTHENTICATED') return refusal.triesLeft ? t.wrongCode(refusal.triesLeft) : t.spentCode;
+  if (refusal.code === 'RATE_LIMITED' && refusal.hasLink) return t.useLink;
   if (refusal.code === 'RATE_LIMITED') return t.tooOften(Math.ceil((refusal.retryAfterMs ?? 1) / 60_000));
   if (refusal.code === 'CHALLENGE_FAILED') return t.noPuzzle;
+  if (refusal.code === 'FORBIDDEN') return t.notListed;
+  if (refusal.code === 'UNAVAILABLE' && step === 'send') return t.mailIsDown;
   return refusal.code === 'NO_ANSWER' ? t.offline : t.unavailable;
 }

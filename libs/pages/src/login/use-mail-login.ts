@@ -1,7 +1,9 @@
 import { logInWithCode, requestLoginCode, type PendingLogin, type Refusal } from '@floodgate/client';
-import { useContext, useState } from 'preact/hooks';
+import { useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { LanguageContext } from '../texts/texts-of.js';
 import type { LoginStore } from './login-store.js';
+import { SaleContext } from './login.js';
+import { PendingLoginStore } from './mail-login-pending.js';
 
 /** Why the last step has failed. */
 export interface Fault {
@@ -22,19 +24,22 @@ export interface MailLoginSteps {
   clearFault: () => void;
 }
 
-/** The two steps of a login by mail. The second one survives a reload: phones often reload a page while its buyer reads the mail. */
+/** The two steps of a login by mail. All tabs of the browser are at the same step, also after a reload. */
 export function useMailLogin(logins: LoginStore): MailLoginSteps {
   const { client } = logins;
   const language = useContext(LanguageContext);
-  const key = `floodgate pending login ${client.url}`;
-  const [pending, setPending] = useState(() => stored(key, client.clock.now()));
+  const saleId = useContext(SaleContext);
+  const store = useMemo(() => new PendingLoginStore(logins), [logins]);
+  const [pending, setPending] = usePending(store);
   const [isSentAgain, setSentAgain] = useState(false);
   const [busy, setBusy] = useState<MailLoginSteps['busy']>(null);
   const [fault, setFault] = useState<Fault | null>(null);
+  // A code is sent at its last digit, and many people press Enter after it. That must not cost a second try.
+  const tried = useRef('');
 
   const keep = (next: PendingLogin | null): void => {
-    if (next) sessionStorage.setItem(key, JSON.stringify(next));
-    else sessionStorage.removeItem(key);
+    store.set(next);
+    tried.current = '';
     setSentAgain(next !== null && pending !== null);
     setPending(next);
     setFault(null);
@@ -46,38 +51,37 @@ export function useMailLogin(logins: LoginStore): MailLoginSteps {
   const send = async (email: string): Promise<void> => {
     if (busy) return;
     begin('send');
-    const answer = await requestLoginCode(client, { email, language, ...(pending && { loginId: pending.loginId }) });
+    const request = { email, language, ...(saleId && { saleId }), ...(pending && { loginId: pending.loginId }) };
+    const response = await requestLoginCode(client, request, store.area);
     setBusy(null);
-    if (answer.ok) keep(answer.value);
-    else setFault({ step: 'send', refusal: answer });
+    if (response.ok) keep(response.value);
+    else setFault({ step: 'send', refusal: response });
   };
   const enter = async (code: string): Promise<void> => {
-    if (busy || !pending) return;
+    if (busy || !pending || (code !== '' && code === tried.current)) return;
+    tried.current = code;
     begin('enter');
-    const answer = await logInWithCode(client, pending, code);
+    const response = await logInWithCode(client, pending, code, store.area);
     setBusy(null);
-    if (!answer.ok) return setFault({ step: 'enter', refusal: answer });
-    sessionStorage.removeItem(key);
-    const { token, accountId, expiresAt } = answer.value;
-    logins.set({ token, name: accountId, expiresAtMs: Date.parse(expiresAt) });
+    if (response.ok) return store.finish(response.value);
+    if (response.code !== 'UNAUTHENTICATED') tried.current = '';
+    setFault({ step: 'enter', refusal: response });
   };
-  return {
-    pending,
-    isSentAgain,
-    busy,
-    fault,
-    send,
-    enter,
-    restart: () => keep(null),
-    clearFault: () => setFault(null),
+  const clearFault = (): void => {
+    tried.current = '';
+    setFault(null);
   };
+  return { pending, isSentAgain, busy, fault, send, enter, restart: () => keep(null), clearFault };
 }
 
-function stored(key: string, nowMs: number): PendingLogin | null {
-  try {
-    const pending = JSON.parse(sessionStorage.getItem(key) ?? 'null') as PendingLogin | null;
-    return pending && Date.parse(pending.expiresAt) > nowMs ? pending : null;
-  } catch {
-    return null;
-  }
+function usePending(store: PendingLoginStore): [PendingLogin | null, (pending: PendingLogin | null) => void] {
+  const [pending, setPending] = useState(() => store.current);
+  useEffect(() => {
+    const follow = ({ key }: StorageEvent): void => {
+      if (key === store.key) setPending(store.current);
+    };
+    addEventListener('storage', follow);
+    return () => removeEventListener('storage', follow);
+  }, [store]);
+  return [pending, setPending];
 }

@@ -3,11 +3,13 @@ import { useEffect, useState } from 'preact/hooks';
 
 export const languageKey = 'floodgate language';
 
-/** The language of the console: what was chosen here before, otherwise the browser's. @returns the language, and how to choose another */
+/** The language of the console: what was chosen here before, otherwise the browser's. */
+export const chosenLanguage = (): Language =>
+  browserLanguage([localStorage.getItem(languageKey) ?? '', ...navigator.languages]);
+
+/** @returns the language of the console, and how to choose another */
 export function useLanguageChoice(): [Language, (language: Language) => void] {
-  const [language, setLanguage] = useState<Language>(() =>
-    browserLanguage([localStorage.getItem(languageKey) ?? '', ...navigator.languages]),
-  );
+  const [language, setLanguage] = useState(chosenLanguage);
   useEffect(() => {
     document.documentElement.lang = language;
   }, [language]);

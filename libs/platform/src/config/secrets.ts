@@ -4,8 +4,15 @@ import { z } from 'zod';
 
 /** Variables with these endings are secrets in every app. So the checks also cover secrets that are added later. */
 const secretName = /_(?:SECRET|KEYS?|PASSWORD)$/;
+const mailServerNames: readonly string[] = ['SMTP_URL', 'BULK_SMTP_URL'];
 /** Variables with a server's URL, which contains a password. */
-const serverNames: readonly string[] = ['AMQP_URL', 'DATABASE_URL', 'DATABASE_STANDBY_URL', 'REDIS_URL', 'SMTP_URL'];
+const serverNames: readonly string[] = [
+  'AMQP_URL',
+  'DATABASE_URL',
+  'DATABASE_STANDBY_URL',
+  'REDIS_URL',
+  ...mailServerNames,
+];
 export const isSecret = (name: string): boolean => secretName.test(name) || serverNames.includes(name);
 /** Settings of payment providers that are no secrets, but are stored with them. So they may be files too. */
 const besideSecrets = /_(?:APP_ID|SELLER_ID|MERCHANT_ID|CERTIFICATE)$/;
@@ -74,7 +81,7 @@ export function weakSecrets(values: Record<string, string | undefined>, names: r
   return names.flatMap((name) => {
     const value = values[name];
     // The password for a mail server is chosen by its operator, and some servers of a company's own network need none.
-    if (value === undefined || !isSecret(name) || name === 'SMTP_URL') return [];
+    if (value === undefined || !isSecret(name) || mailServerNames.includes(name)) return [];
     const faults = serverNames.includes(name)
       ? [serverFault(value)]
       : listOf(value.replaceAll(pem, '')).map(secretFault);

@@ -47,17 +47,17 @@ export function columnsOfRule(rule: Rule): string[] {
 
 /** SQL: the column has the person's account, in any spelling. Postgres can use an index unless the account is a mail address. */
 export const isPerson = (column: string): string =>
-  `(${column} = :person OR :isMail AND lower(${column} COLLATE "C") = :person)`;
+  `(${column} = :person OR :isMail AND ${column} COLLATE "C" ~* ('^' || :spellings || '$'))`;
 
 /** SQL: a JSON text has the person's account as a value, in any spelling. */
 export const namesPerson = (json: string): string =>
-  `strpos(CASE WHEN :isMail THEN lower(${json} COLLATE "C") ELSE ${json} END, to_json(:person)::text) > 0`;
+  `(CASE WHEN :isMail THEN ${json} COLLATE "C" ~* ('"' || :spellings || '"') ELSE strpos(${json}, to_json(:person)::text) > 0 END)`;
 
 /**
  * SQL: a free text has the person's mail address. Other accounts are not searched in texts, because an account such as `refund` would
  * erase the texts about other people.
  */
-export const mentionsPerson = (text: string): string => `(:isMail AND ${text} ~* :mention)`;
+export const mentionsPerson = (text: string): string => `(:mention IS NOT NULL AND ${text} ~* :mention)`;
 
 /** A row of an outbox is deleted as soon as the broker has its message. */
 export const outboxDeclaration: TableDeclaration = {

@@ -1,5 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { joinRemainders, personOf, type PersonalRecords, type Remainders } from '@floodgate/contracts';
+import {
+  joinRemainders,
+  literalPattern,
+  parseMailbox,
+  personKey,
+  spellingsPattern,
+  type PersonalRecords,
+  type Remainders,
+} from '@floodgate/contracts';
 import type { Database, Transaction } from '../postgres/database.js';
 import { texts } from '../postgres/sql-array.js';
 import { isPerson, namesIn, type Declaration, type Rule, type TableDeclaration } from './declaration.js';
@@ -10,6 +18,8 @@ type Value = string | boolean | null | readonly string[];
 export interface Person {
   /** Absent: only the rows of the orders are meant. */
   accountId?: string | undefined;
+  /** `address`: only the spellings that differ in letter case. Absent: all spellings. */
+  match?: 'person' | 'address' | undefined;
   rids?: readonly string[];
   [name: string]: Value | undefined;
 }
@@ -62,13 +72,8 @@ export class PersonalData {
 }
 
 /** Turns each `:name` of a statement into a parameter. */
-export function bindPerson(sql: string, { accountId, rids = [], ...others }: Person): [string, unknown[]] {
-  const person = accountId === undefined ? null : personOf(accountId);
-  const isMail = person !== null && person.indexOf('@', 1) > 0;
-  const known: Record<string, Value | undefined> = {
-    ...{ person, isMail, rids, mention: isMail ? mentionOf(person) : null },
-    ...others,
-  };
+export function bindPerson(sql: string, { accountId, match, rids = [], ...others }: Person): [string, unknown[]] {
+  const known: Record<string, Value | undefined> = { ...valuesOfAccount(accountId, match), rids, ...others };
   const values: unknown[] = [];
   const parameters = new Map<string, string>();
   const text = sql.replaceAll(/(?<![:\w]):([a-z]\w*)/gi, (_, name: string) => {
@@ -84,9 +89,27 @@ export function bindPerson(sql: string, { accountId, rids = [], ...others }: Per
   return [text, values];
 }
 
-/** A regular expression of Postgres that finds the address, but not a longer one such as `joann@…` for `ann@…`. */
-const mentionOf = (mail: string): string =>
-  String.raw`(?<![a-z0-9_]|[a-z0-9][.+-])${mail.replaceAll(/[!-/:-@[-^`{-~]/g, String.raw`\$&`)}(?![a-z0-9_]|[.-][a-z0-9])`;
+/** The values with which statements find the spellings of an account. */
+function valuesOfAccount(accountId: string | undefined, match: Person['match']): Record<string, Value> {
+  const mailbox = accountId === undefined ? null : parseMailbox(accountId);
+  if (accountId === undefined || mailbox === null) {
+    // An id such as `saml|ann@shop.example` has one spelling, but is as unique in a text as an address is.
+    const mention = accountId?.includes('@', 1) ? mentionOf(literalPattern(accountId)) : null;
+    return { person: accountId ?? null, isMail: false, spellings: null, mention, mailName: '', ignoresDots: false };
+  }
+  const spellings = match === 'address' ? literalPattern(accountId) : spellingsPattern(accountId)!;
+  return {
+    person: match === 'address' ? accountId : personKey(accountId),
+    isMail: true,
+    spellings,
+    mention: mentionOf(spellings),
+    mailName: mailbox.name,
+    ignoresDots: mailbox.ignoresDots,
+  };
+}
+
+/** A regular expression of Postgres that finds an address in a text, but not a longer one such as `joann@…` for `ann@…`. */
+const mentionOf = (pattern: string): string => `(?<![a-z0-9_]|[a-z0-9][.+&'-])${pattern}(?![a-z0-9_]|[.-][a-z0-9])`;
 
 function rulesOf({ rules = [], staff }: TableDeclaration): readonly Rule[] {
   if (staff === undefined) return rules;

@@ -1,3 +1,5 @@
+import { endedLoginsKeptDays } from '@floodgate/contracts';
+
 /** Rows of one table that are deleted when they are old. */
 export interface RetentionRule {
   /** Also the service that owns the table. */
@@ -95,6 +97,14 @@ export const retention: readonly RetentionRule[] = [
     old: 'until < $1 AND version < (SELECT max(version) FROM block_list)',
     why: 'operators can look up why an account was refused',
   },
+  {
+    schema: 'promotion',
+    table: 'ended_login',
+    holds: 'hashes of the accounts whose logins were ended',
+    keepMinutes: endedLoginsKeptDays * day,
+    old: 'ended_at < $1',
+    why: 'a day longer than a login by mail lasts',
+  },
   ...['audience_member', 'audience_guest', 'audience_code'].map((table): RetentionRule => ({
     schema: 'promotion',
     table,
@@ -159,10 +169,18 @@ export const retention: readonly RetentionRule[] = [
   {
     schema: 'notification',
     table: 'buyer_message',
-    holds: 'messages to buyers that were delivered or given up',
+    holds: 'messages to buyers that were delivered or given up, with their texts',
     keepMinutes: 30 * day,
     old: `created_at < $1 AND state <> 'pending'`,
-    why: 'support can see what a buyer was told',
+    why: 'support can see what a buyer was told, and send it again',
+  },
+  {
+    schema: 'notification',
+    table: 'test_mail',
+    holds: 'who has sent a test mail, and a hash of its address',
+    keepMinutes: day,
+    old: 'created_at < $1',
+    why: 'the limits of test mails count those of one day',
   },
   {
     schema: 'notification',

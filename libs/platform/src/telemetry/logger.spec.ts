@@ -42,3 +42,21 @@ it('a line has the id of its request', () => {
     write.mockRestore();
   }
 });
+
+it('a line has no mail address, and stays JSON', () => {
+  const { [symbols.streamSym as never]: stream } = createLogger('any') as unknown as {
+    [key: symbol]: { write: (line: string) => void };
+  };
+  const write = jest.spyOn(stream!, 'write').mockImplementation(() => undefined);
+  try {
+    const fields = { to: 'r&d@müller.example', at: 'node_modules/@nestjs/core.js' };
+    createLogger('test').warn(fields, '550 <Ann+2@shop.example> is unknown\nbo@shop.example too');
+    expect(JSON.parse(write.mock.calls[0]![0])).toMatchObject({
+      to: '[hidden]',
+      at: fields.at,
+      msg: '550 <[hidden]> is unknown\n[hidden] too',
+    });
+  } finally {
+    write.mockRestore();
+  }
+});

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { hideAddressesIn } from '@floodgate/contracts';
 import type { LoggerService } from '@nestjs/common';
 import { pino, stdSerializers, type Level, type LevelWithSilent, type Logger } from 'pino';
 import { workFields } from './work.js';
@@ -8,6 +9,8 @@ export type { Logger } from 'pino';
 // One synchronous destination for all loggers, so that the last lines before an exit are not lost.
 const root = pino({
   serializers: { err: withoutRows },
+  // Errors of mail servers and of other systems repeat addresses.
+  hooks: { streamWrite: hideAddressesIn },
   mixin: workFields,
   base: null,
   timestamp: pino.stdTimeFunctions.isoTime,

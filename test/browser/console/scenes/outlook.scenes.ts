@@ -33,6 +33,7 @@ const failed = orderOf(1, {
 const variant = {
   ...{ product: 'Glass kettle', options: [{ name: 'Size', value: '1.7 l' }], moreImageUrls: [picture] },
   ...{ description: 'Boils quickly.', deliveryNote: 'Ships Monday.', taxRate: 19 },
+  productLimit: 3,
 };
 
 export const scenes: Scenes = {

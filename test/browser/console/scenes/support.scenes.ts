@@ -34,6 +34,7 @@ export const scenes: Scenes = {
       ...answers,
       'GET /v1/admin/persons/liwei/story': {
         ...{ accountId: 'liwei', events: [event(late.id)] },
+        otherAccounts: ['li.wei+shoes@gmail.com', 'LiWei@googlemail.com'],
         unpaidReservations: [{ saleId: 'S1', title: 'Autumn sale', limit: 3, open: 0, abandoned: 3, left: 0 }],
       },
     },

@@ -1,5 +1,6 @@
 import type { Act } from './act.js';
 import { buyerActs } from './buyer.acts.js';
+import { collectorActs } from './collector.acts.js';
 import { counterActs } from './counter.acts.js';
 import { deliveryActs } from './delivery.acts.js';
 import { deviceActs } from './device.acts.js';
@@ -26,6 +27,7 @@ export const acts: readonly Act[] = [
   ...offerActs,
   ...erasureActs,
   ...hoarderActs,
+  ...collectorActs,
   ...shippingActs,
   ...counterActs,
   ...Object.values(raffleActs),
@@ -58,12 +60,23 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
   'it decides who may call the API, and moves no unit and no money': [
     'createApiKey',
     'revokeApiKey',
+    'saveStaffMember',
+    'removeStaffMember',
+    'endStaffLogins',
+    'requestStaffLoginCode',
+    'logInStaffWithCode',
+    'logInStaffWithLink',
+    'logOutStaff',
     'requestLoginCode',
     'logInWithCode',
+    'logOutEverywhere',
+    'endLogins',
+    'logInWithLink',
   ],
   'it changes only texts or pictures, or where messages go': [
     ...['uploadPicture', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
     ...['setReminder', 'deleteReminder', 'stopReminder'],
+    ...['sendMailAgain', 'sendTestMail'],
     ...['saveWebhook', 'removeWebhook', 'testWebhook', 'changeWebhookSecret', 'sendEventsAgain'],
   ],
   'it concerns the whole platform, which many walks share': ['setSwitch', 'startRehearsal', 'endRehearsal'],

@@ -1,5 +1,6 @@
+import { personKey } from '@floodgate/contracts';
 import { hasAccount, isOver, takesOwnMoney, type Order } from '../books.js';
-import { outcomeOf, type Scene } from '../purchase.js';
+import { outcomeOf, spellingOf, type Scene } from '../purchase.js';
 import { ageOrders } from '../time-travel.js';
 import { awaited, demand } from '../waiting.js';
 import type { World } from '../world.js';
@@ -7,7 +8,7 @@ import { act, orders } from './act.js';
 import { hasGoodsToShip } from './delivery.acts.js';
 
 const ordersOfBuyer = ({ books }: World, { buyer }: Order): Order[] =>
-  books.orders.filter((order) => order.buyer === buyer);
+  books.orders.filter((order) => personKey(order.buyer) === personKey(buyer));
 
 export const erasureActs = [
   act({
@@ -20,17 +21,18 @@ export const erasureActs = [
         ordersOfBuyer(world, order).every(({ session, state }) => isOver(session) && state !== 'unpaid'),
     ),
     // In a withdrawn sale the books could not tell whether goods were refunded or given up.
-    play: (scene, order, die) => erase(scene, order, die % 2 === 1 && !order.session.isWithdrawn),
+    play: (scene, order, die) =>
+      erase(scene, order, spellingOf(order.buyer, die), die % 2 === 1 && !order.session.isWithdrawn),
     isAlone: true,
   }),
 ];
 
 /** @param abandons the operator gives up what the orders still owe */
-async function erase(scene: Scene, order: Order, abandons: boolean): Promise<string> {
+async function erase(scene: Scene, order: Order, account: string, abandons: boolean): Promise<string> {
   const { caller, cast } = scene;
   const own = ordersOfBuyer(scene, order);
   const before = await Promise.all(own.map(({ id }) => caller.read(cast.merchant, 'getStaffOrder', { at: [id] })));
-  const request = { at: [order.buyer], ...(abandons && { query: { unfinished: 'abandon' } }) };
+  const request = { at: [account], ...(abandons && { query: { unfinished: 'abandon' } }) };
   const response = await caller.until(async () => {
     await ageOrders(scene, own);
     const sent = await caller.send(cast.operator, 'erasePerson', request);

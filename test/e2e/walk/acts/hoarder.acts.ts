@@ -1,6 +1,6 @@
 import type { Order, Product, Session } from '../books.js';
 import { catalogue, type ProductName } from '../features.js';
-import { asBuyer, newBuyer, reserve, type Scene } from '../purchase.js';
+import { asBuyer, newBuyer, reserve, spellingOf, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';
 import type { World } from '../world.js';
 import { act, openSessions, pick } from './act.js';
@@ -26,7 +26,8 @@ export const hoarderActs = [
 async function hoard(scene: Scene, session: Session, wanted: ReadonlyMap<Product, number>): Promise<string> {
   const { caller, cast, features } = scene;
   const hoarder = newBuyer(scene);
-  const again = () => reserve(scene, session, wanted, hoarder);
+  let attempts = 0;
+  const again = () => reserve(scene, session, wanted, spellingOf(hoarder, ++attempts));
   for (let round = 1; round <= features.unpaidReservations!; round++) {
     const order = await again();
     demand(!isTooMany(order), 'a buyer below the limit of unpaid reservations can reserve', `round ${round}`);

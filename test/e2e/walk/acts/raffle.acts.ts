@@ -1,6 +1,6 @@
 import type { Entry, Offer, Product, Session } from '../books.js';
 import { readOffer } from '../offers.js';
-import { asBuyer, newBuyer, outcomeOf, type Scene } from '../purchase.js';
+import { asBuyer, newBuyer, outcomeOf, spellingOf, type Scene } from '../purchase.js';
 import { learnExit, numberEntries, raffleId, serveEntries, waitingEntries } from '../raffle.js';
 import { endTimeToEnter } from '../time-travel.js';
 import { awaited, demand } from '../waiting.js';
@@ -11,10 +11,6 @@ const raffles = (world: World): Session[] => (world.books.raffle ? openSessions(
 const inStage = (stage: World['books']['raffle']) => (world: World) =>
   world.books.raffle === stage ? raffles(world) : [];
 const running = (world: World): Entry[] => (raffles(world).length > 0 ? waitingEntries(world) : []);
-
-/** Another way to write the address of an entry. */
-const spelling = ({ mailbox }: Entry, die: number): string =>
-  pick([mailbox, mailbox.toUpperCase(), mailbox.replace('@', `+${die}@`)], die);
 
 /** The acts with the weight 0 are not drawn among the others. Each walk of a raffle begins with them: see walk.ts. */
 export const raffleActs = {
@@ -39,7 +35,7 @@ export const raffleActs = {
     sends: ['enterRaffle'],
     on: (world) => (world.books.raffle === 'open' ? running(world) : []),
     async play(scene, entry, die) {
-      const [buyer, product] = [spelling(entry, die), pick(scene.books.products, Math.floor(die / 3))];
+      const [buyer, product] = [spellingOf(entry.mailbox, die), pick(scene.books.products, Math.floor(die / 3))];
       const offer = await readOffer(scene, scene.books.sessions[0]!);
       const { pseudonym } = await scene.caller.must(asBuyer(buyer), 'enterRaffle', requestFor(scene, product));
       Object.assign(entry, { buyer, product, pseudonym, offer });
@@ -61,7 +57,7 @@ export const raffleActs = {
     on: running,
     async play(scene, entry, die) {
       const { caller, cast } = scene;
-      const at = [spelling(entry, die)];
+      const at = [spellingOf(entry.mailbox, die)];
       await caller.must(cast.operator, 'blockAccount', { at, body: { reason: 'Walk' } });
       const outcome = await learnExit(scene, entry);
       await caller.send(cast.operator, 'unblockAccount', { at });
@@ -120,7 +116,7 @@ export const raffleActs = {
 };
 
 export async function takeEntryBack(scene: Scene, entry: Entry, die = 0): Promise<string> {
-  await scene.caller.send(asBuyer(spelling(entry, die)), 'withdrawRaffleEntry', { at: raffleId(scene) });
+  await scene.caller.send(asBuyer(spellingOf(entry.mailbox, die)), 'withdrawRaffleEntry', { at: raffleId(scene) });
   return learnExit(scene, entry);
 }
 

@@ -15,13 +15,18 @@ const read = (place: string): Promise<Response> => fetch(mailbox.url + place);
 it('lists mails in any language as JSON, and as a page on which their texts stay text', async () => {
   const mails = [
     { to: 'ann@shop.example', subject: `Grüße <b>${'and more '.repeat(12)}x`, text: `a = ä\n${'long '.repeat(30)}x` },
-    { to: 'bo@shop.example', subject: '您的登录验证码'.repeat(6), text: '验证码\n\n123456', html: '<p>验证码</p>' },
+    {
+      to: 'bo@xn--mller-kva.example',
+      subject: '您的登录验证码'.repeat(6),
+      text: '验证码\n\n123456',
+      html: '<p>验证码</p>',
+    },
   ];
   const transport = nodemailer.createTransport(mailbox.smtpUrl);
   for (const mail of mails) await transport.sendMail({ from: 'shop@localhost', ...mail });
   const listed = mails.map((mail) => ({ html: null, ...mail, to: [mail.to] })).toReversed();
   expect(await (await read('/mails')).json()).toMatchObject(listed);
-  expect(await (await read('/mails?to=Bo@shop.example')).json()).toMatchObject([listed[0]!]);
+  expect(await (await read('/mails?to=Bo@müller.example')).json()).toMatchObject([listed[0]!]);
   expect(await (await read('/')).text()).toContain('Grüße &#60;b&#62;');
   expect(await (await read('/mails/2')).text()).toBe('<p>验证码</p>');
 });

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo, Server } from 'node:net';
 
+import { anyMailAddress, parseMailAddress } from '@floodgate/contracts';
 import type { SMTPServer } from 'smtp-server';
 
 import { mailboxPage, type ReceivedMail } from './mailbox-page.js';
@@ -32,7 +33,7 @@ export class Mailbox {
       disableReverseLookup: true,
       closeTimeout: 1,
       onData: (stream, { envelope }, done) => {
-        const to = envelope.rcptTo.map(({ address }) => address);
+        const to = envelope.rcptTo.map(({ address }) => asciiOf(address));
         const chunks: Buffer[] = [];
         stream.on('data', (chunk: Buffer) => chunks.push(chunk));
         stream.on('end', () => {
@@ -77,7 +78,7 @@ export class Mailbox {
     if (!/^(?:127\.0\.0\.1|localhost):\d+$/.test(headers.host ?? ''))
       return send(403, 'text/plain', `Open the mailbox at ${host} or localhost.`);
     const asked = URL.parse(url, `http://${host}`);
-    const to = asked?.searchParams.get('to')?.toLowerCase();
+    const to = asciiOf(asked?.searchParams.get('to') ?? '').toLowerCase();
     const mails = this.mails.filter((mail) => !to || mail.to.some((one) => one.toLowerCase() === to));
     if (asked?.pathname === '/') return send(200, 'text/html', mailboxPage(mails));
     if (asked?.pathname === '/mails') return send(200, 'application/json', JSON.stringify(mails));
@@ -86,4 +87,6 @@ export class Mailbox {
   }
 }
 
+/** smtp-server decodes international domains, but accounts have their ASCII form. */
+const asciiOf = (address: string): string => parseMailAddress(address, anyMailAddress) ?? address;
 const portOf = (server: Server): number => (server.address() as AddressInfo).port;

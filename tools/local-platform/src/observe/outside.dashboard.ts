@@ -1,11 +1,12 @@
 import type { Dashboard } from './dashboard.js';
 
-/** A counter has no series before its first event. The panel then shows 0 instead of "No data". */
-const perSecond = (name: string, by: string): string => `sum by (${by}) (rate(${name}[1m])) or on () vector(0)`;
+/** A counter has no series before its first event, and a gauge none without its feature. The panel then shows 0 instead of "No data". */
+const orZero = (query: string): string => `${query} or on () vector(0)`;
+const perSecond = (name: string, by: string): string => orZero(`sum by (${by}) (rate(${name}[1m]))`);
 
 /** The work with other systems. */
 export const outsideDashboard: Dashboard = {
-  title: 'Floodgate: providers, partners and merchants',
+  title: 'Floodgate: providers, mail, partners and merchants',
   panels: [
     {
       title: 'Calls to payment providers',
@@ -49,6 +50,35 @@ export const outsideDashboard: Dashboard = {
       queries: { oldest: 'max(floodgate_refund_oldest_seconds)' },
     },
     {
+      title: 'Mails',
+      unit: 'reqps',
+      description: 'Attempts by kind and outcome. Nearly all are `sent`.',
+      queries: { '{{kind}} {{outcome}}': perSecond('floodgate_mails_total', 'kind, outcome') },
+    },
+    {
+      title: 'Outages of the mail servers',
+      unit: 'short',
+      description: '1: the mails of this stream wait. `transactional`: also, no one can log in by mail.',
+      queries: { '{{stream}}': orZero('max by (stream) (floodgate_mail_server_down)') },
+    },
+    {
+      title: 'Mails that have not left',
+      unit: 'short',
+      description: '`orders` is near 0, apart from buyers without an address. Reminders wait until their sale is near.',
+      queries: {
+        '{{queue}}': orZero('max by (queue) (floodgate_mails_waiting)'),
+        'orders without an address': orZero('max(floodgate_mails_without_address)'),
+        'dropped reminders': orZero('max(floodgate_reminders_dropped)'),
+      },
+    },
+    {
+      title: 'Oldest waiting mail about an order',
+      alert: 'MailsWait',
+      unit: 's',
+      description: "A few seconds. Mails that wait for a buyer's address or mailbox do not count.",
+      queries: { oldest: orZero('max(floodgate_mail_oldest_seconds)') },
+    },
+    {
       title: 'Work for partners and merchants',
       unit: 'short',
       description: 'Each falls to 0 by itself while the other side answers.',
@@ -84,7 +114,7 @@ export const outsideDashboard: Dashboard = {
       alert: 'RaffleDrawWaits',
       unit: 's',
       description: "Time since the beacon's round was due.",
-      queries: { '{{sale}}': 'max by (sale) (floodgate_raffle_draw_waiting_seconds) or on () vector(0)' },
+      queries: { '{{sale}}': orZero('max by (sale) (floodgate_raffle_draw_waiting_seconds)') },
     },
   ],
 };

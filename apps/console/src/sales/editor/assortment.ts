@@ -1,7 +1,7 @@
 import type { Money, Schemas } from '@floodgate/client';
 import { amountText } from '@floodgate/contracts/tables';
 import { isSettled, openBook, sheetOf, type OpenedFile } from '../../spreadsheet/columns/opened-file.js';
-import type { Product } from '../../spreadsheet/products/check.js';
+import { productLimitOf, type Product } from '../../spreadsheet/products/check.js';
 import { possibleCurrencies } from '../../spreadsheet/products/currency.js';
 import { optionFields, productLayout, type Field } from '../../spreadsheet/products/product-columns.js';
 import { hasReplies, productRows, termsOf } from '../../spreadsheet/products/file-rows.js';
@@ -171,7 +171,8 @@ export function rowsOfItems(items: readonly SaleItem[]): ProductRow[] {
       price: Number(amountText(item.price)),
       listPrice: item.listPrice ? Number(amountText(item.listPrice)) : '',
       taxRate: hasOneRate ? '' : taxRateText(item.taxRate),
-      perAccount: item.perAccount ?? '',
+      perAccount: productLimitOf(item) ?? '',
+      variantLimit: (item.product && item.perAccount) || '',
       imageUrl: [item.imageUrl ?? [], item.moreImageUrls ?? []].flat().join(' '),
       description: item.description ?? '',
     },
@@ -192,7 +193,11 @@ export function itemsFrom(
       ...{ ...item, description: null, taxRate: null },
       ...(before?.product && { product: null, options: null }),
       ...(before?.moreImageUrls && { moreImageUrls: null }),
+      ...(before?.productLimit && { productLimit: null }),
       ...product,
+      // The API has two fields for the limit of a product without variants. An armed sale refuses a change from one to the other.
+      ...(before?.productLimit &&
+        hasSameLimit(before, product) && { perAccount: before.perAccount ?? null, productLimit: before.productLimit }),
       // A variant may have a title of its own, which the rows do not show.
       ...(before?.product && isSameVariant(before, product) && { title: before.title }),
     };
@@ -201,6 +206,9 @@ export function itemsFrom(
     return hasWaves ? { ...changed, waves } : changed;
   });
 }
+
+const hasSameLimit = (item: SaleItem, product: Product): boolean =>
+  !item.product && !product.product && productLimitOf(item) === product.perAccount;
 
 const isSameVariant = (item: SaleItem, { product, options = [] }: Product): boolean =>
   item.product === product &&

@@ -5,7 +5,13 @@ import { useKeys } from '../../parts/keys.js';
 import { say } from '../../parts/notice.js';
 import { useLanguage } from '../../parts/values.js';
 import { useColumnTexts } from '../../spreadsheet/columns/columns.texts.js';
-import { blocks, type CellFault, type Checked, type Product } from '../../spreadsheet/products/check.js';
+import {
+  blocks,
+  productLimitOf,
+  type CellFault,
+  type Checked,
+  type Product,
+} from '../../spreadsheet/products/check.js';
 import { fields, type Field } from '../../spreadsheet/products/product-columns.js';
 import type { ProductRow } from '../../spreadsheet/products/product-rows.js';
 import { shownText } from '../../spreadsheet/sheet.js';
@@ -239,8 +245,10 @@ function ProductLine({
   const textOf = (field: Field): string => {
     if (product && (field === 'price' || field === 'listPrice'))
       return product[field] ? formatMoney(product[field], language) : '';
-    if (product && (field === 'quota' || field === 'perAccount'))
-      return product[field] === null ? '' : formatCount(product[field]);
+    if (product && (field === 'quota' || field === 'perAccount')) {
+      const count = field === 'quota' ? product.quota : productLimitOf(product);
+      return count === null ? '' : formatCount(count);
+    }
     if (product && field === 'taxRate') return taxRateText(product.taxRate);
     if (product?.imageUrl && field === 'imageUrl') return t.pictures(1 + (product.moreImageUrls?.length ?? 0));
     return shownText(row.values[field] ?? '');

@@ -45,7 +45,7 @@ function Variant({
   const t = useProductTexts();
   const fixed = useFixed();
   const [isWanted, setWanted] = useState(false);
-  const isOpen = isWanted || faultOf([row], ['skuId', 'listPrice', 'perAccount']) !== undefined;
+  const isOpen = isWanted || faultOf([row], ['skuId', 'listPrice', 'variantLimit']) !== undefined;
   const name = optionsOf(row)
     .map(({ value }) => value)
     .join(' / ');
@@ -71,7 +71,7 @@ function Variant({
           <div class="variant-details">
             <div class="numbers">
               <Input {...input('listPrice')} label={t.oldPrice} inputMode="decimal" />
-              <Input {...input('perAccount')} label={t.limit} placeholder={t.noLimit} inputMode="numeric" />
+              <Input {...input('variantLimit')} label={t.variantLimit} placeholder={t.noLimit} inputMode="numeric" />
               <Input {...input('skuId')} label={t.sku} placeholder={skus.get(row.number)} />
             </div>
             <PictureField

@@ -68,6 +68,24 @@ describe('a saved variant', () => {
     expect(items(stocked(rows), [saved])).toMatchObject([{ ...item, quota: 2 }]);
   });
 
+  it.each<Partial<SaleItem>>([{ perAccount: 1 }, { productLimit: 2 }, { perAccount: 1, productLimit: 2 }])(
+    'keeps the meaning of its limits %j, as an item without variants does',
+    (limits) => {
+      const { product: _product, options: _options, ...plain } = saved;
+      for (const item of [saved, plain].map((one) => ({ ...one, ...limits }))) {
+        const [sent] = items(rowsOfItems([item]), [item]);
+        expect([sent!.perAccount ?? null, sent!.productLimit]).toEqual([
+          limits.perAccount ?? null,
+          limits.productLimit,
+        ]);
+      }
+    },
+  );
+
+  it('can lose the limit of its product', () => {
+    expect(items(rows, [{ ...saved, productLimit: 2 }])).toMatchObject([{ productLimit: null }]);
+  });
+
   it('can lose its options and pictures', () => {
     const plain = withoutOption(rows, 0).map((row) => withText(row, 'imageUrl', ''));
     expect(items(plain, [saved])).toMatchObject([

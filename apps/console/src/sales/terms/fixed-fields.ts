@@ -10,7 +10,7 @@ export interface Fixed {
   /** The API's names of the fields whose change waits for a second person. */
   consent: readonly string[];
   field: (name: FieldName) => boolean;
-  /** By the API's name. With `skuId`, no product can be added or removed. */
+  /** By the name of its column. With `skuId`, no product can be added or removed. */
   item: (name: string) => boolean;
 }
 
@@ -26,5 +26,5 @@ export const fixedBy = ({ refused, consent }: Schemas['ChangeRules'], sale: Sche
   isApproved: true,
   consent,
   field: (name) => termsOf(name, formFields[name].read(sale)).some((term) => refused.includes(term)),
-  item: (name) => refused.includes(`items.${name}`),
+  item: (name) => refused.includes(`items.${name === 'variantLimit' ? 'perAccount' : name}`),
 });

@@ -15,6 +15,25 @@ const rowsOf = (...rows: Cell[][]): ProductRow[] =>
 const faultsIn = (rows: ProductRow[], change: Partial<Rules> = {}) =>
   check(rows, { ...rules, ...change }).faults.map(({ row, field, kind }) => `${row} ${field} ${kind}`);
 
+describe('the limit in a list of products', () => {
+  const sizes = (...limits: { perAccount?: string; variantLimit?: string }[]): ProductRow[] =>
+    limits.map((limit, at) => ({
+      number: at + 2,
+      values: { skuId: `R-${41 + at}`, title: 'Runner', option1: String(41 + at), price: '99', quota: '5', ...limit },
+    }));
+
+  it('counts all variants of a product together, also if only one row states it', () => {
+    const { products } = check(sizes({}, { perAccount: '2' }, { variantLimit: '1' }), rules);
+    expect([...products.values()]).toMatchObject(
+      [null, null, 1].map((perAccount) => ({ perAccount, productLimit: 2 })),
+    );
+  });
+
+  it('must not differ between the variants', () => {
+    expect(faultsIn(sizes({ perAccount: '1' }, { perAccount: '2' }))).toEqual(['3 perAccount other-limit']);
+  });
+});
+
 describe('the check of an assortment', () => {
   it('makes an item of each row', () => {
     const { products, faults } = check(rowsOf(['00010001', 'Kettle', '0,99 €', '1,24', '12 Stück', '']), rules);

@@ -22,7 +22,10 @@ export interface Product {
   price: { amount: number; currency: string };
   listPrice: { amount: number; currency: string } | null;
   quota: number;
+  /** The limit of this item alone. */
   perAccount: number | null;
+  /** Only for variants: the limit of all of them together. */
+  productLimit?: number;
   imageUrl: string | null;
   moreImageUrls?: string[];
   description?: string;
@@ -68,6 +71,7 @@ export function check(rows: readonly ProductRow[], rules: Rules): Checked {
     variants: new VariantCheck(own),
     titles: new TitleCheck(),
     firstWith: new Map(),
+    limits: new Map(),
     hasSkus: has('skuId'),
     hasQuotas: has('quota'),
     doubts: [],
@@ -78,6 +82,11 @@ export function check(rows: readonly ProductRow[], rules: Rules): Checked {
     const read = readRow(row, list);
     faults.push(...read.faults);
     if (read.product) products.set(row.number, read.product);
+  }
+  // Shops state the limit of a product only in one of its rows.
+  for (const product of products.values()) {
+    const stated = product.product && list.limits.get(product.product);
+    if (stated) product.productLimit = stated.limit;
   }
   const kept = new Set(own);
   const leftOut = rows.filter((row) => !kept.has(row)).map(({ number }) => number);
@@ -117,6 +126,8 @@ interface List extends NumberList {
   titles: TitleCheck;
   /** The first row with each SKU. */
   firstWith: Map<string, number>;
+  /** The limit of each product with variants, and the first row that states it. */
+  limits: Map<string, { row: number; limit: number }>;
   hasSkus: boolean;
 }
 
@@ -131,8 +142,11 @@ function readRow(row: ProductRow, list: List): { product: Product | null; faults
   const listPrice = readPrice(row, 'listPrice', list, fault);
   if (price !== null && listPrice !== null && listPrice < price) fault('listPrice', 'below-price');
   const quota = readCount(row, 'quota', list, fault);
-  const perAccount = readCount(row, 'perAccount', list, fault);
+  const limit = readCount(row, 'perAccount', list, fault);
+  const variantLimit = readCount(row, 'variantLimit', list, fault);
   const names = readNames(row, list, fault);
+  if (names.product && limit !== null) noteLimit(row, names.product, limit, list, fault);
+  const perAccount = names.product ? variantLimit : lowerOf(limit, variantLimit);
   const pictures = readPictures(row, fault);
   const description = readText(row, 'description', charactersMax.description, fault);
   const taxRate = readTaxRate(row.values.taxRate) ?? readTaxRate(list.rules.taxRate);
@@ -152,6 +166,23 @@ function readRow(row: ProductRow, list: List): { product: Product | null; faults
     },
   };
 }
+
+function noteLimit({ number }: ProductRow, product: string, limit: number, { limits }: List, fault: Tell): void {
+  const first = limits.get(product);
+  if (!first) limits.set(product, { row: number, limit });
+  else if (first.limit !== limit) fault('perAccount', 'other-limit', first.row);
+}
+
+/** Null is no limit. */
+const lowerOf = (one: number | null, other: number | null): number | null =>
+  one === null || other === null ? (one ?? other) : Math.min(one, other);
+
+/** What the column of the product's limit shows for an item. An item without variants is a product by itself. */
+export const productLimitOf = (item: {
+  product?: string;
+  perAccount?: number | null;
+  productLimit?: number;
+}): number | null => lowerOf(item.productLimit ?? null, item.product ? null : (item.perAccount ?? null));
 
 /** Whether a sale can be made only without this fault. */
 export const blocks = ({ kind }: CellFault): boolean => !notes.has(kind);

@@ -7,6 +7,7 @@ export type FaultKind =
   | 'missing'
   | 'repeated'
   | 'same-title'
+  | 'other-limit'
   | 'shared'
   | 'below-zero'
   | 'net'

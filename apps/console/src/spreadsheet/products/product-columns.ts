@@ -4,7 +4,7 @@ import { otherColumns } from './other-product-columns.js';
 /** What tells the variants of a product apart, such as size and colour. */
 export const optionFields = ['option1', 'option2', 'option3'] as const;
 
-/** What a column of an assortment can be. */
+/** What a column of an assortment can be. `perAccount` is the limit of the whole product, and `variantLimit` that of one variant. */
 export const fields = [
   'skuId',
   'title',
@@ -14,6 +14,7 @@ export const fields = [
   'taxRate',
   'quota',
   'perAccount',
+  'variantLimit',
   'imageUrl',
   'description',
 ] as const;
@@ -114,11 +115,15 @@ const rules: Readonly<Record<Field, FieldRule>> = {
     need: 'wanted',
   },
   perAccount: {
-    headings: `limit limitperperson limitpercustomer limitperaccount perperson percustomer peraccount maxperperson
+    headings: `limit productlimit limitperproduct limitperperson limitpercustomer limitperaccount perperson percustomer peraccount maxperperson
       maxpercustomer maxperorder purchaselimit limitproperson limitprokunde maxproperson maxprokunde properson
-      prokunde höchstmenge 限购 限购数量 每人限购 每人限购数量 单人限购 限购件数`,
+      prokunde höchstmenge 限购 限购数量 每人限购 每人限购数量 单人限购 限购件数 商品限购`,
     words: /(?:per|pro|each|je).?(?:person|customer|buyer|account|user|kunde)|限购|限購/i,
     isCostly: true,
+  },
+  variantLimit: {
+    headings: `variantlimit limitpervariant limitpersize maxpervariant maxpersize limitprovariante limitprogröße
+      maxprogröße 规格限购 每规格限购 每个规格限购`,
   },
   imageUrl: {
     headings: `imageurl image imagelink imagesrc img picture pictureurl photo photourl mainimage bild bildurl bild-url

@@ -23,7 +23,7 @@ export interface Rules {
   taxRate?: string;
 }
 
-type NumberField = 'price' | 'listPrice' | 'quota' | 'perAccount';
+type NumberField = 'price' | 'listPrice' | 'quota' | 'perAccount' | 'variantLimit';
 
 /** A cell whose meaning only the merchant knows. One answer counts for all cells with the same `about` and `word`. */
 export interface Doubt {
@@ -131,13 +131,13 @@ export function readPrice(row: ProductRow, field: 'price' | 'listPrice', list: N
 /** `12`, `12 pcs` or `1万`. */
 export function readCount(
   row: ProductRow,
-  field: 'quota' | 'perAccount',
+  field: 'quota' | 'perAccount' | 'variantLimit',
   list: NumberList,
   fault: Tell,
 ): number | null {
   const text = textOf(row.values[field]);
   const { quota } = list.rules;
-  if (field === 'perAccount' && nothing.test(text)) return null;
+  if (field !== 'quota' && nothing.test(text)) return null;
   const unclear = row.unclear?.[field];
   if (unclear) return fault(field, unclear);
   // Shops count below zero when they have sold more than they had.
@@ -145,5 +145,5 @@ export function readCount(
   if (text === '')
     return list.hasQuotas || quota === null ? fault(field, row.isShifted ? 'shifted' : 'missing') : quota;
   const count = readCell(row, field, list, fault);
-  return count === 0 && field === 'perAccount' ? null : count;
+  return count === 0 && field !== 'quota' ? null : count;
 }

@@ -1,4 +1,11 @@
-import { accountSchema, audienceChunkMax, type Actor, type Outcome, type Refusal } from '@floodgate/contracts';
+import {
+  accountSchema,
+  asciiAccountOf,
+  audienceChunkMax,
+  type Actor,
+  type Outcome,
+  type Refusal,
+} from '@floodgate/contracts';
 import type { Services } from '../../services.js';
 import type { Column, Read } from '@floodgate/contracts/tables';
 import type { Chunk, UploadedList } from '../uploads/upload.js';
@@ -28,7 +35,8 @@ export class AccountList implements UploadedList<string> {
     this.columns = [{ name: 'account', aliases: ['accounts', 'accountid'], title }];
   }
 
-  read([account = '']: readonly string[]): Read<string> {
+  read([text = '']: readonly string[]): Read<string> {
+    const account = asciiAccountOf(text);
     return accountSchema.safeParse(account).success
       ? { value: account }
       : { fault: 'is no account id: 1 to 255 printable ASCII characters' };

@@ -1,10 +1,21 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable, type OnApplicationBootstrap, type OnModuleDestroy } from '@nestjs/common';
-import { maySeeSale, refuse, type LiveItemView, type LiveSaleView, type Refusal } from '@floodgate/contracts';
+import {
+  actorFor,
+  maySeeSale,
+  refuse,
+  staffTokenPrefix,
+  type LiveItemView,
+  type LiveSaleView,
+  type Refusal,
+} from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
-import type { FastifyReply } from 'fastify';
+import type { FastifyReply, FastifyRequest } from 'fastify';
 import { SaleCatalogue } from '../../board/sale-catalogue.js';
 import { EventStream } from '../../http/event-stream.js';
+import { Callers } from '../../identity/callers.js';
+import { bearerToken } from '../../identity/jwt.js';
+import { operationOf } from '../../openapi/openapi.document.js';
 import type { Call } from '../../openapi/operation.decorator.js';
 import { isRefusal } from '../../services.js';
 import { LiveSales } from './live-sales.js';
@@ -16,6 +27,7 @@ const streamsMax = 200;
 const unreadBytesMax = 4_000_000;
 /** The first event waits this long for the number of orders. It is sent without them if Postgres does not answer. */
 const countedWithinMs = 1_000;
+const permitting = operationOf('streamLiveSale').roles;
 
 /** The pages that show one sale. */
 interface Watched {
@@ -38,6 +50,7 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy {
     private readonly sales: LiveSales,
     private readonly catalogue: SaleCatalogue,
     private readonly shutdown: Shutdown,
+    private readonly callers: Callers,
   ) {}
 
   onApplicationBootstrap(): void {
@@ -54,13 +67,13 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy {
   }
 
   /** Opens a stream on the reply's socket. @returns the refusal, if there is nothing to show */
-  async follow({ actor, query, reply }: Call<'streamLiveSale'>): Promise<Refusal | null> {
+  async follow({ actor, query, request, reply }: Call<'streamLiveSale'>): Promise<Refusal | null> {
     const document = await this.catalogue.find(query.saleId);
     if (isRefusal(document)) return document;
     if (!maySeeSale(actor, document)) return refuse('SALE_NOT_FOUND', 'There is no such sale.');
     if (this.open >= streamsMax) return refuse('OVERLOADED', 'Too many live pages are open at this gateway.');
     this.open++;
-    const stream = new LiveStream();
+    const stream = new LiveStream(() => this.hasLostAccess(request, document));
     stream.onEnd = () => this.forget(document.saleId, stream);
     await Promise.race([this.sales.figures.totals.ready(document.saleId), wait(countedWithinMs, null, { ref: false })]);
     if (this.stopped) {
@@ -95,6 +108,15 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy {
     }
   }
 
+  /** A stream lasts for hours, so it must end when the staff list takes the login or its role away. */
+  private async hasLostAccess(request: FastifyRequest, sale: { merchantId: string }): Promise<boolean> {
+    if (!bearerToken(request.headers.authorization)?.startsWith(staffTokenPrefix)) return false;
+    const caller = await this.callers.of(request);
+    if (caller === 'unavailable') return false;
+    const actor = caller && actorFor(caller, permitting);
+    return !actor || !maySeeSale(actor, sale);
+  }
+
   private forget(saleId: string, stream: LiveStream): void {
     this.open--;
     const watched = this.watched.get(saleId);
@@ -104,6 +126,14 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy {
 }
 
 class LiveStream extends EventStream {
+  constructor(private readonly hasLostAccess: () => Promise<boolean>) {
+    super();
+  }
+
+  protected override beaten(): void {
+    void this.hasLostAccess().then((isLost) => isLost && this.end());
+  }
+
   start(reply: FastifyReply, first: Buffer): void {
     this.startResponse(reply);
     if (reply.request.method === 'HEAD') this.end();

@@ -1,12 +1,5 @@
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
-import {
-  audienceHashes,
-  refuse,
-  unpackHashes,
-  type Answer,
-  type Refusal,
-  type SaleDocument,
-} from '@floodgate/contracts';
+import { memberHashes, refuse, unpackHashes, type Answer, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import { PlatformClock } from '../../board/platform-clock.js';
 import { SaleCatalogue } from '../../board/sale-catalogue.js';
@@ -41,7 +34,7 @@ export class Audiences implements OnApplicationBootstrap {
     if (!document.audience) return true;
     const audience = this.loaded.get(document.saleId);
     if (!audience) return null;
-    return audienceHashes(document.ridSecret, accountId).some((hash) => audience.has(hash));
+    return memberHashes(document, accountId).some((hash) => audience.has(hash));
   }
 
   /**

@@ -54,6 +54,13 @@ export class ChallengeDifficulty {
     return triesUnder({ solvedPerSecond: this.solvedPerSecond(nowMs), askedByAccount: count }, this.switches.values);
   }
 
+  /** The most tries of a puzzle that is this many times harder than a buyer's first one. It counts nothing. */
+  scaled(factor: number, nowMs: number): number {
+    const { values } = this.switches;
+    const usual = triesUnder({ solvedPerSecond: this.solvedPerSecond(nowMs), askedByAccount: 0 }, values);
+    return Math.round(Math.min(values['challenge.tries-hardest'], usual * factor));
+  }
+
   /** Counts an accepted solution. */
   solved(nowMs: number): void {
     this.turn(nowMs);

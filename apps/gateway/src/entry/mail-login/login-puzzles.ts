@@ -8,7 +8,7 @@ import { SolutionCheck } from '../challenge/solution-check.js';
 /** Stands in the place of a sale's id. No sale has it, so a puzzle for a login does not open a sale. */
 const scope = 'login';
 
-/** The puzzles of sales, for requests of login codes. Each is for one mail address, and they get harder with the requests of a client. */
+/** The puzzles of sales, for requests of login codes. Each is for one mail address. */
 @Injectable()
 export class LoginPuzzles {
   constructor(
@@ -18,15 +18,10 @@ export class LoginPuzzles {
     private readonly clock: PlatformClock,
   ) {}
 
-  /** The refusal that has a new puzzle. */
-  async demand(mail: string, client: string): Promise<Refusal> {
+  /** The refusal that has a new puzzle. @param factor how many times harder than usual it is */
+  async demand(mail: string, factor: number): Promise<Refusal> {
     const nowMs = this.clock.nowOrLocalMs();
-    const { puzzle } = await this.challenges.create(
-      scope,
-      mail,
-      this.difficulty.ask(`${scope}\n${client}`, nowMs),
-      nowMs,
-    );
+    const { puzzle } = await this.challenges.create(scope, mail, this.difficulty.scaled(factor, nowMs), nowMs);
     return refuse('CHALLENGE_FAILED', 'Solve `puzzle`, and send the request again with its `solution`.', { puzzle });
   }
 

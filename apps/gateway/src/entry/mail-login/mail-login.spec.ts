@@ -1,5 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { accept, refuse } from '@floodgate/contracts';
+import { compileSchema } from '../../openapi/request-validator.js';
+import { Switches } from '../../switches/switches.js';
 import { callOperation, faultsOf } from '../../testing/contract.js';
 import { FakeClient } from '../../testing/fake.client.js';
 import { startBuyersGateway, testConfig, type Gateway } from '../../testing/gateway.fixture.js';
@@ -7,6 +9,7 @@ import { solve } from '../../testing/solve.js';
 import { issueJwt, JwtVerifier } from '../../identity/jwt.js';
 import { writePart } from '../../identity/signature.js';
 import { MailLoginTokens } from '../../identity/mail-login.tokens.js';
+import { LoginLimits } from './login-limits.js';
 
 const secret = 'mail-login-secret-of-the-tests';
 const day = 86_400_000;
@@ -15,11 +18,14 @@ describe('the login by mail', () => {
   const usedPuzzles = new Set<string>();
   const client = new FakeClient()
     .on('send-login-code', ({ mail, hasSolvedPuzzle }) =>
-      mail.startsWith('often') && !hasSolvedPuzzle ? refuse('CHALLENGE_FAILED', '') : accept({ expiresMs: 0 }),
+      mail.startsWith('often') && !hasSolvedPuzzle
+        ? refuse('CHALLENGE_FAILED', '')
+        : accept({ expiresMs: 0, codeLength: 6 }),
     )
     .on('use-login-code', ({ code }) =>
       code === '123456' ? accept(null) : refuse('UNAUTHENTICATED', '', { triesLeft: 4 }),
     )
+    .on('use-login-link', () => accept(null))
     .on('use-challenges', ({ challenges }) =>
       accept({ fresh: challenges.map(({ id }) => !usedPuzzles.has(id) && Boolean(usedPuzzles.add(id))) }),
     );
@@ -31,16 +37,19 @@ describe('the login by mail', () => {
       client,
       testConfig({ MAIL_LOGIN_SECRET: secret, DEV_LOGIN: 'false', ...provider }),
     );
+    const limits = { 'limits.ip.requests-per-minute': 1, 'limits.ip.burst': 5, 'login.requests-per-client-minute': 10 };
+    gateway.app.get(Switches).apply({ version: 1, values: { ...limits, 'challenge.tries-easiest': 2 } });
+    gateway.app.get(LoginLimits).now = () => 0;
   });
   afterAll(() => gateway.close());
 
   const from = (host: number) => ({ 'x-forwarded-for': `203.0.113.${host}` });
   const request = (host: number, body: object) =>
     callOperation(gateway.app, 'requestLoginCode', { headers: from(host), body });
-  const enter = (host: number, code: string, email = 'ann@shop.example') =>
+  const enter = (host: number, code: string, email = 'ann@shop.example', loginId = 'a'.repeat(22)) =>
     callOperation(gateway.app, 'logInWithCode', {
       headers: from(host),
-      body: { email, loginId: 'a'.repeat(22), code },
+      body: { email, loginId, code },
     });
 
   it('gives a token of a buyer whose account is the address in small letters', async () => {
@@ -52,6 +61,27 @@ describe('the login by mail', () => {
     const { json } = await enter(1, ' １23\u00A04-56\n', 'ANN@shop.example');
     const me = await callOperation(gateway.app, 'getMe', { headers: { authorization: `Bearer ${json.token}` } });
     expect(me.json).toMatchObject({ accountId: 'ann@shop.example', roles: ['buyer'] });
+  });
+
+  it('takes rare addresses, and gives an international domain the form that lists have too', async () => {
+    expect((await request(7, { email: "R&D=o'dea+1@Shop.example" })).json.email).toBe("r&d=o'dea+1@shop.example");
+    const { json } = await enter(7, '123456', 'ann@Müller.example');
+    const listed = { account: 'ann@müller.example' };
+    const check = compileSchema({ type: 'object', properties: { account: { $ref: '#/components/schemas/Account' } } });
+    expect(check(listed)).toEqual([]);
+    expect([json.accountId, listed.account]).toEqual(['ann@xn--mller-kva.example', 'ann@xn--mller-kva.example']);
+  });
+
+  it('keeps the secret of the link from the requester, and takes it for a token', async () => {
+    const email = 'link@shop.example';
+    const sent = await request(8, { email, saleId: 'Sale000001' });
+    const { linkSecret, saleId } = client.bodies('send-login-code').find(({ mail }) => mail === email)!;
+    expect([saleId, sent.json.codeLength]).toEqual(['Sale000001', 6]);
+    expect(JSON.stringify(sent.json)).not.toContain(linkSecret);
+    const used = await callOperation(gateway.app, 'logInWithLink', { body: { email, secret: linkSecret } });
+    expect(used.json.accountId).toBe(email);
+    for (const place of [{ saleId: '/evil.example' }, { pageUrl: 'https://evil.example' }])
+      expect((await request(8, { email, ...place })).status).toBe(400);
   });
 
   it('refuses what is no address or no code, and asks no service', async () => {
@@ -68,18 +98,33 @@ describe('the login by mail', () => {
     expect(client.count('send-login-code') + client.count('use-login-code')).toBe(before);
   });
 
-  it('demands a puzzle from a client that asks often, then refuses it, and serves other clients', async () => {
+  it('demands a puzzle from a client that asks often, never refuses it, and serves other clients', async () => {
     const statuses: number[] = [];
-    for (let at = 0; at < 140; at++) statuses.push((await request(3, { email: `a${at}@shop.example` })).status);
-    expect(statuses.slice(0, 6)).toEqual([202, 202, 202, 202, 202, 403]);
-    expect(statuses.filter((status) => status === 202)).toHaveLength(5);
-    expect(statuses).toContain(429);
+    for (let at = 0; at < 30; at++) statuses.push((await request(3, { email: `a${at}@shop.example` })).status);
+    expect(statuses).toEqual([...Array<number>(5).fill(202), ...Array<number>(25).fill(403)]);
     expect((await request(4, { email: 'bob@shop.example' })).status).toBe(202);
   });
 
-  it('limits the tries of a client', async () => {
-    const answers = await Promise.all(Array.from({ length: 140 }, () => enter(5, '000000')));
-    expect(answers.map(({ status }) => status)).toContain(429);
+  it('lets a buyer in whose neighbour has used up every limit of their address', async () => {
+    const times = (call: () => Promise<{ status: number }>) =>
+      Promise.all(Array.from({ length: 12 }, async () => (await call()).status));
+    expect(await times(() => callOperation(gateway.app, 'getMe', { headers: from(5) }))).toContain(429);
+    expect(await times(() => enter(5, '000000'))).toContain(429);
+    await times(() => request(5, { email: 'neighbour@shop.example' }));
+
+    const email = 'ann@shop.example';
+    expect((await callOperation(gateway.app, 'getLogin', { headers: from(5) })).status).toBe(200);
+    const solution = await solve((await request(5, { email })).json.puzzle);
+    const { loginId } = (await request(5, { email, solution })).json;
+    expect((await enter(5, '123456', email, loginId)).status).toBe(200);
+  });
+
+  it('limits the tries with one login id, from all clients together', async () => {
+    const email = 'guessed@shop.example';
+    const { loginId } = (await request(9, { email })).json;
+    const before = client.count('use-login-code');
+    await Promise.all(Array.from({ length: 45 }, (_, at) => enter(100 + at, '000000', email, loginId)));
+    expect(client.count('use-login-code') - before).toBe(40);
   });
 
   it('accepts a solution once, and only for its address', async () => {

@@ -15,6 +15,22 @@ paths:
           description: The caller.
           content: { application/json: { schema: { $ref: '#/components/schemas/Me' } } }
 
+  /v1/me/logins:
+    delete:
+      operationId: logOutEverywhere
+      summary: End all logins of the caller's account, also this one
+      description: |-
+        Within five seconds, all gateways answer 401 to the tokens that were issued until now, and end their event streams. The
+        buyer can log in again at once. Orders and reservations do not change.
+
+        The claim `iat` says when a shop or an identity provider has issued a token. 400 if the caller's token has none. The session
+        at the issuer does not end, and the end is kept for 31 days.
+      x-roles: [buyer]
+      responses:
+        '204':
+          description: The logins have ended.
+        '400': { $ref: 'problems.yaml#/components/responses/InvalidRequest' }
+
   /v1/me/reservations:
     get:
       operationId: listMyReservations
@@ -78,6 +94,12 @@ components:
           type: string
           maxLength: 64
           description: 'An IANA time zone, such as Europe/Berlin. A request without it keeps the one that is set.'
+        byMail:
+          type: boolean
+          description: 'True if the caller gets these messages by mail, and absent otherwise. It is ignored in a request.'
+        mailAddress:
+          type: string
+          description: 'Where the mails go. Absent also if a mail server of the operator forwards them. It is ignored in a request.'
       additionalProperties: false
     Me:
       type: object

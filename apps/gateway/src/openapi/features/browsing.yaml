@@ -336,6 +336,7 @@ components:
         taxRate: { type: number, description: 'In percent, included in the price. Absent: nothing is said about tax.' }
         quota: { type: integer }
         perAccount: { type: [integer, 'null'] }
+        productLimit: { type: integer, description: The limit per person for all variants of the product together. }
     SaleStock:
       type: object
       required: [id, state, newcomersWaitMs, items]
@@ -390,6 +391,7 @@ components:
         taxRate: { type: number, description: 'In percent, included in the price. Absent: nothing is said about tax.' }
         quota: { type: integer }
         perAccount: { type: [integer, 'null'] }
+        productLimit: { type: integer, description: The limit per person for all variants of the product together. }
         remaining: { type: integer, minimum: 0, description: Units that can be reserved now. }
         soldOut: { type: boolean, description: '`remaining` is 0.' }
         unpaid: { type: integer, minimum: 0, description: 'Units of unpaid orders, which may return.' }
@@ -424,6 +426,11 @@ components:
           enum: [openid-connect, name, none]
           description: '`openid-connect`: authorization code with PKCE, at `issuer`. `name`: `POST /v1/dev/login`, in development. `none`: the shop makes the tokens.'
         mail: { type: boolean, description: 'True: buyers can also log in with a code in a mail (`requestLoginCode`).' }
+        staffMail:
+          {
+            type: boolean,
+            description: 'True: the addresses of the staff list can log in by mail (`requestStaffLoginCode`).',
+          }
         issuer: { type: string, format: uri }
         clientId: { type: string }
         scope: { type: string }

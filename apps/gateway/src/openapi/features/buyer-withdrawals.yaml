@@ -152,7 +152,10 @@ components:
             is refunded too.
         items: { type: array, items: { $ref: 'reservations.yaml#/components/schemas/ReservationItem' } }
         reason:
-          { type: [string, 'null'], description: "Null if the buyer gave none, or if the buyer's data was erased." }
+          {
+            type: [string, 'null'],
+            description: "Null if the buyer gave none, if the buyer's data was erased, or if the caller may not see recipients.",
+          }
         declaredAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         answeredAt: { oneOf: [{ $ref: 'common.yaml#/components/schemas/Timestamp' }, { type: 'null' }] }
         refundedItems:

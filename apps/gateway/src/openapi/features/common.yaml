@@ -107,7 +107,8 @@ components:
       minLength: 1
       maxLength: 255
       pattern: '^[ -~]+$'
-      description: "The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`."
+      x-account: true
+      description: "The `sub` of the account's tokens: printable ASCII characters, such as `auth0|5f7c8ec7`. In a request, a mail address with an international domain stands for its ASCII form."
     Sku:
       type: string
       minLength: 1

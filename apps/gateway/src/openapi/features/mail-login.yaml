@@ -9,11 +9,14 @@ paths:
       summary: Send a login code to a mail address
       description: |-
         404 unless `MAIL_LOGIN_SECRET` is set. The answer is the same for known and unknown addresses, and comes before the mail
-        is sent. A code has six digits, is valid for ten minutes and five tries, and works once.
+        is sent. A code has six digits, is valid for ten minutes and five tries, and works once. If notification has `PUBLIC_URL`,
+        the mail also has a link to the storefront, which logs in once, for an hour.
 
-        An address gets at most 12 unused codes in ten minutes, 4 of them at the request of one client. After 3 unused codes in a
-        day, a request needs a puzzle, and its code has ten digits. A client needs a puzzle after 5 requests, and then for all but
-        one a minute. The switches `login.*` have the other limits.
+        A client (an IP address) is never refused. It needs a puzzle after 5 requests, and then for all but one a minute. Its puzzles
+        get harder with the codes that it leaves unused (the switches `login.*`).
+
+        A mailbox counts its unused codes of a day over all spellings, those with a `+tag` apart from the others. After 3, a request
+        needs a puzzle, and its code has ten digits. After 8, or 4 for one client and spelling, there is one code in 30 minutes.
       security: []
       x-roles: []
       requestBody:
@@ -29,6 +32,7 @@ paths:
           x-codes: [CHALLENGE_FAILED]
           content: { application/problem+json: { schema: { $ref: '#/components/schemas/LoginPuzzleProblem' } } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '429': { $ref: '#/components/responses/LoginLimit' }
 
   /v1/login/token:
     post:
@@ -51,7 +55,37 @@ paths:
           content: { application/problem+json: { schema: { $ref: '#/components/schemas/LoginCodeProblem' } } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
 
+  /v1/login/link:
+    post:
+      operationId: logInWithLink
+      summary: Get a buyer's token for the link in a login mail
+      description: |-
+        The link ends with `#login=`, the mail address in base64url, a dot and the secret. Opening it changes nothing, so a mail
+        scanner cannot use it up: the storefront sends this request when the buyer presses its button. The token is as in `logInWithCode`.
+      security: []
+      x-roles: []
+      requestBody:
+        required: true
+        x-max-bytes: 16384
+        content: { application/json: { schema: { $ref: '#/components/schemas/LoginLinkTry' } } }
+      responses:
+        '200':
+          description: The token.
+          content: { application/json: { schema: { $ref: '#/components/schemas/MailLogin' } } }
+        '401':
+          description: The link is wrong, expired or used, or the code of its mail was used.
+          x-codes: [UNAUTHENTICATED]
+          content: { application/problem+json: { schema: { $ref: '#/components/schemas/LoginCodeProblem' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
 components:
+  responses:
+    LoginLimit:
+      description: The mailbox gets no further code now.
+      x-codes: [RATE_LIMITED]
+      headers:
+        Retry-After: { $ref: 'common.yaml#/components/headers/RetryAfter' }
+      content: { application/problem+json: { schema: { $ref: '#/components/schemas/LoginLimitProblem' } } }
   schemas:
     LoginId:
       type: string
@@ -61,7 +95,13 @@ components:
       type: object
       required: [email]
       properties:
-        email: { type: string, minLength: 1, maxLength: 320, description: 'In ASCII, in any letter case.' }
+        email:
+          {
+            type: string,
+            minLength: 1,
+            maxLength: 320,
+            description: 'In any letter case. The domain may be international; the part before the `@` must be ASCII.',
+          }
         language:
           type: string
           pattern: '^[A-Za-z]{2,3}(-[A-Za-z0-9]{1,8}){0,3}$'
@@ -69,6 +109,9 @@ components:
         loginId:
           $ref: '#/components/schemas/LoginId'
           description: 'To send a code again: that of the first answer. Then the earlier codes stay valid, too.'
+        saleId:
+          $ref: 'common.yaml#/components/schemas/Id'
+          description: "The link in the mail leads to this sale. Default: to the buyer's orders."
         solution:
           { type: string, maxLength: 8192, description: 'For the `puzzle` of a refusal, as in `createEntryToken`.' }
       additionalProperties: false
@@ -77,8 +120,10 @@ components:
       required: [loginId, email, expiresAt]
       properties:
         loginId: { $ref: '#/components/schemas/LoginId' }
-        email: { type: string, description: In small letters. }
+        email: { type: string, description: 'In small letters, with its domain in ASCII.' }
         expiresAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        codeLength:
+          { type: integer, description: 'The digits of this code, so that a page can send it at the last one.' }
     LoginCodeTry:
       type: object
       required: [email, loginId, code]
@@ -86,6 +131,16 @@ components:
         email: { type: string, minLength: 1, maxLength: 320 }
         loginId: { $ref: '#/components/schemas/LoginId' }
         code: { type: string, minLength: 1, maxLength: 64, description: Blanks and dashes are ignored. }
+      additionalProperties: false
+    LoginLinkTry:
+      type: object
+      required: [email, secret]
+      properties:
+        email: { type: string, minLength: 1, maxLength: 320 }
+        secret: { type: string, pattern: '^[A-Za-z0-9_-]{43}$' }
+        loginId:
+          $ref: '#/components/schemas/LoginId'
+          description: 'If this browser has requested the mail. Then its code ends too, and no longer counts against the mailbox.'
       additionalProperties: false
     MailLogin:
       type: object
@@ -106,6 +161,14 @@ components:
                 description: 'An ALTCHA (version 2) puzzle. It is valid for this mail address, once, for three minutes.',
                 x-open: true,
               }
+    LoginLimitProblem:
+      allOf:
+        - { $ref: 'problems.yaml#/components/schemas/RateLimitedProblem' }
+        - type: object
+          properties:
+            hasLink:
+              type: boolean
+              description: 'True: the newest login mail in the mailbox has a link that logs in. If there was none, it is being sent.'
     LoginCodeProblem:
       allOf:
         - { $ref: 'problems.yaml#/components/schemas/Problem' }

@@ -257,7 +257,11 @@ components:
           type: array
           items: { $ref: 'reservations.yaml#/components/schemas/ReservationItem' }
           description: 'The units from which the buyer can withdraw: those of a paid order with `terms` that are neither refunded nor withdrawn. Absent: none.'
-        accountId: { type: string, description: The buyer. Only in answers to staff. }
+        accountId:
+          {
+            type: string,
+            description: 'The buyer. Only in answers to staff. `[hidden]` in place of a mail address for keys and roles that may not see recipients.',
+          }
         parcels:
           type: array
           items: { $ref: 'fulfilment.yaml#/components/schemas/Parcel' }
@@ -309,6 +313,7 @@ components:
       properties:
         items: { type: array, items: { $ref: '#/components/schemas/Order' } }
         nextCursor: { $ref: 'common.yaml#/components/schemas/NextCursor' }
+        merchantId: { type: string, description: Only in the list of a sale's orders. }
     OrderCancelled:
       type: object
       required: [id, state]

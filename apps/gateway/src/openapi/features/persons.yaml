@@ -10,7 +10,7 @@ paths:
       description: |-
         Repeated refusals within a minute are counted in one entry. Stored entries have pseudonyms instead of accounts, and salted
         hashes instead of reasons and references. The tables `promotion.pseudonym` and `promotion.audit_text` resolve them for this
-        answer, until the person is erased.
+        answer, until the person is erased. Mail addresses of buyers read `[hidden]`; the filters still find their entries.
       x-roles: [auditor]
       parameters:
         - { $ref: 'common.yaml#/components/parameters/AccountFilter' }
@@ -26,7 +26,7 @@ paths:
     get:
       operationId: tellPerson
       summary: What happened to a person, in words
-      description: 'The newest 20 orders. With `saleId` only those of one sale, the place in its waiting line, and for a person without an order the times at which its items were sold out, because refused attempts leave no record.'
+      description: 'The newest 20 orders, of all spellings of a mail address. With `saleId` only those of one sale, the place in its waiting line, and for a person without an order the times at which its items were sold out, because refused attempts leave no record.'
       x-roles: [operator, support]
       parameters:
         - { $ref: 'common.yaml#/components/parameters/AccountId' }
@@ -37,13 +37,32 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/Story' } } }
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
 
+  /v1/admin/persons/{accountId}/logins/end:
+    post:
+      operationId: endLogins
+      summary: End all logins of a buyer, such as that of a lost phone
+      description: |-
+        As `logOutEverywhere`, for all spellings of the account's mail address. Tokens without the role `buyer` stay valid. The audit
+        log gets an entry `end-logins`.
+      x-roles: [operator, support]
+      parameters: [{ $ref: 'common.yaml#/components/parameters/AccountId' }]
+      requestBody:
+        required: true
+        x-max-bytes: 65536
+        content: { application/json: { schema: { $ref: '#/components/schemas/LoginsEnd' } } }
+      responses:
+        '204':
+          description: The logins have ended.
+
   /v1/admin/persons/{accountId}:
     get:
       operationId: exportPerson
       summary: Everything that is stored about an account
-      description: For a person who asks for it. The audit log records each export.
+      description: For a person who asks for it. It covers all spellings of a mail address. The audit log records each export.
       x-roles: [operator]
-      parameters: [{ $ref: 'common.yaml#/components/parameters/AccountId' }]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AccountId' }
+        - { $ref: '#/components/parameters/PersonMatch' }
       responses:
         '200':
           description: The stored records, by place.
@@ -54,12 +73,14 @@ paths:
       description: |-
         Removes:
 
-        - the account, also in Redis, with recipients, messages, reminders, wishes, places in audiences and the contents of dead letters
+        - the account in all spellings of a mail address, also in Redis, with recipients, messages, reminders, wishes, places in audiences and the contents of dead letters
         - references of orders and payments, receipt numbers, carriers and tracking numbers. A payment that the shop took gets its
           id as the reference; the shop can report a refund with either
         - what staff wrote about the person's orders or block, and other reasons that contain the person's mail address. Such a text
           then reads `[erased]`
         - files with orders that may contain the person. They can be made again
+
+        The person's logins by mail end. A hash of the account refuses their tokens, and is deleted after 31 days.
 
         `underPseudonym` lists what bookkeeping and proofs need: orders with their money and the country of their tax, counts for limits, wishes that got an
         order, places in waiting lines, stored proofs and the audit log. The orders can still be refunded and shipped. They send no
@@ -87,6 +108,13 @@ paths:
 
 components:
   parameters:
+    PersonMatch:
+      name: match
+      in: query
+      description: |-
+        `address` leaves out the spellings with another `+tag`, other dots or Gmail's other domain. Use it if they may be somebody
+        else's: a few mail servers give `ann+2@` a mailbox of its own. The default is `person`.
+      schema: { type: string, enum: [person, address] }
     SubjectFilter:
       name: subject
       in: query
@@ -123,6 +151,10 @@ components:
       required: [accountId, events]
       properties:
         accountId: { type: string }
+        otherAccounts:
+          type: array
+          description: Other spellings of the mail address that have some of these orders. The buyer sees such an order only after logging in with that spelling. Absent if there are none.
+          items: { type: string }
         events: { type: array, items: { $ref: '#/components/schemas/StoryEvent' } }
         unpaidReservations:
           type: array
@@ -131,6 +163,12 @@ components:
         language: { type: string, enum: [en, zh-CN], description: In which the buyer reads messages. }
         translation: { type: string, description: 'The language that replaces `en` in them, such as `de`.' }
         timeZone: { type: string, description: "The buyer's, such as `Europe/Berlin`." }
+    LoginsEnd:
+      type: object
+      required: [reason]
+      properties:
+        reason: { type: string, minLength: 1, maxLength: 500, description: For the audit log. }
+      additionalProperties: false
     Person:
       type: object
       required: [accountId, records]
@@ -171,6 +209,11 @@ components:
         subject: { type: string, description: 'The id of the changed sale, item, SKU, account or dead letter.' }
         reason: { type: [string, 'null'] }
         keyName: { type: string, description: 'The name of the key that has acted, or that is the subject.' }
+        isStaff:
+          {
+            type: boolean,
+            description: 'For a refused attempt of a mail address: true if other entries show it as staff.',
+          }
         hash: { type: string, description: Hash of this entry and all earlier ones. }
         intact: { type: boolean, description: 'Whether the hash matches the entry and the hash before it.' }
       description: 'A change, with its actor and the values before and after. `refused`: forbidden attempts at the operation in `subject`.'

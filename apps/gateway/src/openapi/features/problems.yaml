@@ -364,6 +364,10 @@ components:
             unpaidReservations:
               type: boolean
               description: '`limit` counts the reservations that the account has not paid in this sale, not units.'
+            productLimit:
+              type: boolean
+              description: '`limit` counts all variants of a product together. `itemId` is one of them, and `scope` is `item`.'
+            itemId: { $ref: 'common.yaml#/components/schemas/Id' }
     SaleClosedProblem:
       allOf:
         - { $ref: '#/components/schemas/Problem' }

@@ -63,7 +63,7 @@ paths:
       summary: Enter a raffle, or choose another item
       description: |-
         An entry is for one unit of one item. Entries are taken from `opensAt` until `entriesCloseAt`, also during a pause. All
-        spellings of a mail address (capitals, `+tag`) share one entry, which belongs to the account that entered last. Audience
+        spellings of a mail address (capitals, `+tag`, Gmail's dots) share one entry, which belongs to the account that entered last. Audience
         and block list apply as for buying. `limits.perIp` bounds the entries from one address, and each call counts as
         an attempt for the sale's rate limits. A raffle takes 1,000,000 entries.
       x-roles: [buyer]

@@ -440,7 +440,15 @@ components:
           items: { $ref: '#/components/schemas/WaveInput' }
           description: >-
             Releases the units in parts. The first wave may come at the opening. Each must come at least 10 s after the one before it, and at least 10 s before the closing. If a change moves only the opening, the waves move with it.
-        perAccount: { type: [integer, 'null'], minimum: 1, description: Absent or null means no limit. }
+        perAccount:
+          type: [integer, 'null']
+          minimum: 1
+          description: The limit per person for this item alone. Absent or null means no limit.
+        productLimit:
+          type: [integer, 'null']
+          minimum: 1
+          description: >-
+            The limit per person for all variants of the product together. All of them need the same value. After the approval, a product with this limit cannot get or lose a variant.
         id: { $ref: '#/components/schemas/SetByPlatform' }
         stockVersion: { $ref: '#/components/schemas/SetByPlatform' }
       additionalProperties: false
@@ -453,13 +461,18 @@ components:
       additionalProperties: false
       description: >-
         In a patch, accounts that are missing are removed and new ones are added. Accounts from uploaded lists, and presale codes, stay until `audience` is null.
+        A key that may not see recipients can add mail addresses, but removes none.
     Audience:
       type: object
       required: [accounts]
       properties:
         accounts: { type: array, items: { $ref: 'common.yaml#/components/schemas/Account' } }
         omitted:
-          { type: integer, minimum: 0, description: 'In lists of sales: the number of accounts that are not shown.' }
+          {
+            type: integer,
+            minimum: 0,
+            description: 'The number of accounts that are not shown: all in lists of sales, and mail addresses for keys and roles that may not see recipients.',
+          }
     Sale:
       type: object
       required:
@@ -582,6 +595,7 @@ components:
           items: { $ref: '#/components/schemas/Wave' }
           description: 'When the units are released. Absent: all at the opening.'
         perAccount: { type: [integer, 'null'] }
+        productLimit: { type: integer, description: The limit per person for all variants of the product together. }
         stockVersion:
           type: integer
           description: Rises with each change of the quota after the approval. Absent before the first.

@@ -17,10 +17,11 @@ paths:
     put:
       operationId: saveShop
       summary: Set the profile of the caller's shop
-      description: Replaces the whole profile. The pages of the merchant's sales show it within ten seconds, or a minute later behind a cache.
+      description: Replaces the whole profile. Mails and the pages of the merchant's sales show it within ten seconds, or a minute later behind a cache.
       x-roles: [merchant]
       requestBody:
         required: true
+        x-max-bytes: 524288
         content: { application/json: { schema: { $ref: '#/components/schemas/ShopInput' } } }
       responses:
         '200':
@@ -40,7 +41,7 @@ components:
           minItems: 1
           maxItems: 6
           items: { type: string, minLength: 1, maxLength: 200 }
-          description: The lines of the seller's postal address, for receipts. They are public, as the whole profile is.
+          description: The lines of the seller's postal address, for receipts. They are public.
         taxNumber: { type: [string, 'null'], maxLength: 50, description: 'For receipts, such as a VAT ID.' }
         logoUrl: { oneOf: [{ $ref: 'common.yaml#/components/schemas/PictureInput' }, { type: 'null' }] }
         accentColor: { type: [string, 'null'], description: 'Such as `#0a7d4f`.' }
@@ -54,6 +55,14 @@ components:
         termsVersion:
           type: [string, 'null']
           description: Your name for the present terms, such as `2026-11`. One line of at most 100 characters. Needs `termsUrl`.
+        termsText:
+          type: [string, 'null']
+          maxLength: 50000
+          description: Your terms and your instructions on withdrawal, as plain text. The mail that confirms an order has the text that applied when its buyer ordered. Needs `termsUrl`.
+        replyTo:
+          type: [string, 'null']
+          maxLength: 254
+          description: 'The mail address that gets the replies to your mails. Absent: replies go to the sender address of the platform.'
         countries:
           type: [array, 'null']
           maxItems: 252
@@ -63,7 +72,14 @@ components:
     OrderTerms:
       type: object
       required: [url]
-      properties: { url: { type: string }, version: { type: string } }
+      properties:
+        url: { type: string }
+        version: { type: string }
+        textId:
+          {
+            type: string,
+            description: "The SHA-256 of the shop's `termsText` in UTF-8, as hex. Absent if the shop had none.",
+          }
       description: The shop's `termsUrl` and `termsVersion` when the order was made. They never change. Absent if the shop had none, or if a sales partner has sold the order.
     Shop:
       type: object
@@ -81,5 +97,7 @@ components:
         privacyUrl: { type: string }
         termsUrl: { type: string }
         termsVersion: { type: string }
+        termsText: { type: string, description: 'Only from `getShop` and `saveShop`.' }
+        replyTo: { type: string, description: 'Only from `getShop` and `saveShop`.' }
         countries: { type: array, items: { type: string } }
       description: How a merchant's shop appears on the pages of its sales. Fields that the merchant has not set are absent.

@@ -190,7 +190,11 @@ components:
         - type: object
           required: [accountId, sale, number, version, reservedAt, paidAt, refunding, payments, money, refunds]
           properties:
-            accountId: { type: string, description: The buyer. }
+            accountId:
+              {
+                type: string,
+                description: 'The buyer. `[hidden]` in place of a mail address for keys and roles that may not see recipients.',
+              }
             sale:
               type: object
               required: [id, title, merchantId]

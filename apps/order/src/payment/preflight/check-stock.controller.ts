@@ -1,8 +1,9 @@
-import type { Answer, Ask, StockCheck } from '@floodgate/contracts';
+import type { Answer, Ask, ProductLimit, StockCheck } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { CodePoolStore } from '../../stock/codes/pool/code-pool.store.js';
 import { StockPositionStore } from '../../stock/inventory/stock-position.store.js';
+import { productLimitsSql } from '../../stock/sale/product-limits.sql.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 import { ProviderFacts } from './provider-facts.js';
 
@@ -44,8 +45,19 @@ export class CheckStockController {
          UNION ALL SELECT item_id, NULL, allotment, allotment - held - sold - burned FROM lane_item WHERE sale_id = $1) AS parts GROUP BY item_id`,
       [saleId],
     );
+    const [products] = await this.database.query<{ limits: ProductLimit[] | null }>(
+      `SELECT ${productLimitsSql('$1')} AS limits`,
+      [saleId],
+    );
+    const productLimits = products?.limits;
     const { perAccount, perIp, unpaidMax } = sale;
-    return { perAccount, perIp, ...(unpaidMax !== null && { unpaidMax }), items };
+    return {
+      perAccount,
+      perIp,
+      ...(unpaidMax !== null && { unpaidMax }),
+      ...(productLimits && { productLimits }),
+      items,
+    };
   }
 
   /** Free units of the counted SKUs, including units that this sale has set aside and not sold. */

@@ -106,6 +106,16 @@ it('counts a returned surplus as no refund, and a refunded item as one', async (
   });
 });
 
+it('describes for mails the offer of an order, and the units that it keeps after a refund', async () => {
+  const placed = await paidAtTill(await at.order(await at.sale({ shipping })), price + fee);
+  const { items } = placed.reservation;
+  const offers = async () =>
+    (await at.service.client.ask('describe-offers', { rids: [`${placed.saleId}.unknown`, placed.rid] })).offers;
+  expect(await offers()).toMatchObject([{ rid: placed.rid, items: [{ ...items[0], price }], keptUnits: items }]);
+  await refund(placed, { items });
+  expect(await offers()).toMatchObject([{ items, keptUnits: [] }]);
+});
+
 it('reports a refund by staff under its own cause', async () => {
   const placed = await paidAtTill(await at.order(await at.sale()), price);
   await refund(placed, { units: 'sell' });

@@ -1,15 +1,26 @@
-/**
- * Selects the orders of a person in all spellings of the account, as `o`. It needs the values of `bindPerson`.
- *
- * An index of all spellings would slow down every purchase. So this statement walks the index of accounts: it extends the beginnings of a
- * mail address letter by letter, in both cases, and drops those with which no account begins.
- */
+import { isPerson } from '@floodgate/platform';
+
+/** Selects the orders of a person in all spellings of the account, as `o`. It needs the values of `bindPerson`, and ends in a condition. */
 export const ordersOfPersonSql = (columns: string): string => `
-  WITH RECURSIVE spelling (beginning) AS (
-    SELECT CASE WHEN :isMail THEN '' ELSE :person END COLLATE "C"
+  SELECT ${columns} FROM ${candidatesSql('orders', 'account_id')} AS o WHERE ${isPerson('o.account_id')}`;
+
+/**
+ * A subquery with the rows of a table whose column may be a spelling of the person's account. It needs the values of `bindPerson`, and an
+ * index of the column. The caller must still compare the rows with `isPerson`, because their domain may be another one.
+ *
+ * An index of keys would slow down every purchase. So this statement walks the index of accounts: it extends the beginnings of the
+ * mailbox's name by its next letter in both cases, or by a dot, and drops those with which no account begins. A `+` or an `@` follows the
+ * whole name.
+ */
+export const candidatesSql = (table: string, column: string): string => `(
+  WITH RECURSIVE name (beginning, letters) AS (
+    SELECT '' COLLATE "C", 0 WHERE :isMail
     UNION
-    SELECT longer FROM spelling, substr(:person COLLATE "C", length(beginning) + 1, 1) AS letter,
-      unnest(ARRAY[beginning || letter, beginning || upper(letter)]) AS longer
-    WHERE starts_with((SELECT min(account_id) FROM orders WHERE account_id >= longer), longer))
-  SELECT ${columns} FROM spelling, LATERAL (SELECT * FROM orders WHERE account_id = beginning OFFSET 0) AS o
-  WHERE length(beginning) = length(:person)`;
+    SELECT beginning || sign, letters + counted FROM name, substr(:mailName COLLATE "C", letters + 1, 1) AS letter,
+      LATERAL (VALUES (letter, length(letter)), (upper(letter), length(letter)), (CASE WHEN :ignoresDots THEN '.' ELSE '' END, 0)) AS next (sign, counted)
+    WHERE sign <> '' AND starts_with((SELECT min(${column}) FROM ${table} WHERE ${column} >= beginning || sign), beginning || sign)),
+  part (low, high) AS (
+    SELECT beginning || sign, beginning || chr(ascii(sign) + 1) FROM name, unnest(ARRAY['+', '@']) AS sign WHERE letters = length(:mailName)
+    UNION ALL
+    SELECT :person, :person || chr(1) WHERE NOT :isMail)
+  SELECT found.* FROM part, LATERAL (SELECT * FROM ${table} WHERE ${column} >= low AND ${column} < high OFFSET 0) AS found OFFSET 0)`;

@@ -7,6 +7,22 @@ beforeAll(async () => {
 });
 afterAll(() => at.drop());
 
+describe('the limit of a product', () => {
+  it('is enforced by Postgres alone, if Redis has accepted too much', async () => {
+    const size = { product: 'Runner', productLimit: 2 };
+    const sale = await at.sale({ items: [size, size, size, { product: 'Court', productLimit: 1 }] });
+    const wants = (accountId: string, ...items: number[]) =>
+      at.reservation(sale, { accountId, items: items.map((item) => ({ itemId: `${sale}-${item}`, quantity: 1 })) });
+    const refused = 'CLOSED order-rejected';
+    const batch = [wants('ada', 1, 2, 3), wants('ada', 1, 4), wants('ada', 2), wants('ada', 3), wants('bob', 3)];
+    await at.place(sale, batch);
+    expect(await at.statesOf(batch)).toEqual([refused, 'PENDING', 'PENDING', refused, 'PENDING']);
+    expect(await at.place(sale, [wants('ada', 3)])).toMatchObject([{ reason: 'order-rejected' }]);
+    await at.close(sale, [batch[2]!.rid]);
+    expect(await at.place(sale, [wants('ada', 3)])).toMatchObject([{ state: 'PENDING' }]);
+  });
+});
+
 describe('the arbiter', () => {
   it('turns a reservation into an order: row, ledger, counters, inventory and messages in one transaction', async () => {
     const sale = await at.sale({ items: [{ quota: 5, price: 199 }] });

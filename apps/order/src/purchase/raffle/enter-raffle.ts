@@ -1,8 +1,8 @@
 import {
   accept,
-  mailboxOf,
   pseudonymOf,
   raffleEntriesMax,
+  raffleEntryKey,
   refuse,
   refuseInRaffle,
   type Answer,
@@ -67,16 +67,16 @@ function refusalByTime(raffle: Raffle): Refusal | null {
 /** Decides the requests in their order. A changed entry keeps its address, so a change never breaks a limit. */
 async function write(tx: Transaction, raffle: Raffle, requests: readonly Request[]): Promise<Result[]> {
   const { saleId, perIp } = raffle;
-  const wanted = requests.map(({ accountId }) => ({ saleId, mailbox: mailboxOf(accountId) }));
+  const wanted = requests.map(({ accountId }) => ({ saleId, accountId }));
   const known = new Map((await findEntries(tx, wanted)).flatMap((entry) => (entry ? [[entry.mailbox, entry]] : [])));
   const items = await itemsOf(tx, saleId, requests);
   const ofAddress = perIp === null ? new Map<string, number>() : await entriesByAddress(tx, saleId, requests);
   const written = new Map<string, Entry & { ipHash: string }>();
   const counts: [itemId: string, entries: number][] = [];
   let total = raffle.entries;
-  const results = requests.map(({ accountId, ipHash, itemId }, at): Result => {
+  const results = requests.map(({ accountId, ipHash, itemId }): Result => {
     if (!items.has(itemId)) return refuse('ITEM_NOT_FOUND', 'The sale has no such item.', { itemId });
-    const { mailbox } = wanted[at]!;
+    const mailbox = raffleEntryKey(raffle, accountId);
     const before = written.get(mailbox) ?? known.get(mailbox);
     if (before?.accountId === accountId && before.itemId === itemId) return accept(entryView(before));
     if (before) counts.push([before.itemId, -1]);

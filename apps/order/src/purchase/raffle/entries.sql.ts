@@ -1,11 +1,13 @@
-import type { RaffleEntryView } from '@floodgate/contracts';
-import { numbers, texts, type Database, type Transaction } from '@floodgate/platform';
+import { personKey, raffleEntryKey, type RaffleEntryView } from '@floodgate/contracts';
+import { bindPerson, isPerson, numbers, texts, type Database, type Transaction } from '@floodgate/platform';
+import { candidatesSql } from '../order/orders-of-person.sql.js';
 import { isOverSql } from './raffle.row.js';
 
 type OutReason = NonNullable<RaffleEntryView['outReason']>;
 
 export interface Entry {
   saleId: string;
+  /** The key of the person: see `raffleEntryKey`. */
   mailbox: string;
   accountId: string;
   pseudonym: string;
@@ -22,6 +24,8 @@ export interface Entry {
   isOver: boolean;
 }
 
+const earlierKeyOf = (accountId: string): string => raffleEntryKey({ personRule: 'letter-case' }, accountId);
+
 /** The entries that are drawn and can still get a unit. */
 export const waitsSql = (entry: string): string =>
   `${entry}.number IS NOT NULL AND ${entry}.rid IS NULL AND ${entry}.out_reason IS NULL`;
@@ -32,10 +36,10 @@ const aheadSql = `SELECT e.place - head.place - (SELECT count(*) FROM raffle_ent
   FROM (SELECT f.number, f.place FROM raffle_entry f WHERE f.sale_id = e.sale_id AND f.item_id = e.item_id AND ${waitsSql('f')}
     ORDER BY f.number LIMIT 1) AS head`;
 
-/** Returns the entries in the order of `wanted`; null where there is none. */
+/** Returns the entries of these people in the order of `wanted`; null where there is none. */
 export async function findEntries(
   from: Transaction | Database,
-  wanted: readonly Pick<Entry, 'saleId' | 'mailbox'>[],
+  wanted: readonly Pick<Entry, 'saleId' | 'accountId'>[],
 ): Promise<(Entry | null)[]> {
   // Not prepared: a plan from the time when the table was empty would read all of it.
   const rows = await from.query<Entry & { at: number }>(
@@ -44,9 +48,14 @@ export async function findEntries(
        (SELECT json_build_object('number', o.number, 'reservedAtMs', extract(epoch FROM o.reserved_at) * 1000)
           FROM orders o WHERE o.sale_id = e.sale_id AND o.rid = e.rid) AS "order",
        (SELECT ${isOverSql} FROM raffle r JOIN sale s USING (sale_id) WHERE r.sale_id = e.sale_id) AS "isOver"
-     FROM unnest($1::text[], $2::text[]) WITH ORDINALITY AS w (sale_id, mailbox, at)
-     JOIN LATERAL (SELECT * FROM raffle_entry WHERE mailbox = w.mailbox OFFSET 0) AS e ON e.sale_id = w.sale_id`,
-    [texts(wanted.map(({ saleId }) => saleId)), texts(wanted.map(({ mailbox }) => mailbox))],
+     FROM unnest($1::text[], $2::text[], $3::text[]) WITH ORDINALITY AS w (sale_id, key, earlier_key, at)
+     JOIN LATERAL (SELECT CASE person_rule WHEN 'mailbox' THEN w.key ELSE w.earlier_key END AS key FROM sale WHERE sale_id = w.sale_id OFFSET 0) AS person ON true
+     JOIN LATERAL (SELECT * FROM raffle_entry WHERE mailbox = person.key OFFSET 0) AS e ON e.sale_id = w.sale_id`,
+    [
+      texts(wanted.map(({ saleId }) => saleId)),
+      texts(wanted.map(({ accountId }) => personKey(accountId))),
+      texts(wanted.map(({ accountId }) => earlierKeyOf(accountId))),
+    ],
   );
   const found = new Map(rows.map(({ at, ...entry }) => [at - 1, entry]));
   return wanted.map((_, at) => found.get(at) ?? null);
@@ -67,24 +76,38 @@ export async function countEntries(
   });
 }
 
-/** Locks the raffles in which these mailboxes have an entry, and returns their ids. */
-export async function lockRafflesOf(tx: Transaction, mailboxes: readonly string[]): Promise<string[]> {
-  const locked = await tx.query<{ saleId: string }>(
-    `SELECT sale_id AS "saleId" FROM raffle WHERE sale_id IN (SELECT sale_id FROM raffle_entry WHERE mailbox = ANY($1))
-     ORDER BY sale_id FOR UPDATE`,
-    [texts(mailboxes)],
-  );
-  return locked.map(({ saleId }) => saleId);
+/** Where an entry is stored, and the spelling that has made it. */
+export type EntryPlace = Pick<Entry, 'saleId' | 'mailbox' | 'accountId'>;
+
+/**
+ * The entries of all spellings of an account, in all raffles. A raffle of an earlier release may have several of them, and may have stored
+ * an id that is no mail address under a key that it shares with strangers.
+ */
+export function entriesOfPerson(from: Transaction | Database, accountId: string): Promise<EntryPlace[]> {
+  const sql = `SELECT sale_id AS "saleId", mailbox, account_id AS "accountId" FROM (
+      SELECT * FROM ${candidatesSql('raffle_entry', 'mailbox')} AS candidate UNION SELECT * FROM raffle_entry WHERE mailbox = :earlierKey) AS e
+    WHERE ${isPerson('e.account_id')}`;
+  return from.query<EntryPlace>(...bindPerson(sql, { accountId, earlierKey: earlierKeyOf(accountId) }));
+}
+
+/** Locks the raffles of these entries, and returns the entries by raffle. */
+export async function lockRafflesOf<E extends EntryPlace>(
+  tx: Transaction,
+  entries: readonly E[],
+): Promise<Map<string, E[]>> {
+  const bySale = Map.groupBy(entries, ({ saleId }) => saleId);
+  await tx.query('SELECT FROM raffle WHERE sale_id = ANY($1) ORDER BY sale_id FOR UPDATE', [texts([...bySale.keys()])]);
+  return bySale;
 }
 
 /**
- * Ends the chance of these mailboxes. Before the closing, their entries are deleted. The closed list never changes, so its entries are
+ * Ends the chance of these entries. Before the closing, they are deleted. The closed list never changes, so its entries are
  * marked as out, unless they have won or the raffle has ended. Call it under the raffle's lock.
  */
 export async function takeOut(
   tx: Transaction,
   saleId: string,
-  mailboxes: readonly string[],
+  entries: readonly EntryPlace[],
   reason: OutReason,
 ): Promise<void> {
   const [raffle] = await tx.query<{ isClosed: boolean; hasEnded: boolean }>(
@@ -93,7 +116,7 @@ export async function takeOut(
   );
   // Postgres expects a new sale to have one entry. With the sale as a condition, it may read all of them.
   const theirs = `ctid = ANY (ARRAY(SELECT ctid FROM (SELECT ctid, sale_id FROM raffle_entry WHERE mailbox = ANY($2) OFFSET 0) AS e WHERE sale_id = $1))`;
-  const values = [saleId, texts(mailboxes)];
+  const values = [saleId, texts(entries.map(({ mailbox }) => mailbox))];
   if (!raffle?.isClosed) {
     const sql = `DELETE FROM raffle_entry WHERE ${theirs} RETURNING item_id AS "itemId"`;
     const deleted = await tx.query<{ itemId: string }>(sql, values);

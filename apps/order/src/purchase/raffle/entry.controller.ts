@@ -1,8 +1,8 @@
-import { accept, mailboxOf, refuse, refuseInRaffle, type Answer, type Ask, type Block } from '@floodgate/contracts';
+import { accept, refuse, refuseInRaffle, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Batcher, Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { EnterRaffle } from './enter-raffle.js';
-import { findEntries, lockRafflesOf, takeOut, type Entry } from './entries.sql.js';
+import { entriesOfPerson, findEntries, lockRafflesOf, takeOut, type Entry, type EntryPlace } from './entries.sql.js';
 import { lockRaffle, readRaffle, refuseMissing } from './raffle.row.js';
 import { entryView } from './raffle.views.js';
 
@@ -10,7 +10,7 @@ import { entryView } from './raffle.views.js';
 @Controller()
 export class EntryController {
   /** All entrants ask for their result at the same moment; a batch costs one round trip. */
-  private readonly finder = new Batcher<Pick<Entry, 'saleId' | 'mailbox'>, Entry | null>(
+  private readonly finder = new Batcher<Pick<Entry, 'saleId' | 'accountId'>, Entry | null>(
     (wanted) => findEntries(this.database, wanted),
     { sizeMax: 256, batchesInFlightMax: 2, gathers: true },
   );
@@ -27,19 +27,18 @@ export class EntryController {
 
   @Answers('get-raffle-entry')
   async get({ saleId, accountId }: Ask<'get-raffle-entry'>): Promise<Answer<'get-raffle-entry'>> {
-    const entry = await this.finder.ask({ saleId, mailbox: mailboxOf(accountId) });
+    const entry = await this.finder.ask({ saleId, accountId });
     if (!entry) return refuse('NOT_FOUND', 'You have no entry in this raffle.');
     return accept({ entry: entryView(entry), order: entry.accountId === accountId ? entry.order : null });
   }
 
   @Answers('withdraw-raffle-entry')
   withdraw({ saleId, accountId }: Ask<'withdraw-raffle-entry'>): Promise<Answer<'withdraw-raffle-entry'>> {
-    const mailbox = mailboxOf(accountId);
     return this.database.transaction(async (tx) => {
       if (!(await lockRaffle(tx, saleId))) return refuseMissing(tx, saleId);
-      const [entry] = await findEntries(tx, [{ saleId, mailbox }]);
+      const [entry] = await findEntries(tx, [{ saleId, accountId }]);
       if (entry?.rid) return refuseInRaffle('has-order');
-      if (entry && !entry.isOver) await takeOut(tx, saleId, [mailbox], 'withdrawn');
+      if (entry && !entry.isOver) await takeOut(tx, saleId, [entry], 'withdrawn');
       return accept(null);
     });
   }
@@ -50,13 +49,15 @@ export class EntryController {
     const blocks = message!.body.entries.filter(({ blocked }) => blocked);
     if (blocks.length === 0) return;
     await this.database.transaction(async (tx) => {
-      for (const saleId of await lockRafflesOf(tx, mailboxesOf(blocks))) {
+      const entries: (EntryPlace & { untilMs: number })[] = [];
+      for (const { accountId, untilMs } of blocks)
+        for (const entry of await entriesOfPerson(tx, accountId))
+          entries.push({ ...entry, untilMs: untilMs ?? Infinity });
+      for (const [saleId, ofRaffle] of await lockRafflesOf(tx, entries)) {
         const { nowMs, entriesCloseAtMs } = (await readRaffle(tx, saleId))!;
-        const lasting = blocks.filter(({ untilMs }) => (untilMs ?? Infinity) > Math.max(nowMs, entriesCloseAtMs));
-        await takeOut(tx, saleId, mailboxesOf(lasting), 'blocked');
+        const lasting = ofRaffle.filter(({ untilMs }) => untilMs > Math.max(nowMs, entriesCloseAtMs));
+        await takeOut(tx, saleId, lasting, 'blocked');
       }
     });
   }
 }
-
-const mailboxesOf = (blocks: readonly Block[]): string[] => blocks.map(({ accountId }) => mailboxOf(accountId));

@@ -57,6 +57,26 @@ describe('an entry', () => {
     expect(await raffle.view()).toMatchObject({ state: 'OPEN', entries: 1, seed: null, pages: null });
   });
 
+  it('is one for all dots of a Gmail name, and one for each id that is no mail address', async () => {
+    const raffle = await TestRaffle.open(at, [1]);
+    for (const account of ['c.y@gmail.com', 'cy+2@googlemail.com', 'sip:+491@ims.example', 'sip:+492@ims.example'])
+      accepted(await raffle.enter(account));
+    accepted(await raffle.withdraw('sip:+493@ims.example'));
+    expect(await entriesByItem(raffle)).toEqual([3]);
+  });
+
+  it('of a raffle of an earlier release keeps its key, and an erasure finds it only for its own person', async () => {
+    const raffle = await TestRaffle.open(at, [1], { personRule: undefined });
+    for (const account of ['d.i@gmail.com', 'D.i+2@gmail.com', 'di@googlemail.com', 'tel:+491@ims.example'])
+      accepted(await raffle.enter(account));
+    expect(await entriesByItem(raffle)).toEqual([3]);
+    await erase('di@gmail.com');
+    await erase('tel:+492@ims.example');
+    expect(await entriesByItem(raffle)).toEqual([1]);
+    await erase('tel:+491@ims.example');
+    expect(await entriesByItem(raffle)).toEqual([0]);
+  });
+
   it('is refused outside of its time, for an unknown item, and without a raffle', async () => {
     const raffle = await TestRaffle.open(at, [1], { opensAtMs: Date.now() + 60_000 });
     expect(await raffle.enter('ada')).toMatchObject({ code: 'SALE_NOT_OPEN' });

@@ -3,6 +3,7 @@ import {
   refuseNoRaffle,
   type BeaconRound,
   type NamedRound,
+  type PersonRule,
   type Refusal,
   type StoredSaleState,
 } from '@floodgate/contracts';
@@ -16,6 +17,7 @@ export interface Raffle {
   entriesCloseAtMs: number;
   perIp: number | null;
   ridSecret: string;
+  personRule: PersonRule;
   /** The entries so far, or those of the closed list. */
   entries: number;
   /** These four are null until the list is closed. */
@@ -41,7 +43,7 @@ const nowMsSql = '(extract(epoch FROM clock_ms()) * 1000)::float8';
 export const isOverSql = `(r.telling = 'over' OR s.stock_freed OR s.state IN ('ENDED', 'WITHDRAWN') OR s.closes_at_ms <= ${nowMsSql})`;
 
 const rafflesSql = `SELECT r.sale_id AS "saleId", s.state AS "saleState", s.opens_at_ms AS "opensAtMs", s.entries_close_at_ms AS "entriesCloseAtMs",
-    s.per_ip AS "perIp", s.rid_secret AS "ridSecret",
+    s.per_ip AS "perIp", s.rid_secret AS "ridSecret", s.person_rule AS "personRule",
     coalesce(r.entries, (SELECT sum(i.entries) FROM raffle_item i WHERE i.sale_id = r.sale_id), 0) AS entries,
     r.closed_at AS "closedAt", r.digest, r.round, r.page_starts AS "pageStarts", r.go_ahead_at AS "goAheadAt", r.drawn_at AS "drawnAt", r.beacon,
     r.telling, r.told_until AS "toldUntil", ${isOverSql} AS "isOver", ${nowMsSql} AS "nowMs"

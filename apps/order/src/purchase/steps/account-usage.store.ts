@@ -1,12 +1,7 @@
-import { personOf, type ItemQuantity } from '@floodgate/contracts';
+import { personKeyInSale, type ItemQuantity } from '@floodgate/contracts';
 import { numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
-
-/** The most units that one account may have, reserved or paid. Null: no limit. */
-export interface Limits {
-  perSale: number | null;
-  perItem(itemId: string): number | null;
-}
+import { demandsOf, productCounter, type Demand, type Limits } from './purchase-limits.js';
 
 export interface AccountItems {
   accountId: string;
@@ -14,36 +9,40 @@ export interface AccountItems {
 }
 
 /**
- * Counts the units that each person (`personOf` the account) has reserved or paid, for items and sales with a limit per account. Postgres can
- * therefore enforce the limits even when Redis has lost its data. The lane's lock also protects these rows, because an
- * account has only one lane in a sale.
+ * Counts the units that each person (by `personKeyInSale`) has reserved or paid, for items and sales with a limit per account. Postgres can
+ * therefore enforce the limits even when Redis has lost its data. The lane's lock also protects these rows, because a
+ * person has only one lane in a sale.
  */
 @Injectable()
 export class AccountUsageStore {
-  /**
-   * Returns a function that looks up how many units an account has: of one item or, if `itemId` is empty, of the whole
-   * sale.
-   */
+  /** Returns a function that looks up how many units an account has under the counter of a {@link Demand}. */
   async read(
     tx: Transaction,
     saleId: string,
     limits: Limits,
     attempts: readonly AccountItems[],
-  ): Promise<(accountId: string, itemId: string) => number> {
+  ): Promise<(accountId: string, counter: string) => number> {
     const counted = attempts
       .filter((attempt) => countedUnits(limits, attempt).length > 0)
-      .map((attempt) => personOf(attempt.accountId));
+      .map((attempt) => personKeyInSale(limits, attempt.accountId));
     if (counted.length === 0) return () => 0;
-    const rows = await tx.query<{ accountId: string; itemId: string; units: number }>({
+    const rows = await tx.query<{ accountId: string; itemId: string; units: number; productNo: number | null }>({
       name: 'usage-read',
       // LATERAL with OFFSET 0 looks up each account by its key; a plain join makes Postgres read all accounts of a new
       // sale.
-      text: `SELECT u.account_id AS "accountId", u.item_id AS "itemId", u.units FROM unnest($2::text[]) AS wanted (account_id)
+      text: `SELECT u.account_id AS "accountId", u.item_id AS "itemId", u.units,
+          (SELECT product_no FROM sale_item WHERE sale_id = u.sale_id AND item_id = u.item_id) AS "productNo"
+        FROM unnest($2::text[]) AS wanted (account_id)
         JOIN LATERAL (SELECT * FROM account_usage WHERE sale_id = $1 AND account_id = wanted.account_id OFFSET 0) AS u ON true`,
       values: [saleId, texts([...new Set(counted)])],
     });
     const used = new Map(rows.map((row) => [`${row.accountId}/${row.itemId}`, row.units]));
-    return (accountId, itemId) => used.get(`${personOf(accountId)}/${itemId}`) ?? 0;
+    for (const { accountId, productNo, units } of rows) {
+      if (productNo === null) continue;
+      const key = `${accountId}/${productCounter(productNo)}`;
+      used.set(key, (used.get(key) ?? 0) + units);
+    }
+    return (accountId, counter) => used.get(`${personKeyInSale(limits, accountId)}/${counter}`) ?? 0;
   }
 
   /** Adds the units of these attempts to the units of their accounts (`sign` 1), or subtracts them (-1). */
@@ -56,8 +55,8 @@ export class AccountUsageStore {
   ): Promise<void> {
     const sums = new Map<string, { accountId: string; itemId: string; units: number }>();
     for (const attempt of attempts) {
-      const accountId = personOf(attempt.accountId);
-      for (const { itemId, units } of countedUnits(limits, attempt)) {
+      const accountId = personKeyInSale(limits, attempt.accountId);
+      for (const { counter: itemId, units } of countedUnits(limits, attempt)) {
         const key = `${accountId}/${itemId}`;
         const sum = sums.get(key) ?? { accountId, itemId, units: 0 };
         sums.set(key, { ...sum, units: sum.units + units });
@@ -85,11 +84,6 @@ export class AccountUsageStore {
   }
 }
 
-function countedUnits(limits: Limits, attempt: AccountItems): { itemId: string; units: number }[] {
-  const counted = attempt.items
-    .filter((item) => limits.perItem(item.itemId) !== null)
-    .map((item) => ({ itemId: item.itemId, units: item.quantity }));
-  if (limits.perSale !== null)
-    counted.push({ itemId: '', units: attempt.items.reduce((sum, item) => sum + item.quantity, 0) });
-  return counted;
-}
+/** A product has no row: its units are the sum of the rows of its variants. */
+const countedUnits = (limits: Limits, attempt: AccountItems): Demand[] =>
+  demandsOf(limits, attempt.items).filter(({ scope }) => scope !== 'product');

@@ -11,7 +11,11 @@ const given = (
     if (free[itemId] === undefined) throw new Error(`no item ${itemId}`);
     return free[itemId];
   },
-  limits: { perSale: limits.perSale ?? null, perItem: () => limits.perItem ?? null },
+  limits: {
+    personRule: 'mailbox',
+    perSale: limits.perSale ?? null,
+    ofItem: () => ({ perAccount: limits.perItem ?? null, productNo: null, productLimit: null }),
+  },
   used: (accountId, itemId) => used[`${accountId}/${itemId}`] ?? 0,
 });
 const wants = (accountId: string, items: Record<string, number>): AccountItems => ({

@@ -1,11 +1,12 @@
-import { personOf, type ItemQuantity, type ReleaseReason } from '@floodgate/contracts';
+import { personKeyInSale, type ReleaseReason } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import type { LedgerEntry } from '../../stock/ledger/entries.js';
 import { freeUnits } from '../../stock/ledger/lane-stock.js';
 import { LedgerStore } from '../../stock/ledger/ledger.store.js';
 import { keptUnits, noRefundedUnits, quantityOf } from '../order/refunded-units.js';
 import type { Failure } from '../saga/saga.js';
-import { AccountUsageStore, type AccountItems, type Limits } from './account-usage.store.js';
+import { AccountUsageStore, type AccountItems } from './account-usage.store.js';
+import { demandsOf, type Limits } from './purchase-limits.js';
 import { missingUnits, ordersOf, type Purchase, type PurchaseWork } from './purchase.js';
 import { WriteOff } from './write-off.js';
 
@@ -102,8 +103,9 @@ const isWrittenOffWhole = ({ order, holdsStock }: Purchase, reason: ReleaseReaso
 
 /** The limits per account in a lane. */
 export const limitsOf = ({ sale, stock }: PurchaseWork, lane: number): Limits => ({
+  personRule: sale.personRule,
   perSale: sale.perAccount,
-  perItem: (itemId) => stock.find(lane, itemId)?.perAccount ?? null,
+  ofItem: (itemId) => stock.find(lane, itemId),
 });
 
 /** The free units, the limits and the units of accounts before the first attempt is decided. */
@@ -111,8 +113,8 @@ export interface Available {
   /** Free units of an item; throws for an item that the sale does not have. */
   free: (itemId: string) => number;
   limits: Limits;
-  /** Units that the account holds or has paid: of one item or, if `itemId` is empty, of the whole sale. */
-  used: (accountId: string, itemId: string) => number;
+  /** Units that the account holds or has paid, by the counter of a limit. */
+  used: (accountId: string, counter: string) => number;
 }
 
 /**
@@ -123,19 +125,15 @@ export function grantUnits(attempts: readonly AccountItems[], { free, limits, us
   const taken = new Map<string, number>();
   const takenBy = new Map<string, number>();
   return attempts.map(({ accountId, items }) => {
-    const person = personOf(accountId);
-    const total = items.reduce((sum, item) => sum + item.quantity, 0);
-    const isWithin = (limit: number | null, itemId: string, units: number): boolean =>
-      limit === null || used(accountId, itemId) + (takenBy.get(`${person}/${itemId}`) ?? 0) + units <= limit;
-    const fits = ({ itemId, quantity }: ItemQuantity): boolean =>
-      free(itemId) - (taken.get(itemId) ?? 0) >= quantity && isWithin(limits.perItem(itemId), itemId, quantity);
+    const person = personKeyInSale(limits, accountId);
     // Looks at every item, also after one that does not fit, so that an unknown item always throws.
-    if (!items.map(fits).every(Boolean) || !isWithin(limits.perSale, '', total)) return false;
-    for (const { itemId, quantity } of items) {
-      add(taken, itemId, quantity);
-      add(takenBy, `${person}/${itemId}`, quantity);
-    }
-    add(takenBy, `${person}/`, total);
+    const fits = items.map(({ itemId, quantity }) => free(itemId) - (taken.get(itemId) ?? 0) >= quantity);
+    if (!fits.every(Boolean)) return false;
+    const demands = demandsOf(limits, items);
+    for (const { counter, limit, units } of demands)
+      if (used(accountId, counter) + (takenBy.get(`${person}/${counter}`) ?? 0) + units > limit) return false;
+    for (const { itemId, quantity } of items) add(taken, itemId, quantity);
+    for (const { counter, units } of demands) add(takenBy, `${person}/${counter}`, units);
     return true;
   });
 }

@@ -1,4 +1,4 @@
-import type { View } from '@floodgate/contracts';
+import { personKeyInSale, type PersonRule, type View } from '@floodgate/contracts';
 import { bindPerson, Database, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
@@ -8,7 +8,8 @@ import { ordersOfPersonSql } from '../order/orders-of-person.sql.js';
 
 export type UnpaidView = View.Schema<'UnpaidReservations'>;
 
-const unpaidSql = `${ordersOfPersonSql(`${orderColumns}, ${countedColumns}`)} AND (o.paid_at IS NULL OR o.amount = 0)`;
+const ruleColumn = '(SELECT person_rule FROM sale WHERE sale_id = o.sale_id) AS "personRule"';
+const unpaidSql = `${ordersOfPersonSql(`${orderColumns}, ${countedColumns}, ${ruleColumn}`)} AND (o.paid_at IS NULL OR o.amount = 0)`;
 const limitedSales = 'SELECT sale_id AS "saleId", title, unpaid_max AS limit FROM sale WHERE unpaid_max IS NOT NULL';
 type LimitedSale = Pick<UnpaidView, 'saleId' | 'title' | 'limit'>;
 
@@ -60,13 +61,16 @@ export class UnpaidStore {
       .map((order) => ({ ...order, isCounted: false }));
   }
 
-  /** The orders that count, of one sale or of all. */
+  /** The orders that count, of one sale or of all. Each sale's rule says which spellings count together, as in Redis. */
   private async ordersOf(from: Transaction | Database, accountId: string, saleId?: string): Promise<OrderRow[]> {
     const statement =
       saleId === undefined
         ? bindPerson(unpaidSql, { accountId })
         : bindPerson(`${unpaidSql} AND o.sale_id = :saleId`, { accountId, saleId });
-    return (await from.query<CountedOrder>(...statement)).filter(countsAsUnpaid);
+    const orders = await from.query<CountedOrder & { personRule: PersonRule }>(...statement);
+    return orders
+      .filter((order) => personKeyInSale(order, order.accountId) === personKeyInSale(order, accountId))
+      .filter(countsAsUnpaid);
   }
 }
 

@@ -1,5 +1,5 @@
 import { idEndIn, idEndSql, moneyView, type OrderView, type ReservationState } from '@floodgate/contracts';
-import { Database, packCursor, texts, unpackCursor } from '@floodgate/platform';
+import { bindPerson, Database, packCursor, texts, unpackCursor } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readOffers, type Offer } from '../../stock/offer/read-offers.js';
 import { readOrderMoney } from '../money/read-order-money.js';
@@ -8,6 +8,7 @@ import { linesOf, standingOuts } from '../order/lines.js';
 import { readLines } from '../order/lines.store.js';
 import { orderColumns, type OrderRow } from '../order/order.row.js';
 import { publicStateSql } from '../order/order.transitions.js';
+import { ordersOfPersonSql } from '../order/orders-of-person.sql.js';
 import { orderView, refundView, type Replacement } from './order.views.js';
 
 export interface OrderPage {
@@ -70,6 +71,13 @@ export class OrderListStore {
       [accountId, saleId, Math.min(after[0], endOfTimeMs), String(after[1]), page.limit + 1],
     );
     return pageOf(orders, page.limit, (order) => packCursor([order.createdAt.getTime(), order.rid]));
+  }
+
+  /** The newest orders of all spellings of an account. Only for staff: a buyer sees only the orders of one account. */
+  ofPerson(accountId: string, saleId: string | null, limit: number): Promise<OrderRow[]> {
+    const sql = `${ordersOfPersonSql(orderColumns)} AND (:saleId IS NULL OR o.sale_id = :saleId)
+      ORDER BY o.created_at DESC, o.rid DESC LIMIT ${limit}`;
+    return this.database.query<OrderRow>(...bindPerson(sql, { accountId, saleId }));
   }
 
   /**

@@ -65,12 +65,13 @@ export class OrderController {
 
   @Answers('list-sale-orders')
   async listSaleOrders({ actor, saleId, ...query }: Ask<'list-sale-orders'>): Promise<Answer<'list-sale-orders'>> {
-    if (!(await this.sales.find(saleId, actor))) return refuse('NOT_FOUND', 'There is no such sale.');
+    const sale = await this.sales.find(saleId, actor);
+    if (!sale) return refuse('NOT_FOUND', 'There is no such sale.');
     const page = await this.lists.ofSale(saleId, query);
     if (page === 'invalid-cursor') return refuseCursor();
     const views = await this.lists.views(page.orders);
     const items = views.map((view, at) => ({ ...view, accountId: page.orders[at]!.accountId }));
-    return accept({ items, nextCursor: page.nextCursor });
+    return accept({ items, nextCursor: page.nextCursor, merchantId: sale.merchantId });
   }
 
   @Answers('explain-reservation')

@@ -88,6 +88,7 @@ function saleNow(): SaleDocument {
     currency: 'GBP',
     ridSecret: '00'.repeat(16),
     lanes: 1,
+    personRule: 'mailbox',
     items: [{ itemId: `${saleId}-1`, skuId: saleId, quota: batches * reservationsPerBatch, ...item }],
   };
 }

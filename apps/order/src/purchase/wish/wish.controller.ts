@@ -1,17 +1,18 @@
 import {
   accept,
   refuse,
+  refuseProductLimit,
   refuseUnpaid,
   type Answer,
   type Ask,
-  type ItemQuantity,
   type Refusal,
   type WishView,
 } from '@floodgate/contracts';
 import { Answers, Consume, Database, isoTime, type DeliveryOf, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { SaleStore, type SaleCopy } from '../../stock/sale/sale.store.js';
-import { AccountUsageStore, type Limits } from '../steps/account-usage.store.js';
+import { AccountUsageStore } from '../steps/account-usage.store.js';
+import { demandsOf, type Limits } from '../steps/purchase-limits.js';
 import { UnpaidStore } from '../unpaid/unpaid.store.js';
 import { WishStore, type StoredWish } from './wish.store.js';
 
@@ -67,19 +68,22 @@ export class WishController {
     const ofItems = await this.wishes.limitsOfItems(tx, sale.saleId, items);
     const unknown = items.find(({ itemId }) => !ofItems.has(itemId));
     if (unknown) return refuse('ITEM_NOT_FOUND', 'The sale has no such item.', { itemId: unknown.itemId });
-    const limits: Limits = { perSale: sale.perAccount, perItem: (itemId) => ofItems.get(itemId) ?? null };
+    const limits: Limits = {
+      personRule: sale.personRule,
+      perSale: sale.perAccount,
+      ofItem: (itemId) => ofItems.get(itemId),
+    };
     const used = await this.usage.read(tx, sale.saleId, limits, [wish]);
-    const total = items.reduce((sum, { quantity }) => sum + quantity, 0);
-    if (limits.perSale !== null && used(accountId, '') + total > limits.perSale)
-      return limitReached(limits.perSale, 'sale');
-    const isOver = ({ itemId, quantity }: ItemQuantity): boolean =>
-      used(accountId, itemId) + quantity > (limits.perItem(itemId) ?? Infinity);
-    const over = items.find(isOver);
-    if (over) return limitReached(limits.perItem(over.itemId)!, 'item');
+    const over = demandsOf(limits, items).find(({ counter, units, limit }) => used(accountId, counter) + units > limit);
+    if (over)
+      return over.scope === 'product'
+        ? refuseProductLimit(over.limit, over.itemId)
+        : limitReached(over.limit, over.scope);
     if (sale.unpaidMax !== null && (await this.unpaid.hasTooMany(tx, sale, accountId)))
       return refuseUnpaid(sale.unpaidMax);
     if (sale.perIp === null) return null;
     const ofAddress = (await this.wishes.unitsByAddress(tx, sale.saleId, [wish])).get(ipHash) ?? 0;
+    const total = items.reduce((sum, { quantity }) => sum + quantity, 0);
     return ofAddress + total > sale.perIp ? limitReached(sale.perIp, 'ip') : null;
   }
 

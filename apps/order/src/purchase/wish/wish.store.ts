@@ -1,6 +1,7 @@
-import { personOf, personSql, type ItemQuantity } from '@floodgate/contracts';
+import { personKey, personKeyInSaleSql, personKeySql, letterCaseKeySql, type ItemQuantity } from '@floodgate/contracts';
 import { numbers, texts, type Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import type { ItemLimits } from '../steps/purchase-limits.js';
 import { isBurnedSql } from '../order/order.transitions.js';
 import { keptUnitsSql } from '../order/refunded-units.js';
 
@@ -24,7 +25,13 @@ export interface StoredWish extends Wish {
 const placeMax = 1_000;
 
 const columns = `number::float8 AS number, account_id AS "accountId", ip_hash AS "ipHash", items, made_at AS "madeAt"`;
-const ofPerson = `sale_id = $1 AND ${personSql('account_id')} = $2`;
+/** The key of an account by the rule of the sale `$1`. */
+const keySql = (account: string): string =>
+  personKeyInSaleSql('(SELECT person_rule FROM sale WHERE sale_id = $1)', account);
+/** The waiting wish of the person with the account `$2`. The index `wish_of_key` has this expression. */
+const waitingOfPerson = `sale_id = $1 AND coalesce(person, ${letterCaseKeySql('account_id')}) = (SELECT ${keySql('$2::text')}) AND rid IS NULL`;
+/** The wishes of the account `$2` that got an order. The index `wish_with_order` has this expression. */
+const servedOfAccount = `sale_id = $1 AND ${letterCaseKeySql('account_id')} = ${letterCaseKeySql('$2::text')} AND account_id = $2 AND rid IS NOT NULL`;
 
 /** The wishes for units that come back. A wish that got an order stays, because it explains the order. */
 @Injectable()
@@ -42,19 +49,20 @@ export class WishStore {
     // Each part reads the one before it, which fixes their order.
     await to.query(
       `WITH turn AS (SELECT pg_advisory_xact_lock(hashtextextended('wish ' || $1, 0))),
-         earlier AS (DELETE FROM wish USING turn WHERE ${ofPerson} AND rid IS NULL AND items <> $3 RETURNING number)
-       INSERT INTO wish (sale_id, items, account_id, ip_hash, item_id, in_sequence)
-       SELECT $1, $3, $4, $5, $6, true FROM turn, (SELECT count(*) FROM earlier) AS deleted WHERE deleted.count >= 0 ON CONFLICT DO NOTHING`,
-      [saleId, personOf(accountId), JSON.stringify(items), accountId, ipHash, items[0]!.itemId],
+         earlier AS (DELETE FROM wish USING turn WHERE ${waitingOfPerson} AND items <> $3 RETURNING number)
+       INSERT INTO wish (sale_id, account_id, person, items, ip_hash, item_id, in_sequence)
+       SELECT $1, $2, ${keySql('$2::text')}, $3, $4, $5, true FROM turn, (SELECT count(*) FROM earlier) AS deleted WHERE deleted.count >= 0 ON CONFLICT DO NOTHING`,
+      [saleId, accountId, JSON.stringify(items), ipHash, items[0]!.itemId],
     );
   }
 
-  /** The newest wish of this person in the sale, or null. */
+  /** The waiting wish of this person in the sale, or else the newest served one of this account: no other spelling may see its order. */
   async find(from: Transaction | Database, saleId: string, accountId: string): Promise<StoredWish | null> {
     const [wish] = await from.query<StoredWish>({
       name: 'wish-find',
-      text: `SELECT ${columns}, rid FROM wish WHERE ${ofPerson} ORDER BY rid IS NULL DESC, wish.number DESC LIMIT 1`,
-      values: [saleId, personOf(accountId)],
+      text: `SELECT ${columns}, rid FROM (SELECT * FROM wish WHERE ${waitingOfPerson} UNION ALL SELECT * FROM wish WHERE ${servedOfAccount}) AS wish
+        ORDER BY rid IS NULL DESC, wish.number DESC LIMIT 1`,
+      values: [saleId, accountId],
     });
     return wish ?? null;
   }
@@ -86,13 +94,13 @@ export class WishStore {
 
   /** Deletes the waiting wish of this person, if there is one. */
   async withdraw(from: Transaction | Database, saleId: string, accountId: string): Promise<void> {
-    await from.query(`DELETE FROM wish WHERE ${ofPerson} AND rid IS NULL`, [saleId, personOf(accountId)]);
+    await from.query(`DELETE FROM wish WHERE ${waitingOfPerson}`, [saleId, accountId]);
   }
 
   /** Deletes the waiting wishes of these people in all sales. */
   async withdrawAll(from: Transaction | Database, accountIds: readonly string[]): Promise<void> {
-    await from.query(`DELETE FROM wish WHERE ${personSql('account_id')} = ANY($1) AND rid IS NULL`, [
-      texts(accountIds.map(personOf)),
+    await from.query(`DELETE FROM wish WHERE ${personKeySql('account_id')} = ANY($1) AND rid IS NULL`, [
+      texts(accountIds.map(personKey)),
     ]);
   }
 
@@ -116,17 +124,18 @@ export class WishStore {
     });
   }
 
-  /** The limit per account of each of these items that the sale has. */
+  /** The limits per account of each of these items that the sale has. */
   async limitsOfItems(
     tx: Transaction,
     saleId: string,
     items: readonly ItemQuantity[],
-  ): Promise<Map<string, number | null>> {
-    const rows = await tx.query<{ itemId: string; limit: number | null }>(
-      'SELECT item_id AS "itemId", per_account AS limit FROM sale_item WHERE sale_id = $1 AND item_id = ANY($2)',
+  ): Promise<Map<string, ItemLimits>> {
+    const rows = await tx.query<ItemLimits & { itemId: string }>(
+      `SELECT item_id AS "itemId", per_account AS "perAccount", product_no AS "productNo", product_limit AS "productLimit"
+       FROM sale_item WHERE sale_id = $1 AND item_id = ANY($2)`,
       [saleId, texts(items.map(({ itemId }) => itemId))],
     );
-    return new Map(rows.map(({ itemId, limit }) => [itemId, limit]));
+    return new Map(rows.map((row) => [row.itemId, row]));
   }
 
   /** The units that buyers with the addresses of these wishes have reserved or paid, by hash of the address. */
@@ -178,8 +187,8 @@ export class WishStore {
   async skipWhilePaying(tx: Transaction, saleId: string, wishes: readonly Wish[]): Promise<Set<number>> {
     if (wishes.length === 0) return new Set();
     const rows = await tx.query<{ number: number }>(
-      `UPDATE wish SET in_sequence = false WHERE sale_id = $1 AND number = ANY($2) AND ${personSql('account_id')} IN (
-         SELECT ${personSql('o.account_id')} FROM orders o WHERE o.sale_id = $1 AND (o.state = 'PENDING' OR o.state IN ('CLOSING', 'STUCK')))
+      `UPDATE wish SET in_sequence = false WHERE sale_id = $1 AND number = ANY($2) AND ${keySql('account_id')} IN (
+         SELECT ${keySql('o.account_id')} FROM orders o WHERE o.sale_id = $1 AND (o.state = 'PENDING' OR o.state IN ('CLOSING', 'STUCK')))
        RETURNING number::float8 AS number`,
       [saleId, numbers(wishes.map(({ number }) => number))],
     );

@@ -47,6 +47,11 @@ export class DescribeOrdersController {
     );
   }
 
+  @Answers('describe-offers')
+  async offers({ rids }: Ask<'describe-offers'>): Promise<Answer<'describe-offers'>> {
+    return { offers: await this.documents.offers(rids) };
+  }
+
   @Answers('get-receipt')
   async receipt({ rid, accountId }: Ask<'get-receipt'>): Promise<Answer<'get-receipt'>> {
     const [order] = (await this.describe({ rids: [rid], actor: null })).orders;

@@ -1,10 +1,20 @@
-import type { Money, OrderDocumentView, OrderPaymentView, OrderRefundDocumentView, Seller } from '@floodgate/contracts';
+import {
+  saleOfReservation,
+  type Money,
+  type OrderDocumentView,
+  type OrderOffer,
+  type OrderPaymentView,
+  type OrderRefundDocumentView,
+  type Seller,
+} from '@floodgate/contracts';
 import { Database, isoTime, neverSql, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { refundIdSql } from '../../purchase/money/payment-money.js';
-import type { OrderRow } from '../../purchase/order/order.row.js';
+import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
+import { keptUnits } from '../../purchase/order/refunded-units.js';
 import { chargeRatesOf } from '../../purchase/money/order-tax.js';
-import { readSeller } from '../../stock/offer/read-offers.js';
+import { sellerSql } from '../../stock/offer/offer.sql.js';
+import { readOffers, readSeller, termsOf } from '../../stock/offer/read-offers.js';
 
 export type SaleOfOrder = Omit<OrderDocumentView['sale'], 'title'>;
 
@@ -55,6 +65,32 @@ export class OrderDocumentStore {
   /** The seller in the offer of an order. */
   seller({ sale, id }: OrderDocumentView): Promise<Seller | null> {
     return readSeller(this.database, sale.id, id);
+  }
+
+  /** Orders that do not exist are left out. */
+  async offers(rids: readonly string[]): Promise<(OrderOffer & { rid: string })[]> {
+    const orders = await this.database.query<OrderRow & { seller: Seller | null }>({
+      name: 'document-offers',
+      text: `SELECT ${orderColumns}, ${sellerSql('o')} AS seller FROM unnest($1::text[], $2::text[]) AS wanted (sale_id, rid)
+        JOIN LATERAL (SELECT * FROM orders WHERE sale_id = wanted.sale_id AND rid = wanted.rid OFFSET 0) AS o ON true`,
+      values: [texts(rids.map((rid) => saleOfReservation(rid) ?? '')), texts(rids)],
+    });
+    const offers = await readOffers(this.database, orders);
+    return orders.map((order) => {
+      const { rid, seller, createdAt } = order;
+      const offer = offers.get(rid)!;
+      const { saleTitle, items, isPickup } = offer;
+      return {
+        rid,
+        saleTitle,
+        items,
+        keptUnits: keptUnits(order),
+        isPickup,
+        seller,
+        terms: termsOf(order, offer),
+        createdAtMs: createdAt.getTime(),
+      };
+    });
   }
 
   /** By order, oldest first. */

@@ -1,7 +1,7 @@
 import {
-  personOf,
   idEndIn,
   idEndSql,
+  parseMailAddress,
   soldPartSql,
   soldSumSql,
   withoutBlanks,
@@ -11,10 +11,11 @@ import {
   type SoldSale,
   type SoldSum,
 } from '@floodgate/contracts';
-import { Answers, Database } from '@floodgate/platform';
+import { Answers, bindPerson, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { readLines } from '../../purchase/order/lines.store.js';
 import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
+import { ordersOfPersonSql } from '../../purchase/order/orders-of-person.sql.js';
 import { CodeSearch } from './code-search.js';
 import { hasFailedSql, OrderDocumentStore } from './order-document.store.js';
 
@@ -39,7 +40,7 @@ export class SoldOrdersController {
     private readonly codes: CodeSearch,
   ) {}
 
-  /** The newest orders of an account, the order of a payment or a code, or waiting orders, which fulfilment has no copy of. */
+  /** The newest orders of a person, the order of a payment or a code, or waiting orders, which fulfilment has no copy of. */
   @Answers('find-paid-orders')
   async find({ text, merchantId = null, saleId = null }: Ask<'find-paid-orders'>): Promise<Answer<'find-paid-orders'>> {
     const spellings = [text, withoutBlanks(text)];
@@ -50,9 +51,18 @@ export class SoldOrdersController {
          AND ${inScope} ORDER BY o.created_at DESC LIMIT ${ordersMax})
        UNION (SELECT o.rid FROM ${waitingSql} AND ${inScope}
          AND (o.account_id = ANY ($2::text[]) OR o.reference = ANY ($1::text[]) OR ${idEndSql('o.rid')} = $3) LIMIT ${ordersMax})`,
-      [spellings, [...spellings, ...spellings.map(personOf)], idEndIn(text), merchantId, saleId],
+      [spellings, [...spellings, ...(await this.accountsOf(withoutBlanks(text)))], idEndIn(text), merchantId, saleId],
     );
     return { rids: [...rows.map(({ rid }) => rid), ...(await this.codes.owners(text, merchantId))] };
+  }
+
+  /** The spellings of a mail address that have orders. */
+  private async accountsOf(text: string): Promise<string[]> {
+    const accountId = parseMailAddress(text);
+    if (accountId === null) return [];
+    const sql = ordersOfPersonSql('DISTINCT o.account_id AS account');
+    const rows = await this.database.query<{ account: string }>(...bindPerson(sql, { accountId }));
+    return rows.map(({ account }) => account);
   }
 
   @Answers('list-waiting-orders')

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import {
   accept,
   joinRecords,
@@ -17,6 +16,7 @@ import { chunks } from '../../common/chunks.js';
 import { DropUnits } from '../../purchase/ending/drop-units.js';
 import { refuseUnfinished, unfinishedOrders } from '../unfinished-orders.js';
 import { PersonStore, type Buyer, type Hindrance, type PersonOrder } from './person.store.js';
+import { furtherPseudonyms, newPseudonym } from './pseudonyms.js';
 
 const idsAtOnce = 1_000;
 /** Some rules read a whole table, and a service waits for its outbox. */
@@ -45,12 +45,12 @@ export class PersonController {
   ) {}
 
   @Answers('find-buyer')
-  find({ accountId }: Ask<'find-buyer'>): Promise<Answer<'find-buyer'>> {
+  find({ accountId, match }: Ask<'find-buyer'>): Promise<Answer<'find-buyer'>> {
     return orUnavailable(async () => {
-      const buyer = await this.persons.find(accountId);
+      const buyer = await this.persons.find(accountId, match);
       const found = [
         await this.persons.read(buyer),
-        await this.client.ask('find-buyer-contact', { accountId }, patient),
+        await this.client.ask('find-buyer-contact', { accountId, match }, patient),
       ];
       for (const rids of ridsOf(buyer)) {
         found.push(await this.client.ask('find-buyer-messages', { rids }, patient));
@@ -76,21 +76,26 @@ export class PersonController {
         await this.abandon(actor, buyer.orders);
       }
       await this.persons.awaitOutbox(buyer);
-      const pseudonym = `person-${randomBytes(16).toString('hex')}`;
-      const first = await this.eraseElsewhere(buyer, pseudonym);
+      const pseudonym = newPseudonym();
+      const further = furtherPseudonyms(buyer.orders);
+      const first = await this.eraseElsewhere(buyer, pseudonym, further);
       if ('ok' in first) return first;
-      const here = await this.persons.erase(buyer, pseudonym);
+      const here = await this.persons.erase(buyer, pseudonym, further);
       if (typeof here === 'string') return refused(here);
       // Until the commit, a new file with orders or a rebuilt lane could copy the account again.
-      const elsewhere = buyer.orders.length > 0 ? await this.eraseElsewhere(buyer, pseudonym) : first;
+      const elsewhere = buyer.orders.length > 0 ? await this.eraseElsewhere(buyer, pseudonym, further) : first;
       return 'ok' in elsewhere ? elsewhere : accept(joinRemainders([here, elsewhere]));
     });
   }
 
-  private async eraseElsewhere(buyer: Buyer, name: string): Promise<Remainders | Refusal> {
+  private async eraseElsewhere(
+    buyer: Buyer,
+    pseudonym: string,
+    further: ReadonlyMap<string, string>,
+  ): Promise<Remainders | Refusal> {
     const { accountId, orders } = buyer;
-    for (const lane of groupsOf(orders)) {
-      const renamed = await this.client.ask('rename-buyer', { ...lane, name });
+    for (const { key, ...lane } of groupsOf(orders)) {
+      const renamed = await this.client.ask('rename-buyer', { ...lane, name: further.get(key) ?? pseudonym });
       if (!renamed.ok) return renamed;
     }
     const left = [await this.client.ask('erase-buyer-contact', { accountId }, patient)];
@@ -138,9 +143,14 @@ function ridsOf({ orders }: Buyer): string[][] {
   return rids.length === 0 ? [[]] : chunks(rids, idsAtOnce);
 }
 
-/** The orders of each lane, in pieces that fit into one request. */
-function groupsOf(orders: readonly PersonOrder[]): { saleId: string; lane: number; rids: string[] }[] {
-  return [...Map.groupBy(orders, ({ saleId, lane }) => `${saleId}:${lane}`).values()]
+/** The orders of each lane and key, in pieces that fit into one request. */
+function groupsOf(orders: readonly PersonOrder[]): { saleId: string; lane: number; key: string; rids: string[] }[] {
+  return [...Map.groupBy(orders, ({ saleId, lane, key }) => `${saleId}:${lane}:${key}`).values()]
     .flatMap((ofLane) => chunks(ofLane, idsAtOnce))
-    .map((some) => ({ saleId: some[0]!.saleId, lane: some[0]!.lane, rids: some.map(({ rid }) => rid) }));
+    .map((some) => ({
+      saleId: some[0]!.saleId,
+      lane: some[0]!.lane,
+      key: some[0]!.key,
+      rids: some.map(({ rid }) => rid),
+    }));
 }

@@ -1,4 +1,11 @@
-import { mailboxOf, personOf, pseudonymOf, type PersonalRecords, type Remainders } from '@floodgate/contracts';
+import {
+  personKeyInSaleSql,
+  personKey,
+  parseMailbox,
+  pseudonymOf,
+  type PersonalRecords,
+  type Remainders,
+} from '@floodgate/contracts';
 import { bindPerson, Database, PersonalData, texts, type Person, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { refundIdSql } from '../../purchase/money/payment-money.js';
@@ -8,14 +15,17 @@ import { orderColumns, type OrderRow } from '../../purchase/order/order.row.js';
 import { isBurnedSql } from '../../purchase/order/order.transitions.js';
 import { keptUnitsSql } from '../../purchase/order/refunded-units.js';
 import { ordersOfPersonSql } from '../../purchase/order/orders-of-person.sql.js';
-import { lockRafflesOf, takeOut } from '../../purchase/raffle/entries.sql.js';
+import { entriesOfPerson, lockRafflesOf, takeOut } from '../../purchase/raffle/entries.sql.js';
 import { isLetterOfPerson, personalColumns } from './personal-columns.js';
+import { furtherPseudonyms } from './pseudonyms.js';
 
 export interface PersonOrder {
   saleId: string;
   lane: number;
   rid: string;
   accountId: string;
+  /** The key under which the order's sale counts the person. */
+  key: string;
 }
 
 /** The orders of a person, and the ids that lead to the person's other rows. */
@@ -41,17 +51,21 @@ export class PersonStore {
     private readonly announcer: OrderAnnouncer,
   ) {}
 
-  /** Finds the person in all spellings of the account. */
-  async find(accountId: string, from: Transaction | Database = this.database): Promise<Buyer> {
-    const orders = await from.query<PersonOrder>(...bindPerson(ordersSql, { accountId }));
+  /** Finds the person in all spellings of the account, or in those that `match` allows. */
+  async find(accountId: string, match?: Person['match'], from: Transaction | Database = this.database): Promise<Buyer> {
+    const orders = await from.query<PersonOrder>(...bindPerson(ordersSql, { accountId, match }));
+    const entries = await entriesOfPerson(from, accountId);
     const rids = orders.map(({ rid }) => rid);
-    const known = { accountId, rids, saleIds: [...new Set(orders.map(({ saleId }) => saleId))] };
+    const known = { accountId, match, rids, saleIds: [...new Set(orders.map(({ saleId }) => saleId))] };
     const idsOf = async (sql: string, values: Person): Promise<string[]> =>
       (await from.query<{ id: string }>(...bindPerson(sql, values))).map(({ id }) => id);
     const paymentIds = await idsOf(paymentsSql, known);
     const refundIds = await idsOf(refundsSql, { paymentIds });
     const letterIds = await idsOf(`SELECT id FROM dead_letter t WHERE ${isLetterOfPerson}`, { ...known, paymentIds });
-    const spellings = new Set([accountId, personOf(accountId), ...orders.map((order) => order.accountId)]);
+    const plain = parseMailbox(accountId)
+      ? [accountId.toLowerCase(), ...(match === 'address' ? [] : [personKey(accountId)])]
+      : [];
+    const spellings = new Set([accountId, ...plain, ...orders.map((order) => order.accountId)]);
     return {
       accountId,
       orders,
@@ -60,7 +74,8 @@ export class PersonStore {
         ...known,
         paymentIds,
         letterIds,
-        mailbox: mailboxOf(accountId),
+        keys: orders.map(({ key }) => key),
+        mailboxes: entries.map(({ mailbox }) => mailbox),
         ...(await linePlacesOf(from, [...spellings])),
       },
     };
@@ -81,26 +96,30 @@ export class PersonStore {
     return personalData.awaitOutbox(this.database, values);
   }
 
-  /** @returns what stays, or what prevents the erasure; then nothing was changed */
-  erase(before: Buyer, pseudonym: string): Promise<Remainders | Hindrance> {
+  /**
+   * @param further replace `pseudonym` in the orders with these keys
+   * @returns what stays, or what prevents the erasure; then nothing was changed
+   */
+  erase(before: Buyer, pseudonym: string, further = furtherPseudonyms(before.orders)): Promise<Remainders | Hindrance> {
     return this.database.transaction(async (tx) => {
-      const mailboxes = [mailboxOf(before.accountId)];
       // No entry of the person can win from here on.
-      const raffles = await lockRafflesOf(tx, mailboxes);
+      const raffles = await lockRafflesOf(tx, await entriesOfPerson(tx, before.accountId));
       // A refund that holds an order is complete before its reason is erased. A later one finds the order erased.
       await tx.query(...bindPerson(`SELECT FROM orders o WHERE ${isOfBuyer} ORDER BY rid FOR UPDATE`, before.values));
-      const buyer = await this.find(before.accountId, tx);
+      const buyer = await this.find(before.accountId, 'person', tx);
       // The other services have not erased what is new.
       const isSame = buyer.subjects.every((subject) => before.subjects.includes(subject));
       const hindrance = (await this.hindranceOf(buyer, tx)) ?? (isSame ? null : 'settling');
       if (hindrance) return hindrance;
-      for (const saleId of raffles) await takeOut(tx, saleId, mailboxes, 'erased');
-      const left = await personalData.erase(tx, { ...buyer.values, pseudonym });
+      for (const [saleId, entries] of raffles) await takeOut(tx, saleId, entries, 'erased');
+      const pseudonyms = buyer.orders.map(({ key }) => further.get(key) ?? pseudonym);
+      const left = await personalData.erase(tx, { ...buyer.values, pseudonym, pseudonyms });
       await tx.query(recountSql, [texts(buyer.orders.map(({ saleId }) => saleId))]);
       // The merchant's systems learn that the orders have changed.
-      const erased = await tx.query<OrderRow>(`SELECT ${orderColumns} FROM orders o WHERE account_id = $1`, [
-        pseudonym,
-      ]);
+      const erased = await tx.query<OrderRow>(
+        `SELECT ${orderColumns} FROM orders o WHERE account_id = ANY ($1::text[])`,
+        [texts([...new Set(pseudonyms)])],
+      );
       await this.announcer.changed(tx, erased);
       return left;
     });
@@ -119,7 +138,8 @@ async function linePlacesOf(from: Transaction | Database, accountIds: readonly s
   };
 }
 
-const ordersSql = `${ordersOfPersonSql('sale_id AS "saleId", lane, rid, account_id AS "accountId"')} ORDER BY 1, 2, 3`;
+const keySql = personKeyInSaleSql('(SELECT person_rule FROM sale WHERE sale_id = o.sale_id)', 'o.account_id');
+const ordersSql = `${ordersOfPersonSql(`sale_id AS "saleId", lane, rid, account_id AS "accountId", ${keySql} AS key`)} ORDER BY 1, 2, 3`;
 
 const isOfBuyer = 'o.sale_id = ANY (:saleIds) AND o.rid = ANY (:rids)';
 const paymentsSql = `SELECT payment_id AS id FROM payment o WHERE ${isOfBuyer}`;

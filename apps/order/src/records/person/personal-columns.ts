@@ -2,8 +2,9 @@ import { erasedText } from '@floodgate/contracts';
 import { isPerson, mentionsPerson, namesPerson, outboxDeclaration, type Declaration } from '@floodgate/platform';
 
 /*
- * Which columns of the schema `orders` have personal data. PersonStore passes `:pseudonym`, `:saleIds`, `:paymentIds`, `:mailbox`, and the
- * person's pseudonyms in waiting lines. The errors of providers are not personal.
+ * Which columns of the schema `orders` have personal data. PersonStore passes `:pseudonym`, `:saleIds`, `:paymentIds`, the `:mailboxes` of
+ * raffle entries, and the person's pseudonyms in waiting lines. `:keys` and `:pseudonyms` have one value for each of `:rids`. The errors of
+ * providers are not personal.
  */
 
 const erased = `'${erasedText}'`;
@@ -11,8 +12,8 @@ const ofOrders = 't.sale_id = ANY (:saleIds) AND t.rid = ANY (:rids)';
 const ofPayments = 't.payment_id = ANY (:paymentIds)';
 const isOfPartner = `EXISTS (SELECT FROM partner_order p
   WHERE p.sale_id = split_part(t.order_id, '.', 1) AND p.order_id = t.reference AND t.order_id = ANY (p.rids))`;
-/** An entry that has won belongs to the spelling that has its order. */
-const ofMailbox = 't.mailbox = :mailbox AND (t.rid IS NULL OR t.rid = ANY (:rids))';
+const pseudonymOfOrder = '(:pseudonyms)[array_position(:rids, t.rid)]';
+const ofEntries = `t.mailbox = ANY (:mailboxes) AND ${isPerson('t.account_id')}`;
 const partnerNumber = 'a sales partner asks about its orders, and refunds them, by its own numbers';
 
 /** Whether the dead letter `t` is about the person. */
@@ -25,7 +26,7 @@ const purchases: Declaration = {
     rules: [
       {
         rows: ofOrders,
-        set: { account_id: ':pseudonym', ip_hash: `''`, reference: 'NULL' },
+        set: { account_id: pseudonymOfOrder, ip_hash: `''`, reference: 'NULL' },
         stays: 'bookkeeping and the proof of a sale need its orders, with their payments, refunds and ledger entries',
       },
     ],
@@ -34,8 +35,8 @@ const purchases: Declaration = {
     plain: 'sale_id item_id',
     rules: [
       {
-        rows: 't.sale_id = ANY (:saleIds) AND t.account_id = :person',
-        set: { account_id: ':pseudonym' },
+        rows: 't.sale_id = ANY (:saleIds) AND t.account_id = ANY (:keys)',
+        set: { account_id: '(:pseudonyms)[array_position(:keys, t.account_id)]' },
         stays: 'the audit checks the limits per account',
       },
     ],
@@ -43,10 +44,10 @@ const purchases: Declaration = {
   wish: {
     plain: 'sale_id items item_id rid',
     rules: [
-      { rows: `${isPerson('t.account_id')} AND t.rid IS NULL`, deletes: 'account_id ip_hash' },
+      { rows: `${isPerson('t.account_id')} AND t.rid IS NULL`, deletes: 'account_id person ip_hash' },
       {
         rows: ofOrders,
-        set: { account_id: ':pseudonym', ip_hash: `''` },
+        set: { account_id: pseudonymOfOrder, person: 'NULL', ip_hash: `''` },
         stays: 'the proof of a sale shows which orders came from wishes',
       },
     ],
@@ -56,16 +57,13 @@ const purchases: Declaration = {
     plain: 'sale_id item_id rid out_reason',
     rules: [
       {
-        rows: ofMailbox,
+        rows: ofEntries,
         pseudonyms: 'pseudonym',
         stays: "the closed list of a raffle cannot change; only the sale's secret connects an entry to the account",
       },
-      { rows: ofMailbox, set: { account_id: ':pseudonym', mailbox: 'NULL', ip_hash: `''` } },
       {
-        rows: 't.mailbox = :mailbox',
-        keeps: 'mailbox',
-        because: 'another spelling of the address has won with this entry; erase that account too',
-        isExported: false,
+        rows: ofEntries,
+        set: { account_id: `coalesce(${pseudonymOfOrder}, :pseudonym)`, mailbox: 'NULL', ip_hash: `''` },
       },
     ],
   },
@@ -242,7 +240,7 @@ const stock: Declaration = {
 const sales: Declaration = {
   sale: {
     plain:
-      'sale_id state title late_payment currency rid_secret after_decline returns versions activity_id shop_name shipping',
+      'sale_id state title late_payment currency rid_secret person_rule after_decline returns versions activity_id shop_name shipping',
     staff: 'merchant_id',
   },
   attempt_tally: { plain: 'sale_id refused missed' },

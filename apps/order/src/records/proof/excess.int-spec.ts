@@ -102,3 +102,49 @@ it('the verifier also checks if it is called through a symbolic link', () => {
   const { status, stderr } = spawnSync(process.execPath, [link, path.dirname(harness.genuine)], { encoding: 'utf8' });
   expect([status, stderr]).toEqual([2, expect.stringContaining('cannot verify')]);
 });
+
+describe('the export of a sale with limits', () => {
+  it('lets the verifier count all spellings of a mailbox as one person', async () => {
+    const sale = await at.sale({ limits: { perAccount: 2, perIp: null } });
+    const spellings = ['annlee@gmail.com', 'Ann.Lee+2@gmail.com'].map((one) => at.reserved(sale, one).reservation);
+    await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, spellings));
+    const from = await harness.exported(sale.saleId);
+    expect(await harness.findingsOf(from)).toBe('');
+    const forged = harness.forged(({ certificate }) => void (certificate['policy'].limits.perAccount = 1), { from });
+    expect(await harness.findingsOf(forged)).toMatch(/an account has 2 units of the sale, 1 are allowed$/);
+  });
+
+  it('states the limit of a product, and the verifier finds a buyer with two of its sizes', async () => {
+    const saleId = 'twoSizes00';
+    const shoe = {
+      title: 'Runner',
+      product: 'Runner',
+      productLimit: 1,
+      perAccount: null,
+      kind: 'goods',
+      quota: 5,
+    } as const;
+    const items = [1, 2].map((size) => ({
+      ...shoe,
+      itemId: `${saleId}-${size}`,
+      skuId: `R-${size}`,
+      imageUrl: null,
+      price: 250,
+      listPrice: null,
+    }));
+    const sale = await at.sale({ saleId, items });
+    for (const item of items) await at.order({ ...sale, items: [item] });
+    const from = await harness.exported(saleId);
+    expect(JSON.parse(readFileSync(path.join(from, 'certificate.json'), 'utf8'))).toMatchObject({
+      format: 'floodgate-certificate/7',
+      policy: { limits: { products: [{ limit: 1, itemIds: [`${saleId}-1`, `${saleId}-2`] }] } },
+    });
+    expect(await harness.findingsOf(from)).toBe('');
+    const forged = harness.forged(({ orders: [first, second] }) => void (second!['account'] = first!['account']), {
+      from,
+    });
+    expect(await harness.findingsOf(forged)).toBe(
+      `limit passed at entry 4: an account has 2 units of the product of ${saleId}-1, 1 are allowed`,
+    );
+  });
+});

@@ -1,7 +1,8 @@
-import type { BeaconRound, View } from '@floodgate/contracts';
+import type { BeaconRound, ProductLimit, View } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { moneySql, takenSql } from '../../purchase/money/payment-money.js';
+import { productLimitsSql } from '../../stock/sale/product-limits.sql.js';
 import { saleColumns, type VersionedSale } from '../../stock/sale/sale.store.js';
 import { passesSql } from '../../stock/stock-change/passes.sql.js';
 
@@ -22,6 +23,8 @@ export interface ItemUnits {
 /** A sale with the terms and the secret that only its export needs. */
 export interface SalePolicy extends VersionedSale {
   ridSecret: string;
+  /** Null: no product has a limit over its variants. */
+  productLimits: ProductLimit[] | null;
 }
 
 /** How far a raffle has come. What has not happened yet is null. */
@@ -82,7 +85,8 @@ export class ExportStore {
   /** Null: no such sale. */
   async policy(tx: Transaction, saleId: string): Promise<SalePolicy | null> {
     const [policy] = await tx.query<SalePolicy>(
-      `SELECT ${saleColumns}, versions, rid_secret AS "ridSecret" FROM sale WHERE sale_id = $1`,
+      `SELECT ${saleColumns}, versions, rid_secret AS "ridSecret", ${productLimitsSql('$1')} AS "productLimits"
+       FROM sale WHERE sale_id = $1`,
       [saleId],
     );
     return policy ?? null;

@@ -1,5 +1,14 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { drawKey, drawnNumber, drawSeed, pseudonymOf, seedHash, type Draw, type View } from '@floodgate/contracts';
+import {
+  drawKey,
+  drawnNumber,
+  drawSeed,
+  personKey,
+  pseudonymOf,
+  seedHash,
+  type Draw,
+  type View,
+} from '@floodgate/contracts';
 import { Database, isoTime, type Transaction, type TransactionOptions } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chunks } from '../../common/chunks.js';
@@ -21,7 +30,7 @@ import { sealedAtOnceMax, SealStore, type ChainHead, type SealedEntry } from './
  * The format of the certificate and the files. A verifier must refuse formats that it does not know. The later ones are used
  * only where they are needed, so that an old copy of the verifier accepts all other sales. The third one has several prices of an item,
  * the fourth one a shipping fee, the fifth one a raffle, the sixth one a paid order that has given back some of its units, or an
- * order with prices from before its reservation.
+ * order with prices from before its reservation. The seventh one has the limit of a product.
  */
 const formats = {
   first: 'floodgate-certificate/1',
@@ -30,6 +39,7 @@ const formats = {
   fourth: 'floodgate-certificate/4',
   fifth: 'floodgate-certificate/5',
   sixth: 'floodgate-certificate/6',
+  seventh: 'floodgate-certificate/7',
 } as const;
 export const wishesFile = 'wishes.ndjson';
 const files = {
@@ -156,6 +166,7 @@ export class SaleExporter {
     policy: SalePolicy,
     raffle: RaffleRecord | null,
   ): Promise<keyof typeof formats> {
+    if (policy.productLimits) return 'seventh';
     if (await this.store.needsSixthFormat(tx, policy.saleId)) return 'sixth';
     if (raffle) return 'fifth';
     if (feeOf(policy)) return 'fourth';
@@ -250,7 +261,7 @@ function shown(
     shippingRefunded,
     ...row
   }: ExportRow,
-  { ridSecret }: SalePolicy,
+  { ridSecret, personRule }: SalePolicy,
 ): Record<string, unknown> {
   // Exports of earlier releases do not have these members, and a purge compares exports byte by byte.
   if (accountId === undefined)
@@ -260,6 +271,8 @@ function shown(
       ...(typeof taken === 'number' ? { taken } : {}),
       ...(shippingRefunded ? { shippingRefunded } : {}),
     };
+  // The verifier sees only pseudonyms, so it cannot tell which accounts are one person.
+  const person = personRule === 'mailbox' ? personKey(accountId) : accountId;
   return {
     ...row,
     ...(missing ? { missing } : {}),
@@ -269,6 +282,7 @@ function shown(
     ...(shipping ? { shipping } : {}),
     ...(endCause ? { cause: endCause } : {}),
     account: erasedWinner ?? pseudonymOf(ridSecret, accountId),
+    ...(person !== accountId && { person: pseudonymOf(ridSecret, person) }),
   };
 }
 
@@ -278,7 +292,7 @@ function certificate(
   head: ChainHead,
   digests: Record<string, FileDigest>,
 ): Certificate {
-  const { saleId, state, latePayment, currency, perAccount, perIp, lanes } = policy;
+  const { saleId, state, latePayment, currency, perAccount, perIp, productLimits, lanes } = policy;
   const shipping = feeOf(policy);
   return {
     saleId,
@@ -291,7 +305,7 @@ function certificate(
       paymentWindowSeconds: policy.paymentWindowMs / 1_000,
       latePayment,
       currency,
-      limits: { perAccount, perIp },
+      limits: { perAccount, perIp, ...(productLimits && { products: productLimits }) },
       lanes,
       ...(shipping && { shipping }),
     },

@@ -187,6 +187,15 @@ describe('the audit', () => {
       says: { unexplained: 1 },
       finding: /no order stands for it/,
     },
+    'a buyer with more of a product than its limit allows': {
+      harm: ({ sale, open, paid }) =>
+        forced(
+          `UPDATE sale_item SET per_account = 1, product_no = 1, product_limit = 1 WHERE sale_id = '${sale.saleId}'`,
+          `UPDATE orders SET account_id = '${open.accountId}' WHERE rid = '${paid.rid}'`,
+        ),
+      says: {},
+      finding: /the orders of an account hold 2 units of the product of \S+, 1 are allowed/,
+    },
     'a wrong usage of an account limit': {
       harm: ({ sale, open }) =>
         forced(

@@ -1,4 +1,4 @@
-import { personSql, type ChargeTerms } from '@floodgate/contracts';
+import { personKeyInSaleSql, type ChargeTerms } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { chargeTermsSql } from '../../common/charges.sql.js';
@@ -199,7 +199,7 @@ export class PostgresRecordsStore {
 
   private async faults(tx: Transaction, saleId: string): Promise<string[]> {
     const usage = await tx.query<{ text: string }>(
-      `WITH ordered AS (SELECT ${personSql('o.account_id')} AS account_id, i."itemId" AS item_id, ${keptUnitsSql} AS quantity
+      `WITH ordered AS (SELECT ${personKeyInSaleSql('(SELECT person_rule FROM sale WHERE sale_id = $1)', 'o.account_id')} AS account_id, i."itemId" AS item_id, ${keptUnitsSql} AS quantity
           FROM orders o CROSS JOIN LATERAL jsonb_to_recordset(o.items) AS i("itemId" text, quantity int) WHERE o.sale_id = $1 AND (o.state <> 'CLOSED' OR ${isBurnedSql})),
         counted AS (
           SELECT account_id, item_id, sum(quantity) AS units FROM ordered JOIN sale_item s USING (item_id) WHERE s.sale_id = $1 AND s.per_account IS NOT NULL GROUP BY 1, 2
@@ -207,7 +207,12 @@ export class PostgresRecordsStore {
        SELECT format('an account uses %s of %s by its limit, but its orders hold %s',
          coalesce(u.units, 0), coalesce(nullif(coalesce(u.item_id, c.item_id), ''), 'the sale'), coalesce(c.units, 0)) AS text
        FROM counted c FULL JOIN (SELECT * FROM account_usage WHERE sale_id = $1) AS u ON u.account_id = c.account_id AND u.item_id = c.item_id
-       WHERE coalesce(u.units, 0) <> coalesce(c.units, 0) LIMIT 20`,
+       WHERE coalesce(u.units, 0) <> coalesce(c.units, 0)
+       UNION ALL
+       SELECT format('the orders of an account hold %s units of the product of %s, %s are allowed', sum(c.units), min(s.item_id), s.product_limit)
+       FROM counted c JOIN sale_item s USING (item_id) WHERE s.sale_id = $1 AND s.product_no IS NOT NULL
+       GROUP BY c.account_id, s.product_no, s.product_limit HAVING sum(c.units) > s.product_limit
+       LIMIT 20`,
       [saleId],
     );
     return usage.map((row) => row.text);

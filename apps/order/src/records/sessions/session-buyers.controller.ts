@@ -1,4 +1,4 @@
-import { audienceHash, packHashes, type Answer, type Ask } from '@floodgate/contracts';
+import { audienceHash, packHashes, personKeyInSale, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 
@@ -11,7 +11,12 @@ export class SessionBuyersController {
   constructor(private readonly database: Database) {}
 
   @Answers('list-session-buyers')
-  async list({ activityId, saleId, after }: Ask<'list-session-buyers'>): Promise<Answer<'list-session-buyers'>> {
+  async list({
+    activityId,
+    saleId,
+    after,
+    personRule,
+  }: Ask<'list-session-buyers'>): Promise<Answer<'list-session-buyers'>> {
     const [state] = await this.database.query<{ isSettled: boolean }>(settledSql, [activityId, saleId]);
     if (!state!.isSettled) return { isSettled: false, hashes: '', next: null };
     const rows = await this.database.query<{ accountId: string }>(
@@ -19,7 +24,7 @@ export class SessionBuyersController {
        WHERE s.activity_id = $1 AND s.sale_id <> $2 AND o.state <> 'CLOSED' AND o.account_id > $3 ORDER BY 1 LIMIT $4`,
       [activityId, saleId, after, pageMax],
     );
-    const hashes = rows.map(({ accountId }) => audienceHash(activityId, accountId));
+    const hashes = rows.map(({ accountId }) => audienceHash(activityId, personKeyInSale({ personRule }, accountId)));
     return { isSettled: true, hashes: packHashes(hashes), next: rows.length < pageMax ? null : rows.at(-1)!.accountId };
   }
 }

@@ -32,17 +32,21 @@ export class StoryController {
     return accept({ accountId, events: [...line, ...(await this.stories.ofOrders([order]))] });
   }
 
-  /** With `saleId`, also tells why the person may have got nothing in this sale. */
+  /** Covers all spellings of the account. With `saleId`, also tells why the person may have got nothing in this sale. */
   @Answers('tell-person')
   async ofPerson({ accountId, saleId }: Ask<'tell-person'>): Promise<Answer<'tell-person'>> {
     if (saleId !== null && !(await this.sales.find(saleId))) return noSuchSale();
-    const page = await this.lists.ofAccount(accountId, saleId, { limit: ordersMax, cursor: null });
-    const orders = page === 'invalid-cursor' ? [] : page.orders;
+    const orders = await this.lists.ofPerson(accountId, saleId, ordersMax);
     const events = await this.stories.ofOrders(orders);
     const counts = await this.unpaid.inRunningSales(accountId);
-    const person = { accountId, ...(counts.length > 0 && { unpaidReservations: counts }) };
+    const otherAccounts = [...new Set(orders.map((order) => order.accountId))].filter((one) => one !== accountId);
+    const person = {
+      accountId,
+      ...(otherAccounts.length > 0 && { otherAccounts }),
+      ...(counts.length > 0 && { unpaidReservations: counts }),
+    };
     if (saleId === null) return accept({ ...person, events });
-    const line = await this.stories.inLine(saleId, accountId);
+    const line = await this.stories.inLine(saleId, accountId, otherAccounts);
     const none = orders.length === 0 ? await this.stories.withoutOrder(saleId) : [];
     return accept({ ...person, events: [...line, ...events, ...none] });
   }

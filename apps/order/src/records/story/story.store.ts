@@ -1,4 +1,4 @@
-import { mailboxOf, type View } from '@floodgate/contracts';
+import { parseMailbox, personKey, type View } from '@floodgate/contracts';
 import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { readLines } from '../../purchase/order/lines.store.js';
@@ -46,12 +46,20 @@ export class StoryStore {
     });
   }
 
-  /** The person's place in the waiting line or in the raffle of a sale, if it had one. */
-  async inLine(saleId: string, accountId: string): Promise<View.StoryEvent[]> {
-    const place = await this.lines.explain(this.database, saleId, accountId);
-    if (!place) return this.inRaffle(saleId, accountId);
-    const text = `had number ${place.number} in the waiting line, ${place.draw ? 'by the draw' : 'by the time of joining'}`;
-    return [{ at: null, saleId, orderId: null, text, about: { kind: 'line', number: place.number } }];
+  /**
+   * The person's place in the waiting line or in the raffle of a sale, if it had one. The line stores only pseudonyms, so it is searched for
+   * the likely spellings.
+   * @param otherAccounts the spellings that have orders
+   */
+  async inLine(saleId: string, accountId: string, otherAccounts: readonly string[] = []): Promise<View.StoryEvent[]> {
+    const plain = parseMailbox(accountId) ? [accountId.toLowerCase(), personKey(accountId)] : [];
+    for (const spelling of new Set([accountId, ...otherAccounts, ...plain])) {
+      const place = await this.lines.explain(this.database, saleId, spelling);
+      if (!place) continue;
+      const text = `had number ${place.number} in the waiting line, ${place.draw ? 'by the draw' : 'by the time of joining'}`;
+      return [{ at: null, saleId, orderId: null, text, about: { kind: 'line', number: place.number } }];
+    }
+    return this.inRaffle(saleId, accountId);
   }
 
   /** Refused attempts leave no record. So this says when the items of the sale were sold out, which explains most of them. */
@@ -72,7 +80,7 @@ export class StoryStore {
   }
 
   private async inRaffle(saleId: string, accountId: string): Promise<View.StoryEvent[]> {
-    const [entry] = await findEntries(this.database, [{ saleId, mailbox: mailboxOf(accountId) }]);
+    const [entry] = await findEntries(this.database, [{ saleId, accountId }]);
     if (!entry) return [];
     const [item] = await this.database.query<{ title: string }>(
       'SELECT title FROM sale_item WHERE sale_id = $1 AND item_id = $2',

@@ -13,6 +13,8 @@ export interface LaneItem extends Record<Counter, number> {
   price: number;
   priceHistory: PriceVersion[] | null;
   perAccount: number | null;
+  productNo: number | null;
+  productLimit: number | null;
   /** Sales have set aside more units of the SKU than there are. */
   scarce: boolean;
 }
@@ -95,6 +97,7 @@ export async function lockStock(
       CROSS JOIN LATERAL (SELECT lane, item_id AS "itemId", allotment, held, sold, burned
         FROM lane_item WHERE sale_id = $1 AND lane = wanted.lane AND item_id = wanted.item_id FOR UPDATE) AS s
       CROSS JOIN LATERAL (SELECT sku_id AS "skuId", kind, price::float8 AS price, per_account AS "perAccount", scarce,
+          product_no AS "productNo", product_limit AS "productLimit",
           ${priceHistorySql('$1', 'wanted.item_id')} AS "priceHistory"
         FROM sale_item WHERE sale_id = $1 AND item_id = wanted.item_id OFFSET 0) AS i`,
     values: [saleId, pairs.map((pair) => pair.lane), pairs.map((pair) => pair.itemId)],

@@ -53,7 +53,13 @@ describe('the stock rows of a sale', () => {
       return freeUnits(locked.get(0, `${sale}-7`));
     });
     const usage = await at.rowsRead('account_usage', (tx) =>
-      new AccountUsageStore().move(tx, sale, { perSale: 2, perItem: () => null }, [placed[6]!], -1),
+      new AccountUsageStore().move(
+        tx,
+        sale,
+        { personRule: 'mailbox', perSale: 2, ofItem: () => undefined },
+        [placed[6]!],
+        -1,
+      ),
     );
     expect([stock, usage.rows]).toEqual([{ result: 10, rows: 2 }, 1]);
   });

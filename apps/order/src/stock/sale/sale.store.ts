@@ -1,14 +1,14 @@
 import {
   chargeKinds,
-  laterWaves,
   maySeeSale,
   refuse,
   termDefaults,
-  unitsOfWaves,
   type Actor,
   type ChargeTerms,
   type LaneLoad,
   type MessageBody,
+  type PersonRule,
+  type ProductLimit,
   type Refusal,
   type SaleDocument,
   type StoredSaleState,
@@ -18,6 +18,8 @@ import { Injectable } from '@nestjs/common';
 import { chargeColumn, chargeTermsSql } from '../../common/charges.sql.js';
 import { lockAllLanes } from '../ledger/lane-stock.js';
 import { termsHistorySql, type TermsVersion } from '../offer/offer-history.js';
+import { copyItems } from './copy-items.js';
+import { productLimitsSql } from './product-limits.sql.js';
 import { withVersion, type SaleVersion } from './sale-versions.js';
 
 /**
@@ -41,6 +43,7 @@ export interface SaleCopy extends ChargeTerms {
   /** How many reservations of one person may be open or abandoned. Null: any number. */
   unpaidMax: number | null;
   lanes: number;
+  personRule: PersonRule;
   /** Until when the units are kept for buyers who pay when they collect them. Null: buyers pay online. */
   collectByMs: number | null;
   /** Who gets units that come back: the buyers on the page, or those who wished for them. */
@@ -58,8 +61,14 @@ export interface VersionedSale extends SaleCopy {
   versions: SaleVersion[] | null;
 }
 
+interface LaneLoadRow extends Omit<LaneLoad, 'unpaidMax' | 'productLimits'> {
+  loadedEpoch: number;
+  unpaidMax: number | null;
+  productLimits: ProductLimit[] | null;
+}
+
 export const saleColumns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
-  entries_close_at_ms::float8 AS "entriesCloseAtMs", payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, collect_by_ms::float8 AS "collectByMs", returns, ${chargeTermsSql('sale')}, armed, stock_freed AS "stockFreed",
+  entries_close_at_ms::float8 AS "entriesCloseAtMs", payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, person_rule AS "personRule", collect_by_ms::float8 AS "collectByMs", returns, ${chargeTermsSql('sale')}, armed, stock_freed AS "stockFreed",
   late_payment AS "latePayment", ${termsHistorySql} AS "termsHistory",
   (extract(epoch FROM clock_ms()) * 1000)::float8 AS "readAtMs"`;
 
@@ -106,9 +115,9 @@ export class SaleStore {
     const inserted = await tx.query(
       `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency,
          unpaid_max, per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms, needs_all_codes, one_session_per_buyer, shop_name, entries_close_at_ms,
-         ${chargeKinds.map(chargeColumn).join(', ')})
-       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23,
-         ${chargeKinds.map((_, index) => `$${24 + index}`).join(', ')}) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
+         person_rule, ${chargeKinds.map(chargeColumn).join(', ')})
+       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24,
+         ${chargeKinds.map((_, index) => `$${25 + index}`).join(', ')}) ON CONFLICT (sale_id) DO NOTHING RETURNING sale_id`,
       [
         sale.saleId,
         sale.version,
@@ -133,36 +142,13 @@ export class SaleStore {
         sale.activity?.oneSessionPerBuyer ?? false,
         sale.shop?.name ?? null,
         isRaffle ? (sale.entriesCloseAtMs ?? sale.closesAtMs) : null,
+        sale.personRule ?? 'letter-case',
         ...chargeKinds.map((kind) => (sale[kind] ? JSON.stringify(sale[kind]) : null)),
       ],
     );
     if (inserted.length === 0) return false;
     if (isRaffle) await tx.query('INSERT INTO raffle (sale_id) VALUES ($1)', [sale.saleId]);
-    const items = sale.items.map((item) => {
-      const later = laterWaves(item.waves);
-      return { ...item, later: later.length > 0 ? JSON.stringify(later) : null, laterUnits: unitsOfWaves(later) };
-    });
-    await tx.query(
-      `INSERT INTO sale_item (sale_id, item_id, item_no, sku_id, title, image_url, kind, price, list_price, quota, per_account, later_waves, later_units, tax_rate, options)
-       SELECT $1, i.* FROM unnest($2::text[], $3::int[], $4::text[], $5::text[], $6::text[], $7::text[], $8::bigint[], $9::bigint[], $10::int[], $11::int[], $12::jsonb[], $13::int[], $14::float8[], $15::jsonb[]) AS i`,
-      [
-        sale.saleId,
-        items.map((i) => i.itemId),
-        items.map((_, at) => at + 1),
-        items.map((i) => i.skuId),
-        items.map((i) => i.title),
-        items.map((i) => i.imageUrl),
-        items.map((i) => i.kind),
-        items.map((i) => i.price),
-        items.map((i) => i.listPrice),
-        items.map((i) => i.quota - i.laterUnits),
-        items.map((i) => i.perAccount),
-        items.map((i) => i.later),
-        items.map((i) => i.laterUnits),
-        items.map((i) => i.taxRate ?? null),
-        items.map((i) => (i.options ? JSON.stringify(i.options) : null)),
-      ],
-    );
+    await copyItems(tx, sale);
     await tx.query('INSERT INTO lane (sale_id, lane) SELECT $1, generate_series(0, $2 - 1)', [sale.saleId, sale.lanes]);
     await tx.query(
       'INSERT INTO lane_item (sale_id, lane, item_id) SELECT l.sale_id, l.lane, i.item_id FROM lane l JOIN sale_item i USING (sale_id) WHERE l.sale_id = $1',
@@ -236,18 +222,22 @@ export class SaleStore {
     lanes?: readonly { saleId: string; lane: number }[],
   ): Promise<(LaneLoad & { loadedEpoch: number })[]> {
     const filter = lanes ? 'AND (l.sale_id, l.lane) IN (SELECT * FROM unnest($1::text[], $2::int[]))' : '';
-    const rows = await from.query<Omit<LaneLoad, 'unpaidMax'> & { loadedEpoch: number; unpaidMax: number | null }>(
+    const rows = await from.query<LaneLoadRow>(
       `SELECT l.sale_id AS "saleId", l.lane, s.lanes, l.epoch, l.loaded_epoch AS "loadedEpoch", s.version,
          CASE WHEN s.state IN ('PAUSED', 'ENDED', 'WITHDRAWN') THEN s.state ELSE 'ARMED' END AS state,
          s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs", s.per_ip AS "perIp",
          CASE WHEN s.entries_close_at_ms IS NULL THEN s.per_account ELSE 0 END AS "perAccount",
-         s.unpaid_max AS "unpaidMax",
+         s.unpaid_max AS "unpaidMax", s.person_rule AS "personRule", ${productLimitsSql('l.sale_id')} AS "productLimits",
          (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', li.allotment - li.written_off, 'allotmentVersion', li.allotment_version, 'perAccount', i.per_account) ORDER BY i.item_no)
             FROM lane_item li JOIN sale_item i USING (sale_id, item_id) WHERE li.sale_id = l.sale_id AND li.lane = l.lane) AS items
        FROM lane l JOIN sale s USING (sale_id) WHERE s.archived_at IS NULL ${filter} ORDER BY l.sale_id, l.lane`,
       lanes ? [lanes.map((lane) => lane.saleId), lanes.map((lane) => lane.lane)] : [],
     );
-    return rows.map(({ unpaidMax, ...load }) => (unpaidMax === null ? load : { ...load, unpaidMax }));
+    return rows.map(({ unpaidMax, productLimits, ...load }) => ({
+      ...load,
+      ...(unpaidMax !== null && { unpaidMax }),
+      ...(productLimits && { productLimits }),
+    }));
   }
 
   /**

@@ -20,8 +20,10 @@ import { isoTime } from '@floodgate/platform';
 import { armLeadMs } from '../arming/arm-time.js';
 import { patchedContent } from '../draft/sale-input.js';
 import type { FieldChange, Sale, SaleItem } from '../sale.js';
+import { isAuthor } from '../second-person.js';
 import { applied, changedFields } from './changed-fields.js';
 import { nameOf } from './proposal.view.js';
+import { regroupingFault } from './regrouped-variants.js';
 import { worseForEntrants } from './worse-for-entrants.js';
 
 /**
@@ -71,7 +73,7 @@ export function changeSale(sale: Sale, patch: unknown, actor: Actor, nowMs: numb
 export function approveProposal(sale: Sale, actor: Actor, seenAtMs: number, nowMs: number): Outcome<Partial<Sale>> {
   if (!may(actor, 'approve', sale)) return refuse('FORBIDDEN', 'To approve a change takes the role approver.');
   if (!sale.proposal) return nothingProposed(sale, nowMs);
-  if (sale.proposal.by === actor.accountId)
+  if (isAuthor(actor, sale.proposal.by))
     return refuse('FORBIDDEN', 'You proposed this change, so another person must approve it.');
   const { atMs, changes } = sale.proposal;
   if (atMs !== seenAtMs)
@@ -102,7 +104,9 @@ function judge(sale: Sale, changes: readonly FieldChange[], nowMs: number): Refu
   const wanted = applied(sale, changes);
   const detail = refused
     ? `${nameOf(refused)} cannot be changed any more: the sale is ${state}${sale.isCopied && state === 'APPROVED' ? ' and is being armed' : ''}.${refused.field === 'items.quota' ? ' An operator can add and remove units.' : ''}`
-    : (timeFault(sale, wanted, nowMs) ?? worseForEntrants(sale, wanted, nowMs));
+    : (timeFault(sale, wanted, nowMs) ??
+      worseForEntrants(sale, wanted, nowMs) ??
+      regroupingFault(sale.items, wanted.items ?? sale.items));
   return detail === null ? null : refuse('INVALID_TRANSITION', detail, { state });
 }
 

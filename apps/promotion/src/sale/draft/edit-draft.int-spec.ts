@@ -157,6 +157,15 @@ describe('a sale that a client sends back exactly as it was returned', () => {
     );
   }
 
+  it('keeps the mail addresses in its audience if a key sends a patch that may not see them', async () => {
+    const { id } = await at.draft({ audience: { accounts: ['ann@shop.example', 'ben'] } });
+    const key = { ...merchant, key: { rights: ['manage-sales'], createdBy: merchant.accountId } };
+    const accountsAfter = async (audience: object) =>
+      valueOf(await at.client.ask('update-sale', { ...ofSale(id, key), patch: { audience } })).audience?.accounts;
+    expect(await accountsAfter({ accounts: ['ben', 'cleo'], omitted: 1 })).toEqual(['ann@shop.example', 'ben', 'cleo']);
+    expect(await accountsAfter({ accounts: ['dan'] })).toEqual(['ann@shop.example', 'dan']);
+  });
+
   it('keeps its imported accounts and codes until the audience is removed, even if it comes from a list that omits the accounts', async () => {
     const { id } = await at.draft({ audience: { accounts: ['ann'] } });
     await at.client.ask('add-audience', { actor: merchant, saleId: id, accounts: ['ben', 'cleo'] });

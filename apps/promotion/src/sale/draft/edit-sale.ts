@@ -14,6 +14,7 @@ import { changeSale } from '../change/change-sale.js';
 import type { Sale } from '../sale.js';
 import { isOwner } from '../sale.transitions.js';
 import { withFormerTitles } from '../variants.js';
+import { keepHiddenAudience } from './hidden-audience.js';
 import { numberItems } from './item-numbers.js';
 import { patchedContent } from './sale-input.js';
 
@@ -29,7 +30,8 @@ export const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such sal
  * Returns the fields that a merchant's patch changes. A rejected sale becomes a draft again; for an approved one see {@link changeSale}.
  * Refuses with `NOT_FOUND`, `INVALID_TRANSITION` and `state`, or `INVALID_REQUEST` and `errors`.
  */
-export function editSale(sale: Sale, patch: unknown, actor: Actor, nowMs: number): Outcome<Partial<Sale>> {
+export function editSale(sale: Sale, given: unknown, actor: Actor, nowMs: number): Outcome<Partial<Sale>> {
+  const patch = keepHiddenAudience(given, sale, actor);
   if (isRunningFor(sale, actor, nowMs)) return changeSale(sale, patch, actor, nowMs);
   const editable = judgeEditor(sale, actor, nowMs);
   if (!editable.ok) return editable;

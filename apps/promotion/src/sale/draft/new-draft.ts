@@ -32,6 +32,7 @@ export function newDraft(content: SaleContent, actor: Actor, original?: Sale): S
     neverOpened: false,
     ridSecret: randomBytes(32).toString('hex'),
     lanes: 1,
+    personRule: 'mailbox',
     ...(original ? { copiedFrom: original.id } : {}),
     createdAtMs: nowMs,
     updatedAtMs: nowMs,

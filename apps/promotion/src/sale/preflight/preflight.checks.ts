@@ -3,6 +3,7 @@ import { isoTime } from '@floodgate/platform';
 import type { ClockReading, Facts } from './preflight.facts.js';
 import { idOfItem, type Sale, type SaleItem } from '../sale.js';
 import { addressNote, addressWarning, taxNote, taxWarning } from './delivery-checks.js';
+import { enforcedLimits, limitFault } from './limit-check.js';
 import { named, placeOf } from './item-names.js';
 import { partlyPayable, unpayable } from './payable-prices.js';
 import { providerResults, uncheckedProviders } from './provider-checks.js';
@@ -91,8 +92,7 @@ export const checks: readonly Check[] = [
     check: 'limits',
     when: 'before',
     fault: (sale, { stock }) => limitFault(sale, stock),
-    fine: ({ limits }) =>
-      `Per account ${limits.perAccount ?? 'without limit'}, per address ${limits.perIp ?? 'without limit'}; ${limits.attemptsPerMinute ?? 'any number of'} attempts a minute.`,
+    fine: enforcedLimits,
   },
   {
     check: 'features',
@@ -178,24 +178,6 @@ const laterNote = ({ items, opensAtMs }: Sale): string => {
     : `; ${unitsOfWaves(later)} of them come after the opening, the last ones at ${isoTime(opensAtMs + last)}`;
 };
 const vouchersOf = (sale: Sale): SaleItem[] => sale.items.filter((item) => item.kind === 'voucher');
-
-/**
- * Compares the limits of the sale with those in the order service's copy, which are enforced. Before the first arming there is no copy to
- * compare.
- */
-function limitFault(sale: Sale, stock: Stock | null): string | null {
-  const copy = stock?.copy;
-  if (!copy) return null;
-  const { perAccount = null, perIp = null, unpaidReservations = null } = sale.limits;
-  if (copy.perAccount !== perAccount || copy.perIp !== perIp || (copy.unpaidMax ?? null) !== unpaidReservations)
-    return 'The limits of the sale are not those that would be enforced.';
-  const enforced = new Map(copy.items.map((item) => [item.itemId, item.perAccount]));
-  return named(
-    sale,
-    sale.items.filter((item) => enforced.get(idOfItem(sale, item)) !== item.perAccount),
-    'with another limit than would be enforced',
-  );
-}
 
 function codeFault(sale: Sale, { stock }: Facts): string | null {
   if (vouchersOf(sale).length === 0) return null;

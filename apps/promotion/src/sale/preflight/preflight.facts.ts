@@ -3,6 +3,7 @@ import type { AlertDelivery, LaneRecord, RedisCheck, StockCheck } from '@floodga
 import { Database, errorText, QueueInspector, RequestClient, unlessSilent } from '@floodgate/platform';
 import { AudienceMembers } from '../../audience/audience.members.js';
 import type { Sale } from '../sale.js';
+import type { MailFacts } from './mail-rows.js';
 
 /** The time `atMs` that another server's clock showed, and when we sent the request and received the answer, by our own monotonic clock. */
 export interface ClockReading {
@@ -28,6 +29,8 @@ export interface Facts extends SaleFacts {
   clocks: { redis: ClockReading | null; postgres: ClockReading | null };
   /** Only for a person, because the arming does not depend on it. */
   alerts: AlertDelivery | null;
+  /** Also only for a person. */
+  mail: MailFacts | null;
 }
 
 /**
@@ -62,13 +65,14 @@ export class PreflightFacts {
   ) {}
 
   async gather(sale: Sale, use: FactsUse): Promise<Facts> {
-    const [ofSale, redis, postgres, brokerFaults, lanes, alerts] = await Promise.all([
+    const [ofSale, redis, postgres, brokerFaults, lanes, alerts, mail] = await Promise.all([
       this.ofSale(sale),
       this.timed(() => unlessSilent(this.client.ask('check-redis', {}))),
       this.timed(() => this.database.query<{ atMs: number }>(clockSql)),
       this.brokerFaults(use),
       this.lanesOf(sale),
       use === 'person' ? unlessSilent(this.client.ask('check-alerts', {})) : null,
+      use === 'person' ? this.mailOf(sale) : null,
     ]);
     const known = redis.value?.ok ? redis.value.value : null;
     return {
@@ -77,6 +81,7 @@ export class PreflightFacts {
       brokerFaults,
       lanes,
       alerts,
+      mail,
       clocks: {
         redis: known && { ...redis, atMs: known.nowMs },
         postgres: { ...postgres, atMs: postgres.value[0]!.atMs },
@@ -115,6 +120,15 @@ export class PreflightFacts {
         return faults;
       });
     return this.brokerCheck;
+  }
+
+  private async mailOf({ id: saleId, opensAtMs, closesAtMs, entriesCloseAtMs }: Sale): Promise<MailFacts | null> {
+    const resultsMs = entriesCloseAtMs === null ? null : closesAtMs - entriesCloseAtMs;
+    const [mail, raffle] = await Promise.all([
+      unlessSilent(this.client.ask('check-mail', { saleId, opensAtMs, resultsMs })),
+      resultsMs === null ? null : unlessSilent(this.client.ask('get-raffle', { saleId })),
+    ]);
+    return mail && { ...mail, entries: raffle?.ok && raffle.value.drawnAt === null ? raffle.value.entries : 0 };
   }
 
   private async lanesOf({ id: saleId, lanes: laneCount }: Sale): Promise<LaneRecord[] | null> {

@@ -2,6 +2,7 @@ import { saleStateAt, type PreflightView, type SaleWarning } from '@floodgate/co
 import { isoTime } from '@floodgate/platform';
 import { armLeadMs } from '../arming/arm-time.js';
 import { alertsRow } from './alerts-row.js';
+import { mailRows } from './mail-rows.js';
 import { checks, type Check } from './preflight.checks.js';
 import type { Facts, SaleFacts } from './preflight.facts.js';
 import type { Sale } from '../sale.js';
@@ -24,13 +25,21 @@ export function preflight(sale: Sale, facts: Facts, nowMs: number): PreflightVie
   const rows = [
     ...rowsOf(checks, sale, facts, nowMs),
     alertsRow(facts.alerts),
+    ...mailRows(sale, facts.mail),
     { check: 'arming', ok: sale.armError === null, detail: sale.armError ?? armingNote(sale, nowMs) },
   ];
   return { ok: rows.every((row) => row.ok), rows };
 }
 
 /** Stands for the data that only the platform's checks need. It is not collected for warnings. */
-const unasked = { redis: null, brokerFaults: null, lanes: null, alerts: null, clocks: { redis: null, postgres: null } };
+const unasked = {
+  redis: null,
+  brokerFaults: null,
+  lanes: null,
+  alerts: null,
+  mail: null,
+  clocks: { redis: null, postgres: null },
+};
 
 /**
  * Warnings for a merchant who submits a sale: faults of the sale that would prevent its arming, and probable mistakes. Faults of the

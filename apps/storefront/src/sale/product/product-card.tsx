@@ -1,5 +1,6 @@
 import type { JSX } from 'preact';
 import { useWords } from '../../texts/words.js';
+import { productLimitOf } from '../limits.js';
 import { BuyRow, type Buying } from './buy-row.js';
 import { Gallery } from './gallery.js';
 import { Options } from './options.js';
@@ -34,6 +35,9 @@ export function ProductCard({ variants, pictureBase, isFirst, isPage, ...buying 
   );
   const isGone = variants.every(({ soldOut, nextUnitsAt }) => soldOut && !nextUnitsAt);
   const isOver = view.phase === 'ended';
+  const limit = productLimitOf(item);
+  // The head of the sale states the sale's limit, and on a product page also the product's.
+  const hasOwnLimit = !isPage && !rows && !isOver && limit < (sale.limits.perAccount ?? Infinity);
   return (
     <li
       class={`item ${isPage ? 'product-page' : 'card'} ${isGone ? 'gone' : ''}`}
@@ -44,6 +48,7 @@ export function ProductCard({ variants, pictureBase, isFirst, isPage, ...buying 
         <h2 dir="auto">{title}</h2>
         <Price item={item} />
         {rows ? rows.stock(shown.item) : !isOver && <Stock item={shown.item} />}
+        {hasOwnLimit && <small>{t.perAccount(limit)}</small>}
         {!isPage && about[0] && (
           <details class="about">
             <summary>{t.details}</summary>

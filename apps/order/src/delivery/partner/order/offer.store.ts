@@ -51,12 +51,12 @@ export class OfferStore {
     // No buyer can make these ids, because an idempotency key has no line break.
     const idOf = (sale: Secret, what: string): string =>
       reservationId(sale.saleId, sale.ridSecret, name, `\npartner\n${what}`);
-    // The partner's name for the buyer is not stored, only this pseudonym. It is another one in each sale.
+    // The partner's name for the buyer is not stored, only this pseudonym. It is another one in each sale, and has one spelling.
     const accountIn = (sale: Secret): string =>
       `partner:${name}:${idOf(sale, buyer === null ? `order\n${orderId}` : `buyer\n${buyer}`).slice(-22)}`;
     const accountId = accountIn(offer);
     return {
-      place: { saleId, itemId, accountId, lane: laneOf(accountId, lanes) },
+      place: { saleId, itemId, accountId, lane: laneOf({ lanes }, accountId) },
       rids: Array.from({ length: quantity }, (_, number) => idOf(offer, `voucher\n${orderId}\n${number}`)),
       accounts: buyer === null ? [] : (sessions ?? []).map(accountIn),
     };

@@ -1,0 +1,114 @@
+import {
+  createClient,
+  logInWithCode,
+  logInWithLink,
+  parseLoginLink,
+  requestLoginCode,
+  type Client,
+  type PendingLogin,
+  type Refusal,
+} from '@floodgate/client';
+import { requestOf } from '@floodgate/contracts/api';
+import { command, type Command, type Session } from '../command/command.js';
+import { Failure, usageFailure } from '../failure.js';
+import { checkedAddress } from '../gateway/checked-input.js';
+import { plainText } from '../output/plain-text.js';
+import type { SavedLogin } from './saved-logins.js';
+
+export const loginCommands: readonly Command[] = [
+  command({
+    name: 'login',
+    about: 'log in with a code that you get by mail',
+    details: [
+      'Your address must be on the staff list. Enter the code of the mail, or paste its link. For twelve hours, all commands for the same `--url` or `FLOODGATE_URL` then use this login, unless you give a token. It is saved in `~/.config/floodgate/logins.json` (`$XDG_CONFIG_HOME` if set), which only you can read.',
+    ],
+    role: '',
+    withoutToken: true,
+    parameters: [{ name: 'address', about: 'your mail address' }],
+    async run({ args: [address], session, stop }) {
+      const email = checkedAddress(address);
+      const { url, logins } = session;
+      const client = clientOf(session, stop);
+      // The file is written first, so that no code is used up for a login that cannot be saved.
+      logins.save(url, logins.find(url));
+      const pending = await requestCode(client, email);
+      const { token, accountId, expiresAt } = await enterCode(client, session, email, pending);
+      logins.save(url, { token, accountId, expiresAt });
+      const line = `${accountId} is logged in at ${url.href} until ${expiresAt}`;
+      return { value: { accountId, expiresAt }, lines: [plainText(line)] };
+    },
+  }),
+  command({
+    name: 'logout',
+    about: 'end the login that `floodgate login` has saved',
+    role: '',
+    withoutToken: true,
+    options: [{ flags: '--everywhere', about: 'also end all your other staff logins, such as those in browsers' }],
+    async run({ options: { everywhere = false }, session, stop }) {
+      const { url, logins } = session;
+      const login = logins.find(url);
+      // The gateway ignores an expired token, so the other logins would go on.
+      if (!login || (everywhere && Date.parse(login.expiresAt) <= Date.now()))
+        throw usageFailure(`you are not logged in at ${url.href}`);
+      const { method, url: path } = requestOf('logOutStaff', {});
+      const body = { token: login.token, everywhere };
+      const ended = await clientOf(session, stop).request(path, { method, body, anonymous: true });
+      if (!ended.ok) throw failureOf(ended);
+      logins.save(url, null);
+      const line = `${login.accountId} is logged out${everywhere ? ' everywhere' : ''}`;
+      return { value: { accountId: login.accountId }, lines: [plainText(line)] };
+    },
+  }),
+];
+
+/** The client of the pages solves the gateway's puzzles. A redirect could send the code to another host, so none is followed. */
+const clientOf = ({ url, timeoutMs }: Session, stop: AbortSignal): Client =>
+  createClient({
+    url: url.href.replace(/\/$/, ''),
+    timeoutMs,
+    fetch: (target, init) => {
+      const signal = AbortSignal.any([stop, init.signal ?? stop]);
+      return fetch(target, { ...init, redirect: 'manual', signal });
+    },
+  });
+
+/** @returns null if the mailbox gets no further code now, but its newest mail has a link */
+async function requestCode(client: Client, email: string): Promise<PendingLogin | null> {
+  const pending = await requestLoginCode(client, { email }, 'staff');
+  if (pending.ok) return pending.value;
+  if (pending.code === 'RATE_LIMITED' && pending.hasLink) return null;
+  throw failureOf(pending);
+}
+
+/** Asks again after a typing error, while the code has tries left. */
+async function enterCode(
+  client: Client,
+  { prompt }: Session,
+  email: string,
+  pending: PendingLogin | null,
+): Promise<SavedLogin> {
+  let question = pending
+    ? `A mail to ${email} is on its way. Its code or link: `
+    : `${email} has had too many codes. The link in its newest mail: `;
+  for (;;) {
+    const typed = await prompt(question);
+    if (typed === null) throw usageFailure('no code was entered');
+    const link = parseLoginLink(typed);
+    // Somebody else's link would log in to that person's account.
+    if (link && link.email !== email) throw usageFailure(`this link is not for ${email}`);
+    const loginId = pending ? { loginId: pending.loginId } : {};
+    const login = link
+      ? await logInWithLink(client, { ...link, ...loginId }, 'staff')
+      : pending && (await logInWithCode(client, pending, typed, 'staff'));
+    if (login?.ok) return login.value;
+    if (!login || login.code === 'INVALID_REQUEST') question = 'This is no complete code or link. Try again: ';
+    else if (login.code === 'UNAUTHENTICATED' && login.triesLeft) question = 'The code is wrong. Try again: ';
+    else throw failureOf(login);
+  }
+}
+
+function failureOf({ status, code, detail, requestId }: Refusal): Failure {
+  const isRefused = status >= 400 && status < 500;
+  const problem = status === 0 ? null : { status, code, detail, ...(requestId === undefined ? {} : { requestId }) };
+  return new Failure(isRefused ? 'refused' : 'unknown', `${code}: ${detail}`, problem);
+}

@@ -1,0 +1,125 @@
+import type { Language, Schemas } from '@floodgate/client';
+import { textsOf } from '@floodgate/pages';
+
+type Names = readonly [english: string, chinese: string];
+
+/** In the sequence of the preview's list. */
+const kinds = {
+  paid: ['Order confirmation', '订单确认'],
+  created: ['Order reserved', '订单已保留'],
+  'to-collect': ['Pickup code', '取货码'],
+  'address-missing': ['Address needed', '请填写地址'],
+  shipped: ['Parcel shipped', '已发货'],
+  delivered: ['Parcel delivered', '已送达'],
+  fulfilled: ['Vouchers ready', '券码已发放'],
+  collected: ['Order collected', '已取货'],
+  'buyer-withdrew': ['Withdrawal received', '已收到撤销申请'],
+  'part-refunded': ['Partial refund', '部分退款'],
+  refunded: ['Full refund', '全额退款'],
+  closed: ['Order closed', '订单已关闭'],
+  replaced: ['Late payment accepted', '逾期付款已接受'],
+  returned: ['Late payment returned', '逾期付款已退回'],
+  kept: ['Sale cancelled after handover', '交付后活动取消'],
+  reminder: ['Reminder', '开售提醒'],
+  'reminder-moved': ['Reminder: new time', '开售提醒：时间变更'],
+  'reminder-called-off': ['Reminder: sale cancelled', '开售提醒：活动取消'],
+  moved: ['Waiting line: new time', '排队通知：时间变更'],
+  'called-off': ['Waiting line: sale cancelled', '排队通知：活动取消'],
+  'raffle-won': ['Raffle won', '中签通知'],
+  'not-drawn': ['Raffle: not drawn yet', '暂未中签'],
+  'raffle-over': ['Raffle over', '抽签结束'],
+  'raffle-cancelled': ['Raffle cancelled', '抽签取消'],
+  'login-code': ['Login code', '登录验证码'],
+  'login-link': ['Login link', '登录链接'],
+} as const satisfies Record<Schemas['MailKind'], Names>;
+
+export const mailKinds = Object.keys(kinds) as Schemas['MailKind'][];
+
+const problems = {
+  'recipient-refused': ['This address does not exist or is invalid.', '该邮箱地址不存在或无效。'],
+  'no-address': ['The buyer’s email address is not known.', '尚不知道该买家的邮箱地址。'],
+  'mailbox-unavailable': ['The mailbox takes no email right now. It may be full.', '该邮箱暂时无法收信，可能已满。'],
+  rejected: ['The mail server refused this email.', '邮件服务器拒绝了这封邮件。'],
+  outage: ['The mail server is not accepting emails.', '邮件服务器目前不接收邮件。'],
+  ceiling: ['The limit for bulk emails is reached for now.', '批量邮件暂时已达上限。'],
+  error: ['The platform could not write this email.', '平台未能生成这封邮件。'],
+  'earlier-mail': ['An earlier email about this order must leave first.', '须先发出该订单更早的邮件。'],
+  'too-late': ['It could not leave before the sale opened.', '未能在开售前发出。'],
+  stopped: ['The buyer turned this reminder off.', '买家已取消该提醒。'],
+  'no-server': [
+    'No mail server is connected. An operator must set one up.',
+    '尚未连接邮件服务器，请联系运维人员配置。',
+  ],
+} as const satisfies Record<string, Names>;
+
+/** A newer platform may send words that this page does not know. */
+const nameIn =
+  (table: Readonly<Record<string, Names>>) =>
+  (word: string, language: Language): string =>
+    table[word]?.[language === 'en' ? 0 : 1] ?? word;
+
+export const mailKindName = nameIn(kinds);
+export const mailProblemText = nameIn(problems);
+
+export const useMailTexts = textsOf({
+  en: {
+    title: 'Emails',
+    hint: 'What your buyers get, with an example order.',
+    editShop: 'Edit logo, colour and terms',
+    kind: 'Email',
+    language: 'Language',
+    sale: 'Products',
+    sampleSale: 'Example products',
+    views: { light: 'Light', dark: 'Dark', text: 'Plain text' },
+    from: 'From',
+    replyTo: 'Reply to',
+    subject: 'Subject',
+    frame: 'Preview of the email',
+    test: 'Send a test',
+    to: 'Your email address',
+    send: 'Send test email',
+    sent: (to: string) => `Test sent to ${to}. If it does not arrive, look in the spam folder.`,
+    notSent: 'The test was not sent.',
+    aboutSales: 'Reminders and other emails about sales',
+    states: { waiting: 'Waiting', sent: 'Sent', skipped: 'Not needed', failed: 'Failed' },
+    goTo: 'Emails go to',
+    none: 'No emails in the last 30 days.',
+    noMail: 'This buyer gets no emails.',
+    down: 'The mail server is down, so emails wait. It has been down since',
+    again: 'Send again',
+    askAgain: 'Send this email again?',
+    againHint: 'It keeps its original text, and goes to the buyer’s current address.',
+    queued: 'The email will be sent again.',
+    sentAgain: (times: number) => (times === 1 ? 'Sent again once' : `Sent again ${times} times`),
+  },
+  'zh-CN': {
+    title: '邮件',
+    hint: '买家收到的邮件，订单为示例。',
+    editShop: '修改标志、颜色和条款',
+    kind: '邮件类型',
+    language: '语言',
+    sale: '商品',
+    sampleSale: '示例商品',
+    views: { light: '浅色', dark: '深色', text: '纯文本' },
+    from: '发件人',
+    replyTo: '回复地址',
+    subject: '主题',
+    frame: '邮件预览',
+    test: '发送测试',
+    to: '您的邮箱地址',
+    send: '发送测试邮件',
+    sent: (to) => `测试邮件已发送至 ${to}。如未收到，请查看垃圾邮件。`,
+    notSent: '测试邮件未能发出。',
+    aboutSales: '开售提醒及其他活动邮件',
+    states: { waiting: '等待发送', sent: '已发送', skipped: '无需发送', failed: '发送失败' },
+    goTo: '收件地址：',
+    none: '最近 30 天没有邮件。',
+    noMail: '该买家不会收到邮件。',
+    down: '邮件服务器故障，邮件正在等待。故障开始于',
+    again: '重新发送',
+    askAgain: '重新发送这封邮件？',
+    againHint: '邮件内容不变，将发往买家当前的邮箱地址。',
+    queued: '邮件将重新发送。',
+    sentAgain: (times) => `已重发 ${times} 次`,
+  },
+});

@@ -1,0 +1,107 @@
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { useFrameTexts } from '../frame/frame.texts.js';
+import { roles as allRoles, type Role } from '../frame/page.js';
+import { useAction } from '../parts/action.js';
+import { DialogForm, isRefused } from '../parts/dialog-form.js';
+import { Input } from '../parts/field.js';
+import type { Entered } from '../parts/form.js';
+import { say } from '../parts/notice.js';
+import { useStaffTexts } from './staff.texts.js';
+
+/** What the dialog shows at first. */
+export interface MemberDraft {
+  /** Null: a new person. */
+  email: string | null;
+  chosen: readonly Role[];
+  merchantId: string | null;
+}
+
+/** Lists an address, or changes its roles. */
+export function MemberDialog({ draft, onClose }: { draft: MemberDraft; onClose: () => void }): JSX.Element {
+  const t = useStaffTexts();
+  const { run, isBusy, fault } = useAction();
+  const [chosen, setChosen] = useState(draft.chosen);
+  const [missing, setMissing] = useState({ email: false, role: false });
+  const save = async ({ text }: Entered): Promise<void> => {
+    const email = draft.email ?? text('email').trim();
+    const lacks = { email: !/[@＠]/.test(email), role: chosen.length === 0 };
+    setMissing(lacks);
+    if (lacks.email || lacks.role) return;
+    const body = { roles: [...chosen], merchantId: text('merchantId').trim() || null };
+    const saved = await run('saveStaffMember', { path: { email }, body });
+    if (!saved.ok) return;
+    say(t.saved(saved.value.email));
+    onClose();
+  };
+  const emailFault = missing.email || isRefused(fault, 'email') ? t.emailFault : null;
+  const merchantFault = isRefused(fault, 'merchantId') ? t.merchantFault : null;
+  return (
+    <DialogForm
+      title={draft.email ?? t.add}
+      action={t.save}
+      isBusy={isBusy}
+      fault={emailFault || merchantFault ? null : fault}
+      onSend={save}
+      onClose={onClose}
+    >
+      {draft.email === null && (
+        <Input
+          label={t.email}
+          hint={`${t.emailHint} ${t.isListed}`}
+          fault={emailFault}
+          name="email"
+          inputMode="email"
+          required
+          maxLength={254}
+          autoComplete="off"
+          autocapitalize="none"
+        />
+      )}
+      <RoleChoice chosen={chosen} onChange={setChosen} isMissing={missing.role && chosen.length === 0} />
+      {chosen.includes('merchant') && (
+        <Input
+          label={t.merchant}
+          hint={t.merchantHint}
+          fault={merchantFault}
+          name="merchantId"
+          defaultValue={draft.merchantId ?? ''}
+          required
+          maxLength={255}
+          autoComplete="off"
+          autocapitalize="none"
+        />
+      )}
+    </DialogForm>
+  );
+}
+
+interface RoleChoiceProps {
+  chosen: readonly Role[];
+  onChange: (chosen: Role[]) => void;
+  isMissing: boolean;
+}
+
+function RoleChoice({ chosen, onChange, isMissing }: RoleChoiceProps): JSX.Element {
+  const t = useStaffTexts();
+  const { roles: names, tasks } = useFrameTexts();
+  const toggle = (role: Role): void => onChange(allRoles.filter((one) => chosen.includes(one) !== (one === role)));
+  return (
+    <fieldset>
+      <legend>{t.roleList}</legend>
+      {allRoles.map((role) => (
+        <label key={role} class="tick">
+          <input type="checkbox" value={role} checked={chosen.includes(role)} onChange={() => toggle(role)} />
+          <span>
+            {names[role]} <small>{tasks[role]}</small>
+          </span>
+        </label>
+      ))}
+      {isMissing && (
+        <small class="fault" role="alert">
+          {t.noRole}
+        </small>
+      )}
+    </fieldset>
+  );
+}

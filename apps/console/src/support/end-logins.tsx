@@ -1,0 +1,35 @@
+import { textsOf } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import { Confirm } from '../parts/confirm.js';
+
+const useTexts = textsOf({
+  en: {
+    action: 'Log out everywhere',
+    ask: 'Log this buyer out on all devices?',
+    consequence:
+      'A lost phone then no longer shows codes or addresses. Orders stay, and the buyer can log in again at once.',
+    advice: 'If the phone can read their email, ask the buyer to change the email password first.',
+    reason: 'Logged out by support in the console',
+    done: 'Buyer logged out everywhere.',
+  },
+  'zh-CN': {
+    action: '退出所有设备',
+    ask: '让该买家在所有设备上退出登录？',
+    consequence: '丢失的手机将无法再查看券码和地址。订单不受影响，买家可以立即重新登录。',
+    advice: '如果该手机能收取买家的邮件，请让买家先修改邮箱密码。',
+    reason: '客服在控制台中让买家退出登录',
+    done: '该买家已在所有设备上退出登录。',
+  },
+});
+
+/** The button that ends all logins of a buyer. */
+export function EndLogins({ accountId }: { accountId: string }): JSX.Element {
+  const t = useTexts();
+  const request = { path: { accountId }, body: { reason: t.reason } };
+  return (
+    <Confirm title={t.ask} action={t.action} onConfirm={(run) => run('endLogins', request)} done={t.done}>
+      <p>{t.consequence}</p>
+      <p>{t.advice}</p>
+    </Confirm>
+  );
+}

@@ -1,0 +1,37 @@
+import { refuse } from '@floodgate/contracts';
+import { Controller, Inject } from '@nestjs/common';
+import { BlockListKeeper } from './block-list.keeper.js';
+import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Services } from '../services.js';
+import { bearerToken, JwtVerifier, leewayMs } from '../identity/jwt.js';
+
+/** Ends the logins of buyers. Each method responds after this gateway knows of the end, so that the caller's next request sees it. */
+@Controller()
+export class LogoutController {
+  constructor(
+    private readonly services: Services,
+    private readonly keeper: BlockListKeeper,
+    @Inject(JwtVerifier) private readonly tokens: JwtVerifier,
+  ) {}
+
+  @Operation('logOutEverywhere')
+  async logOutEverywhere({ actor, request }: Call<'logOutEverywhere'>): Promise<Answer> {
+    const issuedMs = this.tokens.issuedMsOf(bearerToken(request.headers.authorization) ?? '');
+    if (issuedMs === null)
+      return refuse('INVALID_REQUEST', 'Your token has no claim `iat`, so only its issuer can end your logins.');
+    const ended = await this.services.ask('log-out-everywhere', {
+      accountId: actor.accountId,
+      // A token from the far future must not end the logins that come before it.
+      issuedMs: Math.min(issuedMs, Date.now() + leewayMs),
+    });
+    if (ended.ok) await this.keeper.catchUp();
+    return ended;
+  }
+
+  @Operation('endLogins')
+  async endLogins({ actor, path, body }: Call<'endLogins'>): Promise<Answer> {
+    const ended = await this.services.ask('end-logins', { actor, accountId: path.accountId, reason: body.reason });
+    if (ended.ok) await this.keeper.catchUp();
+    return ended;
+  }
+}

@@ -1,0 +1,61 @@
+import { refuseField, accountOfMail, type Outcome } from '@floodgate/contracts';
+import { Controller, Inject } from '@nestjs/common';
+import { gatewayConfigToken, type GatewayConfig } from '../../config.js';
+import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
+import { pageQuery } from '../../openapi/page-query.js';
+import { Services } from '../../services.js';
+import { StaffLogins } from './staff-logins.js';
+
+/** Operators decide which addresses may log in by mail, and with which roles. */
+@Controller()
+export class StaffListController {
+  private readonly fixedOperators: string[];
+
+  constructor(
+    @Inject(gatewayConfigToken) config: GatewayConfig,
+    private readonly services: Services,
+    private readonly logins: StaffLogins,
+  ) {
+    this.fixedOperators = config.STAFF_OPERATORS;
+  }
+
+  @Operation('listStaff')
+  listStaff({ query }: Call<'listStaff'>): Promise<Answer> {
+    return this.services.ask('list-staff', { fixedOperators: this.fixedOperators, ...pageQuery(query) });
+  }
+
+  @Operation('saveStaffMember')
+  saveStaffMember({ actor, path, body: { roles, merchantId = null } }: Call<'saveStaffMember'>): Promise<Answer> {
+    const { fixedOperators } = this;
+    return this.change(path.email, (email) =>
+      this.services.ask('save-staff-member', { actor, fixedOperators, email, roles, merchantId }),
+    );
+  }
+
+  @Operation('removeStaffMember')
+  removeStaffMember({ actor, path }: Call<'removeStaffMember'>): Promise<Answer> {
+    const { fixedOperators } = this;
+    return this.change(path.email, (email) =>
+      this.services.ask('remove-staff-member', { actor, fixedOperators, email }),
+    );
+  }
+
+  @Operation('endStaffLogins')
+  endStaffLogins({ actor, path }: Call<'endStaffLogins'>): Promise<Answer> {
+    const { fixedOperators } = this;
+    return this.change(path.email, (email) => this.services.ask('end-staff-logins', { actor, fixedOperators, email }));
+  }
+
+  private async change<T>(typed: string, send: (email: string) => Promise<Outcome<T>>): Promise<Outcome<T>> {
+    const email = accountOfMail(typed);
+    if (email === null)
+      return refuseField(
+        '/path/email',
+        'must be a mail address, such as ann@shop.example',
+        'This is not a mail address.',
+      );
+    const changed = await send(email);
+    if (changed.ok) this.logins.forget(email);
+    return changed;
+  }
+}

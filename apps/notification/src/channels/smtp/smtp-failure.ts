@@ -1,0 +1,75 @@
+/**
+ * Whose fault a failure is.
+ * - `server`: it came before the server knew the recipient, so every mail would fail.
+ * - `account`: the reply names our quota, our sender or our rights.
+ * - `recipient`: the address does not exist or is invalid.
+ * - `mailbox`: the mailbox takes no mail at the moment.
+ * - `unclear`: any other reply.
+ */
+export type FailureCause = 'server' | 'account' | 'recipient' | 'mailbox' | 'unclear';
+
+export interface SmtpFailure {
+  cause: FailureCause;
+  /** Only codes, because the server's words may contain the address. */
+  text: string;
+}
+
+/** The fields that we use of Nodemailer's errors. */
+interface NodemailerError {
+  code?: string;
+  command?: string;
+  response?: string;
+  responseCode?: number;
+}
+
+const accountWords =
+  /quota|limit|throttl|frequen|too many|exceed|relay|authenticat|sender|send ?as|not verified|not authori[sz]ed|suspended|paused|blocked|credits|storedrv/i;
+const unknownRecipientWords =
+  /(?:user|recipient|mailbox|address|account) (?:is )?(?:unknown|not found|(?:does )?not exist)|(?:unknown|no such|invalid|illegal|non-existent|unroute?able) (?:user|recipient|mailbox|address|account)|bad address syntax/i;
+/** RFC 3463 and 7505: an unknown mailbox or domain, bad syntax, a mailbox that has moved or is disabled, and a domain without mail. */
+const unknownRecipientStatus = /^5\.(?:1\.(?:1|2|3|6|10)|2\.1)$/;
+/** A full mailbox, one that gets too much mail, and an address that cannot be checked now. */
+const busyMailboxStatus = /^(?:[45]\.2\.2|4\.2\.[01]|4\.1\.[12])$/;
+
+/**
+ * Reads an error of Nodemailer. The reply code alone says little: providers report a used-up quota with a 5xx, also after RCPT TO. So a
+ * failure is the recipient's only if the reply says so.
+ */
+export function readFailure(error: unknown, recipient: string): SmtpFailure {
+  const { code = 'no reason', command, response = '', responseCode } = error as NodemailerError;
+  const status = /^\d{3}[ -]#?([45]\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1];
+  const text = `the mail server: ${[responseCode, status, code, command && `after ${command}`].filter(Boolean).join(' ')}`;
+  const isAboutMail = (code === 'EENVELOPE' || code === 'EMESSAGE') && (command === 'RCPT TO' || command === 'DATA');
+  if (!isAboutMail || responseCode === undefined) return { cause: 'server', text };
+  const words = withoutAddresses(response, recipient);
+  return { cause: causeOf({ responseCode, status: status ?? '', words, command }), text };
+}
+
+interface Reply {
+  responseCode: number;
+  /** The enhanced status code, or empty. */
+  status: string;
+  words: string;
+  command: 'RCPT TO' | 'DATA';
+}
+
+function causeOf({ responseCode, status, words, command }: Reply): FailureCause {
+  if (command === 'RCPT TO') {
+    // Postfix refuses a sender only here. For an unknown recipient it may name its "relay recipient table".
+    if (unknownRecipientStatus.test(status) && !/sender|quota|limit/i.test(words)) return 'recipient';
+    if (busyMailboxStatus.test(status) && !/relay|send(?:er|ing)/i.test(words)) return 'mailbox';
+  }
+  if (responseCode === 421 || accountWords.test(words)) return 'account';
+  // After DATA, an invalid address may be our own, so the reply must name the recipient.
+  const namesRecipient = command === 'RCPT TO' || /recipient/i.test(words);
+  return responseCode >= 500 && namesRecipient && unknownRecipientWords.test(words) ? 'recipient' : 'unclear';
+}
+
+/** Servers repeat the address, which a stranger can choose at the login. `quota@limit.example` must not look like an outage. */
+function withoutAddresses(response: string, recipient: string): string {
+  const domain = recipient.slice(recipient.indexOf('@') + 1).toLowerCase();
+  return response
+    .split(/\s+/)
+    .filter((word) => !word.includes('@') && !word.includes('://') && !word.toLowerCase().includes(domain))
+    .join(' ');
+}

@@ -1,0 +1,52 @@
+import { describe, expect, it } from '@jest/globals';
+import { OutageDetector } from './outage-detector.js';
+import { readFailure } from './smtp-failure.js';
+import { smtpMessageOf } from './smtp-message.js';
+
+describe('a failure', () => {
+  it.each([
+    ['no connection', { code: 'ESOCKET', command: 'CONN' }],
+    ['no answer', { code: 'ETIMEDOUT', command: 'CONN' }],
+    ['a sender that cannot be written', { code: 'EENVELOPE', command: 'API' }],
+  ])("is the server's: %s", (_what, error) => {
+    expect(readFailure(error, 'ann@shop.example')).toMatchObject({ cause: 'server' });
+  });
+
+  it.each([
+    '550 <quota@limit.example>: no such user',
+    '550 Unrouteable address: domain LIMIT.example has no MX record',
+  ])('is judged and described without the address in its reply: %s', (response) => {
+    const error = { code: 'EENVELOPE', command: 'RCPT TO', responseCode: 550, response };
+    expect(readFailure(error, 'quota@limit.example')).toEqual({
+      cause: 'recipient',
+      text: 'the mail server: 550 EENVELOPE after RCPT TO',
+    });
+  });
+});
+
+describe('an outage', () => {
+  it('shows in unclear replies at the third new recipient in a row', () => {
+    const detector = new OutageDetector();
+    const fail = (...names: string[]) => names.map((name) => detector.noteFailed(name, 'unclear'));
+    expect(fail('a', 'a', 'b', 'c', 'a', 'd')).toEqual([false, false, false, true, false, true]);
+    detector.noteAccepted('e');
+    expect(fail('f')).toEqual([false]);
+  });
+
+  it('is not kept up by a mail that the server never takes, whatever the reply says', () => {
+    const detector = new OutageDetector();
+    const fail = (...names: string[]) => names.map((name) => detector.noteFailed(name, 'account'));
+    expect(fail('a', 'a', 'b', 'a')).toEqual([true, false, true, true]);
+    detector.noteAccepted('c');
+    expect(fail('d', 'e', 'a', 'b')).toEqual([true, true, false, false]);
+  });
+});
+
+it.each([
+  ['Sale1.a_B-1.paid', 'Sale1.a_B-1.paid'],
+  ['r.buyer-withdrew 1', 'r.buyer-withdrew%201'],
+  ['.r..shipped <顺@>\r\n.', '%2er%2e.shipped%20%3c%e9%a1%ba%40%3e%0d%0a%2e'],
+])('the Message-ID of %j has only what RFC 5322 allows', (id, written) => {
+  const message = smtpMessageOf({ to: '', subject: '', text: '', id }, { name: '', address: 'shop@shop.example' });
+  expect(message.messageId).toBe(`<${written}@shop.example>`);
+});

@@ -1,0 +1,41 @@
+import { Injectable } from '@nestjs/common';
+import { Settings } from '../settings.js';
+import type { Letter } from '../tell-buyer/letter.js';
+import { composeMail, type ComposedMail } from './compose-mail.js';
+import { RecipientClient } from './recipient.client.js';
+import { pictureIn, ShopClient } from './shop.client.js';
+
+export type { ComposedMail };
+
+/** Makes a letter the mail of its shop. Call it right before each attempt to send, and do not store the result: it has the address. */
+@Injectable()
+export class MailComposer {
+  constructor(
+    private readonly shops: ShopClient,
+    private readonly recipients: RecipientClient,
+    private readonly settings: Settings,
+  ) {}
+
+  /** The name in mails that belong to no sale: that of the platform's only shop, or else the one in `MAIL_FROM`. It may be empty. */
+  async shopName(): Promise<string> {
+    return (await this.shops.lookOf(null)).shop?.name ?? this.settings.shopName;
+  }
+
+  /** @throws InfrastructureError if the mail has to wait for the text of its terms */
+  async compose(letter: Letter, language: string): Promise<ComposedMail> {
+    const { saleId = null, picture, terms, addressOf } = letter;
+    const [look, termsText, recipient] = await Promise.all([
+      this.shops.lookOf(saleId),
+      terms?.textId === undefined ? null : this.shops.termsText(terms.textId),
+      addressOf === undefined ? null : this.recipients.of(addressOf),
+    ]);
+    return composeMail(letter, language, {
+      shop: look.shop,
+      imageUrl: pictureIn(look, picture),
+      termsText,
+      recipient,
+      publicUrl: this.settings.gatewayUrl,
+      platformName: this.settings.shopName,
+    });
+  }
+}

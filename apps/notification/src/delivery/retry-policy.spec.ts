@@ -1,0 +1,26 @@
+import { expect, it } from '@jest/globals';
+import type { MailProblem } from '../channels/delivery-error.js';
+import { nextStep } from './retry-policy.js';
+
+/** For how many days a mail with this problem is tried. */
+function daysTried(problem: MailProblem): number {
+  let seconds = 0;
+  for (let attempts = 1; attempts < 10_000; attempts++) {
+    const step = nextStep(problem, attempts, 'transactional');
+    if (typeof step !== 'number') return step === 'pause' ? Infinity : Math.round(seconds / 86_400);
+    seconds += step;
+  }
+  return Infinity;
+}
+
+it.each([
+  ['recipient-refused', 0],
+  ['no-address', 1],
+  ['mailbox-unavailable', 5],
+  ['rejected', 5],
+  ['error', 5],
+  ['outage', Infinity],
+  ['ceiling', Infinity],
+] as const)('a mail with the problem %s is tried for %d days', (problem, days) => {
+  expect(daysTried(problem)).toBe(days);
+});

@@ -1,0 +1,124 @@
+import type { MessageSettingsView, View } from '@floodgate/contracts';
+import { confirmationOf } from '../buyer-withdrawal/confirmation.js';
+import { loginLetterOf } from '../login/login-letter.js';
+import { raffleLetterOf, type RaffleNews } from '../raffle/raffle.letter.js';
+import { reminderLetterOf } from '../remind/reminder.letter.js';
+import type { LetterKind, OrderNews, SaleNews } from '../tell-buyer/letter-texts.js';
+import { letterOf, saleLetterOf, type Letter } from '../tell-buyer/letter.js';
+import type { SampledSale, SampleOrder } from './sample-order.js';
+
+/** What the sample letters are written from. */
+export interface Sample {
+  sale: SampledSale;
+  order: SampleOrder;
+  shopName: string;
+  reader: MessageSettingsView;
+  /** `order` may have `{orderId}` and `{saleId}` in it. Null: none is configured. */
+  links: { order: string | null; sale: string; stop: string };
+}
+
+type Write = (sample: Sample) => Letter;
+
+const hourMs = 3_600_000;
+
+const aboutOrder =
+  (kind: LetterKind, newsOf: (order: SampleOrder) => OrderNews, { isPickup = false } = {}): Write =>
+  ({ order, reader, links }) =>
+    letterOf(kind, newsOf(order), { ...order.sale, isPickup }, reader, links.order);
+
+const withParcel = ({ paid }: SampleOrder): OrderNews => ({
+  ...paid,
+  parcel: { carrier: 'DHL', trackingNumber: '00340434161094000001', to: null },
+});
+
+/** Nothing is shipped at a pickup, so the order has no charges. */
+function atPickup({ unpaid, paid }: SampleOrder): OrderNews {
+  return { ...unpaid, amount: paid.money!.items, charges: [], payByMs: unpaid.updatedAtMs + 72 * hourMs };
+}
+
+/** The link of the sample logs nobody in. */
+const login =
+  (code: string | null): Write =>
+  ({ reader: { language }, shopName: shop, links }) =>
+    loginLetterOf({ code, link: links.sale }, { language, shop, isStaff: false });
+
+const withdrawal: Write = ({ sale, order, reader, links }) => {
+  const { paid } = order;
+  const declared = {
+    number: 1,
+    items: paid.items.slice(0, 1),
+    reason: null,
+    declaredAtMs: paid.updatedAtMs + 96 * hourMs,
+  };
+  return confirmationOf({ saleId: sale.id, order: paid, withdrawal: declared }, order.sale, reader, links.order);
+};
+
+const reminder =
+  (kind: 'reminder' | SaleNews['kind']): Write =>
+  ({ sale: { id, title, opensAt }, reader, links }) => {
+    const opensAtMs = Date.parse(opensAt);
+    const toldOpensAtMs = kind === 'moved' ? opensAtMs - hourMs : null;
+    const news = { saleId: id, title, opensAtMs, toldOpensAtMs, isCalledOff: kind === 'called-off' };
+    return reminderLetterOf(news, reader, links);
+  };
+
+const toLine =
+  (kind: SaleNews['kind']): Write =>
+  ({ sale: { id, title, opensAt }, reader, links }) => {
+    const opensAtMs = Date.parse(opensAt);
+    const toldOpensAtMs = kind === 'moved' ? opensAtMs - hourMs : opensAtMs;
+    return saleLetterOf({ kind, saleId: id, version: 1, title, opensAtMs, toldOpensAtMs }, reader, links.sale);
+  };
+
+const toEntrant =
+  (kind: RaffleNews['kind']): Write =>
+  ({ sale, order, reader, links }) => {
+    const news = { kind, itemId: sale.items[0]!.id, number: 312, entries: 4_800, ahead: 12 };
+    const raffle = { ...order.sale, closesAtMs: Date.parse(sale.closesAt), isReworded: false };
+    return raffleLetterOf(news, raffle, reader, links.sale);
+  };
+
+/** Every kind of mail to a buyer, in the sequence in which a buyer could get them. The functions of the real mails write them. */
+export const sampleLetters = {
+  'login-code': login('481516'),
+  'login-link': login(null),
+  reminder: reminder('reminder'),
+  'reminder-moved': reminder('moved'),
+  'reminder-called-off': reminder('called-off'),
+  moved: toLine('moved'),
+  'called-off': toLine('called-off'),
+  'raffle-won': aboutOrder('created', ({ unpaid }) => ({ ...unpaid, won: true })),
+  'not-drawn': toEntrant('not-drawn'),
+  'raffle-over': toEntrant('raffle-over'),
+  'raffle-cancelled': toEntrant('raffle-cancelled'),
+  created: aboutOrder('created', ({ unpaid }) => unpaid),
+  'to-collect': aboutOrder('created', atPickup, { isPickup: true }),
+  paid: aboutOrder('paid', ({ paid }) => paid),
+  'address-missing': aboutOrder('address-missing', ({ paid }) => paid),
+  fulfilled: aboutOrder('fulfilled', ({ paid }) => paid),
+  collected: aboutOrder('fulfilled', (order) => ({ ...atPickup(order), handedOver: true }), { isPickup: true }),
+  shipped: aboutOrder('shipped', withParcel),
+  delivered: aboutOrder('delivered', withParcel),
+  'buyer-withdrew': withdrawal,
+  'part-refunded': aboutOrder('part-refunded', ({ partRefunded }) => partRefunded),
+  refunded: aboutOrder('closed', ({ refunded }) => refunded),
+  closed: aboutOrder('closed', ({ unpaid }) => ({ ...unpaid, state: 'RELEASED', reason: 'payment-timeout' })),
+  replaced: aboutOrder('replaced', ({ unpaid }) => ({ ...unpaid, replacedBy: `${unpaid.rid.split('.')[0]}.new` })),
+  returned: aboutOrder('returned', ({ unpaid }) => unpaid),
+  kept: aboutOrder('kept', ({ paid }) => paid),
+} satisfies Record<LetterKind | SaleNews['kind'] | RaffleNews['kind'], Write> & Record<SampleKind, Write>;
+
+export type SampleKind = View.Schema<'MailKind'>;
+export const sampleKinds = Object.keys(sampleLetters) as SampleKind[];
+
+/** The kinds that go to whole lists of buyers. */
+export const bulkKinds: ReadonlySet<string> = new Set<SampleKind>([
+  'reminder',
+  'reminder-moved',
+  'reminder-called-off',
+  'moved',
+  'called-off',
+  'not-drawn',
+  'raffle-over',
+  'raffle-cancelled',
+]);

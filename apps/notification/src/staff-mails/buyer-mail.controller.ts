@@ -1,0 +1,54 @@
+import { accept, refuse, type Actor, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
+import { Answers, RequestClient, unlessSilent } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { MailHistoryStore, resendsMax, type Obstacle } from '../tell-buyer/mail-history.store.js';
+import { BuyerMails } from './buyer-mails.js';
+
+/** Shorter than the gateway waits for this service. */
+const timeoutMs = 2_000;
+
+const obstacles: Record<Obstacle, string> = {
+  waiting: 'This mail already waits to be sent.',
+  'no-text': 'The text of this mail is not stored.',
+  outdated: 'This mail asks for a payment or an address, and the order has changed since.',
+  'too-often': `A mail can be sent again only ${resendsMax} times.`,
+};
+
+/** Shows staff what became of a buyer's mails, and sends one again. */
+@Controller()
+export class BuyerMailController {
+  constructor(
+    private readonly client: RequestClient,
+    private readonly mails: BuyerMails,
+    private readonly history: MailHistoryStore,
+  ) {}
+
+  @Answers('list-order-mails')
+  async listOfOrder({ actor, rid }: Ask<'list-order-mails'>): Promise<Answer<'list-order-mails'>> {
+    const buyer = await this.buyerOf(rid, actor);
+    return buyer.ok ? accept(await this.mails.aboutOrder(rid, buyer.value)) : buyer;
+  }
+
+  @Answers('list-person-mails')
+  async listOfPerson({ accountId }: Ask<'list-person-mails'>): Promise<Answer<'list-person-mails'>> {
+    return accept(await this.mails.aboutSales(accountId));
+  }
+
+  @Answers('send-mail-again')
+  async sendAgain({ actor, rid, mailId }: Ask<'send-mail-again'>): Promise<Answer<'send-mail-again'>> {
+    const buyer = await this.buyerOf(rid, actor);
+    if (!buyer.ok) return buyer;
+    const result = await this.history.sendAgain(rid, mailId, actor);
+    if (result === 'not-found') return refuse('NOT_FOUND', 'This order has no such mail.');
+    if (result !== 'queued') return refuse('INVALID_TRANSITION', obstacles[result], { reason: result });
+    return accept(await this.mails.aboutOrder(rid, buyer.value));
+  }
+
+  /** The order service decides whether the actor may see the order. */
+  private async buyerOf(rid: string, actor: Actor): Promise<Outcome<string>> {
+    const found = await unlessSilent(this.client.ask('describe-orders', { rids: [rid], actor }, { timeoutMs }));
+    if (!found) return refuse('UNAVAILABLE', 'The order service does not answer.');
+    const [order] = found.orders;
+    return order ? accept(order.accountId) : refuse('NOT_FOUND', 'There is no such order.');
+  }
+}

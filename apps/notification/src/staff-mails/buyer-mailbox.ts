@@ -1,0 +1,24 @@
+import { isErasedAccount, type View } from '@floodgate/contracts';
+import { Injectable } from '@nestjs/common';
+import { Channel } from '../channels/channel.js';
+import { Settings } from '../settings.js';
+import { ContactStore } from '../tell-buyer/contact.store.js';
+
+/** Where a buyer's mails go. */
+@Injectable()
+export class BuyerMailbox {
+  constructor(
+    private readonly channel: Channel,
+    private readonly contacts: ContactStore,
+    private readonly settings: Settings,
+  ) {}
+
+  /** `address` is absent if none is known, or if a relay finds it. */
+  async of(accountId: string): Promise<Pick<View.Schema<'BuyerMails'>, 'byMail' | 'address'>> {
+    if (isErasedAccount(accountId) || this.channel.of(accountId).isInstant) return { byMail: false };
+    const { needsAddresses, mailsLogins } = this.settings;
+    if (!mailsLogins) return { byMail: true };
+    const address = needsAddresses ? await this.contacts.addressOf(accountId) : accountId;
+    return { byMail: true, ...(address !== null && { address }) };
+  }
+}

@@ -1,0 +1,99 @@
+import { buyerLanguages } from '@floodgate/client';
+import {
+  accept,
+  anyMailAddress,
+  hasRight,
+  merchantOf,
+  parseTypedMailAddress,
+  refuse,
+  refuseField,
+  type Answer,
+  type Ask,
+  type Outcome,
+} from '@floodgate/contracts';
+import { Answers, errorText, RequestClient, unlessSilent } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { DeliveryError } from '../channels/delivery-error.js';
+import { countMail } from '../channels/mail.metrics.js';
+import { Mailer } from '../channels/mailer.js';
+import type { ComposedMail } from '../compose/compose-mail.js';
+import { bulkKinds, sampleKinds } from '../samples/sample-letters.js';
+import { sampleMail, type SampleRequest } from '../samples/sample-mail.js';
+import { Settings } from '../settings.js';
+import { TestMailStore } from './test-mail.store.js';
+
+type Wanted = Ask<'preview-mail'>;
+
+/** Two questions to promotion, and the wait for the mail server, fit into the gateway's time-outs. */
+const options = { timeoutMs: 2_000 };
+const sendMs = 15_000;
+
+/** Shows staff each kind of mail with an invented order, and sends it as a test. */
+@Controller()
+export class SampleMailController {
+  constructor(
+    private readonly client: RequestClient,
+    private readonly mailer: Mailer,
+    private readonly tests: TestMailStore,
+    private readonly settings: Settings,
+  ) {}
+
+  @Answers('preview-mail')
+  async preview(wanted: Wanted): Promise<Answer<'preview-mail'>> {
+    const mail = await this.write(wanted, false);
+    if (!mail.ok) return mail;
+    const { senderName, ...content } = mail.value;
+    const { shopName, senderAddress } = this.settings;
+    return accept({ from: { name: senderName ?? shopName, address: senderAddress }, ...content });
+  }
+
+  @Answers('send-test-mail')
+  async test({ to: typed, ...wanted }: Ask<'send-test-mail'>): Promise<Answer<'send-test-mail'>> {
+    const { actor, kind } = wanted;
+    const to = parseTypedMailAddress(typed, anyMailAddress);
+    if (to === null) return refuseField('/to', 'must be one mail address', 'A test goes to one mail address.');
+    const mail = await this.write(wanted, true);
+    if (!mail.ok) return mail;
+    const refusal = await this.tests.admit(actor, to, kind);
+    if (refusal) return refusal;
+    if (!this.mailer.configured)
+      return accept({ isSent: false, problem: 'no-server', error: 'no mail server is configured (SMTP_URL)' });
+    try {
+      const priority = bulkKinds.has(kind) ? 'bulk' : 'usual';
+      await this.mailer.send({ ...mail.value, to, priority, until: AbortSignal.timeout(sendMs) });
+      countMail('test', 'sent');
+      return accept({ isSent: true });
+    } catch (error) {
+      if (!(error instanceof DeliveryError)) throw error;
+      countMail('test', error.problem);
+      // The server's own words may name its host or our account.
+      const told = hasRight(actor, 'operate') ? (error.cause ?? error) : error;
+      return accept({ isSent: false, problem: error.problem, error: errorText(told) });
+    }
+  }
+
+  private async write(wanted: Wanted, isTest: boolean): Promise<Outcome<ComposedMail>> {
+    const at = isTest ? '' : '/query';
+    const kind = sampleKinds.find((known) => known === wanted.kind);
+    if (!kind) return refuseField(`${at}/kind`, 'is not known', `The kinds of mails are ${sampleKinds.join(', ')}.`);
+    const { reader } = this.settings;
+    const language = wanted.language ?? reader.language;
+    if (!buyerLanguages().some((known) => known === language))
+      return refuseField(`${at}/language`, 'is not known', `Mails have the languages ${buyerLanguages().join(', ')}.`);
+    const found = await unlessSilent(this.shopAndSale(wanted));
+    if (!found) return refuse('UNAVAILABLE', 'The promotion service does not answer.');
+    if (!found.ok) return found;
+    return accept(sampleMail(kind, { ...found.value, reader: { ...reader, language }, isTest }, this.settings));
+  }
+
+  /** Promotion decides whether the actor may see the sale. */
+  private async shopAndSale({ actor, saleId }: Wanted): Promise<Outcome<Pick<SampleRequest, 'shop' | 'sale'>>> {
+    const found =
+      saleId === null ? null : await this.client.ask('get-sale', { actor, saleId, nowMs: Date.now() }, options);
+    if (found && !found.ok) return found;
+    const sale = found?.value ?? null;
+    const merchantId = sale?.merchantId ?? (hasRight(actor, 'sell') ? merchantOf(actor) : null);
+    const { shop } = await this.client.ask('find-shop', { merchantId }, options);
+    return accept({ shop, sale });
+  }
+}

@@ -1,0 +1,66 @@
+/** A reply of a mail server, and the step at which it comes. `{to}` stands for the recipient. */
+export interface SmtpRefusal {
+  at: 'CONNECT' | 'AUTH' | 'MAIL FROM' | 'RCPT TO' | 'DATA';
+  reply: string;
+}
+
+type Row = readonly [server: string, at: SmtpRefusal['at'], reply: string];
+
+/**
+ * Replies with which a server refuses all mails of an account. They are from the providers' pages (docs/operate/mail.md) and from reports
+ * of their users, and some are shortened. Providers seldom name the step, so quotas appear at several.
+ */
+export const outageReplies: readonly Row[] = [
+  ['Gmail', 'DATA', '550 5.4.5 Daily user sending limit exceeded'],
+  ['Gmail', 'RCPT TO', '550 5.4.5 Daily sending quota exceeded'],
+  ['Gmail', 'DATA', '550 5.7.1 Daily SMTP relay limit exceeded for user'],
+  ['Gmail', 'RCPT TO', '450 4.2.1 Peak SMTP relay limit exceeded for customer'],
+  ['Gmail', 'MAIL FROM', '421 4.7.0 Try again later, closing connection.'],
+  ['Gmail', 'AUTH', '534 5.7.9 Application-specific password required'],
+  ['Microsoft 365', 'DATA', '554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException'],
+  ['Microsoft 365', 'DATA', '554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException'],
+  ['Microsoft 365', 'DATA', '432 4.3.2 Concurrent connections limit exceeded.'],
+  ['Microsoft 365', 'RCPT TO', '550 5.2.255 Sender throttled due to continuous invalid recipients errors.'],
+  ['Amazon SES', 'DATA', '454 Throttling failure: Daily message quota exceeded'],
+  ['Amazon SES', 'DATA', '554 Message rejected: Email address is not verified.'],
+  ['Amazon SES', 'DATA', '451 Temporary service failure'],
+  ['Amazon SES', 'AUTH', '535 Authentication Credentials Invalid'],
+  ['Amazon SES', 'CONNECT', '421 Too many concurrent SMTP connections'],
+  ['QQ', 'DATA', '550 Connection frequency limited'],
+  ['QQ', 'RCPT TO', '550 Sender frequency limited.'],
+  ['QQ', 'DATA', '550 Mail content denied.'],
+  ['Postfix', 'RCPT TO', '450 4.7.1 <{to}>: Recipient address rejected: Policy Rejection- Quota Exceeded.'],
+  ['Postfix', 'RCPT TO', '554 5.7.1 <{to}>: Recipient address rejected: Email Sending Quota Exceeded'],
+  [
+    'Postfix',
+    'RCPT TO',
+    '550 5.1.0 <shop@shop.example>: Sender address rejected: User unknown in virtual mailbox table',
+  ],
+  ['Exchange', 'RCPT TO', '550 5.7.1 Unable to relay for {to}'],
+  ['a web host', 'RCPT TO', '550 Requested action not taken: mailbox unavailable'],
+  ['a web host', 'MAIL FROM', '550 5.7.1 Service unavailable; client [192.0.2.1] blocked using zen.spamhaus.org'],
+];
+
+/** Replies about one recipient, each with the problem that its mail gets. */
+export const recipientReplies: readonly (readonly [...Row, problem: string])[] = [
+  ['Gmail', 'RCPT TO', '550 5.1.1 The email account that you tried to reach does not exist.', 'recipient-refused'],
+  ['Gmail', 'RCPT TO', '452 4.2.2 The email account that you tried to reach is over quota.', 'mailbox-unavailable'],
+  [
+    'Gmail',
+    'RCPT TO',
+    '450 4.2.1 The user you are trying to contact is receiving mail too quickly.',
+    'mailbox-unavailable',
+  ],
+  ['QQ', 'RCPT TO', '550 Mailbox not found.', 'recipient-refused'],
+  ['QQ', 'RCPT TO', '501 Bad address syntax.', 'recipient-refused'],
+  ['QQ', 'RCPT TO', '550 Mailbox unavailable or access denied', 'rejected'],
+  ['QQ', 'DATA', '550 Mail content denied.', 'rejected'],
+  [
+    'Postfix',
+    'RCPT TO',
+    '550 5.1.1 <{to}>: Recipient address rejected: User unknown in relay recipient table',
+    'recipient-refused',
+  ],
+  ['Postfix', 'RCPT TO', '450 4.1.2 <{to}>: Recipient address rejected: Domain not found', 'mailbox-unavailable'],
+  ['Sendmail', 'RCPT TO', '550 {to}... User unknown', 'recipient-refused'],
+];

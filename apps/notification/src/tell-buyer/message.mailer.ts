@@ -1,0 +1,41 @@
+import { Injectable } from '@nestjs/common';
+import { Channel } from '../channels/channel.js';
+import type { MailStream } from '../channels/smtp/outage.store.js';
+import type { ClaimedMail, MailQueue } from '../delivery/mail-queue.js';
+import { BuyerMessageStore, type ClaimedMessage } from './buyer-message.store.js';
+
+/** Offers the stored messages to the dispatcher. Those about orders are transactional, and those to a waiting line are bulk. */
+@Injectable()
+export class MessageMailer {
+  constructor(
+    private readonly messages: BuyerMessageStore,
+    private readonly channel: Channel,
+  ) {}
+
+  get sendsMail(): boolean {
+    return !this.channel.isInstant;
+  }
+
+  queueOf(stream: MailStream): MailQueue {
+    return {
+      stream,
+      rows: this.messages.rows,
+      claim: async (limit) => (await this.messages.claim(stream, limit)).map((message) => this.mailOf(message)),
+    };
+  }
+
+  private mailOf(message: ClaimedMessage): ClaimedMail {
+    const { rid, kind, attempts } = message;
+    return {
+      key: [rid, kind],
+      kind,
+      attempts,
+      about: { rid },
+      send: async (until) => {
+        await this.channel.deliver(message, until);
+        return 'sent';
+      },
+      finish: () => this.messages.noteDelivered(message),
+    };
+  }
+}

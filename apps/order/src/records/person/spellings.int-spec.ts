@@ -1,0 +1,109 @@
+import { randomUUID } from 'node:crypto';
+import type { PersonRule, SaleDocument } from '@floodgate/contracts';
+import { afterAll, beforeAll, describe, expect, it, jest } from '@jest/globals';
+import { WishStore } from '../../purchase/wish/wish.store.js';
+import { accepted } from '../../support/accepted.js';
+import type { OrderHarness } from '../../support/order.harness.js';
+import { payOrder, SaleExportHarness } from '../../support/sale-export.harness.js';
+import { PostgresRecordsStore } from '../reconcile/postgres-records.store.js';
+import { PersonStore } from './person.store.js';
+import { newPseudonym } from './pseudonyms.js';
+
+let harness: SaleExportHarness;
+let at: OrderHarness;
+beforeAll(async () => {
+  harness = await SaleExportHarness.start();
+  at = harness.at;
+}, 30_000);
+afterAll(() => harness.stop());
+
+/** Three spellings of a new Gmail mailbox, and a stranger with the same name. */
+function newPerson(): Record<'plain' | 'capital' | 'tagged' | 'stranger', string> {
+  const name = randomUUID().replaceAll('-', '');
+  return {
+    plain: `ann${name}@gmail.com`,
+    capital: `Ann${name}@Gmail.com`,
+    tagged: `a.nn${name}+2@googlemail.com`,
+    stranger: `ann${name}@shop.example`,
+  };
+}
+
+const saleWith = (personRule: PersonRule | undefined, perAccount: number): Promise<SaleDocument> =>
+  at.sale({ personRule, limits: { perAccount, perIp: null } }, 10);
+
+async function buy(sale: SaleDocument, accountId: string): Promise<string> {
+  const placed = at.reserved(sale, accountId);
+  await at.database.transaction((tx) => at.arbiter.place(tx, sale.saleId, 0, [placed.reservation]));
+  await payOrder(at, placed);
+  return placed.rid;
+}
+
+describe('the orders of several spellings', () => {
+  const { plain, capital, tagged, stranger } = newPerson();
+  let sale: SaleDocument;
+  let rids: Record<'plain' | 'tagged', string>;
+  beforeAll(async () => {
+    sale = await saleWith('mailbox', 2);
+    rids = { plain: await buy(sale, plain), tagged: await buy(sale, tagged) };
+    await buy(sale, stranger);
+  });
+
+  it('are all found by support', async () => {
+    const story = accepted(await at.service.client.ask('tell-person', { accountId: capital, saleId: sale.saleId }));
+    expect(new Set(story.events.map(({ orderId }) => orderId))).toEqual(new Set(Object.values(rids)));
+    expect(story.otherAccounts?.toSorted()).toEqual([tagged, plain]);
+    const found = await at.service.client.ask('find-paid-orders', { text: ` ${capital} ` });
+    expect(new Set(found.rids)).toEqual(new Set(Object.values(rids)));
+  });
+
+  it('are each seen only by their own account', async () => {
+    const { client } = at.service;
+    const list = accepted(await client.ask('list-orders', { accountId: plain, limit: 10, cursor: null }));
+    expect(list.items.map(({ id }) => id)).toEqual([rids.plain]);
+    expect(await client.ask('get-order', { rid: rids.tagged, accountId: plain })).toMatchObject({ ok: false });
+
+    const { saleId, items } = sale;
+    const wish = { accountId: plain, ipHash: '', items: [{ itemId: items[0]!.itemId, quantity: 1 }] };
+    await at.service.get(WishStore).add(at.database, saleId, wish);
+    await at.database.query('UPDATE wish SET rid = $2 WHERE sale_id = $1', [saleId, rids.plain]);
+    expect(accepted(await client.ask('get-wish', { saleId, accountId: plain })).wish.reservationId).toBe(rids.plain);
+    for (const accountId of [capital, tagged])
+      expect(await client.ask('get-wish', { saleId, accountId })).toMatchObject({ code: 'NOT_FOUND' });
+  });
+
+  it('are all in the export, or only those of one address', async () => {
+    const persons = at.service.get(PersonStore);
+    const exported = async (match?: 'address'): Promise<unknown[]> => {
+      const records = await persons.read(await persons.find(capital, match));
+      return records['orders.orders']!.map((row) => String(row['account_id'])).toSorted();
+    };
+    expect(await exported()).toEqual([tagged, plain]);
+    expect(await exported('address')).toEqual([plain]);
+  });
+});
+
+it('an erasure covers all spellings, and the sales of this and of an earlier release keep their proofs', async () => {
+  const { plain, capital, tagged, stranger } = newPerson();
+  const sales = [await saleWith('mailbox', 2), await saleWith(undefined, 1)];
+  for (const sale of sales) for (const accountId of [plain, tagged, stranger]) await buy(sale, accountId);
+  const faults = async (): Promise<string[]> => {
+    const found: string[] = [];
+    for (const { saleId } of sales) {
+      found.push(...(await at.service.get(PostgresRecordsStore).read(saleId))!.faults);
+      found.push(await harness.findingsOf(await harness.exported(saleId)));
+    }
+    return found.filter((fault) => fault !== '');
+  };
+  expect(await faults()).toEqual([]);
+
+  const persons = at.service.get(PersonStore);
+  jest.spyOn(persons, 'hindranceOf').mockResolvedValueOnce(null);
+  await expect(persons.erase(await persons.find(capital), newPseudonym())).resolves.toMatchObject({ kept: [] });
+  const named = await at.database.query(
+    `SELECT account_id FROM (SELECT sale_id, account_id FROM orders UNION SELECT sale_id, account_id FROM account_usage) AS rows
+     WHERE sale_id = ANY ($1) AND account_id LIKE '%@%' GROUP BY account_id`,
+    [sales.map(({ saleId }) => saleId)],
+  );
+  expect(named).toEqual([{ account_id: stranger }]);
+  expect(await faults()).toEqual([]);
+}, 30_000);

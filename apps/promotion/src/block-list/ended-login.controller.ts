@@ -1,0 +1,33 @@
+import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers, Database } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { AuditLogStore } from '../audit-log/audit-log.store.js';
+import { EndedLoginStore } from './ended-login.store.js';
+
+/** Ends the logins of buyers. The gateways read the ends together with the block list. */
+@Controller()
+export class EndedLoginController {
+  constructor(
+    private readonly database: Database,
+    private readonly logins: EndedLoginStore,
+    private readonly auditLog: AuditLogStore,
+  ) {}
+
+  /** The audit log gets no entry: it is about staff. */
+  @Answers('log-out-everywhere')
+  async logOut({ accountId, issuedMs }: Ask<'log-out-everywhere'>): Promise<Answer<'log-out-everywhere'>> {
+    const result = await this.logins.endOwn(accountId, issuedMs);
+    return result === 'ended'
+      ? accept(null)
+      : refuse('UNAVAILABLE', 'Too many accounts have logged out everywhere. The support can still end your logins.');
+  }
+
+  @Answers('end-logins')
+  end({ actor, accountId, reason }: Ask<'end-logins'>): Promise<Answer<'end-logins'>> {
+    return this.database.transaction(async (tx) => {
+      await this.logins.endAll(tx, accountId);
+      await this.auditLog.add(tx, { accountId: actor.accountId, action: 'end-logins', subject: accountId, reason });
+      return accept(null);
+    });
+  }
+}

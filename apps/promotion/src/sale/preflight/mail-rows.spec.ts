@@ -1,0 +1,38 @@
+import { expect, it } from '@jest/globals';
+import { draftSale } from '../../support/sale.samples.js';
+import { soundFacts } from '../../support/sound-facts.js';
+import type { Sale } from '../sale.js';
+import type { MailFacts } from './mail-rows.js';
+import { preflight } from './preflight.js';
+
+const sale = draftSale();
+const units = sale.items.reduce((sum, { quota }) => sum + quota, 0);
+const lists = { reminders: 100, roomForReminders: 100, roomForResults: 50 };
+const sound: MailFacts = { sendsMail: true, isDown: false, lists, entries: units + 50 };
+
+/** The warning of each row about mail. */
+function warningsOf(changes: Partial<MailFacts>, checked: Sale = sale): Record<string, string | undefined> {
+  const { rows } = preflight(checked, soundFacts(checked, { mail: { ...sound, ...changes } }), sale.opensAtMs - 1);
+  const aboutMail = rows.filter(({ check }) => check.endsWith('mail'));
+  expect(aboutMail.filter(({ ok }) => !ok)).toEqual([]);
+  return Object.fromEntries(aboutMail.map(({ check, warning }) => [check, warning]));
+}
+
+it('lists that just fit get no warning', () => {
+  expect(warningsOf({})).toStrictEqual({ mail: undefined, 'bulk-mail': undefined });
+});
+
+it.each([
+  [{ isDown: true }, 'mail', 'takes no mails'],
+  [{ lists: { ...lists, reminders: 101 } }, 'bulk-mail', 'Only 100 of 101 reminders'],
+  [{ entries: units + 51 }, 'bulk-mail', 'Only 50 of 51 entrants'],
+])('%j is a warning', (changes, check, text) => {
+  expect(warningsOf(changes)).toEqual({ [check]: expect.stringContaining(text) });
+});
+
+it('a platform without mail is a warning only for a shop with terms', () => {
+  const noMail = { sendsMail: false, lists: null };
+  const withTerms = { ...sale, shop: { termsUrl: 'https://shop.example/terms' } } as Sale;
+  expect(warningsOf(noMail)).toStrictEqual({});
+  expect(warningsOf(noMail, withTerms)).toEqual({ mail: expect.stringContaining('no confirmation') });
+});

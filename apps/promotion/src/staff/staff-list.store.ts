@@ -1,0 +1,102 @@
+import { listedRoles, type Page, type StaffMemberView } from '@floodgate/contracts';
+import { Database, texts, type Transaction } from '@floodgate/platform';
+import { Injectable } from '@nestjs/common';
+import { InjectRepository } from '@nestjs/typeorm';
+import type { Repository } from 'typeorm';
+import { AuditLogStore } from '../audit-log/audit-log.store.js';
+import { StaffMemberEntity } from './staff-member.entity.js';
+
+/** Who changes the list, and the gateway's setting STAFF_OPERATORS. */
+export interface ListChange {
+  accountId: string;
+  fixedOperators: readonly string[];
+}
+
+/** The list as it counts: the table, and the fixed operators, which are `$1`. */
+export const listedSql = `
+SELECT email, m.merchant_id, fixed.email IS NOT NULL AS is_fixed,
+  ARRAY(SELECT role FROM unnest('{${listedRoles.join()}}'::text[]) AS role
+        WHERE role = ANY (m.roles) OR role = 'operator' AND fixed.email IS NOT NULL) AS roles
+FROM staff_member m FULL JOIN (SELECT DISTINCT unnest($1::text[]) COLLATE "C" AS email) fixed USING (email)`;
+
+const viewSql = `
+SELECT email, roles, merchant_id AS "merchantId", is_fixed AS "isFixedOperator",
+  (SELECT count(*)::int FROM staff_login l WHERE l.email = listed.email AND l.expires_at > now()) AS logins
+FROM (${listedSql}) listed`;
+
+/** Stores which addresses have which roles. A change and its audit log entry are written in one transaction. */
+@Injectable()
+export class StaffListStore {
+  constructor(
+    private readonly database: Database,
+    @InjectRepository(StaffMemberEntity) private readonly members: Repository<StaffMemberEntity>,
+    private readonly auditLog: AuditLogStore,
+  ) {}
+
+  /** @param after the `nextCursor` of the previous page, or null */
+  async page(fixedOperators: readonly string[], after: string | null, limit: number): Promise<Page<StaffMemberView>> {
+    const rows = await this.database.query<StaffMemberView>(`${viewSql} WHERE email > $2 ORDER BY email LIMIT $3`, [
+      texts(fixedOperators),
+      after ?? '',
+      limit + 1,
+    ]);
+    const items = rows.slice(0, limit);
+    return { items, nextCursor: rows.length > limit ? items.at(-1)!.email : null };
+  }
+
+  async find(fixedOperators: readonly string[], email: string, tx?: Transaction): Promise<StaffMemberView | null> {
+    const values = [texts(fixedOperators), email];
+    const [member] = await (tx ?? this.database).query<StaffMemberView>(`${viewSql} WHERE email = $2`, values);
+    return member ?? null;
+  }
+
+  /** Reads an entry, and keeps it and its logins from changing until the transaction ends. So no login outlives a removal. */
+  async lock(tx: Transaction, fixedOperators: readonly string[], email: string): Promise<StaffMemberView | null> {
+    await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('staff member ' || $1, 0))", [email]);
+    return this.find(fixedOperators, email, tx);
+  }
+
+  save({ accountId, fixedOperators }: ListChange, member: StaffMemberEntity): Promise<StaffMemberView> {
+    const { email } = member;
+    return this.database.transaction(async (tx) => {
+      const before = await this.lock(tx, fixedOperators, email);
+      // An operator who was removed from the setting has left logins behind. They must not become valid again.
+      if (!before) await deleteLogins(tx, email);
+      await tx.with(this.members).upsert(member, ['email']);
+      const after = (await this.lock(tx, fixedOperators, email))!;
+      const change = { before: before && rightsOf(before), after: rightsOf(after) };
+      await this.auditLog.add(tx, { accountId, action: 'save-staff-member', subject: email, ...change });
+      return after;
+    });
+  }
+
+  remove({ accountId, fixedOperators }: ListChange, email: string): Promise<'removed' | 'not-listed' | 'fixed'> {
+    return this.database.transaction(async (tx) => {
+      const member = await this.lock(tx, fixedOperators, email);
+      if (!member) return 'not-listed';
+      if (member.isFixedOperator) return 'fixed';
+      await tx.with(this.members).delete({ email });
+      await deleteLogins(tx, email);
+      const before = rightsOf(member);
+      await this.auditLog.add(tx, { accountId, action: 'remove-staff-member', subject: email, before });
+      return 'removed';
+    });
+  }
+
+  /** @returns false if the address is not listed */
+  endLogins({ accountId, fixedOperators }: ListChange, email: string): Promise<boolean> {
+    return this.database.transaction(async (tx) => {
+      if (!(await this.lock(tx, fixedOperators, email))) return false;
+      await deleteLogins(tx, email);
+      await this.auditLog.add(tx, { accountId, action: 'end-staff-logins', subject: email });
+      return true;
+    });
+  }
+}
+
+/** What the audit log records of an entry. */
+export const rightsOf = ({ roles, merchantId }: StaffMemberView): Record<string, unknown> => ({ roles, merchantId });
+
+export async function deleteLogins(tx: Transaction, email: string): Promise<void> {
+  await tx.query('DELETE FROM staff_login WHERE email = $1', [email]);
+}

@@ -1,0 +1,87 @@
+import {
+  accept,
+  isStaffRole,
+  listedRoles,
+  refuse,
+  refuseCursor,
+  refuseField,
+  refuseMerchantId,
+  accountOfMail,
+  type Answer,
+  type Ask,
+  type Refusal,
+} from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { StaffListStore } from './staff-list.store.js';
+import { StaffLoginStore } from './staff-login.store.js';
+
+/** Operators keep the staff list. Gateways start, check and end the logins of its addresses. */
+@Controller()
+export class StaffController {
+  constructor(
+    private readonly list: StaffListStore,
+    private readonly logins: StaffLoginStore,
+  ) {}
+
+  /** The cursor is encoded, because it is an address and goes into a URL. */
+  @Answers('list-staff')
+  async page({ fixedOperators, cursor, limit }: Ask<'list-staff'>): Promise<Answer<'list-staff'>> {
+    const after = cursor === null ? null : accountOfMail(Buffer.from(cursor, 'base64url').toString());
+    if (cursor !== null && after === null) return refuseCursor();
+    const { items, nextCursor } = await this.list.page(fixedOperators, after, limit);
+    return accept({ items, nextCursor: nextCursor && Buffer.from(nextCursor).toString('base64url') });
+  }
+
+  @Answers('find-staff-member')
+  async find({ fixedOperators, email }: Ask<'find-staff-member'>): Promise<Answer<'find-staff-member'>> {
+    const member = await this.list.find(fixedOperators, email);
+    return accept({ isListed: member !== null, needsStaffHost: member?.roles.some(isStaffRole) ?? false });
+  }
+
+  @Answers('save-staff-member')
+  async save(request: Ask<'save-staff-member'>): Promise<Answer<'save-staff-member'>> {
+    const { actor, fixedOperators, email, merchantId } = request;
+    const roles = listedRoles.filter((role) => request.roles.includes(role));
+    const change = { accountId: actor.accountId, fixedOperators };
+    return refuseMerchantId(roles, merchantId) ?? accept(await this.list.save(change, { email, roles, merchantId }));
+  }
+
+  @Answers('remove-staff-member')
+  async remove({ actor, fixedOperators, email }: Ask<'remove-staff-member'>): Promise<Answer<'remove-staff-member'>> {
+    const result = await this.list.remove({ accountId: actor.accountId, fixedOperators }, email);
+    if (result === 'removed') return accept(null);
+    if (result === 'not-listed') return notListed();
+    return refuseField(
+      '/path/email',
+      "is in the gateway's setting STAFF_OPERATORS: remove it there first",
+      "The gateway's setting STAFF_OPERATORS has this address. Remove it there first.",
+    );
+  }
+
+  @Answers('end-staff-logins')
+  async endLogins({ actor, fixedOperators, email }: Ask<'end-staff-logins'>): Promise<Answer<'end-staff-logins'>> {
+    const isListed = await this.list.endLogins({ accountId: actor.accountId, fixedOperators }, email);
+    return isListed ? accept(null) : notListed();
+  }
+
+  @Answers('start-staff-login')
+  async startLogin(request: Ask<'start-staff-login'>): Promise<Answer<'start-staff-login'>> {
+    const expiresMs = await this.logins.start(request);
+    if (expiresMs !== null) return accept({ expiresMs });
+    return refuse('FORBIDDEN', 'This address is not on the staff list. Ask an operator to add it, in this spelling.');
+  }
+
+  @Answers('log-out-staff')
+  async logOut(request: Ask<'log-out-staff'>): Promise<Answer<'log-out-staff'>> {
+    await this.logins.end(request);
+    return accept(null);
+  }
+
+  @Answers('check-staff-logins')
+  async check(request: Ask<'check-staff-logins'>): Promise<Answer<'check-staff-logins'>> {
+    return { logins: await this.logins.check(request) };
+  }
+}
+
+const notListed = (): Refusal => refuse('NOT_FOUND', 'This address is not on the staff list.');

@@ -1,0 +1,49 @@
+import { z } from 'zod';
+import { accountSchema } from '../account.js';
+import { keyChecksMax } from '../api-key.js';
+import { listedRoles } from '../staff.js';
+import type * as View from '../views.js';
+import { actor, listOf } from './fields.js';
+import { toPromotion } from './row.js';
+
+/** As `accountOfMail` returns it. */
+const email = accountSchema;
+/** SHA-256 of a token, hex. Only gateways see the tokens themselves. */
+const hash = z.string().regex(/^[0-9a-f]{64}$/);
+/** The gateway's setting STAFF_OPERATORS. These addresses are operators, whatever the table says. */
+const fixedOperators = z.array(email);
+
+const activeLogin = z.object({
+  hash,
+  actor,
+  /** A duration, so that only the clock of Postgres matters. */
+  expiresInMs: z.number(),
+});
+export type ActiveStaffLogin = z.infer<typeof activeLogin>;
+
+/** The list of the addresses that may log in by mail as staff or merchants, and their logins. */
+export const staffRequests = {
+  /** By address. */
+  'list-staff': toPromotion({ fixedOperators }).page<View.StaffMemberView>(),
+  /** For the mail with a code. `needsStaffHost`: the address has a role besides `merchant`. */
+  'find-staff-member': toPromotion({ fixedOperators, email }).outcome<{ isListed: boolean; needsStaffHost: boolean }>(),
+  /** Replaces the roles of the address. INVALID_REQUEST unless exactly the role `merchant` comes with a `merchantId`. */
+  'save-staff-member': toPromotion({
+    actor,
+    fixedOperators,
+    email,
+    roles: listOf(z.enum(listedRoles), listedRoles.length),
+    merchantId: accountSchema.nullable(),
+  }).outcome<View.StaffMemberView>(),
+  /** Also ends its logins. INVALID_REQUEST for a fixed operator. */
+  'remove-staff-member': toPromotion({ actor, fixedOperators, email }).outcome<null>(),
+  'end-staff-logins': toPromotion({ actor, fixedOperators, email }).outcome<null>(),
+  /** After the gateway has seen the right code. FORBIDDEN if the address is not listed. */
+  'start-staff-login': toPromotion({ fixedOperators, email, hash }).outcome<{ expiresMs: number }>(),
+  /** `everywhere`: also all other logins of the same address. A repetition changes nothing. */
+  'log-out-staff': toPromotion({ hash, everywhere: z.boolean() }).outcome<null>(),
+  /** For the gateways: those of these logins that are valid now, with the roles that their addresses have now. */
+  'check-staff-logins': toPromotion({ fixedOperators, hashes: listOf(hash, keyChecksMax) }).checkedAnswer({
+    logins: z.array(activeLogin),
+  }),
+};
