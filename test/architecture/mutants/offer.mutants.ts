@@ -26,6 +26,14 @@ export const offerMutants: readonly Mutant[] = [
     },
   },
   {
+    name: 'mail-prefers-uncorrected-terms',
+    guard: 'the confirmation has the terms that its buyer saw, also if the order learned them late',
+    file: 'apps/notification/src/tell-buyer/letter.ts',
+    find: '(sale?.offer?.terms ?? order.terms)',
+    replace: '(order.terms ?? sale?.offer?.terms)',
+    test: { path: 'apps/notification/src/tell-buyer/letter.spec.ts', name: 'which may correct those' },
+  },
+  {
     name: 'late-terms-miss-their-order',
     guard: 'an order has the terms that its buyer saw, also if their news is late',
     file: 'apps/order/src/stock/offer/read-offers.ts',

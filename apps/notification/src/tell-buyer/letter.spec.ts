@@ -123,6 +123,11 @@ describe('a message about an order whose offer is known', () => {
     expect(letter('created', { ...about, of: { ...about.of, isPickup: true } }).terms).toEqual(offer.terms);
   });
 
+  it("has the terms of the order's offer, which may correct those of an earlier message", () => {
+    const changes = { ...about.changes, terms: { url: 'https://shop.example/old-terms' } };
+    expect(letter('paid', { ...about, changes }).terms).toEqual(offer.terms);
+  });
+
   it('names in a parcel neither vouchers nor refunded units', () => {
     expect(letter('shipped', about).goods).toEqual(['2 × Teapot (blue)']);
   });
