@@ -49,6 +49,14 @@ export const mailContentMutants: readonly Mutant[] = [
     test: { path: composerTest, name: 'the seller and the terms of its order' },
   },
   {
+    name: 'mail-links-to-present-terms',
+    guard: 'every mail about an order links to the terms of that order',
+    file: `${notification}/compose/frame.ts`,
+    find: 'const { termsUrl = shop?.termsUrl } = letter;',
+    replace: 'const termsUrl = shop?.termsUrl;',
+    test: { path: composerTest, name: 'links to the terms of that order' },
+  },
+  {
     name: 'mail-without-its-terms',
     guard: 'no confirmation leaves without the text of its terms',
     file: `${notification}/compose/shop.client.ts`,

@@ -50,8 +50,9 @@ export function frameOf(letter: Letter, language: string, facts: MailFacts): Fra
   const t = frameTexts(language);
   const seller = letter.seller ?? (shop && sellerOf(shop));
   const address = recipient?.lines && addressLines(recipient, language).map(oneLine);
-  // The confirmation links to the terms of its order, which may be older than those of the shop.
-  const pages = { ...shop, termsUrl: letter.terms ? undefined : shop?.termsUrl };
+  // An order keeps its terms, which may be older than those of the shop. The confirmation has their link in a section of its own.
+  const { termsUrl = shop?.termsUrl } = letter;
+  const pages = { ...shop, termsUrl: letter.terms ? undefined : (termsUrl ?? undefined) };
   return {
     name: oneLine(shop?.name ?? seller?.name ?? facts.platformName),
     sections: [

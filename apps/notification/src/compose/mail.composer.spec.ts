@@ -53,6 +53,15 @@ it('a confirmation has the seller and the terms of its order, and not the presen
   for (const present of [pottery.legalName, pottery.termsUrl, '14 days']) expect(text).not.toContain(present);
 });
 
+it('a later mail about an order links to the terms of that order, or to none', async () => {
+  const { compose } = setUp();
+  expect((await compose(letter)).text).toContain(pottery.termsUrl);
+  const { text } = await compose({ ...letter, termsUrl: 'https://pottery.example/former' });
+  expect(text).toContain('https://pottery.example/former');
+  expect(text).not.toContain(pottery.termsUrl);
+  expect((await compose({ ...letter, termsUrl: null })).text).not.toContain(pottery.termsUrl);
+});
+
 it('a confirmation waits for the text of its terms', async () => {
   const { responses, compose } = setUp();
   responses['find-terms-text'] = undefined;

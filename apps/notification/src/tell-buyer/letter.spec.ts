@@ -128,6 +128,10 @@ describe('a message about an order whose offer is known', () => {
     expect(letter('paid', { ...about, changes }).terms).toEqual(offer.terms);
   });
 
+  it('has the address of its terms in every kind', () => {
+    expect(new Set(kinds.map((kind) => letter(kind, about).termsUrl))).toEqual(new Set([offer.terms.url]));
+  });
+
   it('names in a parcel neither vouchers nor refunded units', () => {
     expect(letter('shipped', about).goods).toEqual(['2 × Teapot (blue)']);
   });

@@ -37,6 +37,8 @@ export interface Letter {
   seller?: Seller;
   /** The terms that the buyer has agreed to. Only the confirmation of an order has them. */
   terms?: ShopTerms;
+  /** Where the mail's link to the terms leads. Null: the order has none. Absent: the shop's terms of today. */
+  termsUrl?: string | null;
   /** The order whose delivery address the mail shows. */
   addressOf?: string;
 }
@@ -102,10 +104,12 @@ export function orderPageOf(link: string | null, orderId: string): string | null
 
 const saleIdOf = (orderId: string): string => orderId.split('.', 1)[0]!;
 
-/** The shop that sends a letter about this order, and the seller of its offer. */
-export function senderOf({ rid }: OrderNews, sale: OfferedSale | undefined): Pick<Letter, 'saleId' | 'seller'> {
+type Sender = Pick<Letter, 'saleId' | 'seller' | 'termsUrl'>;
+
+/** The shop that sends a letter about this order, and the seller and the terms of its offer. */
+export function senderOf({ rid, terms }: OrderNews, sale: OfferedSale | undefined): Sender {
   const seller = sale?.offer?.seller;
-  return { saleId: saleIdOf(rid), ...(seller && { seller }) };
+  return { saleId: saleIdOf(rid), ...(seller && { seller }), termsUrl: (sale?.offer?.terms ?? terms)?.url ?? null };
 }
 
 /** What each letter about an order names. */
