@@ -53,7 +53,7 @@ describe.each(chartServices)('%s in the chart', (service) => {
 
   it('has every setting of the overlays small and managed', () => {
     const inOverlays = Object.keys({ ...settingsOf('small', service), ...settingsOf('managed', service) });
-    const inChart = Object.keys(settingsOf('chart-full', service));
+    const inChart = chartExamples.flatMap((example) => Object.keys(settingsOf(example, service)));
     // The overlays repeat the default of this setting.
     expect(inOverlays.filter((name) => !inChart.includes(name) && name !== 'JWT_ROLES_CLAIM')).toEqual([]);
   });
