@@ -30,7 +30,7 @@ export default defineConfig(({ mode }) =>
             groups: [
               {
                 name: 'sale-element',
-                test: /preact|libs.client.src(?!.entry.puzzle|.session.blocked|.order.(describe|money-rows|order-texts|reservation-texts)|.texts.(state-texts|english|chinese|built-in)|.languages.(?!list)|.recipient|.receipt|.logout|.mail-login|.reminders|.raffle|.buyer-withdrawal)|libs.pages.src(?!.login.(openid|mail-login|use-mail-login))|storefront.src.(sale(?!.(choice-bar|line-card|chime|codes|order-details|code-form|wish-card|raffle|product.zoom))|texts(?!.(english|chinese))|login|look.(?!calendar|page.css|sale.(waiting-line|choice))|pages.(route|sale-link|use-clocked))/,
+                test: /preact|libs.client.src(?!.entry.puzzle|.session.blocked|.order.(describe|money-rows|order-texts|reservation-texts)|.texts.(state-texts|english|chinese|built-in)|.languages.(?!list)|.recipient|.receipt|.logout|.mail-login|.reminders|.raffle|.buyer-withdrawal)|libs.pages.src(?!.login.(openid|mail-login|use-mail-login))|storefront.src.(sale(?!.(choice-bar|line-card|chime|codes|order-details|code-form|wish-card|raffle|product.zoom))|texts(?!.(english|chinese))|login|look.(?!calendar|page.css|sale.(waiting-line|choice))|pages.route)/,
               },
             ],
           },

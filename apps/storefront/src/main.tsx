@@ -3,6 +3,7 @@ import { render } from 'preact';
 import { loginStoreOf } from './login/logins.js';
 import pageCss from './look/page.css?inline';
 import { styles } from './look/styles.js';
+import { routeOf } from './pages/route.js';
 import { Footer } from './pages/shop-frame.js';
 import { Storefront } from './pages/storefront.js';
 import { defineSaleElement } from './sale/sale-element.js';
@@ -17,6 +18,8 @@ const logins = loginStoreOf(gateway);
 const pageStyles = new CSSStyleSheet();
 pageStyles.replaceSync(pageCss);
 document.adoptedStyleSheets = [pageStyles, styles];
+// The list loads beside the texts, so that it costs no round trip of its own.
+if (routeOf(location).page === 'sales') void import('./pages/sale-list.page.js');
 await startLanguage();
 const payment = new URLSearchParams(location.search).get('pay');
 if (payment) (await import('./pay/pay.page.js')).showPaymentPage(logins.client, payment, Footer);

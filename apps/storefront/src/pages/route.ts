@@ -25,7 +25,7 @@ export function goTo(link: string, replaces: boolean): void {
   dispatchEvent(new Event('popstate'));
 }
 
-function routeOf({ hash, pathname }: Location | HTMLAnchorElement): Route {
+export function routeOf({ hash, pathname }: Location | HTMLAnchorElement): Route {
   // Some apps add a part after `#` to a shared link.
   const place = hash.startsWith('#/') || !hasPaths ? hash.slice(1) : pathname;
   const [, page, id] = /^\/(sale|activity)\/([\w.~-]{1,64})$/.exec(place) ?? [];

@@ -8,7 +8,6 @@ import type { SaleSteps } from '../sale/sale-steps.js';
 import { usePageLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
 import { linkTo, useRoute } from './route.js';
-import { SaleListPage } from './sale-list.page.js';
 import type { ShownActivity } from './sessions.js';
 import { Brand, Footer, type Shop } from './shop-frame.js';
 
@@ -51,6 +50,7 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const [shop, setShop] = useState<Shop>();
   const [activity, setActivity] = useState<ShownActivity | null>(null);
   const sessions = useLater(route.page === 'activity' || activity !== null, () => import('./sessions.js'));
+  const list = useLater(route.page === 'sales', () => import('./sale-list.page.js'));
   const orders = useLater(route.page === 'orders', () => import('./orders.page.js'));
   useEffect(() => showColours(document.documentElement, shop, true), [shop]);
   const title = [route.page === 'orders' ? t.myOrders : t.sales, shop?.name].filter(Boolean).join(' · ');
@@ -83,7 +83,9 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
         )}
       </header>
       <main ref={main} tabIndex={-1}>
-        {route.page === 'sales' && <SaleListPage client={logins.client} merchantId={merchantId} onShop={setShop} />}
+        {route.page === 'sales' && list && (
+          <list.SaleListPage client={logins.client} merchantId={merchantId} onShop={setShop} />
+        )}
         {route.page === 'activity' && sessions && (
           <sessions.ActivityPage client={logins.client} activityId={route.activityId} />
         )}
