@@ -35,6 +35,12 @@ export function corrected(release: string, recording: Recording, answer: ReadAns
     const withoutTime = (name: string, value: unknown): unknown => (name === 'soldOutAt' ? null : value);
     return { ...answer, body: JSON.parse(JSON.stringify(answer.body), withoutTime) };
   }
+  // Auditors could read accounts that are mail addresses. The merchant's answers still have them.
+  if (release === '986c9e1' && answer.role === 'auditor') {
+    const withoutAddress = (name: string, value: unknown): unknown =>
+      name === 'accountId' && String(value).includes('@') ? '[hidden]' : value;
+    return { ...answer, body: JSON.parse(JSON.stringify(answer.body), withoutAddress) };
+  }
   return release === '0c2b779' ? correctedSince0c2b779(recording, answer) : answer;
 }
 
