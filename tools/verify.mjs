@@ -1,6 +1,7 @@
 // Verifies the export of a sale: node verify.mjs DIR [--earlier CERTIFICATE] [--with DIR]. It is a single file that needs only
 // Node 18 or newer, so that auditors can read it, copy it and run it anywhere. docs/operate/audit.md says what it proves, and what not.
 // Exit code 0: verified. 1: not verified, with one line per finding. 2: the export could not be read.
+// A draw is at best "consistent, but not proven": an export cannot show what was fixed before the beacon's round.
 import { createHash, createHmac } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync, realpathSync } from 'node:fs';
 import path from 'node:path';
@@ -12,6 +13,8 @@ import { fileURLToPath } from 'node:url';
 const formats = [1, 2, 3, 4, 5, 6, 7].map((number) => `floodgate-certificate/${number}`);
 const fileNames = ['ledger.ndjson', 'orders.ndjson', 'payments.ndjson'];
 const findingsMax = 100;
+/** The list of a waiting line closes at most this long before the opening: the highest value of the switch `line.draw-seconds`. */
+const lineClosesBeforeMsMax = 3_600_000;
 const soldStates = ['PAID', 'FULFILLED', 'REFUNDING'];
 /** The chain of the public beacon drand for new uses: https://docs.drand.love/blog/quicknet-live-on-loe-mainnet */
 const quicknet = {
@@ -30,9 +33,9 @@ class Unreadable extends Error {}
 /**
  * Verifies the export in `dir`. `earlier` is the file of an older certificate of the same sale. `sessions` are the folders with exports
  * of other sessions of its activity.
- * @returns {Promise<{ findings: string[], certificate: object, fates: object[], draw: string | null, versions: string[], notes: string[] }>}
- * `draw` says what decided the draw of the waiting line, `versions` how many orders have seen each version of the sale, and `notes` what
- * the check of a raffle or a waitlist relies on
+ * @returns {Promise<{ findings: string[], certificate: object, fates: object[], draw: string | null, versions: string[], notes: string[], unchecked: string[] }>}
+ * `draw` says what decided the draw of the waiting line, `versions` how many orders have seen each version of the sale, `notes` what the
+ * check of a draw or a waitlist relies on, and `unchecked` which of the export's claims about a draw could not be checked
  */
 export async function verify(dir, earlier = null, sessions = []) {
   const findings = [];
@@ -65,18 +68,42 @@ export async function verify(dir, earlier = null, sessions = []) {
   for (const [id, own] of moves) checkMoves(orders.get(id), own, ledger.operations.get(id), report);
   checkMoney(certificate, orders, { payments, moves }, report);
   await checkPasses({ dir, certificate, stocked: ledger.stocked }, sessions, report);
-  if (certificate.files['line.ndjson']) await checkLine(dir, certificate, report);
-  const draw = certificate.line ? await checkBeacon(certificate.line, report) : null;
-  const notes = [...(await checkRaffle(dir, ledger, report)), ...(await checkWaitlist(dir, ledger, report))];
-  return { findings, certificate, fates: ledger.fates(), draw, versions: versionsSeen(certificate, orders), notes };
+  const [line, raffle] = [new Judgement(report), new Judgement(report)];
+  const { draw, notes } = await checkLine(dir, ledger, line);
+  notes.push(...(await checkRaffle(dir, ledger, raffle)), ...(await checkWaitlist(dir, ledger, report)));
+  const [versions, unchecked] = [versionsSeen(certificate, orders), [...line.unchecked, ...raffle.unchecked]];
+  return { findings, certificate, fates: ledger.fates(), draw, versions, notes, unchecked };
+}
+
+/** Collects what is wrong with one draw, and what could not be checked. */
+class Judgement {
+  unchecked = [];
+  #isWrong = false;
+
+  constructor(report) {
+    this.report = (finding) => {
+      this.#isWrong = true;
+      report(finding);
+    };
+  }
+
+  verdict(name, { beacon }) {
+    if (this.#isWrong) return `${name} is wrong`;
+    const missing = beacon
+      ? 'no witness shows that list, seed and round were fixed before the round was published'
+      : 'it had no beacon, so the platform could have known its result';
+    return `${name} is consistent, but not proven: ${missing}`;
+  }
 }
 
 /** Replays the ledger. After each entry it checks the hash chain, and the units of the item in its lane. */
 class Ledger {
-  /** The units of each order. `first` is the number of its first entry. */
+  /** The units of each order. `first` is the number of its first entry, `heldAt` its time, and `endedAt` when units last left it. */
   operations = new Map();
   /** The units that each operation has put in, or taken out. */
   stocked = new Map();
+  /** When the sale got its first units. Null: it began without any. */
+  armedAt = null;
   #units = new Map();
   #accounts = new Map();
   #returned = new Map();
@@ -97,6 +124,7 @@ class Ledger {
   add(entry) {
     const { number, lane, operationId, itemId, quantity, freeAfter, at } = entry;
     this.#number += 1;
+    if (this.#number === 1 && operationId.startsWith('arm:')) this.armedAt = at;
     if (number !== this.#number) this.report(`entry ${number} stands in place ${this.#number} of the ledger`);
     this.hash = sha256(
       `${this.hash}\n${JSON.stringify([number, lane, operationId, itemId, entry.entry, quantity, freeAfter, at])}`,
@@ -135,8 +163,8 @@ class Ledger {
    * Applies an entry of an order. Units are held first, may then be sold, all at once, and each may then be released or burned
    * once. Returns false if the entry is not allowed.
    */
-  #operate({ number, lane, operationId, itemId, entry, quantity }, units) {
-    const operation = this.operations.get(operationId) ?? { lane, first: number, items: new Map() };
+  #operate({ number, lane, operationId, itemId, entry, quantity, at }, units) {
+    const operation = this.operations.get(operationId) ?? { lane, first: number, heldAt: at, items: new Map() };
     this.operations.set(operationId, operation);
     const before = operation.items.get(itemId);
     const isAllowed = {
@@ -157,7 +185,7 @@ class Ledger {
     } else {
       units[before.fate] -= quantity;
       if (entry === 'SELL') before.fate = 'sold';
-      else before.left -= quantity;
+      else [before.left, operation.endedAt] = [before.left - quantity, at];
       if (entry === 'BURN') before.burned += quantity;
       if (entry !== 'RELEASE') units[entry === 'SELL' ? 'sold' : 'burned'] += quantity;
     }
@@ -440,8 +468,32 @@ async function checkPasses({ dir, certificate, stocked }, sessions, report) {
       if (saleId !== certificate.saleId && theirs.has(id)) compare(id, stocked.get(id), theirs.get(id), saleId);
 }
 
+/** Checks the waiting line. Returns what decided its draw, if it had one, and notes for the reader. */
+async function checkLine(dir, { certificate, earlier }, judgement) {
+  const { line, policy, terms = [] } = certificate;
+  if (earlier?.line && earlier.line.key !== line?.key)
+    judgement.report('the waiting line has another draw than in the earlier certificate');
+  if (certificate.files['line.ndjson']) await checkLineNumbers(dir, certificate, judgement.report);
+  else if (line) judgement.unchecked.push('the numbers of the waiting line');
+  if (!line) return { draw: null, notes: [] };
+  const draw = await checkBeacon(line, judgement);
+  const notes = [`hash of the seed of the waiting line: ${sha256(Buffer.from(line.seed, 'hex'))}`];
+  const opensAtMs = Math.min(...[policy, ...terms].map(({ opensAt }) => Date.parse(opensAt)));
+  // No finding: a line keeps its round if the opening is postponed, and an export has no times from before the arming.
+  if (
+    line.beacon?.chain === quicknet.hash &&
+    !(quicknet.timeOf(line.beacon.round) > opensAtMs - lineClosesBeforeMsMax)
+  ) {
+    judgement.unchecked.push('the time of the round');
+    notes.push(
+      `round ${line.beacon.round} was known more than an hour before the opening: the draw is WRONG, unless the sale first had an earlier opening`,
+    );
+  }
+  return { draw, notes: [...notes, judgement.verdict('the draw of the waiting line', line)] };
+}
+
 /** Computes the draw of the waiting line again: the list of accounts in it, the key, and the number of each. */
-async function checkLine(dir, certificate, report) {
+async function checkLineNumbers(dir, certificate, report) {
   const draw = certificate.line;
   const key = draw && sha256(`${draw.seed}\n${draw.digest}\n${draw.beacon?.randomness ?? ''}`);
   if (draw && draw.key !== key) report('the key of the draw does not follow from its seed and its list');
@@ -463,15 +515,18 @@ async function checkLine(dir, certificate, report) {
 }
 
 /** Checks a raffle as far as it has come: its list, its draw, and who got its units. Returns notes for the reader. */
-async function checkRaffle(dir, ledger, report) {
+async function checkRaffle(dir, ledger, judgement) {
   const { certificate, earlier } = ledger;
-  const { raffle } = certificate;
-  for (const name of ['seedHash', 'closedAt', 'digest', 'round', 'key']) {
+  const [{ raffle }, { report }] = [certificate, judgement];
+  // The end of the entries may change until the opening.
+  const wasOpen = earlier && Date.parse(earlier.exportedAt) >= Date.parse(earlier.policy.opensAt);
+  for (const name of ['seedHash', 'closedAt', 'digest', 'round', 'key', ...(wasOpen ? ['entriesCloseAt'] : [])]) {
     const known = earlier?.raffle?.[name];
     if (known && JSON.stringify(known) !== JSON.stringify(raffle?.[name]))
       report(`the raffle has another ${name} than in the earlier certificate`);
   }
-  if (!raffle && certificate.format !== formats[4]) return [];
+  const hasEntries = certificate.files['entries.ndjson'] || existsSync(path.join(dir, 'entries.ndjson'));
+  if (!raffle && !hasEntries && certificate.format !== formats[4]) return [];
   if (!raffle) throw new Unreadable('the certificate lacks its raffle');
   const entries = await readEntries(dir, certificate, report);
   const size = `raffle of ${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}`;
@@ -482,18 +537,45 @@ async function checkRaffle(dir, ledger, report) {
     return [`${size}: ${raffle.digest ? `list ${raffle.digest}, not drawn yet` : 'the list is not closed yet'}`];
   }
   checkKey(raffle, report);
+  if (raffle.beacon) checkRound(ledger, report);
   const drawn = inDrawnOrder(entries, raffle.key, report).filter(({ out, orderId }) => !out || orderId !== null);
   checkSequence('number', drawn, ledger, report);
   const won = entries.flatMap(({ orderId }) => ledger.orders.get(orderId) ?? []);
   const beacon = raffle.beacon
-    ? await checkBeacon(raffle, report)
+    ? await checkBeacon(raffle, judgement)
     : 'an operator let the draw go ahead WITHOUT the public beacon, so it cannot be proven';
+  const timeToPay = checkTimeToPay(won, ledger, report);
   return [
     `${size}, list ${raffle.digest}, closed at ${raffle.closedAt}, hash of the seed ${raffle.seedHash}: ${beacon}`,
     `entries that are out, taken on trust: ${outByReason(entries, ledger)}`,
     // Staff could cancel the orders of winners until a certain number is reached.
     `winners' orders that were ended, taken on trust: ${tally(won.map(({ cause, reason }) => cause ?? reason))}`,
+    timeToPay,
+    `compare with the sale's public terms: entries until ${raffle.entriesCloseAt}, ${certificate.policy.paymentWindowSeconds} s to pay`,
+    judgement.verdict('the raffle', raffle),
   ];
+}
+
+/**
+ * Checks by the ledger that no order of a winner has expired before its deadline. Returns a note that counts the winners who lost their
+ * unit unpaid within the sale's time to pay, whatever reason the export gives.
+ */
+function checkTimeToPay(won, { certificate: { policy, raffle }, earlier, operations }, report) {
+  const atClosing = earlier?.raffle?.digest ? earlier.policy.paymentWindowSeconds : 0;
+  const promised = Math.max(policy.paymentWindowSeconds, atClosing);
+  // A merchant can give later winners more time. An export that does not state the shortest time cannot rule this out.
+  const shortest = raffle.shortestTimeToPaySeconds ?? 0;
+  const early = [];
+  for (const { id, reason, cause, paidAt } of won) {
+    const { heldAt, endedAt } = operations.get(id) ?? {};
+    if (endedAt === undefined) continue;
+    const seconds = (Date.parse(endedAt) - Date.parse(heldAt)) / 1_000;
+    const hasExpired = reason === 'payment-timeout' || ['payment-timeout', 'not-collected'].includes(cause);
+    if (hasExpired && !(seconds >= shortest))
+      report(`order ${id} is said to have expired, but lost its unit after ${seconds} s of at least ${shortest} s`);
+    if ((paidAt === null || hasExpired) && !(seconds >= promised)) early.push(cause ?? reason ?? 'without a reason');
+  }
+  return `winners who lost their unit before their time to pay (${promised} s) was over: ${tally(early)}`;
 }
 
 /** Reads the entries of a raffle, and compares them with the list that was published at the closing. */
@@ -518,17 +600,22 @@ async function readEntries(dir, certificate, report) {
   return entries;
 }
 
-/** Checks that the seed was fixed before the entries, and the beacon's round after them. */
-function checkKey({ entriesCloseAt, closedAt, digest, round, seed, seedHash, beacon, key }, report) {
+/** Checks that the seed has its published hash, and that the key follows from seed, list and beacon. */
+function checkKey({ digest, seed, seedHash, beacon, key }, report) {
   if (!/^[0-9a-f]{64}$/.test(seed) || sha256(Buffer.from(seed, 'hex')) !== seedHash)
     report('the seed of the raffle does not have the hash that was published');
   if (key !== sha256(`${seed}\n${digest}\n${beacon?.randomness ?? ''}`))
     report('the key of the raffle does not follow from its seed, its list and the beacon');
-  if (!beacon) return;
+}
+
+/** Checks that the draw used the named round, and that this round was published after all times at which entries could still change. */
+function checkRound({ certificate: { raffle, policy }, armedAt }, report) {
+  const { entriesCloseAt, closedAt, round, beacon } = raffle;
   if (beacon.chain !== round?.chain || beacon.round !== round.round)
     return report(`the raffle was drawn with round ${beacon.round}, which was not named at the closing`);
   const publishedAt = round.chain === quicknet.hash ? quicknet.timeOf(round.round) : Date.parse(round.at);
-  if (![entriesCloseAt, closedAt].every((time) => publishedAt > Date.parse(time)))
+  const times = [entriesCloseAt, closedAt, policy.opensAt, armedAt ?? closedAt];
+  if (!times.every((time) => publishedAt > Date.parse(time)))
     report(`round ${round.round} of the beacon was known before the list of the raffle was closed`);
 }
 
@@ -614,15 +701,26 @@ function checkSequence(noun, claims, { orders, operations }, report) {
 const covers = (units, wanted) =>
   wanted.every(({ itemId, quantity }) => units.some((item) => item.itemId === itemId && item.quantity >= quantity));
 
-/** Checks the round of the public beacon in the draw; its signature only if the package @noble/curves can be found. */
-async function checkBeacon({ beacon }, report) {
+/** Checks the round of the public beacon in the draw; its signature only for drand's chain, and if the package @noble/curves can be found. */
+async function checkBeacon({ beacon }, { report, unchecked }) {
   if (!beacon) return 'without a public beacon, so it cannot be proven';
   const { chain, round, randomness } = beacon;
   const signature = Uint8Array.from(Buffer.from(beacon.signature, 'hex'));
   if (sha256(signature) !== randomness) report(`the randomness of the draw is not that of round ${round}`);
+  // In another spelling, drand's chain would pass as an unknown one, and escape its checks.
+  if (typeof chain !== 'string' || !/^[0-9a-f]{64}$/.test(chain)) {
+    report('the chain of the beacon is not named by 64 hex digits in lower case');
+    return 'with a round of no valid chain';
+  }
+  if (chain !== quicknet.hash) {
+    unchecked.push('the signature and the time of the round');
+    return `with round ${round} of the unknown chain ${chain}, whose signature was not checked: the platform may have invented it`;
+  }
   const { bls12_381: bls } = await import('@noble/curves/bls12-381.js').catch(() => ({}));
-  if (!bls || chain !== quicknet.hash)
-    return `with a round whose signature was not checked: compare https://api.drand.sh/${chain}/public/${round}`;
+  if (!bls) {
+    unchecked.push('the signature of the round');
+    return `with a round whose signature was not checked: compare https://api.drand.sh/${chain}/public/${round} with the randomness ${randomness}, or install @noble/curves beside this file`;
+  }
   const number = Buffer.alloc(8);
   number.writeBigUInt64BE(BigInt(round));
   const digest = Uint8Array.from(createHash('sha256').update(number).digest());
@@ -632,7 +730,7 @@ async function checkBeacon({ beacon }, report) {
     isSigned = bls.shortSignatures.verify(signature, message, Uint8Array.from(Buffer.from(quicknet.publicKey, 'hex')));
   } catch {} // These bytes are no signature at all.
   if (!isSigned) report(`round ${round} of the draw is not signed by the public beacon`);
-  return `with round ${round} of the public beacon`;
+  return isSigned ? `with round ${round} of the public beacon` : 'with a round that the public beacon has not signed';
 }
 
 function readCertificate(file) {
@@ -719,7 +817,11 @@ async function main(args) {
     args[0].startsWith('-')
   )
     throw new Unreadable('say what: node verify.mjs DIR [--earlier CERTIFICATE] [--with DIR]');
-  const { findings, certificate, fates, draw, versions, notes } = await verify(args[0], earlier[0], sessions);
+  const { findings, certificate, fates, draw, versions, notes, unchecked } = await verify(
+    args[0],
+    earlier[0],
+    sessions,
+  );
   const lines = Object.entries(certificate.files).map(
     ([name, { lines }]) => `${lines} ${lines === 1 ? singular(name) : name.replace('.ndjson', '')}`,
   );
@@ -734,7 +836,8 @@ async function main(args) {
     console.log(`${itemId}: ${stock} units put in = ${free} free + ${held} held + ${sold} sold + ${burned} burned`);
   for (const finding of findings) console.log(`- ${finding}`);
   if (findings.length === findingsMax) console.log('- and perhaps more');
-  console.log(findings.length === 0 ? 'verified' : `NOT verified: ${counted(findings.length, 'finding')}`);
+  const verified = unchecked.length === 0 ? 'verified' : `verified, except for ${unchecked.join(', and ')}`;
+  console.log(findings.length === 0 ? verified : `NOT verified: ${counted(findings.length, 'finding')}`);
   return findings.length === 0 ? 0 : 1;
 }
 

@@ -36,6 +36,8 @@ export interface RaffleRecord {
   round: { chain: string; round: number; atMs: number } | null;
   drawnAt: Date | null;
   beacon: BeaconRound | null;
+  /** Of all winners. It is less than the sale's present time to pay if the merchant has raised that. */
+  shortestTimeToPaySeconds: number | null;
 }
 
 /** Only a surplus explains that a payment has returned its whole price, and still has money. */
@@ -119,7 +121,8 @@ export class ExportStore {
   /** Null: the sale is no raffle. */
   async raffle(tx: Transaction, saleId: string): Promise<RaffleRecord | null> {
     const [raffle] = await tx.query<RaffleRecord>(
-      `SELECT s.entries_close_at_ms::float8 AS "entriesCloseAtMs", r.closed_at AS "closedAt", r.entries, r.digest, r.round, r.drawn_at AS "drawnAt", r.beacon
+      `SELECT s.entries_close_at_ms::float8 AS "entriesCloseAtMs", r.closed_at AS "closedAt", r.entries, r.digest, r.round, r.drawn_at AS "drawnAt", r.beacon,
+         (SELECT floor(extract(epoch FROM min(o.pay_by - o.created_at)))::float8 FROM orders o WHERE o.sale_id = $1) AS "shortestTimeToPaySeconds"
        FROM sale s JOIN raffle r USING (sale_id) WHERE sale_id = $1 AND s.entries_close_at_ms IS NOT NULL`,
       [saleId],
     );

@@ -224,7 +224,7 @@ function numbered({ account, inDraw, number }: ExportRow, draw: (Draw & { key: s
 
 /** The seed stays secret until the draw: with it, an entrant could compute the numbers of a draw without the beacon. */
 function shownRaffle(
-  { entriesCloseAtMs, closedAt, entries, digest, round, drawnAt, beacon }: RaffleRecord,
+  { entriesCloseAtMs, closedAt, entries, digest, round, drawnAt, beacon, shortestTimeToPaySeconds }: RaffleRecord,
   seed: string,
 ): object {
   const isDrawn = drawnAt !== null && digest !== null;
@@ -239,6 +239,7 @@ function shownRaffle(
     seed: isDrawn ? seed : null,
     beacon: isDrawn ? beacon : null,
     key: isDrawn ? drawKey(seed, { digest, beacon }) : null,
+    shortestTimeToPaySeconds,
   };
 }
 
