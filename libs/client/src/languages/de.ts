@@ -800,7 +800,7 @@ export const raffleMails = {
   entryEnded: 'Es tut uns leid: Diese Verlosung wurde abgesagt, und Ihr Los kann nicht mehr gewinnen.',
   thanks: 'Ihnen entstehen keine Kosten. Vielen Dank für Ihre Teilnahme.',
   howToCheck:
-    'Sie können die Ziehung selbst prüfen: Öffnen Sie die Verlosung, melden Sie sich an und wählen Sie „Mein Ergebnis prüfen“.',
+    'Sie können Ihre Nummer selbst nachrechnen: Öffnen Sie die Verlosung, melden Sie sich an und wählen Sie „Mein Ergebnis prüfen“.',
   goToRaffle: 'Zur Verlosung',
   ahead: 'Vor Ihnen bei diesem Artikel',
 };
@@ -909,22 +909,29 @@ export const raffle = {
 
   check: 'Mein Ergebnis prüfen',
   checking: 'Wird geprüft …',
-  passed: (own: number) => `Geprüft: Auch Ihr Browser errechnet Nummer ${number(own)}.`,
-  proves:
-    'Das beweist, dass Ihre Teilnahme in der veröffentlichten Liste steht und Ihre Nummer aus dieser Liste, dem Startwert und einem öffentlichen Zufallswert folgt.',
-  provesWithoutBeacon:
-    'Das beweist, dass Ihre Teilnahme in der veröffentlichten Liste steht und Ihre Nummer aus dieser Liste und den Werten der Plattform folgt.',
-  provesNot:
-    'Es beweist nicht, dass jede Teilnahme von einer anderen Person stammt: Wer viele Konten hat, hat viele Chancen.',
-  unverified:
-    'Die Signatur des Zufallswerts wurde nicht geprüft, weil diese Seite den Schlüssel seiner Quelle nicht kennt.',
-  failed: 'Die Prüfung ist fehlgeschlagen.',
+  consistent: 'Stimmig, aber nicht bewiesen.',
+  follows: (own: number) =>
+    `Aus der veröffentlichten Liste und den Werten errechnet auch Ihr Browser Nummer ${number(own)}.`,
+  place: (place: number) => `Das ist Platz ${number(place)} unter den Teilnahmen für Ihren Artikel.`,
+  verified: 'Der Zufallswert trägt die Signatur der öffentlichen Zufallsquelle drand.',
+  unverified: 'Diese Seite kennt die Quelle des Zufallswerts nicht. Die Plattform könnte ihn also gewählt haben.',
+  notShown: 'Diese Prüfung zeigt nicht,',
+  gaps: {
+    fixed:
+      'dass Liste und Startwert feststanden, bevor der Zufallswert bekannt war. Dafür müssen Sie die Werte der Ziehung vorher notiert haben.',
+    own: 'dass dieser Eintrag in der Liste nur Ihnen gehört.',
+    units: 'dass die Artikel an die niedrigsten Nummern gingen.',
+    people: 'dass jede Teilnahme von einer anderen Person stammt. Wer viele Konten hat, hat viele Chancen.',
+  },
+  wrong: 'Das Ergebnis ist falsch.',
   failures: {
     unchanged: 'Eine Prüfsumme oder die Runde hat sich geändert, seit dieser Browser sie zuerst gesehen hat.',
     seed: 'Der Startwert passt nicht zu seiner veröffentlichten Prüfsumme.',
-    beacon: 'Der Zufallswert stammt nicht aus der Runde, die über die Ziehung entscheiden musste.',
+    beacon:
+      'Der Zufallswert stammt nicht aus der Runde, die über die Ziehung entscheiden musste, oder er war schon vor dem Teilnahmeschluss bekannt.',
     list: 'Die Teilnahmeliste passt nicht zu ihrer veröffentlichten Prüfsumme.',
-    entry: 'In der veröffentlichten Liste fehlt Ihre Teilnahme mit dem gewählten Artikel.',
+    entry:
+      'In der veröffentlichten Liste fehlt Ihre Teilnahme mit dem gewählten Artikel, oder Ihnen wird jetzt ein anderer Eintrag gezeigt als zuvor.',
     number: 'Ihre Nummer folgt nicht aus der Liste und den Werten der Ziehung.',
   },
   failedHint: 'Speichern Sie Ihren Beleg und wenden Sie sich an den Shop.',

@@ -2,22 +2,30 @@ import type { Client } from '../client.js';
 import type { Result } from '../http/refusal.js';
 import { retry } from '../http/retry.js';
 import type { Raffle, RaffleEntry, Schemas } from '../types.js';
-import { keepsCommitments } from './commitments.js';
+import { keepsCommitments, notedClosing, notedPseudonym } from './commitments.js';
 import { getRaffle, getRaffleEntry, rafflePath } from './raffle.js';
 
 /**
  * The steps of the check, in their order.
  * - `unchanged`: the seed's hash, the digest and the round are those that this browser saw first.
  * - `seed`: the seed fits its hash.
- * - `beacon`: the draw used the round that was named, the round was published after the closing, and the randomness fits its signature.
+ * - `beacon`: the draw used the round that was named, the randomness fits its signature, and the round was published after the buyer's
+ *   entry and after the end of the entries, also as this browser first saw it.
  * - `list`: the list has the digest, and each entry once.
- * - `entry`: the list has the buyer's entry with its item.
+ * - `entry`: the list has the buyer's entry with its item, and no other entry that this browser knows as the buyer's.
  * - `number`: the buyer's number follows from list, seed and randomness.
  */
 export const raffleCheckSteps = ['unchanged', 'seed', 'beacon', 'list', 'entry', 'number'] as const;
 export type RaffleCheckStep = (typeof raffleCheckSteps)[number];
 
 export interface RaffleCheck {
+  /**
+   * `consistent`: all steps have passed. That is no proof: the check does not show that list and seed were fixed before the round, that
+   * the entry is only this buyer's, or who got the units. `wrong`: a step has failed.
+   */
+  verdict: 'consistent' | 'wrong';
+  /** The place of the buyer's ticket among the entries for the same item, from 1. Null if a step has failed. */
+  place: number | null;
   /** The first step that has failed. Null if all have passed. */
   failed: RaffleCheckStep | null;
   /**
@@ -34,6 +42,8 @@ type Bytes = Uint8Array<ArrayBuffer>;
 type Sha256 = (data: Bytes) => Uint8Array | Promise<Uint8Array>;
 
 export interface RaffleCheckOptions {
+  /** The end of the entries in the sale's terms, as buyers were shown it. The round must be later. */
+  entriesCloseAt?: string;
   /** Called after each page of the list, with the share that is done, up to 1. */
   onProgress?: (share: number) => void;
   signal?: AbortSignal;
@@ -76,13 +86,17 @@ export async function checkRaffleResult(
     return { ok: false, code: 'NOT_FOUND', detail: 'The buyer has no drawn number in this raffle.', status: 0 };
 
   let beacon: RaffleCheck['beacon'] = raffle.beacon ? 'unverified' : 'none';
-  const result = (failed: RaffleCheck['failed']): Result<RaffleCheck> => ({
+  const result = (failed: RaffleCheck['failed'], place: number | null = null): Result<RaffleCheck> => ({
     ok: true,
-    value: { failed, beacon, raffle, entry },
+    value: { verdict: failed ? 'wrong' : 'consistent', place, failed, beacon, raffle, entry },
   });
+  // Under the id of another sale, the values that this browser has noted would not be found.
+  if (raffle.saleId !== saleId) return result('unchanged');
   if (!keepsCommitments(client, raffle)) return result('unchanged');
   if (!(await isHashOf(raffle.seedHash, raffle.seed, sha256))) return result('seed');
   if (!(await isNamedRound(raffle, sha256))) return result('beacon');
+  const closings = [raffle.entriesCloseAt, options.entriesCloseAt, notedClosing(client, saleId)];
+  if (!isRoundAfter(raffle, [...closings, raffle.closedAt ?? '', entry.enteredAt])) return result('beacon');
   if (isSigned && raffle.beacon?.chain === quicknet.hash) {
     if (!(await isSignedByDrand(raffle.beacon, sha256, isSigned))) return result('beacon');
     beacon = 'verified';
@@ -91,16 +105,24 @@ export async function checkRaffleResult(
   if (!list.ok) return list;
   if (!list.value.isPublished) return result('list');
   if (list.value.itemId !== entry.itemId) return result('entry');
-  return result(list.value.number === entry.number ? null : 'number');
+  if (list.value.hasFormerEntry) return result('entry');
+  return list.value.number === entry.number ? result(null, list.value.place) : result('number');
 }
 
-/** Whether the draw used the round that was named at the closing, and nobody could know it then. True without a beacon. */
-async function isNamedRound({ beacon, round, closedAt }: Raffle, sha256: Sha256): Promise<boolean> {
+/** Whether the draw used the round that was named at the closing. True without a beacon. */
+async function isNamedRound({ beacon, round }: Raffle, sha256: Sha256): Promise<boolean> {
   if (!beacon) return true;
   if (beacon.chain !== round?.chain || beacon.round !== round.round) return false;
+  // In another spelling, drand's chain would pass as an unknown one, and escape its checks.
+  return /^[0-9a-f]{64}$/.test(beacon.chain) && isHashOf(beacon.randomness, beacon.signature, sha256);
+}
+
+/** Whether the round was published after all these times. True without a beacon. */
+function isRoundAfter({ beacon, round }: Raffle, times: (string | null | undefined)[]): boolean {
+  if (!beacon || !round) return true;
   const { hash, firstRoundAtMs, periodMs } = quicknet;
   const atMs = round.chain === hash ? firstRoundAtMs + (round.round - 1) * periodMs : Date.parse(round.at);
-  return atMs >= Date.parse(closedAt ?? '') && isHashOf(beacon.randomness, beacon.signature, sha256);
+  return times.every((time) => typeof time !== 'string' || atMs > Date.parse(time));
 }
 
 /** drand signs the SHA-256 of the round's number. */
@@ -121,20 +143,27 @@ interface ReadList {
   isPublished: boolean;
   /** The item that the list has for the buyer's pseudonym. */
   itemId: string | null;
+  /**
+   * Whether the list also has another pseudonym that this browser knows as the buyer's. An entry under another spelling of the mail address
+   * gets a new pseudonym, but the former one then leaves the list.
+   */
+  hasFormerEntry: boolean;
   number: number;
+  place: number;
 }
 
 /** Loads the list page by page. The number is the rank of the buyer's ticket, so counting the smaller tickets is enough. */
 async function readList(
   client: Client,
   raffle: Raffle,
-  { pseudonym: own }: RaffleEntry,
+  { pseudonym: own, itemId: ownItemId }: RaffleEntry,
   { sha256, onProgress, signal }: RaffleCheckOptions & { sha256: Sha256 },
 ): Promise<Result<ReadList>> {
   const key = toHex(await sha256(utf8(`${raffle.seed}\n${raffle.digest}\n${raffle.beacon?.randomness ?? ''}`)));
   const ticketOf = async (pseudonym: string): Promise<Uint8Array> => sha256(utf8(`${key}\n${pseudonym}`));
   const ownTicket = await ticketOf(own);
-  const read: ReadList = { isPublished: true, itemId: null, number: 1 };
+  const noted = await notedPseudonym(client, raffle.saleId);
+  const read: ReadList = { isPublished: true, itemId: null, hasFormerEntry: false, number: 1, place: 1 };
   const lines: string[] = [];
   let [count, last] = [0, ''];
   const pages = raffle.pages ?? 0;
@@ -149,10 +178,13 @@ async function readList(
       // With a space or a line break in a value, two different lists could have the same text.
       if (pseudonym <= last || /\s/.test(pseudonym + itemId)) read.isPublished = false;
       if (pseudonym === own) read.itemId = itemId;
+      else if (pseudonym === noted) read.hasFormerEntry = true;
       last = pseudonym;
     }
     const tickets = await Promise.all(entries.map(([pseudonym]) => ticketOf(pseudonym)));
-    read.number += tickets.filter((ticket) => isSmaller(ticket, ownTicket)).length;
+    const lower = entries.filter((_, at) => isSmaller(tickets[at]!, ownTicket));
+    read.number += lower.length;
+    read.place += lower.filter(([, itemId]) => itemId === ownItemId).length;
     lines.push(entries.map(([pseudonym, itemId]) => `${pseudonym} ${itemId}\n`).join(''));
     count += entries.length;
     onProgress?.(page / pages);

@@ -3,7 +3,7 @@ import { entryToken, untilOpening } from '../entry/entry.js';
 import type { Result } from '../http/refusal.js';
 import { retry } from '../http/retry.js';
 import type { Raffle, RaffleEntry } from '../types.js';
-import { noteCommitments } from './commitments.js';
+import { noteCommitments, notePseudonym } from './commitments.js';
 
 export const rafflePath = (saleId: string): string => `/v1/sales/${encodeURIComponent(saleId)}/raffle`;
 
@@ -22,6 +22,7 @@ export async function getRaffle(client: Client, saleId: string): Promise<Result<
 
 /** Enters the buyer for one unit of an item, or changes the entry to this item. It solves the sale's puzzle, if there is one. */
 export async function enterRaffle(client: Client, saleId: string, itemId: string): Promise<Result<RaffleEntry>> {
+  const account = await client.account();
   let token: string | undefined;
   for (let tokens = 0; ; tokens++) {
     const body = { itemId, entryToken: token };
@@ -30,6 +31,7 @@ export async function enterRaffle(client: Client, saleId: string, itemId: string
       () => client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`, { method: 'PUT', body }),
       { waitFor: (refusal) => untilOpening(client, refusal) },
     );
+    if (answer.ok) notePseudonym(client, { saleId, account }, answer.value, 'made');
     if (answer.ok || answer.code !== 'ENTRY_TOKEN_INVALID' || tokens === tokensMax) return answer;
     const next = await entryToken(client, saleId, token);
     if (!next.ok) return next;
@@ -42,7 +44,9 @@ export async function enterRaffle(client: Client, saleId: string, itemId: string
  * the order.
  */
 export async function getRaffleEntry(client: Client, saleId: string): Promise<Result<RaffleEntry | null>> {
+  const account = await client.account();
   const answer = await client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`);
+  if (answer.ok) notePseudonym(client, { saleId, account }, answer.value, 'seen');
   return !answer.ok && answer.code === 'NOT_FOUND' ? { ok: true, value: null } : answer;
 }
 

@@ -69,7 +69,7 @@ export function EntryCard(props: Props): JSX.Element | null {
 
 function Actions({ sale, raffle, stage, entering, client, entry }: Props & { entry: RaffleEntry }): JSX.Element {
   const t = useRaffleTexts();
-  const check = useCheck(client, sale.id);
+  const check = useCheck(client, sale);
   const [isAsking, setAsking] = useState(false);
   const mayWithdraw = (entry.state === 'ENTERED' || entry.state === 'WAITING') && stage !== 'over';
   const isFinal = mayWithdraw && isAsking;

@@ -86,21 +86,28 @@ export const useRaffleTexts = buyerTextsOf('raffle', {
 
     check: 'Check my result',
     checking: 'Checking…',
-    passed: (number: number) => `Checked: your browser also gets number ${n(number)}.`,
-    proves:
-      'This proves that your entry is in the published list, and that your number follows from this list, the seed and a public random value.',
-    provesWithoutBeacon:
-      'This proves that your entry is in the published list, and that your number follows from this list and the values of the platform.',
-    provesNot: 'It does not prove that each entry is a different person: people with many accounts have many chances.',
-    unverified:
-      'The signature of the random value was not verified, because this page does not have the key of its beacon.',
-    failed: 'The check failed.',
+    consistent: 'Consistent, but not proven.',
+    follows: (number: number) => `From the published list and values, your browser also gets number ${n(number)}.`,
+    place: (place: number) => `That is place ${n(place)} among the entries for your item.`,
+    verified: 'The random value has the signature of the public beacon drand.',
+    unverified: 'This page does not know the beacon of the random value, so the platform could have chosen it.',
+    notShown: 'This check does not show:',
+    gaps: {
+      fixed:
+        'that the list and the seed were fixed before the random value was known. For that, you must have noted the values of the draw before then.',
+      own: 'that this entry in the list is yours alone.',
+      units: 'that the units went to the lowest numbers.',
+      people: 'that each entry is a different person. People with many accounts have many chances.',
+    },
+    wrong: 'The result is wrong.',
     failures: {
       unchanged: 'The digest, the round or the hash of the seed has changed since this browser first saw it.',
       seed: 'The seed does not match its published hash.',
-      beacon: 'The random value is not from the round of the beacon that had to decide the draw.',
+      beacon:
+        'The random value is not from the round of the beacon that had to decide the draw, or it was known before entries closed.',
       list: 'The list of entries does not match its published digest.',
-      entry: 'The published list does not have your entry with the item that you chose.',
+      entry:
+        'The published list does not have your entry with the item that you chose, or you are now shown another entry than before.',
       number: 'Your number does not follow from the list and the values of the draw.',
     },
     failedHint: 'Save your receipt, and contact the shop.',
@@ -176,18 +183,25 @@ export const useRaffleTexts = buyerTextsOf('raffle', {
 
     check: '核验我的结果',
     checking: '正在核验…',
-    passed: (number) => `核验通过：您的浏览器算出的号码也是 ${n(number)}。`,
-    proves: '这证明您的报名在公布的名单中，且您的号码由该名单、种子和公开随机数算出。',
-    provesWithoutBeacon: '这证明您的报名在公布的名单中，且您的号码由该名单和平台提供的数据算出。',
-    provesNot: '这不能证明每个报名都来自不同的人：拥有多个账号的人有多次机会。',
-    unverified: '本页面没有该信标的公钥，因此未核验随机数的签名。',
-    failed: '核验未通过。',
+    consistent: '数据一致，但未获证明。',
+    follows: (number) => `根据公布的名单和数据，您的浏览器算出的号码也是 ${n(number)}。`,
+    place: (place) => `在报名此款的人中排第 ${n(place)} 位。`,
+    verified: '随机数带有公开随机信标 drand 的签名。',
+    unverified: '本页面无法识别该随机数的信标，因此它有可能由平台自行选定。',
+    notShown: '本次核验无法证明：',
+    gaps: {
+      fixed: '名单和种子在随机数公布前已经确定。只有事先记下开奖数据，才能确认这一点。',
+      own: '名单中的这条报名只属于您一人。',
+      units: '商品确实分配给了号码最小的人。',
+      people: '每个报名都来自不同的人。拥有多个账号的人有多次机会。',
+    },
+    wrong: '结果有误。',
     failures: {
       unchanged: '名单摘要、轮次或种子的哈希值与本浏览器最初看到的不同。',
       seed: '种子与公布的哈希值不符。',
-      beacon: '随机数并非来自应当决定本次开奖的信标轮次。',
+      beacon: '随机数并非来自应当决定本次开奖的信标轮次，或在报名截止前就已公布。',
       list: '报名名单与公布的摘要不符。',
-      entry: '公布的名单中没有您的报名及所选商品。',
+      entry: '公布的名单中没有您的报名及所选商品，或现在显示的报名与之前的不是同一条。',
       number: '根据名单和开奖数据算不出您的号码。',
     },
     failedHint: '请保存报名凭证并联系商家。',

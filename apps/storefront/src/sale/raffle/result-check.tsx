@@ -1,4 +1,4 @@
-import { checkRaffleResult, type Client, type RaffleCheck } from '@floodgate/client';
+import { checkRaffleResult, type Client, type RaffleCheck, type Sale } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { paragraph, useRaffleTexts } from './raffle-texts.js';
@@ -11,7 +11,7 @@ interface Check {
 }
 
 /** Checks the buyer's result in this browser, at a press. Leaving the page stops it. */
-export function useCheck(client: Client, saleId: string): Check {
+export function useCheck(client: Client, { id, entriesCloseAt }: Sale): Check {
   const [state, setState] = useState<State>({ is: 'idle' });
   const left = useMemo(() => new AbortController(), []);
   useEffect(() => () => left.abort(), []);
@@ -19,7 +19,8 @@ export function useCheck(client: Client, saleId: string): Check {
     const onProgress = (share: number): void => setState({ is: 'running', share });
     onProgress(0);
     const tools = await import('./cryptography.js').catch(() => null);
-    const answer = tools && (await checkRaffleResult(client, saleId, { ...tools, onProgress, signal: left.signal }));
+    const options = { entriesCloseAt, onProgress, signal: left.signal };
+    const answer = tools && (await checkRaffleResult(client, id, { ...tools, ...options }));
     setState(answer?.ok ? { is: 'done', result: answer.value } : { is: 'not-loaded' });
   };
   return { state, start: () => void (state.is === 'running' || run()) };
@@ -47,21 +48,27 @@ export function CheckResult({ check: { state } }: { check: Check }): JSX.Element
   );
 }
 
-function Verdict({ failed, beacon, raffle, entry }: RaffleCheck): JSX.Element {
+function Verdict({ failed, beacon, place, raffle, entry }: RaffleCheck): JSX.Element {
   const t = useRaffleTexts();
   const round = raffle.beacon;
   return (
     <>
       {failed ? (
         <p class="fault">
-          <strong>{t.failed}</strong> {paragraph(t.failures[failed], t.failedHint)}
+          <strong>{t.wrong}</strong> {paragraph(t.failures[failed], t.failedHint)}
         </p>
       ) : (
         <>
-          <p class={beacon === 'verified' ? 'proven' : ''}>
-            <strong>{t.passed(entry.number ?? 0)}</strong> {beacon === 'unverified' && t.unverified}
+          <p>
+            <strong>{t.consistent}</strong>{' '}
+            {paragraph(t.follows(entry.number ?? 0), t.place(place ?? 0), ...(beacon === 'none' ? [] : [t[beacon]]))}
           </p>
-          <p>{paragraph(beacon === 'verified' ? t.proves : t.provesWithoutBeacon, t.provesNot)}</p>
+          <p>{t.notShown}</p>
+          <ul>
+            {[t.gaps.fixed, t.gaps.own, t.gaps.units, t.gaps.people].map((gap) => (
+              <li key={gap}>{gap}</li>
+            ))}
+          </ul>
         </>
       )}
       {round && (

@@ -1,0 +1,178 @@
+import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
+
+type Row = readonly [name: string, guard: string, find: string, replace: string, test: string];
+
+const mutantsOf = (file: string, path: string, rows: readonly Row[]): Mutant[] =>
+  rows.map(([name, guard, find, replace, test]) => ({ name, guard, file, find, replace, test: { path, name: test } }));
+
+const verifier = 'tools/verify.mjs';
+const sequenceTest = 'apps/order/src/records/proof/sequence.int-spec.ts';
+const checkTest = 'libs/client/src/raffle/check.spec.ts';
+
+/** The verifier and the buyer's check claim only what they have checked. */
+export const honestDrawMutants: readonly Mutant[] = [
+  ...mutantsOf(verifier, 'test/released/forged-draws.spec.ts', [
+    [
+      'round-before-opening-verified',
+      'a round is later than the opening',
+      'closedAt, policy.opensAt, ',
+      'closedAt, ',
+      'although the sale was armed earlier',
+    ],
+    [
+      'round-before-ledger-verified',
+      'a round is later than the first entry of the ledger',
+      'armedAt ?? closedAt',
+      'closedAt',
+      'but not the ledger',
+    ],
+    [
+      'closing-dated-back',
+      'an open raffle keeps the end of its entries',
+      "wasOpen ? ['entriesCloseAt'] : []",
+      '[]',
+      'finds an end of the entries',
+    ],
+    [
+      'chain-in-capitals-verified',
+      'another spelling of a chain does not escape the checks',
+      '!/^[0-9a-f]{64}$/.test(chain)',
+      'false',
+      'in capitals',
+    ],
+    [
+      'unknown-chain-verified',
+      'the last line names an unknown chain',
+      "unchecked.push('the signature and the time of the round');",
+      '',
+      'an unknown chain',
+    ],
+    [
+      'wrong-draw-called-consistent',
+      'a draw with a finding is called wrong',
+      'this.#isWrong = true;',
+      '',
+      'calls an invented signature wrong',
+    ],
+    [
+      'entries-need-no-raffle',
+      'a list of entries needs its raffle',
+      '!raffle && !hasEntries && ',
+      '!raffle && ',
+      'refuses entries without a raffle',
+    ],
+    [
+      'old-round-of-line-verified',
+      'the last line names an old round of a waiting line',
+      "judgement.unchecked.push('the time of the round');",
+      '',
+      'long before the opening',
+    ],
+    [
+      'line-needs-no-list',
+      'the last line names a draw without its list',
+      'else if (line) ',
+      'else if (false) ',
+      'without its list',
+    ],
+    [
+      'earlier-line-not-verified',
+      'a waiting line keeps the draw of an earlier certificate',
+      'earlier.line.key !== line?.key',
+      'false',
+      'an earlier certificate is gone',
+    ],
+  ]),
+  ...mutantsOf(verifier, sequenceTest, [
+    [
+      'early-expiry-verified',
+      'no order of a winner expires before its deadline',
+      'hasExpired && !(seconds >= shortest)',
+      'false',
+      'is called expired',
+    ],
+    [
+      'short-time-not-counted',
+      'winners who had less than their time are counted',
+      '!(seconds >= promised)',
+      'false',
+      'counts a winner',
+    ],
+    [
+      'longer-time-accuses',
+      'more time for later winners is no finding',
+      'raffle.shortestTimeToPaySeconds ?? 0',
+      'promised',
+      'counts a winner',
+    ],
+  ]),
+  ...mutantsOf(verifier, 'apps/order/src/records/waiting-line/waiting-line.int-spec.ts', [
+    [
+      'unchecked-signature-verified',
+      'the last line names a signature that was not checked',
+      "unchecked.push('the signature of the round');",
+      '',
+      'without our packages',
+    ],
+  ]),
+  ...mutantsOf('apps/storefront/src/sale/raffle/result-check.tsx', 'test/browser/storefront/raffle.int-spec.ts', [
+    [
+      'raffle-page-ignores-terms',
+      "the page gives the check the sale's terms",
+      '{ entriesCloseAt, onProgress',
+      '{ onProgress',
+      'calls a round wrong',
+    ],
+  ]),
+  ...mutantsOf('libs/client/src/raffle/check.ts', checkTest, [
+    [
+      'raffle-check-ignores-closing',
+      'the round is later than the end of the entries',
+      '[raffle.entriesCloseAt, ',
+      '[',
+      'names the step that fails',
+    ],
+    [
+      'raffle-check-ignores-terms',
+      "the round is later than the end of the entries in the sale's terms",
+      'options.entriesCloseAt, ',
+      '',
+      'dated back',
+    ],
+    [
+      'raffle-check-forgets-closing',
+      'the round is later than the end of the entries that the browser saw',
+      ', notedClosing(client, saleId)',
+      '',
+      'dated back',
+    ],
+    [
+      'raffle-check-ignores-entry-time',
+      "the round is later than the buyer's entry",
+      ', entry.enteredAt',
+      '',
+      'names the step that fails',
+    ],
+    [
+      'raffle-check-takes-capitals',
+      'another spelling of a chain does not escape the checks',
+      '/^[0-9a-f]{64}$/.test(beacon.chain) && ',
+      '',
+      'names the step that fails',
+    ],
+    [
+      'raffle-check-takes-other-sale',
+      "another sale's id does not hide what the browser has noted",
+      'raffle.saleId !== saleId',
+      'false',
+      'names the step that fails',
+    ],
+    [
+      'raffle-check-takes-other-line',
+      "the check notices another person's entry",
+      'if (list.value.hasFormerEntry)',
+      'if (false)',
+      "another person's entry",
+    ],
+  ]),
+];
