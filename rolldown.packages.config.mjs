@@ -35,6 +35,7 @@ export const packages = [
   'altcha-lib',
   'altcha-lib/algorithms/pbkdf2',
   'amqplib',
+  'asn1js',
   'cli-table3',
   'commander',
   'denque',

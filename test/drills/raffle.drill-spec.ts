@@ -6,7 +6,6 @@ import pg from 'pg';
 import { MailServer } from '../../apps/notification/src/support/mail.server.js';
 import { BeaconServer, testChain } from '../../apps/seckill/src/support/beacon.server.js';
 import { readMail } from '../../tools/local-platform/src/mailbox/read-mail.js';
-import { quickDraws } from '../../tools/local-platform/src/supervisor/services.js';
 import { crashDirOf } from '../../tools/local-platform/src/supervisor/test-platform.js';
 import { loadScenario, type Scenario } from '../../tools/scenario/src/plan/scenario-file.js';
 import { play } from '../../tools/scenario/src/play.js';
@@ -16,12 +15,15 @@ import { startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 import { buttonOf, logIn, shows } from '../support/storefront.js';
+import { WitnessServer } from '../support/witness.server.js';
 
 const entries = 100_000;
 const unitsBySize = { 40: 150, 41: 200, 42: 300, 43: 200, 44: 150 };
 const units = 1_000;
 /** All buyers enter as fast as the platform takes them, which needs 60 to 95 s on two busy cores. */
 const entriesSeconds = 150;
+/** Order dies twice before the list is stamped. */
+const delaySeconds = 45;
 /** Mails to so many losers are awaited. The others wait for their turn in the queue. */
 const mailedLosers = 2_000;
 /** After a crash, a mail that was being sent is sent again. This is the default of `SMTP_CONNECTIONS`. */
@@ -34,16 +36,21 @@ const points = Object.keys(crashPoints).filter((point) => point.startsWith('raff
 describe('promise: the units of a large raffle go to the lowest numbers, although services die during the draw and the grants', () => {
   let platform: Platform;
   let beacon: BeaconServer;
+  let witness: WitnessServer;
   let mail: MailServer;
   let sql: pg.Pool;
   let report: Report;
   beforeAll(async () => {
-    [beacon, mail] = await Promise.all([BeaconServer.start(), MailServer.start()]);
+    [beacon, witness, mail] = await Promise.all([BeaconServer.start(), WitnessServer.start(), MailServer.start()]);
     platform = await startPlatform({
       // The drill measures, so the queues and tables of other tests must not slow it down.
       privateServers: ['rabbitmq', 'postgres'],
       serviceEnv: async (_urls, stateDir) => ({
-        order: { ...quickDraws, CRASH_DIR: crashDirOf(stateDir) },
+        order: {
+          RAFFLE_ROUND_DELAY_SECONDS: `${delaySeconds}`,
+          WITNESS_URLS: witness.url,
+          CRASH_DIR: crashDirOf(stateDir),
+        },
         seckill: { BEACON_URLS: beacon.url, BEACON_CHAIN: JSON.stringify(testChain) },
         notification: {
           ...{ SMTP_URL: mail.url, MAIL_FROM: 'shop@shop.example', BUYER_MAIL: '{accountId}@buyers.example' },
@@ -56,7 +63,7 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
   afterAll(async () => {
     await sql?.end();
     await platform?.stop();
-    await Promise.all([beacon?.stop(), mail?.stop()]);
+    await Promise.all([beacon?.stop(), witness?.stop(), mail?.stop()]);
   });
 
   const pidOf = (service: string): number => platform.run.services.find(({ name }) => name === service)!.pid;

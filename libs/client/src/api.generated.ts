@@ -517,8 +517,12 @@ export interface components {
             outReason: "withdrawn" | "blocked" | "erased" | null;
             /** @description The reservation and order that the entry got. */
             reservationId: string | null;
-            /** @description A compact signed string that names sale, pseudonym, item and time. */
+            /** @description A compact signed string that names sale, pseudonym, item, time and round. */
             receipt: string;
+            /** @description In format 2, hex. `pseudonym` is a hash of the sale, this value and the person. Others could find the person in the list with it. */
+            salt?: string;
+            /** @description In format 2. Null if the raffle has no beacon. */
+            round?: components["schemas"]["RaffleRound"] | null;
             /** @description The receipt of the reservation, as every reservation has one. Only for the account that has the order. */
             reservationReceipt?: string;
         };
@@ -537,15 +541,10 @@ export interface components {
             closedAt: components["schemas"]["Timestamp"] | null;
             /** @description SHA-256 of the closed list, hex. */
             digest: string | null;
-            /** @description The round of the public beacon that decides the draw. It is named with `digest`, and published later. */
-            round: {
-                /** @description The hash that names a chain of drand, hex. */
-                chain: string;
-                round: number;
-                at: components["schemas"]["Timestamp"];
-            } | null;
+            /** @description The round of the public beacon that decides the draw. Format 2 names it from the approval, and has none without a beacon. Format 1 names it with `digest`. */
+            round: components["schemas"]["RaffleRound"] | null;
             drawnAt: components["schemas"]["Timestamp"] | null;
-            /** @description Hex, after the draw. */
+            /** @description Hex, after the draw of format 1. Format 2 has `randomness`. */
             seed: string | null;
             /** @description The round that decided the draw. Null after the draw: none did, so the draw cannot be proven. */
             beacon: {
@@ -560,6 +559,20 @@ export interface components {
             /** @description The pages of the closed list. */
             pages: number | null;
             items: components["schemas"]["RaffleItem"][];
+            /** @description The rules of the draw. Absent means 1, which raffles have that an earlier release has approved. Only format 2 has the following fields, and can be proven. */
+            format?: number;
+            /** @description `round` is the first one that is published at least this long after `entriesCloseAt`. */
+            roundDelaySeconds?: number;
+            /** @description The root of the Merkle tree (RFC 9162) of the closed list, hex. */
+            root?: string | null;
+            /** @description What the tickets are made of, hex. It is that of `beacon`, or the seed if the draw had no beacon. */
+            randomness?: string | null;
+        };
+        RaffleRound: {
+            /** @description The hash that names a chain of drand, hex. */
+            chain: string;
+            round: number;
+            at: components["schemas"]["Timestamp"];
         };
         RaffleItem: {
             itemId: components["schemas"]["Id"];
@@ -579,6 +592,50 @@ export interface components {
                 string,
                 string
             ][];
+        };
+        RaffleLine: {
+            pseudonym: string;
+            itemId: components["schemas"]["Id"];
+            /** @description The place in the list, from 0. */
+            index: number;
+            /** @description The inclusion proof of RFC 9162, from the leaf upwards, hex. */
+            path: string[];
+        };
+        RaffleWinners: {
+            itemId: components["schemas"]["Id"];
+            page: number;
+            pages: number;
+            winners: components["schemas"]["RaffleLine"][];
+        };
+        RaffleProof: {
+            saleId: components["schemas"]["Id"];
+            /** @description What the sale offered when the list was closed. Null before, and in format 1. */
+            closing: {
+                timeToPaySeconds: number;
+                units: {
+                    itemId: components["schemas"]["Id"];
+                    units: number;
+                }[];
+            } | null;
+            /** @description Null if no witness has stamped the list before the round. A check takes the time from the token. */
+            stamp: {
+                /** @description A `TimeStampToken` of RFC 3161 with its certificates, in base64. */
+                token: string;
+                at: components["schemas"]["Timestamp"];
+            } | null;
+            /** @description Counted by the platform. Each can move a unit to the next number. */
+            steering: {
+                /** @description Entries of the closed list that lost their turn by a block. */
+                blocked: number;
+                /** @description Entries whose person was erased after the closing. */
+                erased: number;
+                /** @description Entries that were taken back after the closing. */
+                withdrawn: number;
+                /** @description Winners whose order staff or the shop ended. */
+                cancelled: number;
+                /** @description Winners who were given less than the time to pay, or lost it because the sale was withdrawn or its units were missing. */
+                shortTime: number;
+            };
         };
         ReminderOffer: {
             /** @description The platform sends reminders, and it is not too late for one. */

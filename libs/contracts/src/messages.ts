@@ -5,6 +5,7 @@ import { idSchema, items, timeMs } from './message-fields.js';
 import { offerMessages } from './offer.js';
 import { orderNotices, orderNoticeSchema, parcelNotices } from './order-notices.js';
 import { personRules } from './person.js';
+import { drawTermsSchema } from './raffle-proof.js';
 import { storedSaleStates } from './sale-state.js';
 import { saleFrame } from './shop.js';
 import { switchStateSchema } from './switches.js';
@@ -39,6 +40,8 @@ export const saleDocumentSchema = z.object({
   lanes: z.int().min(1),
   /** How the sale counts people. Absent: `letter-case`. */
   personRule: z.enum(personRules).optional(),
+  /** Absent in a race, and in a raffle that an earlier release has approved. */
+  drawTerms: drawTermsSchema.optional(),
   /** When it was closed or withdrawn. Absent: it ends, or has ended, at its closing time. */
   endedAtMs: timeMs.optional(),
   /** True: it was withdrawn before it could sell, so the public list does not show it. */

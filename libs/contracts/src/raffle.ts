@@ -21,7 +21,7 @@ export const raffleEntryKey = ({ personRule }: CountingSale, accountId: string):
 export const raffleLine = ({ pseudonym, itemId }: ListedEntry): string => `${pseudonym} ${itemId}\n`;
 
 /**
- * SHA-256 of the list, hex. It is part of the draw's key, so no entry and no choice can change after the closing.
+ * SHA-256 of the list, hex. In format 1 it is part of the draw's key, so no entry and no choice can change after the closing.
  * @param sorted all entries, sorted by pseudonym
  */
 export function raffleDigest(sorted: Iterable<ListedEntry>): string {
@@ -31,7 +31,7 @@ export function raffleDigest(sorted: Iterable<ListedEntry>): string {
 }
 
 /**
- * The ticket of an entry, hex. tools/verify.mjs computes the same from an export.
+ * The ticket of an entry in format 1, hex. tools/verify.mjs computes the same from an export.
  * @param key the `drawKey` of the raffle
  */
 export const raffleTicket = (key: string, pseudonym: string): string => hash('sha256', `${key}\n${pseudonym}`, 'hex');

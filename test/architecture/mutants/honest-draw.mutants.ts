@@ -15,15 +15,15 @@ export const honestDrawMutants: readonly Mutant[] = [
     [
       'round-before-opening-verified',
       'a round is later than the opening',
-      'closedAt, policy.opensAt, ',
-      'closedAt, ',
+      'closing, policy.opensAt, ',
+      'closing, ',
       'although the sale was armed earlier',
     ],
     [
       'round-before-ledger-verified',
       'a round is later than the first entry of the ledger',
-      'armedAt ?? closedAt',
-      'closedAt',
+      'armedAt ?? closing',
+      'closing',
       'but not the ledger',
     ],
     [
@@ -36,7 +36,7 @@ export const honestDrawMutants: readonly Mutant[] = [
     [
       'chain-in-capitals-verified',
       'another spelling of a chain does not escape the checks',
-      '!/^[0-9a-f]{64}$/.test(chain)',
+      '!isHash(chain)',
       'false',
       'in capitals',
     ],
@@ -50,7 +50,7 @@ export const honestDrawMutants: readonly Mutant[] = [
     [
       'wrong-draw-called-consistent',
       'a draw with a finding is called wrong',
-      'this.#isWrong = true;',
+      'this.isWrong = true;',
       '',
       'calls an invented signature wrong',
     ],

@@ -46,7 +46,7 @@ export const raffleGateMutants: readonly Mutant[] = [
     name: 'raffle-read-for-each-page',
     guard: 'open pages share one read of a raffle',
     file: 'apps/gateway/src/raffle/raffles.ts',
-    find: '    this.reads.set(key, shared);\n',
+    find: '    this.reads.set(key, answer);\n',
     replace: '',
     test: { path: 'apps/gateway/src/raffle/raffle.spec.ts', name: 'is read once for many pages' },
   },

@@ -13,7 +13,7 @@ export const waitingEntries = ({ books }: World): Entry[] => books.entries.filte
 export const raffleId = ({ books }: World): string[] => [books.sessions[0]!.id];
 
 /** The closed list must have exactly the entries of the books. Gives each the number that follows from the list and the seed. */
-export function numberEntries({ books }: World, { digest, seed }: { digest: string; seed: string }): void {
+export function numberEntries({ books }: World, { digest, randomness }: { digest: string; randomness: string }): void {
   const listed = books.entries.filter(({ state }) => state !== 'deleted');
   const lines = listed.map(({ pseudonym, product }) => `${pseudonym} ${books.sessions[0]!.itemIds.get(product)}\n`);
   same(
@@ -22,8 +22,7 @@ export function numberEntries({ books }: World, { digest, seed }: { digest: stri
     digest,
     hash('sha256', lines.toSorted().join('')),
   );
-  const key = hash('sha256', `${seed}\n${digest}\n`);
-  const ticketOf = ({ pseudonym }: Entry): string => hash('sha256', `${key}\n${pseudonym}`);
+  const ticketOf = (entry: Entry): string => hash('sha256', `${randomness}\n${lines[listed.indexOf(entry)]}`);
   const tickets = listed.map(ticketOf).toSorted();
   for (const entry of listed) entry.number = tickets.indexOf(ticketOf(entry)) + 1;
 }

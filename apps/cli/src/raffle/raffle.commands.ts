@@ -41,7 +41,7 @@ const shown = (raffle: Raffle): Result => ({
       ...raffleRows(raffle),
       ['hash of the seed', raffle.seedHash],
       ['digest of the list', raffle.digest],
-      ['seed', raffle.seed],
+      ['seed', raffle.seed ?? (raffle.beacon ? null : (raffle.randomness ?? null))],
       ['randomness', raffle.beacon?.randomness],
     ]),
     '',

@@ -40,6 +40,7 @@ const moreRows = [
   `INSERT INTO offer_title VALUES ($1, 9, now(), 'Sale')`,
   `INSERT INTO offer_item VALUES ($1, $1 || '-1', 9, now(), 'Mug')`,
   `INSERT INTO offer_price VALUES ($1, $1 || '-1', 9, 'infinity', 'infinity', 1)`,
+  `INSERT INTO raffle_block VALUES ($1, 'a', 0, '')`,
   `INSERT INTO raffle_item VALUES ($1, $1 || '-1', 1)`,
   `INSERT INTO raffle_entry (sale_id, pseudonym, account_id, mailbox, item_id, entered_at) VALUES ($1, '${pseudonym}', 'a', 'a', $1 || '-1', now())`,
   `INSERT INTO old_move (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'PAID'`,

@@ -53,7 +53,8 @@ export interface SeenLine {
 export interface SeenDraw {
   /** The seed's hash as it was published at the opening, and the list's digest at the closing. */
   promised: { seedHash: string | null; digest: string | null };
-  seed: string;
+  /** Null if a beacon took its place. */
+  seed: string | null;
   /** The round of the beacon, if one took part. */
   round: number | null;
   drawnAtMs: number;

@@ -21,7 +21,7 @@ export function turnsOf({ ranked, orders }: SeenRaffle, item: string) {
 function* raffleIsThePromisedOne({ raffle }: Evidence): Iterable<Fault> {
   if (!raffle) return;
   const list = raffle.ranked.toSorted((one, other) => (one.pseudonym < other.pseudonym ? -1 : 1));
-  if (seedHash(raffle.seed) !== raffle.promised.seedHash)
+  if (raffle.seed !== null && seedHash(raffle.seed) !== raffle.promised.seedHash)
     yield fault('unexplained', 'draw', 'the seed of the raffle is not the one whose hash was published');
   if (raffleDigest(list) !== raffle.promised.digest)
     yield fault('unexplained', 'draw', 'the list of the raffle is not the one whose digest was published');

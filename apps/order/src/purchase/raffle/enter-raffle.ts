@@ -1,5 +1,7 @@
 import {
   accept,
+  entrantPseudonym,
+  entrantSalt,
   pseudonymOf,
   raffleEntriesMax,
   raffleEntryKey,
@@ -99,8 +101,12 @@ async function write(tx: Transaction, raffle: Raffle, requests: readonly Request
   return results;
 }
 
-const newEntry = ({ saleId, ridSecret, nowMs }: Raffle, mailbox: string, accountId: string, itemId: string): Entry => ({
-  ...{ saleId, mailbox, accountId, itemId, pseudonym: pseudonymOf(ridSecret, accountId), enteredAt: new Date(nowMs) },
+const pseudonymIn = ({ saleId, ridSecret, terms }: Raffle, mailbox: string, accountId: string): string =>
+  terms ? entrantPseudonym(saleId, entrantSalt(ridSecret, mailbox), accountId) : pseudonymOf(ridSecret, accountId);
+
+const newEntry = (raffle: Raffle, mailbox: string, accountId: string, itemId: string): Entry => ({
+  ...{ saleId: raffle.saleId, mailbox, accountId, itemId, draw: raffle },
+  ...{ pseudonym: pseudonymIn(raffle, mailbox, accountId), enteredAt: new Date(raffle.nowMs) },
   ...{ number: null, ahead: null, rid: null, order: null, outReason: null, isOver: false },
 });
 

@@ -1,7 +1,7 @@
 import { personKey, raffleEntryKey, type RaffleEntryView } from '@floodgate/contracts';
 import { bindPerson, isPerson, numbers, texts, type Database, type Transaction } from '@floodgate/platform';
 import { candidatesSql } from '../order/orders-of-person.sql.js';
-import { isOverSql } from './raffle.row.js';
+import { isOverSql, type Raffle } from './raffle.row.js';
 
 type OutReason = NonNullable<RaffleEntryView['outReason']>;
 
@@ -22,6 +22,8 @@ export interface Entry {
   outReason: OutReason | null;
   /** Whether the raffle is over. */
   isOver: boolean;
+  /** What the salt and the round follow from. */
+  draw: Pick<Raffle, 'ridSecret' | 'terms' | 'round' | 'entriesCloseAtMs'>;
 }
 
 const earlierKeyOf = (accountId: string): string => raffleEntryKey({ personRule: 'letter-case' }, accountId);
@@ -47,6 +49,8 @@ export async function findEntries(
        e.number, CASE WHEN ${waitsSql('e')} THEN (${aheadSql}) END AS ahead, e.rid, e.out_reason AS "outReason",
        (SELECT json_build_object('number', o.number, 'reservedAtMs', extract(epoch FROM o.reserved_at) * 1000)
           FROM orders o WHERE o.sale_id = e.sale_id AND o.rid = e.rid) AS "order",
+       (SELECT json_build_object('ridSecret', s.rid_secret, 'terms', r.terms, 'round', r.round, 'entriesCloseAtMs', s.entries_close_at_ms)
+          FROM raffle r JOIN sale s USING (sale_id) WHERE r.sale_id = e.sale_id) AS draw,
        (SELECT ${isOverSql} FROM raffle r JOIN sale s USING (sale_id) WHERE r.sale_id = e.sale_id) AS "isOver"
      FROM unnest($1::text[], $2::text[], $3::text[]) WITH ORDINALITY AS w (sale_id, key, earlier_key, at)
      JOIN LATERAL (SELECT CASE person_rule WHEN 'mailbox' THEN w.key ELSE w.earlier_key END AS key FROM sale WHERE sale_id = w.sale_id OFFSET 0) AS person ON true

@@ -1,13 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import {
-  drawKey,
-  drawSeed,
-  pseudonymOf,
-  raffleDigest,
-  raffleEntriesMax,
-  raffleNumbers,
-  rafflePageSize,
-} from '@floodgate/contracts';
+import { drawKey, drawSeed, raffleDigest, raffleEntriesMax, raffleNumbers, rafflePageSize } from '@floodgate/contracts';
 import { metrics } from '@floodgate/platform';
 import { eventually, gate } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
@@ -49,7 +41,7 @@ describe('an entry', () => {
     expect(await raffle.entry('ada@shop.example')).toMatchObject({
       state: 'ENTERED',
       itemId: raffle.item(2),
-      pseudonym: pseudonymOf(raffle.sale.ridSecret, 'Ada+2@shop.example'),
+      pseudonym: first.pseudonym,
     });
     expect(await entriesByItem(raffle)).toEqual([1, 1]);
     accepted(await raffle.withdraw('ada+3@shop.example'));
@@ -145,8 +137,8 @@ describe('an entry', () => {
 });
 
 describe('the draw', () => {
-  it('follows the published list, its digest and a later round of the beacon', async () => {
-    const raffle = await TestRaffle.open(at, [0, 0]);
+  it('of format 1 follows the published list, its digest and a later round of the beacon', async () => {
+    const raffle = await TestRaffle.open(at, [0, 0], { drawTerms: undefined });
     const [account] = await raffle.crowd(1);
     await at.database.query(
       `INSERT INTO raffle_entry (sale_id, pseudonym, account_id, item_id, entered_at)

@@ -1,13 +1,22 @@
-import { drawSeed, rafflePageSize, seedHash, type RaffleEntryView, type View } from '@floodgate/contracts';
+import {
+  drawSeed,
+  entrantSalt,
+  rafflePageSize,
+  seedHash,
+  shownRound,
+  type RaffleEntryView,
+  type View,
+} from '@floodgate/contracts';
 import { isoTime, type Database } from '@floodgate/platform';
 import type { Entry } from './entries.sql.js';
-import { takesNoEntries, type Raffle } from './raffle.row.js';
+import { takesNoEntries, withRound, type Raffle } from './raffle.row.js';
 
 type RaffleView = View.Schema<'Raffle'>;
 
 export function entryView(entry: Entry): RaffleEntryView {
   const { saleId, itemId, pseudonym, number, outReason } = entry;
   const state = stateOfEntry(entry);
+  const { terms, ridSecret, round } = withRound(entry.draw);
   return {
     saleId,
     itemId,
@@ -18,12 +27,13 @@ export function entryView(entry: Entry): RaffleEntryView {
     ahead: state === 'WAITING' ? entry.ahead : null,
     outReason,
     reservationId: entry.rid,
+    ...(terms && { salt: entrantSalt(ridSecret, entry.mailbox), round: shownRound(round) }),
   };
 }
 
 /** Reads only counters and the ends of indexes, so the cost does not grow with the entries. */
 export async function raffleView(database: Database, raffle: Raffle): Promise<RaffleView> {
-  const { saleId, entries, digest, round, drawnAt, beacon } = raffle;
+  const { saleId, entries, digest, round, drawnAt, beacon, terms, root } = raffle;
   const items = await database.query<View.Schema<'RaffleItem'>>(
     `SELECT i.item_id AS "itemId", i.quota + i.later_units AS units, coalesce(c.entries, 0) AS entries, l.held AS unpaid, l.sold AS paid,
        (SELECT max(e.number) FROM raffle_entry e WHERE e.sale_id = i.sale_id AND e.item_id = i.item_id AND e.rid IS NOT NULL) AS "lastNumber"
@@ -40,12 +50,15 @@ export async function raffleView(database: Database, raffle: Raffle): Promise<Ra
     seedHash: seedHash(seed),
     closedAt: raffle.closedAt?.toISOString() ?? null,
     digest,
-    round: round && { chain: round.chain, round: round.round, at: isoTime(round.atMs) },
+    round: shownRound(round),
     drawnAt: drawnAt?.toISOString() ?? null,
-    seed: drawnAt ? seed : null,
+    // With a seed, the check of an earlier client would apply the rules of format 1, and accuse an honest draw.
+    seed: drawnAt && !terms ? seed : null,
     beacon,
     pages: raffle.pageStarts?.length ?? null,
     items,
+    ...(terms && { format: 2, roundDelaySeconds: terms.delaySeconds, root }),
+    ...(terms && { randomness: drawnAt ? (beacon?.randomness ?? seed) : null }),
   };
 }
 

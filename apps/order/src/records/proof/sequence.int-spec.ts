@@ -51,7 +51,7 @@ class FakeSeckill {
 let harness: SaleExportHarness;
 let at: OrderHarness;
 let sale: SaleDocument;
-/** The exports of one raffle, from its start to its end. */
+/** The exports of one raffle of format 1, from its start to its end. */
 let dirs: Record<'empty' | 'open' | 'closed' | 'drawn', string>;
 const accounts = Array.from({ length: 16 }, (_, nth) => `entrant-${nth}`);
 const itemOf = (account: string): string => sale.items[accounts.indexOf(account) % 2]!.itemId;
@@ -112,7 +112,7 @@ beforeAll(async () => {
   const open = await harness.exported(saleId);
   await at.database.query('UPDATE sale SET entries_close_at_ms = opens_at_ms + 1 WHERE sale_id = $1', [saleId]);
   await eventually(async () => {
-    await at.service.get(RaffleDraw).close(saleId);
+    await at.service.get(RaffleDraw).close((await readRaffle(at.database, saleId))!);
     expect((await readRaffle(at.database, saleId))!.closedAt).not.toBeNull();
   });
   const closed = await harness.exported(saleId);

@@ -147,7 +147,8 @@ export class SaleStore {
       ],
     );
     if (inserted.length === 0) return false;
-    if (isRaffle) await tx.query('INSERT INTO raffle (sale_id) VALUES ($1)', [sale.saleId]);
+    const drawTerms = sale.drawTerms ? JSON.stringify(sale.drawTerms) : null;
+    if (isRaffle) await tx.query('INSERT INTO raffle (sale_id, terms) VALUES ($1, $2)', [sale.saleId, drawTerms]);
     await copyItems(tx, sale);
     await tx.query('INSERT INTO lane (sale_id, lane) SELECT $1, generate_series(0, $2 - 1)', [sale.saleId, sale.lanes]);
     await tx.query(
