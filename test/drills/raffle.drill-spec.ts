@@ -1,6 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { checkRaffleDraw, createClient } from '@floodgate/client';
+import * as cryptography from '@floodgate/client/cryptography';
 import { armFileOf, crashPoints } from '@floodgate/platform';
 import pg from 'pg';
 import { MailServer } from '../../apps/notification/src/support/mail.server.js';
@@ -10,6 +12,7 @@ import { crashDirOf } from '../../tools/local-platform/src/supervisor/test-platf
 import { loadScenario, type Scenario } from '../../tools/scenario/src/plan/scenario-file.js';
 import { play } from '../../tools/scenario/src/play.js';
 import type { Report } from '../../tools/scenario/src/report/report.js';
+import { trustRoot } from '../browser/own-root.js';
 import { Api } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
@@ -161,18 +164,25 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
     expect(repeats(over)).toBe(0);
   });
 
-  it("a loser's browser computes the same number from the whole list", async () => {
+  it("a loser's browser, which has not watched, finds the result proven", async () => {
     const [loser] = await column(`SELECT account_id FROM orders.raffle_entry WHERE number = ${entries / 2}`);
     const browser = await startBrowser();
     try {
       const page = await (await logIn(browser, new Api(platform.run).buyer(loser))).newPage();
+      await trustRoot(page, 'storefront', witness.rootPem, testChain);
       await page.goto(`${platform.run.gatewayUrl}/sale/${report.sale}`);
       await shows(page, 'Not drawn this time');
       await buttonOf(page, 'Check my result').click();
-      await shows(page, `your browser also gets number ${(entries / 2).toLocaleString('en-GB')}.`);
-      expect(await page.locator('.check').getAttribute('data-check')).toBe('passed');
+      await shows(page, 'This check does not show');
+      expect(await page.locator('.check p').first().textContent()).toMatch(/^Proven\. .*“witness\.example”/);
     } finally {
       await browser.close();
     }
+  });
+
+  it('the check of the whole draw finds it proven too', async () => {
+    const trusted = { ...cryptography, roots: [witness.rootPem], chains: [testChain] };
+    const result = await checkRaffleDraw(createClient({ url: platform.run.gatewayUrl }), report.sale, trusted);
+    expect(result).toMatchObject({ value: { verdict: 'proven', passedOver: 0 } });
   });
 });

@@ -17,14 +17,11 @@ export { orderNumber } from './order/order-number.js';
 export { isWithdrawnFrom, type OrderFacts, type OrderStatus } from './order/order-status.js';
 export { orderTitle } from './order/order-title.js';
 export { refundText } from './order/reservation-texts.js';
-export {
-  checkRaffleResult,
-  raffleCheckSteps,
-  type RaffleCheck,
-  type RaffleCheckOptions,
-  type RaffleCheckStep,
-} from './raffle/check.js';
-export { enterRaffle, getRaffle, getRaffleEntry, withdrawRaffleEntry } from './raffle/raffle.js';
+export { checkRaffleResult } from './raffle/check.js';
+export { checkRaffleDraw } from './raffle/check-draw.js';
+export { enterRaffle, getRaffle, getRaffleEntry, getRaffleProof, withdrawRaffleEntry } from './raffle/raffle.js';
+export { raffleCheckSteps } from './raffle/verdict.js';
+export type * from './raffle/verdict.js';
 export { getReceipt } from './receipt.js';
 export { getRecipient, setRecipient } from './recipient.js';
 export { getReminder, getReminderOffer, removeReminder, setReminder } from './reminders.js';

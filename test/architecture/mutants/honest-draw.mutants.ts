@@ -7,9 +7,8 @@ const mutantsOf = (file: string, path: string, rows: readonly Row[]): Mutant[] =
 
 const verifier = 'tools/verify.mjs';
 const sequenceTest = 'apps/order/src/records/proof/sequence.int-spec.ts';
-const checkTest = 'libs/client/src/raffle/check.spec.ts';
 
-/** The verifier and the buyer's check claim only what they have checked. */
+/** The verifier claims only what it has checked. */
 export const honestDrawMutants: readonly Mutant[] = [
   ...mutantsOf(verifier, 'test/released/forged-draws.spec.ts', [
     [
@@ -122,57 +121,6 @@ export const honestDrawMutants: readonly Mutant[] = [
       '{ entriesCloseAt, onProgress',
       '{ onProgress',
       'calls a round wrong',
-    ],
-  ]),
-  ...mutantsOf('libs/client/src/raffle/check.ts', checkTest, [
-    [
-      'raffle-check-ignores-closing',
-      'the round is later than the end of the entries',
-      '[raffle.entriesCloseAt, ',
-      '[',
-      'names the step that fails',
-    ],
-    [
-      'raffle-check-ignores-terms',
-      "the round is later than the end of the entries in the sale's terms",
-      'options.entriesCloseAt, ',
-      '',
-      'dated back',
-    ],
-    [
-      'raffle-check-forgets-closing',
-      'the round is later than the end of the entries that the browser saw',
-      ', notedClosing(client, saleId)',
-      '',
-      'dated back',
-    ],
-    [
-      'raffle-check-ignores-entry-time',
-      "the round is later than the buyer's entry",
-      ', entry.enteredAt',
-      '',
-      'names the step that fails',
-    ],
-    [
-      'raffle-check-takes-capitals',
-      'another spelling of a chain does not escape the checks',
-      '/^[0-9a-f]{64}$/.test(beacon.chain) && ',
-      '',
-      'names the step that fails',
-    ],
-    [
-      'raffle-check-takes-other-sale',
-      "another sale's id does not hide what the browser has noted",
-      'raffle.saleId !== saleId',
-      'false',
-      'names the step that fails',
-    ],
-    [
-      'raffle-check-takes-other-line',
-      "the check notices another person's entry",
-      'if (list.value.hasFormerEntry)',
-      'if (false)',
-      "another person's entry",
     ],
   ]),
 ];

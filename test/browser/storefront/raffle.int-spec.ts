@@ -92,9 +92,9 @@ describe("a raffle's page", () => {
     await page.goto(shop);
     expect(await page.evaluate(() => typeof crypto.subtle)).toBe('undefined');
     await press(page, 'Check my result');
-    await says(page, 'Consistent, but not proven. From the published list and values', '.check');
+    await says(page, 'Consistent, but not proven. Your browser also gets', '.check');
     await says(page, 'number 812. That is place 812 among the entries for your item.', '.check');
-    await says(page, 'signature of the public beacon drand.This check does not show:', '.check');
+    await says(page, 'signature of the public beacon drand.Missing for a proof:', '.check');
     expect(await layoutFaults(page, 'raffle-checked')).toEqual([]);
 
     // A real signature, but of round 42.
@@ -102,7 +102,7 @@ describe("a raffle's page", () => {
       '95a9f9f5b231b7714de1553105d8ffdf3dcda24cfdb1e689319bccf79a9c8ce430a91b811fbfaf763900bc998b5d686a';
     Object.assign(made.raffle.beacon!, { signature, randomness: randomnessOf(signature) });
     await press(page, 'Check my result');
-    await says(page, 'The result is wrong. The random value is not from the round', '.check');
+    await says(page, 'Wrong. The random value is not from the round', '.check');
   });
 
   it("calls a round wrong that was known before the end of the entries in the sale's terms", async () => {

@@ -896,6 +896,11 @@ export const raffle = {
   },
   notEntered: 'Sie haben nicht teilgenommen',
 
+  noBeacon:
+    'Diese Ziehung fand ohne die öffentliche Zufallsquelle statt. Die Plattform hätte das Ergebnis vorher kennen können. Dass die Ziehung fair war, lässt sich daher nicht beweisen.',
+};
+
+export const raffleCheck = {
   values: 'Werte der Ziehung',
   pseudonym: 'Ihr Eintrag in der Liste',
   digest: 'Prüfsumme der Liste',
@@ -904,34 +909,54 @@ export const raffle = {
   round: 'Runde der Zufallsquelle',
   randomness: 'Zufallswert',
   atDrand: (round: number) => `Runde ${round} bei drand vergleichen`,
-  noBeacon:
-    'Diese Ziehung fand ohne die öffentliche Zufallsquelle statt. Die Plattform hätte das Ergebnis vorher kennen können. Dass die Ziehung fair war, lässt sich daher nicht beweisen.',
+  steering: {
+    title: 'Nach dem Teilnahmeschluss, laut Plattform:',
+    none: 'Laut Plattform wurde nach dem Teilnahmeschluss keine Teilnahme entfernt, kein Gewinn storniert und keine Zahlungsfrist verkürzt.',
+    blocked: 'Gesperrte Teilnahmen',
+    erased: 'Gelöschte Teilnahmen',
+    withdrawn: 'Zurückgezogene Teilnahmen',
+    cancelled: 'Vom Shop stornierte Gewinne',
+    shortTime: 'Gewinne mit kürzerer Zahlungsfrist',
+  },
 
   check: 'Mein Ergebnis prüfen',
   checking: 'Wird geprüft …',
-  consistent: 'Stimmig, aber nicht bewiesen.',
-  follows: (own: number) =>
-    `Aus der veröffentlichten Liste und den Werten errechnet auch Ihr Browser Nummer ${number(own)}.`,
-  place: (place: number) => `Das ist Platz ${number(place)} unter den Teilnahmen für Ihren Artikel.`,
+  verdicts: { proven: 'Bewiesen.', consistent: 'Stimmig, aber nicht bewiesen.', wrong: 'Falsch.' },
+  listed: 'Die Liste enthält einen Eintrag, der nur zu Ihrem Konto gehört.',
+  stamped: (authority: string, time: string) =>
+    `„${authority}“ hat die Liste mit einem Zeitstempel bezeugt (${time}), bevor der Zufallswert bekannt war.`,
   verified: 'Der Zufallswert trägt die Signatur der öffentlichen Zufallsquelle drand.',
-  unverified: 'Diese Seite kennt die Quelle des Zufallswerts nicht. Die Plattform könnte ihn also gewählt haben.',
-  notShown: 'Diese Prüfung zeigt nicht,',
-  gaps: {
-    fixed:
-      'dass Liste und Startwert feststanden, bevor der Zufallswert bekannt war. Dafür müssen Sie die Werte der Ziehung vorher notiert haben.',
-    own: 'dass dieser Eintrag in der Liste nur Ihnen gehört.',
-    units: 'dass die Artikel an die niedrigsten Nummern gingen.',
-    people: 'dass jede Teilnahme von einer anderen Person stammt. Wer viele Konten hat, hat viele Chancen.',
+  lost: (winners: number, units: number) =>
+    `Von Ihrem Artikel gab es ${number(units)} Stück, und ${people(winners)} mit niedrigerer Nummer ${plural(winners, 'hat', 'haben')} gewonnen.`,
+  won: (place: number) => `Sie stehen auf Platz ${number(place)} der Gewinne für Ihren Artikel.`,
+  follows: (own: number, place: number) =>
+    `Auch Ihr Browser errechnet Nummer ${number(own)}. Das ist Platz ${number(place)} unter den Teilnahmen für Ihren Artikel.`,
+  missing: {
+    title: 'Zum Beweis fehlt:',
+    beacon: 'Ein Zufallswert aus einer Quelle, die diese Seite kennt. Die Plattform könnte ihn gewählt haben.',
+    witness:
+      'Ein Zeitstempel von vor der Ziehung, dem diese Seite vertrauen kann. Die Plattform könnte die Liste danach geändert haben.',
+    result: 'Eine Gewinnliste, die Ihr Ergebnis erklärt. Vielleicht wurde nicht alles vergeben.',
   },
-  wrong: 'Das Ergebnis ist falsch.',
-  failures: {
+  notShown: {
+    title: 'Diese Prüfung zeigt nicht,',
+    people: 'dass jede Teilnahme von einer anderen Person stammt.',
+    oneList:
+      'dass die Plattform nur eine Liste bezeugen ließ. Vergleichen Sie die Runde und Ihren Eintrag unter „Werte der Ziehung“ mit Ihrer Bestätigungsmail.',
+    later: 'dass die Gewinne ausgeliefert wurden oder wer unbezahlte Artikel bekam.',
+    own: 'dass dieser Eintrag in der Liste nur Ihnen gehört.',
+    page: 'dass diese Seite ehrlich ist, denn sie stammt von der Plattform. Der Client von Floodgate prüft dasselbe auf Ihrem Rechner.',
+  },
+  faults: {
     unchanged: 'Eine Prüfsumme oder die Runde hat sich geändert, seit dieser Browser sie zuerst gesehen hat.',
     seed: 'Der Startwert passt nicht zu seiner veröffentlichten Prüfsumme.',
     beacon:
       'Der Zufallswert stammt nicht aus der Runde, die über die Ziehung entscheiden musste, oder er war schon vor dem Teilnahmeschluss bekannt.',
+    stamp: 'Der Zeitstempel ist beschädigt oder gilt für eine andere Liste oder andere Bedingungen.',
     list: 'Die Teilnahmeliste passt nicht zu ihrer veröffentlichten Prüfsumme.',
-    entry:
-      'In der veröffentlichten Liste fehlt Ihre Teilnahme mit dem gewählten Artikel, oder Ihnen wird jetzt ein anderer Eintrag gezeigt als zuvor.',
+    entry: 'In der Liste fehlt Ihre Teilnahme mit dem gewählten Artikel, oder der gezeigte Eintrag ist nicht Ihrer.',
+    winners: 'Ein Gewinn steht nicht in der Liste für Ihren Artikel oder wird doppelt genannt.',
+    'passed-over': 'Sie hätten gewinnen müssen: Ihr Artikel ging an eine höhere Nummer.',
     number: 'Ihre Nummer folgt nicht aus der Liste und den Werten der Ziehung.',
   },
   failedHint: 'Speichern Sie Ihren Beleg und wenden Sie sich an den Shop.',

@@ -3,8 +3,10 @@ import { describe, expect, it } from '@jest/globals';
 import type { Client } from '../client.js';
 import { drawnRaffle, randomnessOf, type DrawnRaffle } from '../testing/raffle.sample.js';
 import { problem, scriptedClient } from '../testing/scripted-client.js';
-import { checkRaffleResult, type RaffleCheckOptions, type RaffleCheckStep } from './check.js';
+import { checkRaffleDraw } from './check-draw.js';
+import { checkRaffleResult } from './check.js';
 import { enterRaffle, getRaffle, getRaffleEntry } from './raffle.js';
+import type { RaffleCheckOptions, RaffleCheckStep } from './verdict.js';
 
 const small = { entries: 25, number: 12, pageSize: 10 };
 
@@ -15,6 +17,7 @@ const clientOf = (drawn: DrawnRaffle) =>
   scriptedClient(({ path }) => {
     if (path.endsWith('/raffle')) return drawn.raffle;
     if (path.endsWith('/entry')) return drawn.entry;
+    if (path.endsWith('/proof')) return { steering: { blocked: 2, erased: 0, withdrawn: 0 } };
     const entries = drawn.list[Number(path.split('/').at(-1)) - 1];
     return entries ? { entries } : problem(404, 'NOT_FOUND');
   }).client;
@@ -58,7 +61,7 @@ const tamperings: [string, RaffleCheckStep, (drawn: DrawnRaffle) => unknown][] =
   ['a beacon that is left out afterwards', 'number', ({ raffle }) => (raffle.beacon = null)],
 ];
 
-describe('the check of a result', () => {
+describe('the check of a raffle that an earlier release has approved', () => {
   it.each([1, 12, 25])('gets the number that the platform has drawn: %i', async (number) => {
     const shares: number[] = [];
     const result = await check(drawnRaffle({ ...small, number }), { onProgress: (share) => shares.push(share) });
@@ -167,6 +170,16 @@ describe('the check of a result', () => {
       [null, 'unverified'],
       [null, 'none'],
     ]);
+  });
+
+  it('calls the whole draw consistent at best', async () => {
+    const drawn = drawnRaffle(small);
+    const checkDraw = () => checkRaffleDraw(clientOf(drawn), 'S1', { isSigned: () => true });
+    expect(await checkDraw()).toMatchObject({
+      value: { verdict: 'consistent', missing: ['witness', 'result'], steering: { blocked: 2 } },
+    });
+    drawn.list[0]![0]![1] = 'I2';
+    expect(await checkDraw()).toMatchObject({ value: { verdict: 'wrong', failed: 'list' } });
   });
 
   it('gives no verdict before the draw, or without the whole list', async () => {

@@ -2,8 +2,8 @@ import type { Client } from '../client.js';
 import { entryToken, untilOpening } from '../entry/entry.js';
 import type { Result } from '../http/refusal.js';
 import { retry } from '../http/retry.js';
-import type { Raffle, RaffleEntry } from '../types.js';
-import { noteCommitments, notePseudonym } from './commitments.js';
+import type { Raffle, RaffleEntry, Schemas } from '../types.js';
+import { noteCommitments, noteEntry } from './commitments.js';
 
 export const rafflePath = (saleId: string): string => `/v1/sales/${encodeURIComponent(saleId)}/raffle`;
 
@@ -20,6 +20,10 @@ export async function getRaffle(client: Client, saleId: string): Promise<Result<
   return answer;
 }
 
+/** The time stamp of the closed list, what it covers, and the counts of what staff and buyers did after the closing. */
+export const getRaffleProof = (client: Client, saleId: string): Promise<Result<Schemas['RaffleProof']>> =>
+  client.request(`${rafflePath(saleId)}/proof`, { anonymous: true });
+
 /** Enters the buyer for one unit of an item, or changes the entry to this item. It solves the sale's puzzle, if there is one. */
 export async function enterRaffle(client: Client, saleId: string, itemId: string): Promise<Result<RaffleEntry>> {
   const account = await client.account();
@@ -31,7 +35,7 @@ export async function enterRaffle(client: Client, saleId: string, itemId: string
       () => client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`, { method: 'PUT', body }),
       { waitFor: (refusal) => untilOpening(client, refusal) },
     );
-    if (answer.ok) notePseudonym(client, { saleId, account }, answer.value, 'made');
+    if (answer.ok) noteEntry(client, { saleId, account }, answer.value, 'made');
     if (answer.ok || answer.code !== 'ENTRY_TOKEN_INVALID' || tokens === tokensMax) return answer;
     const next = await entryToken(client, saleId, token);
     if (!next.ok) return next;
@@ -46,7 +50,7 @@ export async function enterRaffle(client: Client, saleId: string, itemId: string
 export async function getRaffleEntry(client: Client, saleId: string): Promise<Result<RaffleEntry | null>> {
   const account = await client.account();
   const answer = await client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`);
-  if (answer.ok) notePseudonym(client, { saleId, account }, answer.value, 'seen');
+  if (answer.ok) noteEntry(client, { saleId, account }, answer.value, 'seen');
   return !answer.ok && answer.code === 'NOT_FOUND' ? { ok: true, value: null } : answer;
 }
 

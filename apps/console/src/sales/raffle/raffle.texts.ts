@@ -10,6 +10,7 @@ const stagesEnglish: Stages = {
   upcoming: ({ entriesClose }) => ['Entries are not open yet', `The draw follows when they close on ${entriesClose}.`],
   open: ({ entriesClose }) => ['Entries are open', `The draw follows when they close on ${entriesClose}.`],
   closed: () => ['Entries are closed', 'The draw starts automatically once its public random number is published.'],
+  drawing: () => ['Entries are closed', 'The numbers are being drawn, without a public random number.'],
   late: ({ ends }) => [
     'The draw is delayed',
     `Its public random number has not arrived. Without a draw by ${ends}, no one wins.`,
@@ -24,6 +25,7 @@ const stagesChinese: Stages = {
   upcoming: ({ entriesClose }) => ['报名尚未开始', `${entriesClose} 报名截止，随后抽签。`],
   open: ({ entriesClose }) => ['正在报名', `${entriesClose} 报名截止，随后抽签。`],
   closed: () => ['报名已截止', '公开随机数发布后将自动抽签。'],
+  drawing: () => ['报名已截止', '正在抽签，未使用公开随机数。'],
   late: ({ ends }) => ['抽签已延迟', `尚未获取到公开随机数。若到 ${ends} 仍未抽签，将无人中签。`],
   drawn: ({ ends }) => ['已完成抽签', `${ends} 之前，空出的商品会顺延给下一个号码。`],
   paused: () => ['抽签活动已暂停', '恢复前不再分配商品。报名截止时间不变。'],
@@ -36,8 +38,8 @@ const stagesChinese: Stages = {
 export const raffleWarnings: readonly Phrase[] = [
   [
     /No beacon is configured/,
-    'The platform has no source of public random numbers. Its team must start the draw, and could know the result in advance.',
-    '平台未配置公开随机数来源。抽签须由平台团队启动，且平台有可能预先知道结果。',
+    'The platform has no source of public random numbers. It could know the result in advance, so the draw cannot be proven.',
+    '平台未配置公开随机数来源。平台有可能预先知道结果，因此开奖无法获得证明。',
   ],
   [
     /closes before the first winners must pay/,

@@ -13,6 +13,7 @@ import { say } from '../../parts/notice.js';
 import { Time } from '../../parts/values.js';
 import { namesOf } from '../../result/item-names.js';
 import { isOver } from '../code-shortage.js';
+import { DrawCheck } from './draw-check.js';
 import { stageOf, sumOf, type Raffle } from './raffle-stage.js';
 import './raffle.css';
 import { useRaffleTexts } from './raffle.texts.js';
@@ -50,7 +51,7 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
       <div class={stage === 'late' ? 'notice warn' : 'card'}>
         <h2 aria-live="polite">{what}</h2>
         <p>{next}</p>
-        {stage === 'late' && !isOperator && <p>{t.askTeam}</p>}
+        {stage === 'late' && !isOperator && raffle.round && <p>{t.askTeam}</p>}
         {stage === 'late' && isOperator && raffle.round && <GoAhead sale={sale} />}
         {isDrawn && !raffle.beacon && <p class="notice warn">{t.unproven}</p>}
         <Proof raffle={raffle} />
@@ -66,6 +67,7 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
             ]}
           />
           <Products {...{ sale, raffle }} />
+          {isDrawn && <DrawCheck key={sale.id} raffle={raffle} />}
         </>
       )}
     </section>
@@ -98,7 +100,8 @@ function GoAhead({ sale: { id, title } }: { sale: Sale }): JSX.Element {
   );
 }
 
-function Proof({ raffle: { seedHash, digest, round, drawnAt, seed, beacon } }: { raffle: Raffle }): JSX.Element {
+function Proof({ raffle }: { raffle: Raffle }): JSX.Element {
+  const { seedHash, digest, root, round, drawnAt, seed, beacon, randomness } = raffle;
   const t = useRaffleTexts();
   const code = (text: string | null | undefined) => (text ? <code>{text}</code> : null);
   const time = (iso: string | null | undefined) => (iso ? <Time iso={iso} withSeconds /> : null);
@@ -109,12 +112,12 @@ function Proof({ raffle: { seedHash, digest, round, drawnAt, seed, beacon } }: {
       <Facts
         rows={[
           [t.seedHash, code(seedHash)],
-          [t.digest, code(digest)],
+          [t.digest, code(root ?? digest)],
           [t.round, round?.round ?? null],
           [t.roundAt, time(round?.at)],
           [t.drawnAt, time(drawnAt)],
           [t.randomness, code(beacon?.randomness)],
-          [t.seed, code(seed)],
+          [t.seed, code(seed ?? (beacon ? null : randomness))],
         ]}
       />
     </details>

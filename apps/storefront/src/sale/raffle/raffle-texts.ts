@@ -73,45 +73,8 @@ export const useRaffleTexts = buyerTextsOf('raffle', {
     },
     notEntered: 'You did not enter this raffle',
 
-    values: 'Values of the draw',
-    pseudonym: 'Your entry in the list',
-    digest: 'Digest of the list',
-    seedHash: 'Hash of the seed',
-    seed: 'Seed',
-    round: 'Round of the public beacon',
-    randomness: 'Random value',
-    atDrand: (round: number) => `Compare round ${round} at drand`,
     noBeacon:
       'This draw took place without the public beacon. The platform could have known the result in advance, so nobody can prove that the draw was fair.',
-
-    check: 'Check my result',
-    checking: 'Checking…',
-    consistent: 'Consistent, but not proven.',
-    follows: (number: number) => `From the published list and values, your browser also gets number ${n(number)}.`,
-    place: (place: number) => `That is place ${n(place)} among the entries for your item.`,
-    verified: 'The random value has the signature of the public beacon drand.',
-    unverified: 'This page does not know the beacon of the random value, so the platform could have chosen it.',
-    notShown: 'This check does not show:',
-    gaps: {
-      fixed:
-        'that the list and the seed were fixed before the random value was known. For that, you must have noted the values of the draw before then.',
-      own: 'that this entry in the list is yours alone.',
-      units: 'that the units went to the lowest numbers.',
-      people: 'that each entry is a different person. People with many accounts have many chances.',
-    },
-    wrong: 'The result is wrong.',
-    failures: {
-      unchanged: 'The digest, the round or the hash of the seed has changed since this browser first saw it.',
-      seed: 'The seed does not match its published hash.',
-      beacon:
-        'The random value is not from the round of the beacon that had to decide the draw, or it was known before entries closed.',
-      list: 'The list of entries does not match its published digest.',
-      entry:
-        'The published list does not have your entry with the item that you chose, or you are now shown another entry than before.',
-      number: 'Your number does not follow from the list and the values of the draw.',
-    },
-    failedHint: 'Save your receipt, and contact the shop.',
-    notChecked: 'The check could not load its data. Please try again.',
   },
   'zh-CN': {
     stages: { upcoming: '抽签即将开始', open: '抽签报名中', closed: '报名已截止', drawn: '已开奖', over: '抽签已结束' },
@@ -171,41 +134,7 @@ export const useRaffleTexts = buyerTextsOf('raffle', {
     },
     notEntered: '您未报名本次抽签',
 
-    values: '开奖数据',
-    pseudonym: '您在名单中的编号',
-    digest: '名单摘要',
-    seedHash: '种子的哈希值',
-    seed: '种子',
-    round: '公开随机信标的轮次',
-    randomness: '随机数',
-    atDrand: (round) => `在 drand 核对第 ${round} 轮`,
     noBeacon: '本次开奖未使用公开随机信标。平台有可能提前知道结果，因此无法证明开奖是公平的。',
-
-    check: '核验我的结果',
-    checking: '正在核验…',
-    consistent: '数据一致，但未获证明。',
-    follows: (number) => `根据公布的名单和数据，您的浏览器算出的号码也是 ${n(number)}。`,
-    place: (place) => `在报名此款的人中排第 ${n(place)} 位。`,
-    verified: '随机数带有公开随机信标 drand 的签名。',
-    unverified: '本页面无法识别该随机数的信标，因此它有可能由平台自行选定。',
-    notShown: '本次核验无法证明：',
-    gaps: {
-      fixed: '名单和种子在随机数公布前已经确定。只有事先记下开奖数据，才能确认这一点。',
-      own: '名单中的这条报名只属于您一人。',
-      units: '商品确实分配给了号码最小的人。',
-      people: '每个报名都来自不同的人。拥有多个账号的人有多次机会。',
-    },
-    wrong: '结果有误。',
-    failures: {
-      unchanged: '名单摘要、轮次或种子的哈希值与本浏览器最初看到的不同。',
-      seed: '种子与公布的哈希值不符。',
-      beacon: '随机数并非来自应当决定本次开奖的信标轮次，或在报名截止前就已公布。',
-      list: '报名名单与公布的摘要不符。',
-      entry: '公布的名单中没有您的报名及所选商品，或现在显示的报名与之前的不是同一条。',
-      number: '根据名单和开奖数据算不出您的号码。',
-    },
-    failedHint: '请保存报名凭证并联系商家。',
-    notChecked: '核验所需的数据加载失败，请重试。',
   },
 });
 
