@@ -23,7 +23,10 @@ export function raffleCases(
     'raffle show': async () => {
       const [{ api, ended }, id] = [stage(), await raffle()];
       await eventually(async () => expect(await out(`raffle show ${id}`)).toMatch(/^entries +2$/m));
-      expect(await out(`raffle show ${id}`)).toMatch(new RegExp(`^seed +-$[^]*^${id}-1 +1 +2 +0 +0 +-$`, 'm'));
+      // Without a beacon, the raffle is drawn at its closing, which a slow run has passed by now.
+      const shown = await out(`raffle show ${id}`);
+      expect(shown).toMatch(new RegExp(`^${id}-1 +1 +2 +[01] +0 +[-1]$`, 'm'));
+      expect(/^seed +-$/m.test(shown)).toBe(/^drawn +-$/m.test(shown));
       expect(await out(`sale show ${id}`)).toMatch(/^mode +raffle$[^]*^entries close +2.+Z$/m);
       expect(await out('sale list')).toMatch(new RegExp(`^${id} .* raffle `, 'm'));
       const race = await api.armedSale([{}]);
