@@ -681,7 +681,7 @@ async function checkWitness(certificate, { report, missing, unchecked, roots, ch
 const timeStamping = '1.3.6.1.5.5.7.3.8';
 
 /** Reads a token of RFC 3161. Null, or throws, if it is no signed stamp of this text. */
-async function readStamp({ ContentInfo, SignedData, TSTInfo }, token, text) {
+async function readStamp({ Certificate, ContentInfo, SignedData, TSTInfo }, token, text) {
   const signed = new SignedData({ schema: ContentInfo.fromBER(Uint8Array.from(Buffer.from(token, 'base64'))).content });
   const { encapContentInfo, signerInfos, certificates } = signed;
   const signedType = signerInfos[0].signedAttrs.attributes.find(({ type }) => type === '1.2.840.113549.1.9.3');
@@ -697,7 +697,9 @@ async function readStamp({ ContentInfo, SignedData, TSTInfo }, token, text) {
   const x509 = (certificate) => new X509Certificate(Buffer.from(certificate.toSchema().toBER()));
   const accuracyMs = (accuracy?.seconds ?? 0) * 1_000 + (accuracy?.millis ?? 0) + (accuracy?.micros ?? 0) / 1_000;
   const latestMs = at.getTime() + Math.max(accuracyMs, 1_000);
-  return { at, latestMs, signer: x509(found.signerCertificate), others: certificates.map(x509) };
+  // Some authorities also send attribute certificates.
+  const others = certificates.filter((one) => one instanceof Certificate).map(x509);
+  return { at, latestMs, signer: x509(found.signerCertificate), others };
 }
 
 /** The same roots also stand behind the certificates of web sites, which anybody can get. So the purposes must fit too. */

@@ -53,7 +53,8 @@ function isSigned(signedData: asn1.AsnType, content: Buffer): boolean {
   const digest = partsOf(attributes).find((attribute) => idOf(attribute) === messageDigestId);
   if (!hashName || !digest || !contentOf(part(digest, 1, 0)).equals(hash(hashName, content, 'buffer'))) return false;
   const asSet = Buffer.concat([Buffer.of(0x31), bytesOf(attributes).subarray(1)]);
-  return partsOf(part(signedData, 3)).some((certificate) =>
+  const certificates = partsOf(part(signedData, 3)).filter((one) => one instanceof asn1.Sequence);
+  return certificates.some((certificate) =>
     verify(hashName, asSet, new X509Certificate(bytesOf(certificate)).publicKey, contentOf(part(signer, 5))),
   );
 }
