@@ -13,7 +13,7 @@ import { WitnessServer } from '../support/witness.server.js';
 
 const units = 200;
 /** The list is closed twice, and order starts twice, before the stamp is stored. */
-const delaySeconds = 120;
+const delaySeconds = 90;
 const points = ['raffle.before-close-commit', 'raffle.before-stamp-commit', 'raffle.before-draw-commit'];
 const patiently = { timeoutMs: 600_000 };
 
@@ -107,14 +107,12 @@ describe('promise: a raffle of a million entries is drawn within a minute, and a
         patiently,
       );
       const [raffle, { closing, stamp }] = [await read(''), await read('/proof')];
-      const secondsBetween = (fromMs: number, to: string): number => (Date.parse(to) - fromMs) / 1_000;
-      const [entriesCloseAtMs, drawSeconds] = [
-        Date.parse(raffle.entriesCloseAt),
-        secondsBetween(killedAtMs, raffle.drawnAt),
-      ];
-      console.log(
-        `Closing twice took ${secondsBetween(entriesCloseAtMs, raffle.closedAt)} s, and the draw ${drawSeconds} s from the last crash.`,
-      );
+      const entriesCloseAtMs = Date.parse(raffle.entriesCloseAt);
+      // The last crash comes when the first attempt has all numbers. The second attempt also pays for the restart, and for dead rows.
+      const drawSeconds = (killedAtMs - Date.parse(raffle.round.at)) / 1_000;
+      const closingSeconds = (Date.parse(raffle.closedAt) - entriesCloseAtMs) / 1_000;
+      const againSeconds = (Date.parse(raffle.drawnAt) - killedAtMs) / 1_000;
+      console.log(`Closing twice took ${closingSeconds} s, the draw ${drawSeconds} s, and again ${againSeconds} s.`);
       const statement = raffleStatement({ ...raffle, entriesCloseAtMs, delaySeconds, closing });
       expect(await witness.accepts(stamp.token, statement)).toBe(true);
       expect(new Set(beacon.asked)).toEqual(new Set([raffle.round.round]));

@@ -90,6 +90,7 @@ export class RaffleDraw {
       const [key, hashed] = raffle.terms
         ? [beacon?.randomness ?? seed, lineSql]
         : [drawKey(seed, { digest: raffle.digest, beacon }), 'pseudonym'];
+      await tx.query(planSql);
       const [numbered] = await tx.queryLong<{ entries: number }>(numberSql(hashed), [saleId, `${key}\n`], wholeListMs);
       if (numbered!.entries !== raffle.entries)
         throw new Error(`the list of raffle ${saleId} has ${raffle.entries} entries, its table ${numbered!.entries}`);
@@ -106,17 +107,22 @@ export class RaffleDraw {
   }
 }
 
+/** Lets a million entries be sorted in memory, and keeps their order in the join. */
+const planSql = `SET LOCAL work_mem = '128MB'; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off`;
+
 /** The same text as `raffleLine`. */
 const lineSql = `pseudonym || ' ' || item_id || E'\\n'`;
 
 /**
  * The same rule as `lineTicket`, or as `raffleTicket` in format 1. Rows are joined by their address, which is quick whatever Postgres
- * expects of a new sale.
+ * expects of a new sale. They are written in the order of the primary key, because most of the time goes into that index.
  */
 const numberSql = (hashed: string): string => `WITH numbered AS (
     UPDATE raffle_entry e SET number = n.number, place = n.place FROM (
-      SELECT address, row_number() OVER (ORDER BY ticket) AS number, row_number() OVER (PARTITION BY item_id ORDER BY ticket) AS place
-      FROM (SELECT ctid AS address, item_id, sha256(convert_to($2 || ${hashed}, 'UTF8')) AS ticket FROM raffle_entry WHERE sale_id = $1) AS tickets
-      ORDER BY address) AS n
+      SELECT address, number, row_number() OVER (PARTITION BY item_id ORDER BY number) AS place FROM (
+        SELECT address, item_id, start, row_number() OVER (ORDER BY ticket) AS number FROM (
+          SELECT ctid AS address, item_id, left(pseudonym, 4) AS start, sha256(convert_to($2 || ${hashed}, 'UTF8')) AS ticket
+          FROM raffle_entry WHERE sale_id = $1) AS tickets) AS ranked
+      ORDER BY start) AS n
     WHERE e.ctid = n.address RETURNING 1)
   SELECT count(*) AS entries FROM numbered`;
