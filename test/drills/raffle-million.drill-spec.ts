@@ -14,6 +14,8 @@ import { WitnessServer } from '../support/witness.server.js';
 const units = 200;
 /** The list is closed twice, and order starts twice, before the stamp is stored. */
 const delaySeconds = 90;
+/** Room for the page's script with the cryptography, which has 115 KB with gzip. */
+const scriptBytes = 150_000;
 const points = ['raffle.before-close-commit', 'raffle.before-stamp-commit', 'raffle.before-draw-commit'];
 const patiently = { timeoutMs: 600_000 };
 
@@ -137,6 +139,6 @@ describe('promise: a raffle of a million entries is drawn within a minute, and a
       bytes += JSON.stringify(expectStatus(200, answer)).length;
     }
     console.log(`The check loaded ${bytes} bytes.`);
-    expect(bytes).toBeLessThanOrEqual(500_000);
+    expect(bytes).toBeLessThanOrEqual(500_000 - scriptBytes);
   });
 });
