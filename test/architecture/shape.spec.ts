@@ -49,6 +49,13 @@ const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => s
         ? []
         : found(file, /(process\.env)\b/g),
   },
+  'only isRaffle asks whether a sale is a raffle': {
+    broken: { path: 'apps/a/src/b.ts', text: "if (sale.mode === 'race') sell();" },
+    check: (file) =>
+      isTest(file) || !/^(apps|libs)\//.test(file.path) || file.text.includes('export const isRaffle')
+        ? []
+        : found(file, /([=!]== '(?:race|lottery)'|entriesCloseAt(?:Ms)? [=!]== (?:null|undefined))/g),
+  },
   'apps never import apps': {
     broken: { path: 'apps/a/src/b.ts', text: "import { x } from '../../seckill/src/x.js';" },
     check: (file) =>

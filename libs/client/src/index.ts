@@ -9,7 +9,16 @@ export { logOutEverywhere } from './logout.js';
 export { loginLinkHash, logInWithCode, logInWithLink, parseLoginLink, requestLoginCode } from './mail-login.js';
 export type { LoginArea, LoginLink, PendingLogin } from './mail-login.js';
 export type { KeyStore } from './browser/key-store.js';
-export { cancel, checkPayment, getOrder, getReservation, listMyOrders, listMyReservations, pay } from './orders.js';
+export {
+  cancel,
+  checkPayment,
+  getOrder,
+  getReservation,
+  listMyOrders,
+  listMyRaffleEntries,
+  listMyReservations,
+  pay,
+} from './orders.js';
 export { declareBuyerWithdrawal } from './buyer-withdrawal.js';
 export { describeOrder, type Formats, type OrderDescription } from './order/describe-order.js';
 export { chargeRows, moneyTexts, paymentRows, type Billed, type MoneyRow } from './order/money-rows.js';
@@ -31,7 +40,7 @@ export { reserve, type ReserveOptions } from './reserve/reserve.js';
 export { reserveAll, type AllReserved, type Wanted } from './reserve/reserve-all.js';
 export { enterCode, getSale, listSales } from './sales.js';
 export { openSale, type SaleSession } from './session/sale-session.js';
-export { nextUnitsAt, type SalePhase, type SaleView } from './session/sale-view.js';
+export { isRaffle, nextUnitsAt, type SalePhase, type SaleView } from './session/sale-view.js';
 export type { TabChannel, Tabs } from './browser/tabs.js';
 export { currencyDecimals, formatCount, formatDuration, formatMoney, formatTime } from './texts/format.js';
 export { browserLanguage, type Language } from './texts/language.js';

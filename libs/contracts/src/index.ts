@@ -42,6 +42,7 @@ export * from './switches.js';
 export * from './tax.js';
 export type { ChangeRule, Effect, Term, Terms } from './terms/term.js';
 export * from './terms/product-limit.js';
+export * from './terms/sale-mode.js';
 export * from './terms/sale-terms.js';
 export * from './terms/term-forms.js';
 export { pictureSchema, textSchema } from './terms/term-kinds.js';

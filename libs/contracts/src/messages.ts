@@ -313,9 +313,14 @@ export const messages = {
   'order.shipped': parcelNotices,
   /** fulfilment: the buyer has the goods. */
   'order.delivered': parcelNotices,
+  /** order: these accounts have entered a raffle at `atMs`, or have changed their entries. */
+  'raffle.entered': z.object({ saleId: idSchema, atMs: timeMs, accountIds: z.array(accountSchema).min(1).max(1_000) }),
+  /** order: a raffle is drawn, and its first winners have their orders. */
+  'raffle.drawn': z.object({ saleId: idSchema }),
   /**
    * order: entrants of a raffle who have no order, after the first grants (`drawn`) or at the end (`over`). They may come again in another
    * message. `entries`: of the whole raffle. `number` null: it has ended before the draw. `withdrawn`: the sale was withdrawn.
+   * `calledOff`: it has ended although a unit was left for this entry.
    */
   'raffle.results': z.object({
     saleId: idSchema,
@@ -323,7 +328,14 @@ export const messages = {
     withdrawn: z.boolean().optional(),
     entries: z.int().min(1),
     losers: z
-      .array(z.object({ accountId: accountSchema, itemId: idSchema, number: z.int().min(1).nullable() }))
+      .array(
+        z.object({
+          accountId: accountSchema,
+          itemId: idSchema,
+          number: z.int().min(1).nullable(),
+          calledOff: z.boolean().optional(),
+        }),
+      )
       .min(1)
       .max(1_000),
   }),

@@ -6,7 +6,7 @@ export const rafflePageMutants: readonly Mutant[] = [
     name: 'raffle-page-asks-each-second',
     guard: 'the pages of a raffle ask rarely',
     file: 'libs/client/src/session/sale-session.ts',
-    find: 'this.isRaffle() ? raffleLookMs',
+    find: 'isRaffle(this.view.sale) ? raffleLookMs',
     replace: 'false ? raffleLookMs',
     test: { path: 'libs/client/src/session/sale-session.spec.ts', name: 'in a raffle, it asks about once a minute' },
   },

@@ -64,7 +64,7 @@ describe("a raffle's page", () => {
     await become(granting);
     await says(page, 'The numbers are drawn');
     await become(raffleScene('DRAWN', {}));
-    await says(page, 'number 812 of 5,000. This item has gone to numbers up to 655. 40 units are not paid yet.');
+    await says(page, '40 units are not paid yet.');
     expect(await page.locator('.out, .stock .bar, .buy').count()).toBe(0);
 
     const order = reservation('ORDERED', { items: [{ itemId: ownItem, quantity: 1 }], payBy: inMinutes(350) });

@@ -146,6 +146,13 @@ describe('an entry', () => {
     expect((await call('getRaffleEntry', 'open', 'other')).json).toEqual({ ...won, receipt: expect.any(String) });
   });
 
+  it("is in the caller's list, with its receipt", async () => {
+    client.on('list-raffle-entries', () => accept({ items: [entry], nextCursor: null }));
+    const { json } = await callOperation(gateway.app, 'listMyRaffleEntries', { headers: bearer('ann', 'buyer') });
+    expect(json.items).toEqual([{ ...entry, receipt: expect.any(String) }]);
+    expect(client.bodies('list-raffle-entries')).toMatchObject([{ accountId: 'ann', cursor: null }]);
+  });
+
   it('does not exist before the arming', async () => {
     client.on('get-raffle-entry', () => unknown);
     expect((await call('getRaffleEntry', 'unarmed')).json.code).toBe('NOT_FOUND');
@@ -189,6 +196,25 @@ describe('a raffle', () => {
     const answers = await Promise.all([call('getRaffle', 'old'), call('getRaffle', 'old')]);
     expect([...answers, await call('getRaffle', 'old')].map(({ json }) => json)).toEqual([raffle, raffle, raffle]);
     expect(client.count('get-raffle')).toBe(1);
+  });
+
+  it('has its page until its records are deleted, but is not listed, and takes no entry', async () => {
+    const sale = aRaffle('past', { state: 'ARMED', opensAtMs: 1, entriesCloseAtMs: 2, closesAtMs: 3 });
+    const view = { state: 'ENDED', mode: 'lottery', closesAt: '2020-01-01T00:00:00.000Z' };
+    const views: Record<string, object> = {
+      past: view,
+      purged: { ...view, purgedAt: at },
+      pastRace: { ...view, mode: 'race' },
+    };
+    client.on('get-sale', ({ saleId }) =>
+      views[saleId] ? accept(views[saleId] as never) : refuse('NOT_FOUND', 'No.'),
+    );
+    client.on('get-published', () => ({ sale }));
+    expect((await call('getSaleDescription', 'past')).json).toMatchObject({ id: 'past', mode: 'lottery' });
+    expect((await call('getSaleStock', 'past')).json.state).toBe('ENDED');
+    expect([await outcomeOf('past'), gateway.catalogue.get('past')]).toEqual(['SALE_ENDED', undefined]);
+    for (const saleId of ['purged', 'pastRace']) expect((await call('getSaleDescription', saleId)).status).toBe(404);
+    expect(client.count('get-published')).toBe(1);
   });
 
   it('with an invented id costs the order service few reads at once, and a race none', async () => {

@@ -4,6 +4,7 @@ import { gzip } from 'node:zlib';
 import { Injectable } from '@nestjs/common';
 import {
   accept,
+  isRaffle,
   raffleEntriesMax,
   rafflePageSize,
   refuse,
@@ -60,7 +61,7 @@ export class Raffles {
     if (raffle.ok || raffle.code !== 'SALE_NOT_FOUND') return raffle;
     const document = await this.sales.catalogue.find(saleId);
     if (isRefusal(document)) return document;
-    if (document.mode === 'race') return refuseNoRaffle();
+    if (!isRaffle(document)) return refuseNoRaffle();
     return document.archived ? raffle : accept(beforeArming(document, this.sales.clock.nowOrLocalMs()));
   }
 
@@ -133,7 +134,7 @@ export class Raffles {
 
   private async about<T>(saleId: string, ask: () => Promise<Outcome<T>>): Promise<Outcome<T>> {
     const document = this.sales.catalogue.get(saleId);
-    if (document) return document.mode === 'race' ? refuseNoRaffle() : ask();
+    if (document) return isRaffle(document) ? ask() : refuseNoRaffle();
     if (this.lookups >= lookupsMax) return refuse('OVERLOADED', 'Too many raffles are being looked up.');
     this.lookups++;
     return ask().finally(() => this.lookups--);

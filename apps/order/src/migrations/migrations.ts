@@ -1,6 +1,7 @@
 import { AddActivity1769000045021 } from './add-activity.migration.js';
 import { AddAfterDecline1767000020002 } from './add-after-decline.migration.js';
 import { AddCloseError1765000005001 } from './add-close-error.migration.js';
+import { AddEntryStanding1779000079201 } from './add-entry-standing.migration.js';
 import { AddFulfilledState1765000001000 } from './add-fulfilled-state.migration.js';
 import { AddLedgerSeals1765000009001 } from './add-ledger-seals.migration.js';
 import { AddLaneTransfers1766000013001 } from './add-lane-transfers.migration.js';
@@ -155,4 +156,5 @@ export const migrations = [
   AddPersonRule1777000077102,
   AddProductLimits1777000077201,
   AddRaffleProofs1779000079101,
+  AddEntryStanding1779000079201,
 ];

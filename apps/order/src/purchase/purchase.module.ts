@@ -25,6 +25,7 @@ import { RaffleController } from './raffle/raffle.controller.js';
 import { RaffleDraw } from './raffle/raffle.draw.js';
 import { RaffleJob } from './raffle/raffle.job.js';
 import { TellLosers } from './raffle/tell-losers.js';
+import { WithdrawEntry } from './raffle/withdraw-entry.js';
 import { StaffOrders } from './staff/staff-orders.js';
 import { SupportLimit } from './staff/support-limit.js';
 import { AccountUsageStore } from './steps/account-usage.store.js';
@@ -90,6 +91,7 @@ const exported = [
     ServeWishes,
     WishStore,
     EnterRaffle,
+    WithdrawEntry,
     RaffleDraw,
     RaffleWitness,
     GrantUnits,

@@ -33,6 +33,8 @@ export const operator = { accountId: 'o-1', roles: ['operator'] };
 /** What the order service has published. */
 export const heard = {
   results: [] as MessageBody<'raffle.results'>[],
+  entered: [] as MessageBody<'raffle.entered'>[],
+  drawn: [] as string[],
   created: [] as OrderNotice[],
   acts: [] as MessageBody<'admin.acted'>[],
 };
@@ -53,6 +55,16 @@ class Neighbours {
   @Consume('notification.tell-entrants')
   async results([message]: DeliveryOf<'notification.tell-entrants'>[]): Promise<void> {
     heard.results.push(message!.body);
+  }
+
+  @Consume('notification.confirm-entries')
+  async entered([message]: DeliveryOf<'notification.confirm-entries'>[]): Promise<void> {
+    heard.entered.push(message!.body);
+  }
+
+  @Consume('fulfilment.note-draw')
+  async drawn([message]: DeliveryOf<'fulfilment.note-draw'>[]): Promise<void> {
+    heard.drawn.push(message!.body.saleId);
   }
 
   @Consume('notification.tell-buyer')

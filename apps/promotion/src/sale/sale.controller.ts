@@ -2,6 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import {
   accept,
   hasRight,
+  isRaffle,
   merchantOf,
   refuse,
   refuseCursor,
@@ -19,6 +20,7 @@ import { PreflightFacts } from './preflight/preflight.facts.js';
 import { preflight, warnings } from './preflight/preflight.js';
 import { ifSeen, notFound } from './draft/edit-sale.js';
 import { pictureWarnings } from './pictures.js';
+import { isPublic } from './sale-news.js';
 import type { Sale } from './sale.js';
 import { lanesMaxToken, lanesFor } from './sale.lanes.js';
 import { SaleStore } from './sale.store.js';
@@ -72,7 +74,7 @@ export class SaleController {
       const judged = ifSeen(judgeAction(sale, action, actor, reason, nowMs), sale, seenVersion, nowMs);
       if (!judged.ok || action !== 'approve') return judged;
       const approved = { ...judged.value, lanes: lanesFor(sale, this.lanesMax) };
-      if (sale.mode !== 'lottery') return accept(approved);
+      if (!isRaffle(sale)) return accept(approved);
       return drawTerms ? accept({ ...approved, drawTerms }) : refuse('UNAVAILABLE', noDrawTerms);
     });
     // Starts the job now, because a sale that is approved after its opening time should sell as soon as possible.
@@ -101,6 +103,12 @@ export class SaleController {
   async listPublished({ cursor, since }: Ask<'list-published'>): Promise<Answer<'list-published'>> {
     const { sales, next, mark } = await this.sales.published(cursor, since ?? null, Date.now());
     return { sales: sales.map(saleDocument), next, mark };
+  }
+
+  @Answers('get-published')
+  async getPublished({ saleId }: Ask<'get-published'>): Promise<Answer<'get-published'>> {
+    const sale = await this.sales.find(saleId);
+    return { sale: sale && isPublic(sale) ? saleDocument(sale) : null };
   }
 
   /** Asks before the sale is locked. Null for a race, and if there is no answer. */

@@ -786,16 +786,30 @@ export const remind = {
 };
 
 export const raffleMails = {
+  entered: 'Sie nehmen an der Verlosung teil',
+  changeUntil: (time: string) =>
+    `Teilnahmeschluss ist am ${time}. Bis dahin können Sie Ihre Teilnahme ändern oder zurückziehen.`,
+  drawnBy: (round: string, time: string) =>
+    `Runde ${round} einer öffentlichen Zufallsquelle entscheidet die Ziehung. Sie erscheint am ${time}.`,
+  drawnAtClosing:
+    'Die Ziehung folgt direkt nach dem Teilnahmeschluss. Sie nutzt keine öffentliche Zufallsquelle und lässt sich daher nicht beweisen.',
+  resultFollows: 'Das Ergebnis erhalten Sie per E-Mail. Bisher sind Ihnen keine Kosten entstanden.',
+  collectIfWon:
+    'Nur Abholung: Bei einem Gewinn wird der Artikel für Sie bestellt, und Sie zahlen bei der Abholung. Das Ergebnis erhalten Sie per E-Mail.',
+  keepMail:
+    'Bewahren Sie diese E-Mail auf. Nach der Ziehung können Sie sie mit den Werten auf der Seite der Verlosung vergleichen.',
+  pseudonym: 'Ihr Eintrag in der Liste',
   won: 'Sie haben bei der Verlosung gewonnen',
   orNext: 'Nach Ablauf der Frist geht der Artikel an die nächste Nummer.',
   notDrawn: 'Noch nicht gewonnen',
-  yourNumber: (own: string, entries: string) =>
-    `Sie haben Nummer ${own} von ${entries}. Die niedrigsten Nummern gewinnen zuerst.`,
+  yourPlace: (place: string, entries: string) =>
+    `Für diesen Artikel haben Sie Platz ${place} von ${entries}. Die ersten Plätze gewinnen.`,
+  number: 'Ihre Nummer unter allen Teilnahmen',
+  numberOf: (own: string, entries: string) => `${own} von ${entries}`,
   stillPossible: (until: string) =>
     `Sie haben noch eine Chance: Bis ${until} gehen nicht bezahlte Artikel an die nächsten Nummern. Wenn Sie nachrücken, erhalten Sie eine E-Mail.`,
   over: 'Die Verlosung ist beendet',
-  notReached: (own: string, entries: string) =>
-    `Leider haben Sie diesmal nicht gewonnen. Sie hatten Nummer ${own} von ${entries}.`,
+  notReached: 'Leider haben Sie diesmal nicht gewonnen.',
   cancelled: 'Die Verlosung wurde abgesagt',
   entryEnded: 'Es tut uns leid: Diese Verlosung wurde abgesagt, und Ihr Los kann nicht mehr gewinnen.',
   thanks: 'Ihnen entstehen keine Kosten. Vielen Dank für Ihre Teilnahme.',
@@ -806,6 +820,16 @@ export const raffleMails = {
 };
 
 export const reminderMails = {
+  raffle: {
+    soon: 'Die Verlosung startet bald',
+    opensAt: (time: string) => `Ab ${time} können Sie teilnehmen.`,
+    noHurry: (time: string) =>
+      `Teilnahmeschluss ist am ${time}, und früh dabei zu sein bringt keinen Vorteil. Diese Erinnerung ist keine Teilnahme.`,
+    movedTo: (time: string, told: string) => `Die Teilnahme beginnt am ${time} statt am ${told}.`,
+    calledOff: 'Verlosung abgesagt',
+    willNotOpen: (told: string) => `Wir haben die Verlosung am ${told} abgesagt.`,
+    goToSale: 'Zur Verlosung',
+  },
   soon: 'Bald geht es los',
   opensAt: (time: string) => `Die Aktion beginnt am ${time}.`,
   comeEarly:
@@ -841,6 +865,9 @@ export const raffle = {
   closesAt: (time: string) => `Teilnahmeschluss: ${time}`,
   winnersPay: (duration: string) => `Zahlungsfrist bei Gewinn: ${duration}`,
   how: 'Wer ausgelost wird, darf kaufen. Die Teilnahme ist kostenlos, und früh dabei zu sein bringt keinen Vorteil.',
+  howAtPickup:
+    'Nur Abholung. Bei einem Gewinn wird der Artikel für Sie bestellt, und Sie zahlen bei der Abholung. Früh dabei zu sein bringt keinen Vorteil.',
+  noProof: 'Diese Verlosung nutzt keine öffentliche Zufallsquelle. Ihr Ergebnis lässt sich daher nicht beweisen.',
   paused: 'Die Verlosung pausiert. Danach sind die nächsten Nummern an der Reihe.',
   units: (count: number) => `${number(count)} Stück`,
   entries,
@@ -848,6 +875,10 @@ export const raffle = {
   logIn: 'Melden Sie sich an, um an der Verlosung teilzunehmen.',
   logInToSee: 'Sie haben teilgenommen? Melden Sie sich an, um Ihr Ergebnis zu sehen.',
   enter: 'Teilnehmen',
+  enterToOrder: 'Teilnehmen und bei Gewinn zahlungspflichtig bestellen',
+  changeToOrder: 'Wechseln und bei Gewinn zahlungspflichtig bestellen',
+  collect: (price: string, time: string, place: string | null) =>
+    `Bei Gewinn hole ich den Artikel bis ${time} ab und zahle ${price}. Nur Abholung${place ? `: ${place}` : '.'}`,
   entering: 'Einen Moment …',
   change: 'Zu diesem Artikel wechseln',
   isEntered: 'Sie nehmen hierfür teil',
@@ -872,29 +903,38 @@ export const raffle = {
   drawAt: (time: string) =>
     `Die Teilnahmeliste steht fest. Die Ziehung nutzt einen öffentlichen Zufallswert, der erst noch erscheint (${time}).`,
   drawLate: 'Die Teilnahmeliste steht fest. Die Ziehung folgt, sobald ihr öffentlicher Zufallswert vorliegt.',
-  number: (own: number, all: number) => `Sie haben Nummer ${number(own)} von ${number(all)}.`,
+  drawNow: 'Die Teilnahmeliste steht fest. Die Ziehung beginnt jetzt.',
+  onHold: 'Ihre Teilnahme ruht',
+  onHoldHint:
+    'Ihr Konto ist gesperrt. Nach der Sperre zählt Ihre Teilnahme wieder, falls Sie bis dahin nicht übersprungen wurden. Bitte wenden Sie sich an den Shop.',
+  yourPlace: (place: number, all: number, units: number) =>
+    `Für diesen Artikel haben Sie Platz ${number(place)} von ${number(all)}. Es gibt ${number(units)} Stück.`,
+  number: (own: number, all: number) => `Unter allen Teilnahmen haben Sie Nummer ${number(own)} von ${number(all)}.`,
   granting: 'Die Nummern sind gezogen',
   grantingHint: 'Die niedrigsten Nummern kommen zuerst an die Reihe. Ihr Ergebnis erscheint hier.',
   waiting: 'Bisher nicht ausgelost',
-  lastNumber: (last: number) => `Dieser Artikel ging an die Nummern bis ${number(last)}.`,
-  unpaid: (count: number) => `${notPaid(count)}. Was nicht rechtzeitig bezahlt wird, geht an die nächsten Nummern.`,
+  unpaid: (count: number) =>
+    `${notPaid(count)}. Bis zum Ende der Verlosung gehen unbezahlte Stücke an die nächsten Plätze.`,
   noneUnpaid: 'Es steht keine Zahlung mehr aus. Wird ein Stück frei, geht es an die nächste Nummer.',
   won: 'Sie haben gewonnen',
-  yoursUntil: (time: string) =>
-    `Der Artikel ist bis ${time} für Sie reserviert. Ohne Zahlung geht er dann an die nächste Nummer.`,
+  yoursUntil: (time: string) => `Der Artikel ist bis ${time} für Sie reserviert.`,
+  orNext: 'Ohne Zahlung geht er dann an den nächsten Platz.',
   otherSpelling:
     'Die Bestellung gehört dem Konto, das zuletzt teilgenommen hat. Melden Sie sich mit dieser Schreibweise Ihrer E-Mail-Adresse an.',
   orderEnded: 'Sie haben gewonnen, aber Ihre Bestellung ist beendet',
   lost: 'Diesmal nicht ausgelost',
   lostHint: 'Die Verlosung ist beendet. Danke für Ihre Teilnahme.',
-  noDraw: 'Die Verlosung endete ohne Ziehung',
+  calledOff: 'Die Verlosung wurde abgesagt',
+  calledOffHint: 'Es tut uns leid, dass sie nicht wie geplant stattfinden konnte. Ihnen entstehen keine Kosten.',
   out: 'Sie nehmen nicht mehr teil',
   outReasons: {
     withdrawn: 'Sie haben Ihre Teilnahme zurückgezogen.',
-    blocked: 'Ihr Konto kann nicht teilnehmen. Bitte wenden Sie sich an den Shop.',
+    blocked: 'Ihr Konto war während der Verlosung gesperrt. Bitte wenden Sie sich an den Shop.',
     erased: 'Ihre persönlichen Daten wurden gelöscht.',
   },
   notEntered: 'Sie haben nicht teilgenommen',
+  myEntries: 'Meine Teilnahmen',
+  showRaffle: 'Verlosung ansehen',
 
   noBeacon:
     'Diese Ziehung fand ohne die öffentliche Zufallsquelle statt. Die Plattform hätte das Ergebnis vorher kennen können. Dass die Ziehung fair war, lässt sich daher nicht beweisen.',

@@ -488,6 +488,10 @@ export interface Schemas {
         /** @description Needed only if the sale has a `challenge`. */
         entryToken?: string;
     };
+    RaffleEntryPage: {
+        items: Schemas["RaffleEntry"][];
+        nextCursor: Schemas["NextCursor"];
+    };
     RaffleDrawRequest: {
         /** @description For the audit log. */
         reason: string;
@@ -507,6 +511,16 @@ export interface Schemas {
         number: number | null;
         /** @description The lower numbers that wait for this item. Null unless the entry is `WAITING`. */
         ahead: number | null;
+        /** @description After the draw: the rank among the entries for the same item. */
+        place?: number;
+        /** @description With `place`: the entries for this item. */
+        itemEntries?: number;
+        /** @description The account is blocked now. The entry counts again when the block ends, unless a higher number wins its item before. */
+        blocked?: boolean;
+        /** @description With `LOST`: the draw has not decided this. The raffle was withdrawn, has ended before its draw, or has ended with a unit left for this entry. */
+        calledOff?: boolean;
+        /** @description With `WON`: if the order is not paid in time, its unit goes to a waiting entry. */
+        passesOn?: boolean;
         /**
          * @description Why an entry of the closed list gets nothing.
          * @enum {string|null}
@@ -1177,7 +1191,7 @@ export interface Schemas {
      */
     LatePayment: "refund" | "reacquire";
     /**
-     * @description What a declined payment does to its order: `release` (the default) ends it; with `retry` the buyer can pay again until `payBy`.
+     * @description What a declined payment does to its order: `release` (the default) ends it; with `retry` the buyer can pay again until `payBy`. A raffle always acts as with `retry`.
      * @enum {string}
      */
     AfterDecline: "release" | "retry";
@@ -1783,6 +1797,9 @@ export interface Schemas {
         title: string;
         opensAt: Schemas["Timestamp"];
         closesAt: Schemas["Timestamp"];
+        mode?: Schemas["SaleMode"];
+        /** @description Only in a raffle. */
+        entriesCloseAt?: Schemas["Timestamp"];
     };
     EventItem: {
         id: Schemas["Id"];
@@ -1872,7 +1889,7 @@ export interface Schemas {
         /** @description An https URL without a user name. */
         url: string;
         /** @description Only these types of events. Null: all. */
-        types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
+        types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.drawn" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
     };
     Webhook: {
         merchantId: string;
@@ -2372,7 +2389,7 @@ export interface Schemas {
      * @description `paid` is the confirmation of an order. `docs/build/mails.md` lists the kinds by topic.
      * @enum {string}
      */
-    MailKind: "login-code" | "login-link" | "reminder" | "reminder-moved" | "reminder-called-off" | "moved" | "called-off" | "raffle-won" | "not-drawn" | "raffle-over" | "raffle-cancelled" | "created" | "to-collect" | "paid" | "address-missing" | "fulfilled" | "collected" | "shipped" | "delivered" | "buyer-withdrew" | "part-refunded" | "refunded" | "closed" | "replaced" | "returned" | "kept";
+    MailKind: "login-code" | "login-link" | "reminder" | "reminder-moved" | "reminder-called-off" | "moved" | "called-off" | "raffle-entered" | "raffle-won" | "not-drawn" | "raffle-over" | "raffle-cancelled" | "created" | "to-collect" | "paid" | "address-missing" | "fulfilled" | "collected" | "shipped" | "delivered" | "buyer-withdrew" | "part-refunded" | "refunded" | "closed" | "replaced" | "returned" | "kept";
     /** @description `en`, `zh-CN`, or a translation such as `de`. Absent: the platform's `BUYER_LANGUAGE`. */
     MailLanguage: string;
     /**
@@ -2917,6 +2934,7 @@ export interface Schemas {
         at: Schemas["Timestamp"];
         opensAt: Schemas["Timestamp"];
         closesAt: Schemas["Timestamp"];
+        mode?: Schemas["SaleMode"];
         /** @description Only for a raffle. `getAdminRaffle` has its state, because `condition` is about reservations. */
         entriesCloseAt?: Schemas["Timestamp"];
         state: Schemas["SaleState"];
@@ -3792,6 +3810,20 @@ export interface Operations {
                 saleId: Schemas["Id"];
             };
         };
+    };
+    listMyRaffleEntries: {
+        input: {
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["RaffleEntryPage"];
+        /** @constant */
+        answerName: "RaffleEntryPage";
+        /** @enum {unknown} */
+        defaulted: "limit";
     };
     getAdminRaffle: {
         input: {

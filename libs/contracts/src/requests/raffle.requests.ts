@@ -3,7 +3,7 @@ import { refuse, type Refusal } from '../errors.js';
 import type { DrawTerms } from '../raffle-proof.js';
 import type { Schema } from '../views/schema.js';
 import type { BeaconRound, BeaconTimes } from '../waiting-line.js';
-import { accountId, actor, itemId, reason, saleId } from './fields.js';
+import { accountId, actor, itemId, page, reason, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';
 
 /** An entry without its receipts, which the gateway signs. */
@@ -31,6 +31,11 @@ export const raffleRequests = {
   'get-raffle-entry': toOrder({ saleId, accountId }).outcome<{
     entry: RaffleEntryView;
     order: { number: number; reservedAtMs: number } | null;
+  }>(),
+  /** The entries of all spellings of the account, newest first. */
+  'list-raffle-entries': toOrder({ accountId, ...page }).outcome<{
+    items: RaffleEntryView[];
+    nextCursor: string | null;
   }>(),
   'withdraw-raffle-entry': toOrder({ saleId, accountId }).outcome<null>(),
   'get-raffle': toOrder({ saleId }).outcome<Schema<'Raffle'>>(),

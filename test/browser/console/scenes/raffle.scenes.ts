@@ -117,7 +117,7 @@ export const scenes: Scenes = {
       'GET /v1/admin/sales/drop/raffle': closed,
       'GET /v1/admin/live': events({
         ...{ ...selling, saleId: 'drop', title: sale.title, condition: { is: 'selling', why: 'quiet' }, line: null },
-        ...{ opensAt: sale.opensAt, entriesCloseAt: sale.entriesCloseAt, closesAt: sale.closesAt },
+        ...{ mode: 'lottery', opensAt: sale.opensAt, entriesCloseAt: sale.entriesCloseAt, closesAt: sale.closesAt },
         units: { left: 600, unpaid: 0, quota: 600, items: 3, soldOutItems: 0 },
         items: sizes.map((id) => ({ id, title: `Trail runner ${id}`, left: 200, quota: 200, unpaid: 0 })),
         orders: { reserved: 0, ordered: 0, open: 0, paid: 0, released: 0, amount: { amount: 0, currency: 'EUR' } },

@@ -157,6 +157,19 @@ paths:
         '404': { $ref: '#/components/responses/RaffleNotFound' }
         '409': { $ref: '#/components/responses/RaffleConflict' }
 
+  /v1/me/raffle-entries:
+    get:
+      operationId: listMyRaffleEntries
+      summary: The caller's entries in all raffles, newest first
+      description: Only `getRaffleEntry` has `reservationReceipt`.
+      x-roles: [buyer]
+      parameters:
+        [{ $ref: 'common.yaml#/components/parameters/Limit' }, { $ref: 'common.yaml#/components/parameters/Cursor' }]
+      responses:
+        '200':
+          description: One page of entries.
+          content: { application/json: { schema: { $ref: '#/components/schemas/RaffleEntryPage' } } }
+
   /v1/admin/sales/{id}/raffle:
     get:
       operationId: getAdminRaffle
@@ -260,6 +273,12 @@ components:
         itemId: { $ref: 'common.yaml#/components/schemas/Id' }
         entryToken: { type: string, minLength: 1, description: Needed only if the sale has a `challenge`. }
       additionalProperties: false
+    RaffleEntryPage:
+      type: object
+      required: [items, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: '#/components/schemas/RaffleEntry' } }
+        nextCursor: { $ref: 'common.yaml#/components/schemas/NextCursor' }
     RaffleDrawRequest:
       type: object
       required: [reason]
@@ -283,6 +302,19 @@ components:
         ahead:
           type: [integer, 'null']
           description: The lower numbers that wait for this item. Null unless the entry is `WAITING`.
+        place:
+          { type: integer, minimum: 1, description: 'After the draw: the rank among the entries for the same item.' }
+        itemEntries: { type: integer, minimum: 0, description: 'With `place`: the entries for this item.' }
+        blocked:
+          type: boolean
+          description: The account is blocked now. The entry counts again when the block ends, unless a higher number wins its item before.
+        calledOff:
+          type: boolean
+          description: >-
+            With `LOST`: the draw has not decided this. The raffle was withdrawn, has ended before its draw, or has ended with a unit left for this entry.
+        passesOn:
+          type: boolean
+          description: 'With `WON`: if the order is not paid in time, its unit goes to a waiting entry.'
         outReason:
           type: [string, 'null']
           enum: [withdrawn, blocked, erased, null]

@@ -21,11 +21,6 @@ const page = ({ saleId }: TestRaffle, number: number) =>
   at.service.client.ask('get-raffle-list', { saleId, page: number });
 const entriesByItem = async (raffle: TestRaffle) => (await raffle.view()).items.map(({ entries }) => entries);
 
-const block = (...blocks: [accountId: string, untilMs: number | null][]) =>
-  at.service.publisher.publish('block-list.changed', {
-    entries: blocks.map(([accountId, untilMs]) => ({ accountId, version: 1, blocked: true, untilMs })),
-  });
-
 async function erase(accountId: string): Promise<unknown> {
   const persons = at.service.get(PersonStore);
   return persons.erase(await persons.find(accountId), `person-${randomUUID().replaceAll('-', '')}`);
@@ -116,20 +111,18 @@ describe('an entry', () => {
     expect(await entered).toMatchObject(because('entries-closed'));
   });
 
-  it('is deleted before the closing if its account is blocked or erased, and afterwards stays in the list as out', async () => {
+  it('is deleted before the closing if its account is erased, and afterwards stays in the list as out', async () => {
     const raffle = await TestRaffle.open(at, [9]);
-    const [early, gone, withdrawn, blocked, erased, stays] = await raffle.crowd(6);
-    await Promise.all([block([early!.replace('@', '+x@'), null], [stays!, Date.now() + 60_000]), erase(gone!)]);
-    await eventually(async () => expect(await entriesByItem(raffle)).toEqual([4]));
+    const [gone, withdrawn, erased, stays] = await raffle.crowd(4);
+    await erase(gone!);
+    expect(await entriesByItem(raffle)).toEqual([3]);
     await raffle.close();
     const list = await page(raffle, 1);
     accepted(await raffle.withdraw(withdrawn!));
-    await block([blocked!, null]);
     expect(await erase(erased!)).toMatchObject({ kept: [], underPseudonym: [{ place: 'orders.raffle_entry' }] });
-    await eventually(async () => expect(await raffle.entry(blocked!)).toMatchObject({ outReason: 'blocked' }));
     expect(await raffle.draw()).not.toContain(erased);
     expect(await page(raffle, 1)).toEqual(list);
-    expect(await raffle.states([withdrawn!, blocked!, stays!])).toEqual(['OUT', 'OUT', 'WON']);
+    expect(await raffle.states([withdrawn!, stays!])).toEqual(['OUT', 'WON']);
     expect(await raffle.find(erased!)).toMatchObject({ code: 'NOT_FOUND' });
     expect(await at.units(raffle)).toMatchObject({ held: 1 });
     expect(await raffle.withdraw(stays!)).toMatchObject(because('has-order'));

@@ -28,6 +28,7 @@ export function entryView(entry: Entry): RaffleEntryView {
     outReason,
     reservationId: entry.rid,
     ...(terms && { salt: entrantSalt(ridSecret, entry.mailbox), round: shownRound(round) }),
+    ...entry.standing,
   };
 }
 

@@ -1,5 +1,12 @@
 import { Injectable, Logger } from '@nestjs/common';
-import type { AlertDelivery, Answer, LaneRecord, RedisCheck, StockCheck } from '@floodgate/contracts';
+import {
+  isRaffle,
+  type AlertDelivery,
+  type Answer,
+  type LaneRecord,
+  type RedisCheck,
+  type StockCheck,
+} from '@floodgate/contracts';
 import { Database, errorText, QueueInspector, RequestClient, unlessSilent } from '@floodgate/platform';
 import { AudienceMembers } from '../../audience/audience.members.js';
 import type { Sale } from '../sale.js';
@@ -126,8 +133,9 @@ export class PreflightFacts {
     return this.brokerCheck;
   }
 
-  private async mailOf({ id: saleId, opensAtMs, closesAtMs, entriesCloseAtMs }: Sale): Promise<MailFacts | null> {
-    const resultsMs = entriesCloseAtMs === null ? null : closesAtMs - entriesCloseAtMs;
+  private async mailOf(sale: Sale): Promise<MailFacts | null> {
+    const { id: saleId, opensAtMs, closesAtMs, entriesCloseAtMs } = sale;
+    const resultsMs = isRaffle(sale) ? closesAtMs - entriesCloseAtMs! : null;
     const [mail, raffle] = await Promise.all([
       unlessSilent(this.client.ask('check-mail', { saleId, opensAtMs, resultsMs })),
       resultsMs === null ? null : unlessSilent(this.client.ask('get-raffle', { saleId })),
@@ -137,7 +145,7 @@ export class PreflightFacts {
 
   /** How the raffle would be drawn if it were approved now. Null for a race. */
   async drawOf({ mode }: Sale): Promise<Answer<'get-draw-terms'> | null> {
-    return mode === 'lottery' ? unlessSilent(this.client.ask('get-draw-terms', {})) : null;
+    return isRaffle({ mode }) ? unlessSilent(this.client.ask('get-draw-terms', {})) : null;
   }
 
   private async lanesOf({ id: saleId, lanes: laneCount }: Sale): Promise<LaneRecord[] | null> {

@@ -1,4 +1,4 @@
-import { roundOfRaffle, type DrawTerms } from '@floodgate/contracts';
+import { isRaffle, roundOfRaffle, type DrawTerms } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import type { Sale } from '../sale.js';
 import { unpublished } from '../sale.rows.js';
@@ -6,8 +6,8 @@ import type { Facts } from './preflight.facts.js';
 
 /** A raffle that is armed after the closing of its list could get no entry. One that ends before its round could not be drawn. */
 export function raffleFault(sale: Sale, { draw }: Facts, nowMs: number): string | null {
-  const { state, entriesCloseAtMs } = sale;
-  if (entriesCloseAtMs === null || (state !== 'APPROVED' && !unpublished.includes(state))) return null;
+  if (!isRaffle(sale) || (sale.state !== 'APPROVED' && !unpublished.includes(sale.state))) return null;
+  const entriesCloseAtMs = sale.entriesCloseAtMs!;
   if (nowMs >= entriesCloseAtMs)
     return `Nobody could enter this raffle: its entries closed at ${isoTime(entriesCloseAtMs)}.`;
   const drawAtMs = drawTimeOf(termsOf(sale, draw), entriesCloseAtMs);
@@ -23,11 +23,11 @@ const termsOf = ({ state, drawTerms }: Sale, draw: Facts['draw']): DrawTerms | u
 const drawTimeOf = (terms: DrawTerms | undefined, entriesCloseAtMs: number): number =>
   (terms && roundOfRaffle(terms, entriesCloseAtMs)?.atMs) ?? entriesCloseAtMs;
 
-export const modeNote = ({ entriesCloseAtMs }: Sale): string =>
-  entriesCloseAtMs === null ? 'A race.' : `A raffle that takes entries until ${isoTime(entriesCloseAtMs)}.`;
+export const modeNote = (sale: Sale): string =>
+  isRaffle(sale) ? `A raffle that takes entries until ${isoTime(sale.entriesCloseAtMs!)}.` : 'A race.';
 
 export function raffleWarning(sale: Sale, { redis, draw }: Facts): string | null {
-  if (sale.entriesCloseAtMs === null) return null;
+  if (!isRaffle(sale)) return null;
   const terms = termsOf(sale, draw);
   const warnings: string[] = [];
   if (terms?.chain === null)
@@ -38,7 +38,7 @@ export function raffleWarning(sale: Sale, { redis, draw }: Facts): string | null
     );
   else if (draw?.hasWitness === false)
     warnings.push('No witness is configured (WITNESS_URLS), so the draw cannot be proven.');
-  if (sale.closesAtMs - drawTimeOf(terms, sale.entriesCloseAtMs) <= sale.paymentWindowSeconds * 1_000)
+  if (sale.closesAtMs - drawTimeOf(terms, sale.entriesCloseAtMs!) <= sale.paymentWindowSeconds * 1_000)
     warnings.push('The sale closes before the first winners must pay, so unpaid units cannot go to the next numbers.');
   return warnings.join(' ') || null;
 }
