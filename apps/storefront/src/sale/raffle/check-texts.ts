@@ -28,7 +28,7 @@ export const useCheckTexts = buyerTextsOf('raffleCheck', {
     verdicts: { proven: 'Proven.', consistent: 'Consistent, but not proven.', wrong: 'Wrong.' },
     listed: 'The list has an entry that belongs to your account alone.',
     stamped: (authority: string, time: string) =>
-      `The witness “${authority}” stamped the list on ${time}, before the random value was known.`,
+      `The witness “${authority}” stamped the list (${time}) before the random value was known.`,
     verified: 'The random value has the signature of the public beacon drand.',
     lost: (winners: number, units: number) =>
       `Your item had ${counted(units, 'unit', 'units')}, and ${counted(winners, 'winner', 'winners')} drew a lower number than you.`,
