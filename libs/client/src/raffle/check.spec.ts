@@ -39,6 +39,11 @@ const tamperings: [string, RaffleCheckStep, (drawn: DrawnRaffle) => unknown][] =
   ['a round from before the closing', 'beacon', ({ raffle }) => (raffle.beacon!.round = raffle.round!.round = 900)],
   ['a list that was closed after the round', 'beacon', ({ raffle }) => (raffle.closedAt = later)],
   ['entries that ended after the round', 'beacon', ({ raffle }) => (raffle.entriesCloseAt = later)],
+  [
+    'such entries in a state that the browser does not note',
+    'beacon',
+    ({ raffle }) => Object.assign(raffle, { state: 'UPCOMING', entriesCloseAt: later }),
+  ],
   ['an own entry from after the round', 'beacon', ({ entry }) => (entry.enteredAt = later)],
   [
     'the chain of drand in capitals',
