@@ -198,10 +198,10 @@ describe('many losers', () => {
     expect(await sent()).toEqual([]);
   });
 
-  it('delay no winner: 10,000 are due, and the mail server confirms none', async () => {
+  it('delay no winner: 100,000 are due, and the mail server confirms none', async () => {
     await query(
       `INSERT INTO raffle_mail (sale_id, account_id, kind, entries, claimed_until)
-       SELECT $1, n || '@buyers.example', 'not-drawn', 10000, now() - n * interval '1 ms' FROM generate_series(1, 10000) AS n`,
+       SELECT $1, n || '@buyers.example', 'not-drawn', 100000, now() - n * interval '1 ms' FROM generate_series(1, 100000) AS n`,
       saleId,
     );
     for (const look of [() => service.get(RaffleMailQueue).claim(), () => service.get(ReminderQueue).plan()])

@@ -237,9 +237,9 @@ describe('many reminders', () => {
     expect(await sent()).toEqual(['1: Opening soon']);
   });
 
-  it('delay no mail about an order: 10,000 are due, and the mail server confirms none', async () => {
+  it('delay no mail about an order: 100,000 are due, and the mail server confirms none', async () => {
     const sale = await aSale(10);
-    await sale.fill(10_000);
+    await sale.fill(100_000);
     const read = await rowsRead(service.get(Database), () => service.get(ReminderQueue).claimReminder(sale.saleId));
     expect(read.get('reminder')).toBeLessThan(50);
     const [confirming, stopping] = [Promise.withResolvers<void>(), new AbortController()];
