@@ -9,16 +9,14 @@ import { TokenForm } from './token-form.js';
 export function LoginPage({ onLanguage }: { onLanguage: () => void }): JSX.Element {
   const t = useFrameTexts();
   const offer = useLoginOffer();
-  const reasons = { 'openid-connect': t.logIn, name: t.logInByName, none: t.logInByToken };
+  const reasons = offer?.staffMail
+    ? { 'openid-connect': t.logIn, name: t.logInByNameOrMail, none: t.logIn }
+    : { 'openid-connect': t.logIn, name: t.logInByName, none: t.logInByToken };
   return (
     <main class="door">
       <img src="./favicon.svg" alt="" width="44" height="44" />
       <h1>{t.welcome}</h1>
-      <LoginForm
-        logins={logins}
-        reason={offer?.staffMail && offer.kind !== 'name' ? t.logIn : reasons[offer?.kind ?? 'openid-connect']}
-        hasFocus
-      >
+      <LoginForm logins={logins} reason={reasons[offer?.kind ?? 'openid-connect']} hasFocus>
         <StaffFields />
       </LoginForm>
       <button class="link" onClick={onLanguage}>
