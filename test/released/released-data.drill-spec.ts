@@ -170,7 +170,9 @@ describe.each(releases)(
 
     it('continues to sell in the open sale', async () => {
       const buyer = api.buyer();
-      const answer = await buyer.reserve(underWay.saleId, [{ itemId: underWay.itemId, quantity: 1 }]);
+      // After a start, a sale answers 503 until its lanes are loaded into Redis again.
+      const entryToken = await eventually(() => buyer.entryToken(underWay.saleId), patience);
+      const answer = await buyer.reserve(underWay.saleId, [{ itemId: underWay.itemId, quantity: 1 }], { entryToken });
       const { reservationId } = expectStatus(202, answer);
       await buyer.until(reservationId, ['ORDERED']);
       await buyer.pay(reservationId);

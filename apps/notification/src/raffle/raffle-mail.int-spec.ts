@@ -199,11 +199,15 @@ describe('many losers', () => {
   });
 
   it('delay no winner: 100,000 are due, and the mail server confirms none', async () => {
-    await query(
-      `INSERT INTO raffle_mail (sale_id, account_id, kind, entries, claimed_until)
-       SELECT $1, n || '@buyers.example', 'not-drawn', 100000, now() - n * interval '1 ms' FROM generate_series(1, 100000) AS n`,
-      saleId,
-    );
+    // In parts, because a statement has a time limit.
+    for (let first = 1; first <= 100_000; first += 5_000)
+      await query(
+        `INSERT INTO raffle_mail (sale_id, account_id, kind, entries, claimed_until)
+         SELECT $1, n || '@buyers.example', 'not-drawn', 100000, now() - n * interval '1 ms'
+         FROM generate_series($2::int, $2::int + 4999) AS n`,
+        saleId,
+        first,
+      );
     for (const look of [() => service.get(RaffleMailQueue).claim(), () => service.get(ReminderQueue).plan()])
       expect((await rowsRead(service.get(Database), async () => void (await look()))).get('raffle_mail')).toBeLessThan(
         50,

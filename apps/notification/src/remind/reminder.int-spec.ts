@@ -77,10 +77,18 @@ async function aSale(opensIn: number) {
   };
   /** Many buyers, without requests. */
   const fill = async (buyers: number) => {
-    const rows = `FROM generate_series(1, ${buyers}) AS n`;
-    await query(`INSERT INTO reminder (sale_id, account_id, token) SELECT $1, 'b' || n, $1 || n ${rows}`, saleId);
+    // In parts, because a statement has a time limit.
+    for (let first = 1; first <= buyers; first += 5_000)
+      await query(
+        `INSERT INTO reminder (sale_id, account_id, token)
+         SELECT $1, 'b' || n, $1 || n FROM generate_series($2::int, $3::int) AS n`,
+        saleId,
+        first,
+        Math.min(first + 4_999, buyers),
+      );
     await query(
-      `INSERT INTO buyer_contact (account_id, mail) SELECT 'b' || n, n || '@buyers.example' ${rows} LIMIT 500`,
+      `INSERT INTO buyer_contact (account_id, mail) SELECT 'b' || n, n || '@buyers.example' FROM generate_series(1, $1) AS n`,
+      Math.min(buyers, 500),
     );
   };
   return { saleId, change, ask, counts, fill };

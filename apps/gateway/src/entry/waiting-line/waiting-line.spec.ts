@@ -74,6 +74,9 @@ const look = async () =>
 
 describe('a sale without a line', () => {
   it('shows that it has none, and issues entry tokens without a number', async () => {
+    // The check of the first answer compiles its schema. On a busy machine, the board is too old afterwards.
+    await look();
+    fixture.publish(sale);
     expect(await look()).toMatchObject({ state: 'none', counter: 0, last: 0, unitsLeft: 15, unitsUnpaid: 0 });
     expect(await look()).toMatchObject({ beacon: null, digest: null, draw: null });
     expect((await enter({ join: true })).json.line).toBeNull();

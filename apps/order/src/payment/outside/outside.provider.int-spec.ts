@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { Ask, ReleaseReason, SaleDocument, View } from '@floodgate/contracts';
 import type { ProviderNotice } from '@floodgate/payment-providers';
 import { Jobs } from '@floodgate/platform';
+import { eventually } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { StuckSagaStore } from '../../parked/stuck-saga/stuck-saga.store.js';
 import type { PaymentState } from '../../purchase/money/payment-states.js';
@@ -173,7 +174,8 @@ describe('a payment that the shop reports', () => {
     await at.database.transaction((tx) => at.service.get(ShopMoney).record(tx, merchant, order, told));
     await at.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE rid = $1', [placed.rid]);
     await at.service.get(Sweeper).sweep(new AbortController().signal);
-    expect(await at.state(placed)).toBe('PAID');
+    // The sweeper skips the order if the report's handler has it already.
+    await eventually(async () => expect(await at.state(placed)).toBe('PAID'));
   });
 
   it('pays the order also if the service died before it handled the report', async () => {
