@@ -22,7 +22,7 @@ const common = {
   extensionsToTreatAsEsm: ['.ts'],
   transform: { '^.+\\.ts$': ['@swc/jest', swc] },
   moduleNameMapper: {
-    ...(await bundledPackages(import.meta.dirname)),
+    ...bundledPackages(import.meta.dirname),
     // Jest compiles no components. The tables of texts need only this file of the package.
     '^@floodgate/pages$': '<rootDir>/libs/pages/src/texts/texts-of.ts',
     '^(\\.{1,2}/.*)\\.js$': '$1',

@@ -1,5 +1,6 @@
 // Jest loads and links every module anew for every test file. These packages have thousands of modules, which cost more than most
 // tests, so each is bundled into one file, once per installation.
+import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -48,9 +49,11 @@ export function packagesFolder(root) {
 }
 
 /** Returns Jest's `moduleNameMapper` for the bundled packages. Creates the bundles if they are missing. */
-export async function bundledPackages(root) {
+export function bundledPackages(root) {
   const folder = packagesFolder(root);
-  if (!existsSync(folder)) await bundle(path.dirname(folder), folder);
+  // In a process of its own, because bundling imports every package. One of them changes `Socket.prototype`, and tests may run in this process.
+  if (!existsSync(folder))
+    execFileSync(process.execPath, [import.meta.filename, folder], { cwd: root, stdio: 'inherit' });
   return Object.fromEntries(packages.map((name) => [`^${name}$`, path.join(folder, fileOf(name))]));
 }
 
@@ -77,3 +80,6 @@ async function bundle(cache, folder) {
     rmSync(unfinished, { recursive: true }); // Another Jest process has created the folder meanwhile.
   }
 }
+
+// Without `await`, because Jest loads this file with `require`.
+if (import.meta.main) void bundle(path.dirname(process.argv[2]), process.argv[2]);
