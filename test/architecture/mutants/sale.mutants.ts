@@ -140,6 +140,14 @@ export const saleMutants: readonly Mutant[] = [
     test: { path: 'apps/order/src/stock/stock-change/add-waves.int-spec.ts', name: 'set aside from the beginning' },
   },
   {
+    name: 'item-lanes-read-the-whole-sale',
+    guard: 'the time to check the stock of a sale grows no faster than its items',
+    file: 'apps/order/src/stock/sale/item-lanes.sql.ts',
+    find: 'lane_item.lane = lane.lane',
+    replace: 'lane_item.lane + 0 = lane.lane',
+    test: { path: 'apps/order/src/stock/inventory/inventory.int-spec.ts', name: 'a few pages of the index' },
+  },
+  {
     name: 'new-price-for-old-reservation',
     guard: 'an order costs what the sale cost at the reservation',
     file: 'apps/order/src/stock/offer/offer-history.ts',

@@ -3,6 +3,7 @@ import { Answers, Database } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { CodePoolStore } from '../../stock/codes/pool/code-pool.store.js';
 import { StockPositionStore } from '../../stock/inventory/stock-position.store.js';
+import { joinItemLanesSql } from '../../stock/sale/item-lanes.sql.js';
 import { productLimitsSql } from '../../stock/sale/product-limits.sql.js';
 import { SaleStore } from '../../stock/sale/sale.store.js';
 import { ProviderFacts } from './provider-facts.js';
@@ -68,7 +69,7 @@ export class CheckStockController {
   ): Promise<StockCheck['inventory']> {
     const own = await this.database.query<{ skuId: string; free: number }>(
       `SELECT i.sku_id AS "skuId", sum(l.allotment - l.held - l.sold - l.burned + CASE WHEN l.lane = 0 THEN i.later_units ELSE 0 END)::float8 AS free
-       FROM sale s JOIN sale_item i USING (sale_id) JOIN lane_item l USING (sale_id, item_id) WHERE s.sale_id = $1 AND NOT s.stock_freed GROUP BY i.sku_id`,
+       FROM sale s JOIN sale_item i USING (sale_id) ${joinItemLanesSql} WHERE s.sale_id = $1 AND NOT s.stock_freed GROUP BY i.sku_id`,
       [saleId],
     );
     const unsold = new Map(own.map((row) => [row.skuId, row.free]));

@@ -1,6 +1,7 @@
 import type { BeaconRound, ProductLimit, View } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { joinItemLanesSql } from '../../stock/sale/item-lanes.sql.js';
 import { moneySql, takenSql } from '../../purchase/money/payment-money.js';
 import { productLimitsSql } from '../../stock/sale/product-limits.sql.js';
 import { saleColumns, type VersionedSale } from '../../stock/sale/sale.store.js';
@@ -130,7 +131,7 @@ export class ExportStore {
     return tx.query<ItemUnits>(
       `SELECT i.item_id AS "itemId", i.sku_id AS "skuId", i.kind, i.price::float8 AS price, i.quota, i.per_account AS "perAccount",
          sum(l.allotment - l.held - l.sold - l.burned)::float8 AS free, sum(l.held)::float8 AS held, sum(l.sold)::float8 AS sold, sum(l.burned)::float8 AS burned
-       FROM sale_item i JOIN lane_item l USING (sale_id, item_id) WHERE i.sale_id = $1 GROUP BY i.sale_id, i.item_id ORDER BY i.item_no`,
+       FROM sale_item i ${joinItemLanesSql} WHERE i.sale_id = $1 GROUP BY i.sale_id, i.item_id ORDER BY i.item_no`,
       [saleId],
     );
   }

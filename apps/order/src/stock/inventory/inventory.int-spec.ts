@@ -4,6 +4,7 @@ import { FreeStockJob } from '../../records/reconcile/free-stock.job.js';
 import { accepted } from '../../support/accepted.js';
 import { PurchaseFixture } from '../../support/purchase.fixture.js';
 import { StockShortError } from './inventory.store.js';
+import { StockPositionStore } from './stock-position.store.js';
 
 let at: PurchaseFixture;
 let settling = false;
@@ -167,5 +168,20 @@ describe('two merchants with the same SKU', () => {
     await sale(2, 'ann');
     await sale(3, 'bob');
     expect(await stock('ann')).toMatchObject({ units: 2, free: 0 });
+  });
+});
+
+describe('the stock of many SKUs', () => {
+  it('is read with a few pages of the index for each, however many items their sale has', async () => {
+    const skuIds = Array.from({ length: 1_000 }, (_, index) => `${skuId} ${index}`);
+    await at.sale({ merchantId: 'ann', items: skuIds.map((id) => ({ skuId: id, quota: 2 })) });
+    await at.tx(async (tx) => {
+      const pagesSql = "SELECT pg_stat_get_xact_blocks_fetched('lane_item_pkey'::regclass)::int AS pages";
+      const pages = async () => (await tx.query<{ pages: number }>(pagesSql))[0]!.pages;
+      const before = await pages();
+      const positions = await new StockPositionStore().read(tx, 'ann', skuIds);
+      expect(positions.map(({ setAside }) => setAside)).toEqual(skuIds.map(() => 2));
+      expect((await pages()) - before).toBeLessThan(3 * skuIds.length);
+    });
   });
 });

@@ -1,5 +1,6 @@
 import type { Database, Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { joinItemLanesSql } from '../sale/item-lanes.sql.js';
 
 /** The units of one SKU of one merchant. */
 export interface StockPosition {
@@ -59,9 +60,9 @@ export class StockPositionStore {
        CROSS JOIN LATERAL (
          SELECT coalesce(sum(l.held), 0)::float8 AS held, coalesce(sum(l.sold + l.burned), 0)::float8 AS gone, coalesce(sum(l.allotment + later.units), 0)::float8 AS promised,
            coalesce(sum(CASE WHEN s.stock_freed THEN l.held ELSE l.allotment - l.sold - l.burned END + later.units), 0)::float8 AS "setAside"
-         FROM sale_item i JOIN sale s ON s.sale_id = i.sale_id AND s.merchant_id = $1 JOIN lane_item l ON l.sale_id = i.sale_id AND l.item_id = i.item_id
-           CROSS JOIN LATERAL (SELECT CASE WHEN l.lane = 0 AND NOT s.stock_freed THEN i.later_units ELSE 0 END AS units) AS later
-         WHERE i.sku_id = w.sku_id) AS t
+         FROM (SELECT * FROM sale_item WHERE sku_id = w.sku_id OFFSET 0) AS i JOIN sale s ON s.sale_id = i.sale_id AND s.merchant_id = $1
+           ${joinItemLanesSql}
+           CROSS JOIN LATERAL (SELECT CASE WHEN l.lane = 0 AND NOT s.stock_freed THEN i.later_units ELSE 0 END AS units) AS later) AS t
        ORDER BY w.sku_id`,
       [merchantId, skuIds],
     );

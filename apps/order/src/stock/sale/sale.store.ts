@@ -229,7 +229,8 @@ export class SaleStore {
          CASE WHEN s.entries_close_at_ms IS NULL THEN s.per_account ELSE 0 END AS "perAccount",
          s.unpaid_max AS "unpaidMax", s.person_rule AS "personRule", ${productLimitsSql('l.sale_id')} AS "productLimits",
          (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', li.allotment - li.written_off, 'allotmentVersion', li.allotment_version, 'perAccount', i.per_account) ORDER BY i.item_no)
-            FROM lane_item li JOIN sale_item i USING (sale_id, item_id) WHERE li.sale_id = l.sale_id AND li.lane = l.lane) AS items
+            FROM lane_item li CROSS JOIN LATERAL (SELECT * FROM sale_item WHERE sale_id = li.sale_id AND item_id = li.item_id OFFSET 0) AS i
+            WHERE li.sale_id = l.sale_id AND li.lane = l.lane) AS items
        FROM lane l JOIN sale s USING (sale_id) WHERE s.archived_at IS NULL ${filter} ORDER BY l.sale_id, l.lane`,
       lanes ? [lanes.map((lane) => lane.saleId), lanes.map((lane) => lane.lane)] : [],
     );

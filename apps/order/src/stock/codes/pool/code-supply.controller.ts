@@ -1,10 +1,11 @@
 import type { Answer, Ask } from '@floodgate/contracts';
 import { Answers, Database, numbers, texts } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { joinItemLanesSql } from '../../sale/item-lanes.sql.js';
 
 /** The units of voucher `v` that are not sold, and the paid ones that wait for their codes. Before the arming, its quota. */
 const unitsSql = `coalesce((SELECT sum(l.allotment - l.sold - l.burned + CASE WHEN l.lane = 0 THEN i.later_units ELSE 0 END)
-    FROM sale_item i JOIN lane_item l USING (sale_id, item_id) WHERE sale_id = v.sale_id AND item_id = v.item_id), v.quota)
+    FROM sale_item i ${joinItemLanesSql} WHERE i.sale_id = v.sale_id AND i.item_id = v.item_id), v.quota)
   + (SELECT coalesce(sum((i ->> 'quantity')::int), 0) FROM code_claim c CROSS JOIN jsonb_array_elements(c.items) AS i
     WHERE c.sale_id = v.sale_id AND c.state = 'WAITING' AND i ->> 'itemId' = v.item_id)`;
 
