@@ -1,25 +1,33 @@
-// Verifies the export of a sale: node verify.mjs DIR [--earlier CERTIFICATE] [--with DIR]. It is a single file that needs only
-// Node 18 or newer, so that auditors can read it, copy it and run it anywhere. docs/operate/audit.md says what it proves, and what not.
-// Exit code 0: verified. 1: not verified, with one line per finding. 2: the export could not be read.
-import { createHash, createHmac } from 'node:crypto';
+// Verifies the export of a sale: see `usage`. It is a single file that needs only Node 18 or newer, so that auditors can read it, copy it
+// and run it anywhere. docs/operate/audit.md says what it proves, and what not. To prove a raffle, it also needs the packages
+// @noble/curves and pkijs, and the root certificate of a time-stamping authority that you trust.
+// Exit code 0: verified. 1: not verified, with one line per finding; with --require-proof also: no proven raffle. 2: unreadable.
+import { createHash, createHmac, webcrypto, X509Certificate } from 'node:crypto';
 import { createReadStream, existsSync, readFileSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+const usage = 'node verify.mjs DIR [--earlier CERTIFICATE] [--with DIR] [--roots PEM] [--chain INFO] [--require-proof]';
 // The second format adds orders that cost nothing, and orders of which only some units were written off. The third one adds items whose
 // price has changed, the fourth one a shipping fee, the fifth one a raffle, the sixth one paid orders that have given back some of their
-// units, and orders with prices from before their reservation. The seventh one adds the limit of a product over its variants.
-const formats = [1, 2, 3, 4, 5, 6, 7].map((number) => `floodgate-certificate/${number}`);
+// units, and orders with prices from before their reservation. The seventh one adds the limit of a product over its variants, the
+// eighth one a raffle that can be proven.
+const formats = [1, 2, 3, 4, 5, 6, 7, 8].map((number) => `floodgate-certificate/${number}`);
 const fileNames = ['ledger.ndjson', 'orders.ndjson', 'payments.ndjson'];
 const findingsMax = 100;
+/** The list of a waiting line closes at most this long before the opening: the highest value of the switch `line.draw-seconds`. */
+const lineClosesBeforeMsMax = 3_600_000;
 const soldStates = ['PAID', 'FULFILLED', 'REFUNDING'];
 /** The chain of the public beacon drand for new uses: https://docs.drand.love/blog/quicknet-live-on-loe-mainnet */
 const quicknet = {
   hash: '52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971',
-  publicKey:
+  public_key:
     '83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb90022d3e760183c8c4b450b6a0a6c3ac6a5776a2d1064510d1fec758c921cc22b0e17e63aaf4bcb5ed66304de9cf809bd274ca73bab4af5a6e9c76a4bc09e76eae8991ef5ece45a',
-  timeOf: (round) => (1_692_803_367 + (round - 1) * 3) * 1_000,
+  genesis_time: 1_692_803_367,
+  period: 3,
 };
+const timeOfRound = (chain, round) => (chain.genesis_time + (round - 1) * chain.period) * 1_000;
+const isHash = (value) => typeof value === 'string' && /^[0-9a-f]{64}$/.test(value);
 const counted = (count, noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 const singular = (file) => file.replace('ies.', 'y.').replace(/((?<=sh|ss)es|s)?\.ndjson/, '');
 const sha256 = (text) => createHash('sha256').update(text).digest('hex');
@@ -29,12 +37,14 @@ class Unreadable extends Error {}
 
 /**
  * Verifies the export in `dir`. `earlier` is the file of an older certificate of the same sale. `sessions` are the folders with exports
- * of other sessions of its activity.
- * @returns {Promise<{ findings: string[], certificate: object, fates: object[], draw: string | null, versions: string[], notes: string[] }>}
- * `draw` says what decided the draw of the waiting line, `versions` how many orders have seen each version of the sale, and `notes` what
- * the check of a raffle or a waitlist relies on
+ * of other sessions of its activity. `roots` are the certificates (X509Certificate) of trusted time-stamping authorities, and `chains`
+ * trusted chains of a beacon besides drand's.
+ * @returns {Promise<{ findings: string[], certificate: object, fates: object[], draw: string | null, versions: string[], notes: string[], unchecked: string[], isProven: boolean }>}
+ * `draw` says what decided the draw of the waiting line, `versions` how many orders have seen each version of the sale, `notes` what the
+ * check of a draw or a waitlist relies on, and `unchecked` which of the export's claims about a draw could not be checked. `isProven`
+ * says whether the sale is a raffle that is proven
  */
-export async function verify(dir, earlier = null, sessions = []) {
+export async function verify(dir, earlier = null, sessions = [], { roots = [], chains = [] } = {}) {
   const findings = [];
   const report = (finding) => void (findings.length < findingsMax && findings.push(finding));
   const certificate = readCertificate(path.join(dir, 'certificate.json'));
@@ -65,18 +75,52 @@ export async function verify(dir, earlier = null, sessions = []) {
   for (const [id, own] of moves) checkMoves(orders.get(id), own, ledger.operations.get(id), report);
   checkMoney(certificate, orders, { payments, moves }, report);
   await checkPasses({ dir, certificate, stocked: ledger.stocked }, sessions, report);
-  if (certificate.files['line.ndjson']) await checkLine(dir, certificate, report);
-  const draw = certificate.line ? await checkBeacon(certificate.line, report) : null;
-  const notes = [...(await checkRaffle(dir, ledger, report)), ...(await checkWaitlist(dir, ledger, report))];
-  return { findings, certificate, fates: ledger.fates(), draw, versions: versionsSeen(certificate, orders), notes };
+  const trusted = { roots, chains: [quicknet, ...chains] };
+  const [line, raffle] = [new Judgement(report, trusted), new Judgement(report, trusted)];
+  const { draw, notes } = await checkLine(dir, ledger, line);
+  const ofWaitlist = await checkWaitlist(dir, ledger, report);
+  // Who got the units of a raffle is read from the orders and the ledger, so a fault in them is one of the raffle too.
+  raffle.isWrong = findings.length > 0;
+  notes.push(...(await checkRaffle(dir, ledger, raffle)), ...ofWaitlist);
+  const [versions, unchecked] = [versionsSeen(certificate, orders), [...line.unchecked, ...raffle.unchecked]];
+  return { findings, certificate, fates: ledger.fates(), draw, versions, notes, unchecked, isProven: raffle.isProven };
+}
+
+const noWitness = 'no witness shows that list, seed and round were fixed before the round was published';
+
+/** Collects what is wrong with one draw, what could not be checked, and what is missing for a proof. */
+class Judgement {
+  unchecked = [];
+  missing = [];
+  isWrong = false;
+  isProven = false;
+
+  constructor(report, { roots, chains }) {
+    this.roots = roots;
+    this.chainOf = (hash) => chains.find((chain) => chain.hash === hash);
+    this.report = (finding) => {
+      this.isWrong = true;
+      report(finding);
+    };
+  }
+
+  /** Ends the check of a draw. */
+  verdict(name) {
+    if (this.isWrong) return `${name} is wrong`;
+    if (this.missing.length > 0) return `${name} is consistent, but not proven: ${this.missing.join('; ')}`;
+    this.isProven = true;
+    return `${name} is proven`;
+  }
 }
 
 /** Replays the ledger. After each entry it checks the hash chain, and the units of the item in its lane. */
 class Ledger {
-  /** The units of each order. `first` is the number of its first entry. */
+  /** The units of each order. `first` is the number of its first entry, `heldAt` its time, and `endedAt` when units last left it. */
   operations = new Map();
   /** The units that each operation has put in, or taken out. */
   stocked = new Map();
+  /** When the sale got its first units. Null: it began without any. */
+  armedAt = null;
   #units = new Map();
   #accounts = new Map();
   #returned = new Map();
@@ -97,6 +141,7 @@ class Ledger {
   add(entry) {
     const { number, lane, operationId, itemId, quantity, freeAfter, at } = entry;
     this.#number += 1;
+    if (this.#number === 1 && operationId.startsWith('arm:')) this.armedAt = at;
     if (number !== this.#number) this.report(`entry ${number} stands in place ${this.#number} of the ledger`);
     this.hash = sha256(
       `${this.hash}\n${JSON.stringify([number, lane, operationId, itemId, entry.entry, quantity, freeAfter, at])}`,
@@ -135,8 +180,8 @@ class Ledger {
    * Applies an entry of an order. Units are held first, may then be sold, all at once, and each may then be released or burned
    * once. Returns false if the entry is not allowed.
    */
-  #operate({ number, lane, operationId, itemId, entry, quantity }, units) {
-    const operation = this.operations.get(operationId) ?? { lane, first: number, items: new Map() };
+  #operate({ number, lane, operationId, itemId, entry, quantity, at }, units) {
+    const operation = this.operations.get(operationId) ?? { lane, first: number, heldAt: at, items: new Map() };
     this.operations.set(operationId, operation);
     const before = operation.items.get(itemId);
     const isAllowed = {
@@ -157,7 +202,7 @@ class Ledger {
     } else {
       units[before.fate] -= quantity;
       if (entry === 'SELL') before.fate = 'sold';
-      else before.left -= quantity;
+      else [before.left, operation.endedAt] = [before.left - quantity, at];
       if (entry === 'BURN') before.burned += quantity;
       if (entry !== 'RELEASE') units[entry === 'SELL' ? 'sold' : 'burned'] += quantity;
     }
@@ -440,8 +485,33 @@ async function checkPasses({ dir, certificate, stocked }, sessions, report) {
       if (saleId !== certificate.saleId && theirs.has(id)) compare(id, stocked.get(id), theirs.get(id), saleId);
 }
 
+/** Checks the waiting line. Returns what decided its draw, if it had one, and notes for the reader. */
+async function checkLine(dir, { certificate, earlier }, judgement) {
+  const { line, policy, terms = [] } = certificate;
+  if (earlier?.line && earlier.line.key !== line?.key)
+    judgement.report('the waiting line has another draw than in the earlier certificate');
+  if (certificate.files['line.ndjson']) await checkLineNumbers(dir, certificate, judgement.report);
+  else if (line) judgement.unchecked.push('the numbers of the waiting line');
+  if (!line) return { draw: null, notes: [] };
+  const draw = await checkBeacon(line, judgement);
+  const notes = [`hash of the seed of the waiting line: ${sha256(Buffer.from(line.seed, 'hex'))}`];
+  const opensAtMs = Math.min(...[policy, ...terms].map(({ opensAt }) => Date.parse(opensAt)));
+  // No finding: a line keeps its round if the opening is postponed, and an export has no times from before the arming.
+  if (
+    line.beacon?.chain === quicknet.hash &&
+    !(timeOfRound(quicknet, line.beacon.round) > opensAtMs - lineClosesBeforeMsMax)
+  ) {
+    judgement.unchecked.push('the time of the round');
+    notes.push(
+      `round ${line.beacon.round} was known more than an hour before the opening: the draw is WRONG, unless the sale first had an earlier opening`,
+    );
+  }
+  if (line.beacon) judgement.missing.unshift(noWitness);
+  return { draw, notes: [...notes, judgement.verdict('the draw of the waiting line')] };
+}
+
 /** Computes the draw of the waiting line again: the list of accounts in it, the key, and the number of each. */
-async function checkLine(dir, certificate, report) {
+async function checkLineNumbers(dir, certificate, report) {
   const draw = certificate.line;
   const key = draw && sha256(`${draw.seed}\n${draw.digest}\n${draw.beacon?.randomness ?? ''}`);
   if (draw && draw.key !== key) report('the key of the draw does not follow from its seed and its list');
@@ -463,86 +533,279 @@ async function checkLine(dir, certificate, report) {
 }
 
 /** Checks a raffle as far as it has come: its list, its draw, and who got its units. Returns notes for the reader. */
-async function checkRaffle(dir, ledger, report) {
+async function checkRaffle(dir, ledger, judgement) {
   const { certificate, earlier } = ledger;
-  const { raffle } = certificate;
-  for (const name of ['seedHash', 'closedAt', 'digest', 'round', 'key']) {
+  const [{ raffle }, { report }] = [certificate, judgement];
+  // The end of the entries may change until the opening.
+  const wasOpen = earlier && Date.parse(earlier.exportedAt) >= Date.parse(earlier.policy.opensAt);
+  const fixed = ['seedHash', 'closedAt', 'digest', 'key', 'roundDelaySeconds', 'root', 'closing'];
+  for (const name of [
+    ...fixed,
+    ...(wasOpen ? ['entriesCloseAt'] : []),
+    ...(wasOpen || earlier?.raffle?.digest ? ['round'] : []),
+  ]) {
     const known = earlier?.raffle?.[name];
     if (known && JSON.stringify(known) !== JSON.stringify(raffle?.[name]))
       report(`the raffle has another ${name} than in the earlier certificate`);
   }
-  if (!raffle && certificate.format !== formats[4]) return [];
+  const hasEntries = certificate.files['entries.ndjson'] || existsSync(path.join(dir, 'entries.ndjson'));
+  if (!raffle && !hasEntries && ![formats[4], formats[7]].includes(certificate.format)) return [];
   if (!raffle) throw new Unreadable('the certificate lacks its raffle');
-  const entries = await readEntries(dir, certificate, report);
+  const isProvable = certificate.format === formats[7];
+  const entries = await readEntries(dir, certificate, isProvable, report);
   const size = `raffle of ${entries.length} ${entries.length === 1 ? 'entry' : 'entries'}`;
   checkWinners(entries, ledger, report);
+  if (isProvable) checkTermOfRound(raffle, judgement);
+  const witnessed = isProvable && raffle.root ? await checkWitness(certificate, judgement) : [];
   if (!raffle.key) {
     if (entries.some(({ number, orderId }) => number !== null || orderId !== null))
       report('an entry has a number or an order before the draw');
-    return [`${size}: ${raffle.digest ? `list ${raffle.digest}, not drawn yet` : 'the list is not closed yet'}`];
+    const stage = raffle.digest ? `list ${raffle.digest}, not drawn yet` : 'the list is not closed yet';
+    return [`${size}: ${stage}`, ...witnessed];
   }
   checkKey(raffle, report);
-  const drawn = inDrawnOrder(entries, raffle.key, report).filter(({ out, orderId }) => !out || orderId !== null);
+  if (raffle.beacon) checkRound(ledger, isProvable, judgement);
+  if (raffle.beacon && !isProvable) judgement.missing.push(noWitness);
+  const ticketOf = ({ account }) => sha256(`${raffle.key}\n${account}`);
+  const drawn = inDrawnOrder(entries, ticketOf, report).filter(({ out, orderId }) => !out || orderId !== null);
   checkSequence('number', drawn, ledger, report);
+  if (isProvable) checkUnits(drawn, ledger, judgement);
   const won = entries.flatMap(({ orderId }) => ledger.orders.get(orderId) ?? []);
-  const beacon = raffle.beacon
-    ? await checkBeacon(raffle, report)
-    : 'an operator let the draw go ahead WITHOUT the public beacon, so it cannot be proven';
+  const beacon = await checkBeacon(raffle, judgement);
+  const decided = !raffle.beacon && raffle.roundDelaySeconds !== 0 ? wentAhead : beacon;
+  const timeToPay = checkTimeToPay(won, ledger, judgement);
+  const verdict = judgement.verdict('the raffle');
   return [
-    `${size}, list ${raffle.digest}, closed at ${raffle.closedAt}, hash of the seed ${raffle.seedHash}: ${beacon}`,
+    `${size}, list ${raffle.digest}, closed at ${raffle.closedAt}, hash of the seed ${raffle.seedHash}: ${decided}`,
+    ...witnessed,
     `entries that are out, taken on trust: ${outByReason(entries, ledger)}`,
     // Staff could cancel the orders of winners until a certain number is reached.
     `winners' orders that were ended, taken on trust: ${tally(won.map(({ cause, reason }) => cause ?? reason))}`,
+    timeToPay,
+    `compare with the sale's public terms: entries until ${raffle.entriesCloseAt}, ${certificate.policy.paymentWindowSeconds} s to pay`,
+    ...(judgement.isProven ? [limitsOfProof] : []),
+    verdict,
   ];
 }
 
+const wentAhead = 'an operator let the draw go ahead WITHOUT the public beacon, so it cannot be proven';
+const limitsOfProof =
+  "no export shows that each entry is another person, that none was left out, or that the witness stamped no other list: compare root and round with the entrants' mails and with values that were noted before the round";
+
+/** Checks that the named round is the first one after the end of the entries and the stated delay. */
+function checkTermOfRound({ round, entriesCloseAt, roundDelaySeconds }, { report, chainOf }) {
+  const dueMs = Date.parse(entriesCloseAt) + roundDelaySeconds * 1_000;
+  if (!Number.isInteger(roundDelaySeconds) || roundDelaySeconds < 0 || Number.isNaN(dueMs))
+    return report('the raffle states no end of its entries, or no delay of its round');
+  if (!round) return;
+  const chain = chainOf(round.chain);
+  const isTerm = chain
+    ? round.round === Math.max(1, Math.ceil((dueMs / 1_000 - chain.genesis_time) / chain.period) + 1)
+    : Date.parse(round.at) >= dueMs;
+  if (!isTerm) report(`round ${round.round} does not follow from the end of the entries and the delay`);
+}
+
+/** Without this, a platform could give out nothing and call that the result. A pause or a lack of stock has the same effect. */
+function checkUnits(drawn, { certificate, items: ofSale, operations }, { report, missing }) {
+  const offered = new Map(certificate.raffle.closing?.units.map(({ itemId, units }) => [itemId, units]));
+  const tallies = new Map();
+  for (const { items, orderId } of drawn) {
+    const { itemId } = items[0];
+    if (!tallies.has(itemId)) tallies.set(itemId, { wanted: 0, won: 0 });
+    tallies.get(itemId).wanted += 1;
+    if (operations.has(orderId)) tallies.get(itemId).won += 1;
+  }
+  for (const [itemId, { wanted, won }] of tallies) {
+    const units = Math.max(offered.get(itemId), ofSale.get(itemId).quota);
+    if (!offered.has(itemId)) report(`the closing of the raffle states no units of ${itemId}`);
+    else if (won < Math.min(wanted, Math.max(units, 1)))
+      missing.push(`${itemId} has ${counted(won, 'winner')} for ${counted(units, 'unit')}, although entries wait`);
+  }
+}
+
+/** The text that the witness has stamped. Null if a value could stand for several of its lines. */
+function statementOf({ saleId, raffle }) {
+  const { round, closing } = raffle;
+  if (!Array.isArray(closing?.units) || new Set(closing.units.map((one) => one?.itemId)).size < closing.units.length)
+    return null;
+  const lines = [
+    ['floodgate-raffle/2'],
+    ['sale', saleId],
+    ['entries-close', raffle.entriesCloseAt],
+    ['delay', raffle.roundDelaySeconds],
+    ['round', round?.chain, round?.round],
+    ['seed-hash', raffle.seedHash],
+    ['list', raffle.entries, raffle.root, raffle.digest],
+    ['time-to-pay', closing.timeToPaySeconds],
+    ...closing.units.map((one) => ['units', one?.itemId, one?.units]),
+  ];
+  const isPlain =
+    lines.flat().every((word) => /^\S+$/.test(word)) &&
+    [closing.timeToPaySeconds, ...closing.units.map((one) => one?.units)].every(Number.isInteger);
+  return isPlain ? lines.map((words) => `${words.join(' ')}\n`).join('') : null;
+}
+
+/** Checks that a trusted authority has stamped the closed list before the round. Returns notes for the reader. */
+async function checkWitness(certificate, { report, missing, unchecked, roots, chainOf }) {
+  const [{ root, round, stamp }, statement] = [certificate.raffle, statementOf(certificate)];
+  if (!statement) throw new Unreadable('the closing of the raffle lacks a part');
+  const notes = [`root of the list ${root}, SHA-256 of the statement for the witness ${sha256(statement)}`];
+  const lacks = (what) => (missing.push(what), notes);
+  if (!stamp) return lacks('no witness has stamped the list before the round');
+  globalThis.crypto ??= webcrypto; // pkijs needs it, and Node 18 lacks it.
+  const pkijs = await import('pkijs').catch(() => null);
+  if (!pkijs || roots.length === 0) unchecked.push('the witness');
+  if (!pkijs) return lacks('the time stamp was not checked: install pkijs beside this file');
+  const read = await readStamp(pkijs, stamp, statement).catch(() => null);
+  if (!read) return (report('the time stamp is not a signed one of this list, round and terms'), notes);
+  notes.push(`stamped at ${read.at.toISOString()} by ${JSON.stringify(read.signer.subject)}`);
+  if (roots.length === 0) return lacks('name the root certificate of a witness that you trust, with --roots');
+  if (!leadsToRoot(read, roots)) return lacks('the witness is no time-stamping authority under one of your roots');
+  const chain = chainOf(round?.chain);
+  if (chain && !(read.latestMs <= timeOfRound(chain, round.round)))
+    return lacks('the list was not stamped before the round');
+  return notes;
+}
+
+const timeStamping = '1.3.6.1.5.5.7.3.8';
+
+/** Reads a token of RFC 3161. Null, or throws, if it is no signed stamp of this text. */
+async function readStamp({ Certificate, ContentInfo, SignedData, TSTInfo }, token, text) {
+  const signed = new SignedData({ schema: ContentInfo.fromBER(Uint8Array.from(Buffer.from(token, 'base64'))).content });
+  const { encapContentInfo, signerInfos, certificates } = signed;
+  const signedType = signerInfos[0].signedAttrs.attributes.find(({ type }) => type === '1.2.840.113549.1.9.3');
+  // For any other type of content, pkijs would check the signature, but not the text.
+  const types = [encapContentInfo.eContentType, signedType.values[0].getValue()];
+  if (!types.every((type) => type === '1.2.840.113549.1.9.16.1.4')) return null;
+  const { genTime: at, accuracy, messageImprint } = TSTInfo.fromBER(encapContentInfo.eContent.getValue());
+  // SHA-256 or longer. With SHA-1, one stamp could stand for two lists.
+  const hashes = [messageImprint.hashAlgorithm, signerInfos[0].digestAlgorithm];
+  if (!hashes.every(({ algorithmId }) => /^2\.16\.840\.1\.101\.3\.4\.2\.[123]$/.test(algorithmId))) return null;
+  const found = await signed.verify({ signer: 0, data: new TextEncoder().encode(text).buffer, extendedMode: true });
+  if (!found.signatureVerified) return null;
+  const x509 = (certificate) => new X509Certificate(Buffer.from(certificate.toSchema().toBER()));
+  const accuracyMs = (accuracy?.seconds ?? 0) * 1_000 + (accuracy?.millis ?? 0) + (accuracy?.micros ?? 0) / 1_000;
+  const latestMs = at.getTime() + Math.max(accuracyMs, 1_000);
+  // Some authorities also send attribute certificates.
+  const others = certificates.filter((one) => one instanceof Certificate).map(x509);
+  return { at, latestMs, signer: x509(found.signerCertificate), others };
+}
+
+/** The same roots also stand behind the certificates of web sites, which anybody can get. So the purposes must fit too. */
+function leadsToRoot({ at, signer, others }, roots) {
+  const wasValid = ({ validFrom, validTo }) => new Date(validFrom) <= at && at <= new Date(validTo);
+  const unused = new Set(others.filter(({ ca, keyUsage }) => ca && (keyUsage?.includes(timeStamping) ?? true)));
+  for (let last = signer.keyUsage?.join() === timeStamping && signer; last && wasValid(last); unused.delete(last)) {
+    const issued = last;
+    const isIssuer = (issuer) => issued.checkIssued(issuer) && issued.verify(issuer.publicKey);
+    if (roots.some(isIssuer)) return true;
+    last = [...unused].find(isIssuer);
+  }
+  return false;
+}
+
+/**
+ * Checks by the ledger that no order of a winner has expired before its deadline. Returns a note that counts the winners who lost their
+ * unit unpaid within the sale's time to pay, whatever reason the export gives.
+ */
+function checkTimeToPay(won, { certificate: { policy, raffle }, earlier, operations }, { report, missing }) {
+  const stamped = raffle.closing?.timeToPaySeconds ?? 0;
+  const atClosing = earlier?.raffle?.digest ? earlier.policy.paymentWindowSeconds : 0;
+  const promised = Math.max(policy.paymentWindowSeconds, atClosing, stamped);
+  // A merchant can give later winners more time. An export that does not state the shortest time cannot rule this out.
+  const shortest = raffle.shortestTimeToPaySeconds ?? 0;
+  const early = [];
+  let cutShort = 0;
+  for (const { id, reason, cause, paidAt } of won) {
+    const { heldAt, endedAt } = operations.get(id) ?? {};
+    if (endedAt === undefined) continue;
+    const seconds = (Date.parse(endedAt) - Date.parse(heldAt)) / 1_000;
+    const hasExpired = reason === 'payment-timeout' || ['payment-timeout', 'not-collected'].includes(cause);
+    if (hasExpired && !(seconds >= shortest))
+      report(`order ${id} is said to have expired, but lost its unit after ${seconds} s of at least ${shortest} s`);
+    // The second of slack is for the moment between setting a deadline and writing the ledger.
+    else if (hasExpired && seconds < stamped - 1) cutShort += 1;
+    if ((paidAt === null || hasExpired) && !(seconds >= promised)) early.push(cause ?? reason ?? 'without a reason');
+  }
+  if (cutShort > 0)
+    missing.push(`${counted(cutShort, 'order')} expired before the ${stamped} s to pay that the closing states`);
+  return `winners who lost their unit before their time to pay (${promised} s) was over: ${tally(early)}`;
+}
+
 /** Reads the entries of a raffle, and compares them with the list that was published at the closing. */
-async function readEntries(dir, certificate, report) {
-  const { digest, entries: count, key } = certificate.raffle;
-  const list = createHash('sha256');
+async function readEntries(dir, certificate, hasTree, report) {
+  const { digest, root, entries: count, key } = certificate.raffle;
+  const [list, tree] = [createHash('sha256'), new MerkleTree()];
+  const linePattern = hasTree ? /^[0-9a-f]{64} \S+\n$/ : /^[0-9a-f]{32} \S+\n$/;
   const wants = new Map(certificate.items.map(({ itemId }) => [itemId, [{ itemId, quantity: 1 }]]));
   const entries = [];
   const take = ({ account, itemId, number, orderId, out }) => {
     const line = `${account} ${itemId}\n`;
     // Otherwise one entry could contain the line of another one.
-    if (!/^[0-9a-f]{32} \S+\n$/.test(line) || !wants.has(itemId))
+    if (!linePattern.test(line) || !wants.has(itemId))
       return report(`entry ${account} of the raffle is not of an account and an item of the sale`);
     if (account <= entries.at(-1)?.account)
       report(`entry ${account} of the raffle is there twice, or not in its place`);
     list.update(line);
+    if (hasTree) tree.add(line);
     entries.push({ account, items: wants.get(itemId), number, orderId, out });
   };
   if (certificate.files['entries.ndjson']) await readLines(dir, certificate, 'entries.ndjson', report, take);
-  if ((digest || key) && (entries.length !== count || list.digest('hex') !== digest))
+  const isPublished = entries.length === count && list.digest('hex') === digest && (!hasTree || tree.root() === root);
+  if ((digest || root || key) && !isPublished)
     report(`the list of the raffle is not the one that was published: ${entries.length} entries, ${count} were in it`);
   return entries;
 }
 
-/** Checks that the seed was fixed before the entries, and the beacon's round after them. */
-function checkKey({ entriesCloseAt, closedAt, digest, round, seed, seedHash, beacon, key }, report) {
+/** Computes the root of RFC 9162, section 2.1.1. It keeps only the roots of the complete subtrees so far, largest first. */
+class MerkleTree {
+  #subtrees = [];
+  #leaves = 0;
+  #node = (left, right) => sha256(Buffer.from(`01${left}${right}`, 'hex'));
+
+  add(text) {
+    let hash = sha256(`\0${text}`);
+    for (let leaves = ++this.#leaves; leaves % 2 === 0; leaves /= 2) hash = this.#node(this.#subtrees.pop(), hash);
+    this.#subtrees.push(hash);
+  }
+
+  root() {
+    return this.#leaves === 0 ? sha256('') : this.#subtrees.reduceRight((right, left) => this.#node(left, right));
+  }
+}
+
+/** Checks that the seed has its published hash, and that the key follows from seed, list and beacon. */
+function checkKey({ digest, seed, seedHash, beacon, key }, report) {
   if (!/^[0-9a-f]{64}$/.test(seed) || sha256(Buffer.from(seed, 'hex')) !== seedHash)
     report('the seed of the raffle does not have the hash that was published');
   if (key !== sha256(`${seed}\n${digest}\n${beacon?.randomness ?? ''}`))
     report('the key of the raffle does not follow from its seed, its list and the beacon');
-  if (!beacon) return;
+}
+
+/** Checks that the draw used the named round, and that this round was published after all times at which entries could still change. */
+function checkRound({ certificate: { raffle, policy }, armedAt }, isProvable, { report, chainOf }) {
+  const { entriesCloseAt, closedAt, round, beacon } = raffle;
   if (beacon.chain !== round?.chain || beacon.round !== round.round)
     return report(`the raffle was drawn with round ${beacon.round}, which was not named at the closing`);
-  const publishedAt = round.chain === quicknet.hash ? quicknet.timeOf(round.round) : Date.parse(round.at);
-  if (![entriesCloseAt, closedAt].every((time) => publishedAt > Date.parse(time)))
+  const publishedAt = chainOf(round.chain) ? timeOfRound(chainOf(round.chain), round.round) : Date.parse(round.at);
+  // A provable raffle keeps its round if an outage delays the closing. It then gets no stamp in time.
+  const closing = isProvable ? entriesCloseAt : closedAt;
+  const times = [entriesCloseAt, closing, policy.opensAt, armedAt ?? closing];
+  if (!times.every((time) => publishedAt > Date.parse(time)))
     report(`round ${round.round} of the beacon was known before the list of the raffle was closed`);
 }
 
 /** The entries by their numbers. These are right if each is there once, and a lower number always has a smaller ticket. */
-function inDrawnOrder(entries, key, report) {
+function inDrawnOrder(entries, ticketOf, report) {
   const places = Array.from(entries, () => null);
   for (const entry of entries)
     if (Number.isInteger(entry.number) && places[entry.number - 1] === null) places[entry.number - 1] = entry;
     else report(`entry ${entry.account} of the raffle has number ${entry.number}, which is taken or does not exist`);
   const drawn = places.filter((entry) => entry !== null);
   let last = '';
-  for (const { account, number } of drawn) {
-    const ticket = sha256(`${key}\n${account}`);
-    if (ticket <= last) report(`number ${number} of the raffle has a smaller ticket than the number before it`);
+  for (const entry of drawn) {
+    const ticket = ticketOf(entry);
+    if (ticket <= last) report(`number ${entry.number} of the raffle has a smaller ticket than the number before it`);
     last = ticket;
   }
   return drawn;
@@ -614,25 +877,45 @@ function checkSequence(noun, claims, { orders, operations }, report) {
 const covers = (units, wanted) =>
   wanted.every(({ itemId, quantity }) => units.some((item) => item.itemId === itemId && item.quantity >= quantity));
 
-/** Checks the round of the public beacon in the draw; its signature only if the package @noble/curves can be found. */
-async function checkBeacon({ beacon }, report) {
-  if (!beacon) return 'without a public beacon, so it cannot be proven';
+/** Checks the round of the public beacon in the draw; its signature only for a trusted chain, and if the package @noble/curves can be found. */
+async function checkBeacon({ beacon }, { report, unchecked, missing, chainOf }) {
+  if (!beacon) {
+    missing.unshift('it had no beacon, so the platform could have known its result');
+    return 'without a public beacon, so it cannot be proven';
+  }
   const { chain, round, randomness } = beacon;
   const signature = Uint8Array.from(Buffer.from(beacon.signature, 'hex'));
   if (sha256(signature) !== randomness) report(`the randomness of the draw is not that of round ${round}`);
+  // In another spelling, drand's chain would pass as an unknown one, and escape its checks.
+  if (!isHash(chain)) {
+    report('the chain of the beacon is not named by 64 hex digits in lower case');
+    return 'with a round of no valid chain';
+  }
+  if (!chainOf(chain)) {
+    missing.push('the chain of its beacon is not one that you trust');
+    unchecked.push('the signature and the time of the round');
+    return `with round ${round} of the unknown chain ${chain}, whose signature was not checked: the platform may have invented it`;
+  }
   const { bls12_381: bls } = await import('@noble/curves/bls12-381.js').catch(() => ({}));
-  if (!bls || chain !== quicknet.hash)
-    return `with a round whose signature was not checked: compare https://api.drand.sh/${chain}/public/${round}`;
+  if (!bls) {
+    missing.push('the signature of the round was not checked');
+    unchecked.push('the signature of the round');
+    return `with a round whose signature was not checked: compare https://api.drand.sh/${chain}/public/${round} with the randomness ${randomness}, or install @noble/curves beside this file`;
+  }
   const number = Buffer.alloc(8);
   number.writeBigUInt64BE(BigInt(round));
   const digest = Uint8Array.from(createHash('sha256').update(number).digest());
   const message = bls.shortSignatures.hash(digest, 'BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_');
   let isSigned = false;
   try {
-    isSigned = bls.shortSignatures.verify(signature, message, Uint8Array.from(Buffer.from(quicknet.publicKey, 'hex')));
+    isSigned = bls.shortSignatures.verify(
+      signature,
+      message,
+      Uint8Array.from(Buffer.from(chainOf(chain).public_key, 'hex')),
+    );
   } catch {} // These bytes are no signature at all.
   if (!isSigned) report(`round ${round} of the draw is not signed by the public beacon`);
-  return `with round ${round} of the public beacon`;
+  return isSigned ? `with round ${round} of the public beacon` : 'with a round that the public beacon has not signed';
 }
 
 function readCertificate(file) {
@@ -709,17 +992,39 @@ async function readLines(dir, certificate, name, report, take) {
     );
 }
 
-async function main(args) {
+/** Reads a file that the person who checks has brought. */
+function readTrusted(file, what, parse) {
+  try {
+    return parse(readFileSync(file, 'utf8'));
+  } catch (error) {
+    throw new Unreadable(error.code === 'ENOENT' ? `there is no ${file}` : `${file} is not ${what}`);
+  }
+}
+
+const readRoots = (file) =>
+  readTrusted(file, 'one or more certificates in PEM', (text) =>
+    text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g).map((pem) => new X509Certificate(pem)),
+  );
+
+const readChain = (file) =>
+  readTrusted(file, 'the JSON that a server of drand returns at /CHAIN/info', (text) => {
+    const chain = JSON.parse(text);
+    const hasTimes = Number.isInteger(chain.genesis_time) && Number.isInteger(chain.period) && chain.period > 0;
+    if (!isHash(chain.hash) || !/^[0-9a-f]{192}$/.test(chain.public_key) || !hasTimes) throw new TypeError(file);
+    return chain;
+  });
+
+async function main(given) {
+  const args = given.filter((arg) => arg !== '--require-proof');
+  const needsProof = args.length < given.length;
   const take = (option) => (args.includes(option) ? [args.splice(args.indexOf(option), 2)[1], ...take(option)] : []);
-  const [earlier, sessions] = [take('--earlier'), take('--with')];
-  if (
-    args.length !== 1 ||
-    earlier.length > 1 ||
-    [...earlier, ...sessions].includes(undefined) ||
-    args[0].startsWith('-')
-  )
-    throw new Unreadable('say what: node verify.mjs DIR [--earlier CERTIFICATE] [--with DIR]');
-  const { findings, certificate, fates, draw, versions, notes } = await verify(args[0], earlier[0], sessions);
+  const options = ['--earlier', '--with', '--roots', '--chain'].map(take);
+  const [earlier, sessions, roots, chains] = options;
+  if (args.length !== 1 || earlier.length > 1 || options.flat().includes(undefined) || args[0].startsWith('-'))
+    throw new Unreadable(`say what: ${usage}`);
+  const trusted = { roots: roots.flatMap(readRoots), chains: chains.map(readChain) };
+  const result = await verify(args[0], earlier[0], sessions, trusted);
+  const { findings, certificate, fates, draw, versions, notes, unchecked, isProven } = result;
   const lines = Object.entries(certificate.files).map(
     ([name, { lines }]) => `${lines} ${lines === 1 ? singular(name) : name.replace('.ndjson', '')}`,
   );
@@ -734,8 +1039,12 @@ async function main(args) {
     console.log(`${itemId}: ${stock} units put in = ${free} free + ${held} held + ${sold} sold + ${burned} burned`);
   for (const finding of findings) console.log(`- ${finding}`);
   if (findings.length === findingsMax) console.log('- and perhaps more');
-  console.log(findings.length === 0 ? 'verified' : `NOT verified: ${counted(findings.length, 'finding')}`);
-  return findings.length === 0 ? 0 : 1;
+  const verified = unchecked.length === 0 ? 'verified' : `verified, except for ${unchecked.join(', and ')}`;
+  console.log(findings.length === 0 ? verified : `NOT verified: ${counted(findings.length, 'finding')}`);
+  if (findings.length > 0) return 1;
+  if (!needsProof || isProven) return 0;
+  console.log(`NOT proven, as --require-proof demands${certificate.raffle ? '' : ': the sale is no raffle'}`);
+  return 1;
 }
 
 /** Whether Node was started with this file, by any of its names. Otherwise another program has imported it. */

@@ -13,7 +13,7 @@ export default defineConfig(({ mode }) =>
             groups: [
               {
                 name: 'frame',
-                test: /preact|libs.client.src|libs.pages.src(?!.login.openid)|console.src.(frame|parts)/,
+                test: /preact|libs.client.src(?!.raffle)|libs.pages.src(?!.login.openid)|console.src.(frame|parts)/,
               },
             ],
           },

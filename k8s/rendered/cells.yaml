@@ -1,4 +1,4 @@
-# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered fc78e2d09301b009d55d363322e569c8a5460534f371af9ff0ec6758f211ee25, Kustomize v5.5.0
+# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered 0459f65cc6e7867c5c381561855b5d8ff117dea5e09fdd19935e392ce9be5e68, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -841,6 +841,8 @@ spec:
           value: /run/secrets/floodgate/STRIPE_WEBHOOK_SECRET
         - name: STRIPE_RETURN_URL
           value: https://north.shop.example.com/
+        - name: WITNESS_URLS
+          value: http://timestamp.digicert.com,http://timestamp.sectigo.com
         - name: DATABASE_STANDBY_URL_FILE
           value: /run/secrets/floodgate/DATABASE_STANDBY_URL
         image: registry.example.com/floodgate/order:0.1.0
@@ -1692,6 +1694,8 @@ spec:
           value: /run/secrets/floodgate/STRIPE_WEBHOOK_SECRET
         - name: STRIPE_RETURN_URL
           value: https://south.shop.example.com/
+        - name: WITNESS_URLS
+          value: http://timestamp.digicert.com,http://timestamp.sectigo.com
         image: registry.example.com/floodgate/order:0.1.0
         lifecycle:
           preStop:
@@ -3575,6 +3579,31 @@ spec:
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
+  name: order-to-witness
+  namespace: floodgate-north
+spec:
+  egress:
+  - ports:
+    - port: 80
+      protocol: TCP
+    to:
+    - ipBlock:
+        cidr: 0.0.0.0/0
+        except:
+        - 10.0.0.0/8
+        - 100.64.0.0/10
+        - 172.16.0.0/12
+        - 192.168.0.0/16
+        - 169.254.0.0/16
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: order
+  policyTypes:
+  - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
   labels:
     app.kubernetes.io/name: promotion
     app.kubernetes.io/part-of: floodgate
@@ -4086,6 +4115,31 @@ spec:
         cidr: 0.0.0.0/0
         except:
         - 10.0.0.0/8
+        - 172.16.0.0/12
+        - 192.168.0.0/16
+        - 169.254.0.0/16
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: order
+  policyTypes:
+  - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: order-to-witness
+  namespace: floodgate-south
+spec:
+  egress:
+  - ports:
+    - port: 80
+      protocol: TCP
+    to:
+    - ipBlock:
+        cidr: 0.0.0.0/0
+        except:
+        - 10.0.0.0/8
+        - 100.64.0.0/10
         - 172.16.0.0/12
         - 192.168.0.0/16
         - 169.254.0.0/16

@@ -1,4 +1,4 @@
-# sources e9709a1f26e9271e9465264fc8590340c4eef2ed676f62ba15b7e9f26b1ba687, rendered 776bc1eacd254b5f5c1e172c9fba30661eb0d3a6b50474117f6804cf918c1dec
+# sources 8556fc1a365ef308799910ae6b8f8effd4e4beefdfc2c13c18d45554d5648f48, rendered ca3d6549b899f8906e6f1d9fb15c8eeea128b84fb3fc95c4a7f9d93d050ad700
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -402,6 +402,18 @@ spec:
       ports:
         - port: 443
           protocol: TCP
+    - to:
+        - ipBlock:
+            cidr: 0.0.0.0/0
+            except:
+              - 10.0.0.0/8
+              - 100.64.0.0/10
+              - 172.16.0.0/12
+              - 192.168.0.0/16
+              - 169.254.0.0/16
+      ports:
+        - protocol: TCP
+          port: 80
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -1580,6 +1592,8 @@ spec:
               value: https://shop.example.com
             - name: STRIPE_RETURN_URL
               value: https://shop.example.com/
+            - name: WITNESS_URLS
+              value: http://timestamp.digicert.com,http://timestamp.sectigo.com
             - name: AMQP_URL_FILE
               value: /run/secrets/floodgate/AMQP_URL
             - name: CODE_FINGERPRINT_KEY_FILE

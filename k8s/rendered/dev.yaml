@@ -1,4 +1,4 @@
-# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered a41aee18570fdb5e7f6b65caf296b8810a400dbad4a4599ee1f42cc636193f30, Kustomize v5.5.0
+# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered a41aee18570fdb5e7f6b65caf296b8810a400dbad4a4599ee1f42cc636193f30, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered 230cd1c94e709a651349608b208d550e7e40f5e4d4010ae3b5cdb3f3c11570b9, Kustomize v5.5.0
+# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered f96fbd7edb2b6f21518aa8b44991f60ed24ef68083259f4ca8600bfcc7d5f8ff, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -822,6 +822,8 @@ spec:
           value: /run/secrets/floodgate/STRIPE_WEBHOOK_SECRET
         - name: STRIPE_RETURN_URL
           value: https://shop.example.com/
+        - name: WITNESS_URLS
+          value: http://timestamp.digicert.com,http://timestamp.sectigo.com
         image: registry.example.com/floodgate/order:0.1.0
         lifecycle:
           preStop:
@@ -2371,6 +2373,31 @@ spec:
         cidr: 0.0.0.0/0
         except:
         - 10.0.0.0/8
+        - 172.16.0.0/12
+        - 192.168.0.0/16
+        - 169.254.0.0/16
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: order
+  policyTypes:
+  - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: order-to-witness
+  namespace: floodgate-managed
+spec:
+  egress:
+  - ports:
+    - port: 80
+      protocol: TCP
+    to:
+    - ipBlock:
+        cidr: 0.0.0.0/0
+        except:
+        - 10.0.0.0/8
+        - 100.64.0.0/10
         - 172.16.0.0/12
         - 192.168.0.0/16
         - 169.254.0.0/16

@@ -1,4 +1,4 @@
-# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered b786dd16c00a1afe1beb418f4bad0f47f9fd0fc33917c21ea93aa7c7a0551dc9, Kustomize v5.5.0
+# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered 3052993c0e25342a6d34f479c1e9e0544f0e9443336e505706cd7959f497700c, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -1876,8 +1876,8 @@ data:
         },
         {
           "id": 15,
-          "title": "Draws of raffles that wait for the beacon",
-          "description": "Time since the beacon's round was due.",
+          "title": "Draws of raffles that wait for the witness or the beacon",
+          "description": "Time since the list's time stamp, or the beacon's round, was due.",
           "type": "timeseries",
           "datasource": {
             "type": "prometheus",
@@ -4731,6 +4731,8 @@ spec:
           value: /run/secrets/floodgate/STRIPE_WEBHOOK_SECRET
         - name: STRIPE_RETURN_URL
           value: https://shop.example.com/
+        - name: WITNESS_URLS
+          value: http://timestamp.digicert.com,http://timestamp.sectigo.com
         image: registry.example.com/floodgate/order:0.1.0
         lifecycle:
           preStop:
@@ -7522,6 +7524,31 @@ spec:
         cidr: 0.0.0.0/0
         except:
         - 10.0.0.0/8
+        - 172.16.0.0/12
+        - 192.168.0.0/16
+        - 169.254.0.0/16
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: order
+  policyTypes:
+  - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: order-to-witness
+  namespace: floodgate
+spec:
+  egress:
+  - ports:
+    - port: 80
+      protocol: TCP
+    to:
+    - ipBlock:
+        cidr: 0.0.0.0/0
+        except:
+        - 10.0.0.0/8
+        - 100.64.0.0/10
         - 172.16.0.0/12
         - 192.168.0.0/16
         - 169.254.0.0/16

@@ -1,4 +1,4 @@
-# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered 1d8abf5afbac4e57d7adfe293db36cfd2fda37fbdf11cd13a4206f1c1b72fc25, Kustomize v5.5.0
+# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered 7818d9db86b88b09f84784b69ac66f07b86899d683f32ea4be29930f7dabbc80, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -937,6 +937,8 @@ spec:
           value: /run/secrets/floodgate/STRIPE_WEBHOOK_SECRET
         - name: STRIPE_RETURN_URL
           value: https://shop.staging.example.com/
+        - name: WITNESS_URLS
+          value: http://timestamp.digicert.com,http://timestamp.sectigo.com
         image: registry.example.com/floodgate/order:0.1.0
         lifecycle:
           preStop:
@@ -2761,6 +2763,31 @@ spec:
         cidr: 0.0.0.0/0
         except:
         - 10.0.0.0/8
+        - 172.16.0.0/12
+        - 192.168.0.0/16
+        - 169.254.0.0/16
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: order
+  policyTypes:
+  - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: order-to-witness
+  namespace: floodgate-staging
+spec:
+  egress:
+  - ports:
+    - port: 80
+      protocol: TCP
+    to:
+    - ipBlock:
+        cidr: 0.0.0.0/0
+        except:
+        - 10.0.0.0/8
+        - 100.64.0.0/10
         - 172.16.0.0/12
         - 192.168.0.0/16
         - 169.254.0.0/16

@@ -1,4 +1,4 @@
-# sources 3e525a107b32b7416e34e1f316f4e2bf1303ce0a27bc099bd34ba4dfd19d93a1, rendered 801468359998fcd539f524a83cdae42eaf3856073a733953faecab80143ee56b, Kustomize v5.5.0
+# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered 5327dfb9b5ada6dd11c8a9b6382dd12bf3ec9a39b343395ab4400fbf758bd210, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -664,6 +664,8 @@ spec:
           value: /run/secrets/floodgate/STRIPE_WEBHOOK_SECRET
         - name: STRIPE_RETURN_URL
           value: https://shop.example.com/
+        - name: WITNESS_URLS
+          value: http://timestamp.digicert.com,http://timestamp.sectigo.com
         image: registry.example.com/floodgate/order:0.1.0
         lifecycle:
           preStop:
@@ -1505,6 +1507,31 @@ spec:
         cidr: 0.0.0.0/0
         except:
         - 10.0.0.0/8
+        - 172.16.0.0/12
+        - 192.168.0.0/16
+        - 169.254.0.0/16
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: order
+  policyTypes:
+  - Egress
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: order-to-witness
+  namespace: floodgate
+spec:
+  egress:
+  - ports:
+    - port: 80
+      protocol: TCP
+    to:
+    - ipBlock:
+        cidr: 0.0.0.0/0
+        except:
+        - 10.0.0.0/8
+        - 100.64.0.0/10
         - 172.16.0.0/12
         - 192.168.0.0/16
         - 169.254.0.0/16

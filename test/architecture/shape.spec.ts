@@ -49,6 +49,13 @@ const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => s
         ? []
         : found(file, /(process\.env)\b/g),
   },
+  'only isRaffle asks whether a sale is a raffle': {
+    broken: { path: 'apps/a/src/b.ts', text: "if (sale.mode === 'race') sell();" },
+    check: (file) =>
+      isTest(file) || !/^(apps|libs)\//.test(file.path) || file.text.includes('export const isRaffle')
+        ? []
+        : found(file, /([=!]== '(?:race|lottery)'|entriesCloseAt(?:Ms)? [=!]== (?:null|undefined))/g),
+  },
   'apps never import apps': {
     broken: { path: 'apps/a/src/b.ts', text: "import { x } from '../../seckill/src/x.js';" },
     check: (file) =>
@@ -85,14 +92,19 @@ const rules: Record<string, { broken: SourceFile; check: (file: SourceFile) => s
   },
   'the client has no dependencies': {
     broken: { path: 'libs/client/src/b.ts', text: "import { problems } from '@floodgate/contracts';" },
-    check: (file) =>
-      file.path.startsWith('libs/client/src/') && !isTest(file)
+    // Only these entries of its package import a peer, and no other file imports them.
+    check: (file) => {
+      const entry = /\/(?:react|cryptography|time-stamp)\.[jt]s$/;
+      return file.path.startsWith('libs/client/src/') && !isTest(file)
         ? imports(file)
-            .filter(
-              (target) => !target.startsWith('.') && `${file.path} ${target}` !== 'libs/client/src/react.ts react',
+            .filter((target) =>
+              entry.test(file.path)
+                ? !/^(?:\.|react$|pkijs$|@noble\/)/.test(target)
+                : !target.startsWith('.') || entry.test(target),
             )
             .map((target) => `${file.path}: ${target}`)
-        : [],
+        : [];
+    },
   },
   'only apps/seckill/src/stock names a stock key': {
     broken: { path: 'apps/seckill/src/board/b.ts', text: 'const key = `{${saleId}:${lane}}:stock`;' },

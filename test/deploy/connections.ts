@@ -54,6 +54,7 @@ const connectionsByVariable: Record<string, [what: string, to: End, port: number
   LOGIN_ISSUER: ['an identity provider in a private network', { address: '10.0.0.0' }, 443],
   SMTP_URL_FILE: ['a mail server in a private network', { address: '10.20.4.7' }, 465],
   BEACON_URLS: ['the public beacon', { address: '203.0.113.7' }, 443],
+  WITNESS_URLS: ['a public time-stamping authority', { address: '203.0.113.7' }, 80],
   GATEWAY_URL: ['the gateway', pods('gateway'), 9464],
   BOOK_FILE: ['the gateway with its callbacks', pods('gateway'), 8080],
 };

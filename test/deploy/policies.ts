@@ -272,7 +272,8 @@ export const policies: Record<string, Policy> = {
   'every address is that of an existing service': (manifests) =>
     workloads(manifests).flatMap(({ name, container }) =>
       [...Object.entries(envOf(container)), ...fallbackUrlsOf(envOf(container))]
-        .filter(([key, value]) => key !== 'PUBLIC_URL' && /^http:/.test(value))
+        // Witnesses are on the internet; connections.ts checks the way to them.
+        .filter(([key, value]) => !['PUBLIC_URL', 'WITNESS_URLS'].includes(key) && /^http:/.test(value))
         .flatMap(([key, value]) => {
           const { hostname, port } = new URL(value);
           const service = ofKind(manifests, 'Service').find(({ metadata }) => metadata.name === hostname);

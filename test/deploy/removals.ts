@@ -7,6 +7,7 @@ const probing = 'every server has three probes';
 const optional = [
   'REDIS_CLUSTER',
   'BEACON_URLS',
+  'WITNESS_URLS',
   'OUTBOUND_PORTS',
   'RUNBOOK_LINK',
   'NODE_ENV',

@@ -1,27 +1,32 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import { checkRaffleDraw, createClient } from '@floodgate/client';
+import * as cryptography from '@floodgate/client/cryptography';
 import { armFileOf, crashPoints } from '@floodgate/platform';
 import pg from 'pg';
 import { MailServer } from '../../apps/notification/src/support/mail.server.js';
 import { BeaconServer, testChain } from '../../apps/seckill/src/support/beacon.server.js';
 import { readMail } from '../../tools/local-platform/src/mailbox/read-mail.js';
-import { quickDraws } from '../../tools/local-platform/src/supervisor/services.js';
 import { crashDirOf } from '../../tools/local-platform/src/supervisor/test-platform.js';
 import { loadScenario, type Scenario } from '../../tools/scenario/src/plan/scenario-file.js';
 import { play } from '../../tools/scenario/src/play.js';
 import type { Report } from '../../tools/scenario/src/report/report.js';
+import { trustRoot } from '../browser/own-root.js';
 import { Api } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
 import { startPlatform, type Platform } from '../support/platform.js';
 import { buttonOf, logIn, shows } from '../support/storefront.js';
+import { WitnessServer } from '../support/witness.server.js';
 
 const entries = 100_000;
 const unitsBySize = { 40: 150, 41: 200, 42: 300, 43: 200, 44: 150 };
 const units = 1_000;
 /** All buyers enter as fast as the platform takes them, which needs 60 to 95 s on two busy cores. */
 const entriesSeconds = 150;
+/** Order dies twice before the list is stamped. */
+const delaySeconds = 45;
 /** Mails to so many losers are awaited. The others wait for their turn in the queue. */
 const mailedLosers = 2_000;
 /** After a crash, a mail that was being sent is sent again. This is the default of `SMTP_CONNECTIONS`. */
@@ -34,16 +39,21 @@ const points = Object.keys(crashPoints).filter((point) => point.startsWith('raff
 describe('promise: the units of a large raffle go to the lowest numbers, although services die during the draw and the grants', () => {
   let platform: Platform;
   let beacon: BeaconServer;
+  let witness: WitnessServer;
   let mail: MailServer;
   let sql: pg.Pool;
   let report: Report;
   beforeAll(async () => {
-    [beacon, mail] = await Promise.all([BeaconServer.start(), MailServer.start()]);
+    [beacon, witness, mail] = await Promise.all([BeaconServer.start(), WitnessServer.start(), MailServer.start()]);
     platform = await startPlatform({
       // The drill measures, so the queues and tables of other tests must not slow it down.
       privateServers: ['rabbitmq', 'postgres'],
       serviceEnv: async (_urls, stateDir) => ({
-        order: { ...quickDraws, CRASH_DIR: crashDirOf(stateDir) },
+        order: {
+          RAFFLE_ROUND_DELAY_SECONDS: `${delaySeconds}`,
+          WITNESS_URLS: witness.url,
+          CRASH_DIR: crashDirOf(stateDir),
+        },
         seckill: { BEACON_URLS: beacon.url, BEACON_CHAIN: JSON.stringify(testChain) },
         notification: {
           ...{ SMTP_URL: mail.url, MAIL_FROM: 'shop@shop.example', BUYER_MAIL: '{accountId}@buyers.example' },
@@ -56,7 +66,7 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
   afterAll(async () => {
     await sql?.end();
     await platform?.stop();
-    await Promise.all([beacon?.stop(), mail?.stop()]);
+    await Promise.all([beacon?.stop(), witness?.stop(), mail?.stop()]);
   });
 
   const pidOf = (service: string): number => platform.run.services.find(({ name }) => name === service)!.pid;
@@ -154,18 +164,25 @@ describe('promise: the units of a large raffle go to the lowest numbers, althoug
     expect(repeats(over)).toBe(0);
   });
 
-  it("a loser's browser computes the same number from the whole list", async () => {
+  it("a loser's browser, which has not watched, finds the result proven", async () => {
     const [loser] = await column(`SELECT account_id FROM orders.raffle_entry WHERE number = ${entries / 2}`);
     const browser = await startBrowser();
     try {
       const page = await (await logIn(browser, new Api(platform.run).buyer(loser))).newPage();
+      await trustRoot(page, 'storefront', witness.rootPem, testChain);
       await page.goto(`${platform.run.gatewayUrl}/sale/${report.sale}`);
       await shows(page, 'Not drawn this time');
       await buttonOf(page, 'Check my result').click();
-      await shows(page, `your browser also gets number ${(entries / 2).toLocaleString('en-GB')}.`);
-      expect(await page.locator('.check').getAttribute('data-check')).toBe('passed');
+      await shows(page, 'This check does not show');
+      expect(await page.locator('.check p').first().textContent()).toMatch(/^Proven\. .*“witness\.example”/);
     } finally {
       await browser.close();
     }
+  });
+
+  it('the check of the whole draw finds it proven too', async () => {
+    const trusted = { ...cryptography, roots: [witness.rootPem], chains: [testChain] };
+    const result = await checkRaffleDraw(createClient({ url: platform.run.gatewayUrl }), report.sale, trusted);
+    expect(result).toMatchObject({ value: { verdict: 'proven', passedOver: 0 } });
   });
 });

@@ -221,6 +221,7 @@ const cases: Record<string, () => Promise<void>> = {
     await ended(2, 'switches set streams.open-max many');
   },
   'raffle draw': raffles['raffle draw'],
+  'raffle check': raffles['raffle check'],
   // These are the last cases, because one of their sales needs time to leave Redis.
   ...recordCases(() => ({ api, stories, dir, ended, sql, redisUrl: platform.run.redis.url })),
 };

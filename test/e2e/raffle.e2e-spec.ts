@@ -40,9 +40,7 @@ describe('promise: the units of a raffle go to the lowest numbers, and nobody ca
     const reserved = await buyers[0]!.reserve(id, [{ itemId: items[0]!.id, quantity: 1 }]);
     expect(reserved.body.code).toBe('NOT_ELIGIBLE');
 
-    // The platform has no beacon.
-    const goAhead = () => api.admin('operator', 'POST', `/sales/${id}/raffle/draw`, { reason: 'No beacon.' });
-    await eventually(async () => expectStatus(200, await goAhead()), patiently);
+    // The platform has no beacon, so it draws at the closing.
     await eventually(async () => expect((await entryOf(buyers[0]!, id)).number).not.toBeNull(), patiently);
     const numbers = await Promise.all(buyers.map(async (buyer) => (await entryOf(buyer, id)).number));
     const [first, second, third] = [1, 2, 3].map((number) => buyers[numbers.indexOf(number)]!) as [Buyer, Buyer, Buyer];

@@ -19,8 +19,19 @@ export async function exportOf(api: Api, saleId: string): Promise<SaleExport> {
   }
 }
 
-/** Runs today's verifier, and returns its findings and its last line. With `earlier`, the export must continue that one. */
-export function verdictOn(files: SaleExport, earlier?: SaleExport): { exit: number | null; lines: string[] } {
+interface Output {
+  exit: number | null;
+  lines: string[];
+}
+
+/** The findings and the last line of {@link outputOn}. */
+export function verdictOn(files: SaleExport, earlier?: SaleExport): Output {
+  const { exit, lines } = outputOn(files, earlier);
+  return { exit, lines: lines.filter((line, at) => line.startsWith('- ') || at === lines.length - 1) };
+}
+
+/** Runs today's verifier. With `earlier`, the export must continue that one. */
+export function outputOn(files: SaleExport, earlier?: SaleExport): Output {
   const parent = mkdtempSync(path.join(tmpdir(), 'floodgate-export-'));
   const write = (name: string, texts: SaleExport): string => {
     mkdirSync(path.join(parent, name));
@@ -31,8 +42,7 @@ export function verdictOn(files: SaleExport, earlier?: SaleExport): { exit: numb
     const args = [path.join(repositoryRoot(), 'tools/verify.mjs'), write('export', files)];
     if (earlier) args.push('--earlier', path.join(write('earlier', earlier), 'certificate.json'));
     const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-    const lines = `${stdout}${stderr}`.trim().split('\n');
-    return { exit: status, lines: lines.filter((line, at) => line.startsWith('- ') || at === lines.length - 1) };
+    return { exit: status, lines: `${stdout}${stderr}`.trim().split('\n') };
   } finally {
     rmSync(parent, { recursive: true, force: true });
   }

@@ -323,6 +323,7 @@ const harmless: Record<string, RegExp[]> = {
   ],
   '17abfa4': [],
   '0c2b779': [],
+  '986c9e1': [],
 };
 
 describe('the gateway', () => {

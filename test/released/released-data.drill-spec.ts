@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 
 import type { OrderLineView } from '@floodgate/contracts';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
+import pg from 'pg';
 
 import { corrected } from './corrections.js';
 import { exportOf, verdictOn } from './exports.js';
@@ -204,6 +205,29 @@ describe.each(releases)(
       expectStatus(200, await api.admin('operator', 'POST', `/dead-letters/${letterId}/replay`));
       await api.buyer(accountId).until(orderId, ['ORDERED']);
     });
+
+    if (release === '986c9e1')
+      it('draws its open raffle by the rules of format 1, and its running raffles verify', async () => {
+        const [open, drawn] = [names.sales['raffle-open']!, names.sales['raffle-drawn']!];
+        const entry = { token: api.buyer().token, body: { itemId: `${open}-1` } };
+        const { pseudonym } = expectStatus(200, await api.call('PUT', `/v1/sales/${open}/raffle/entry`, entry));
+        expect(pseudonym).toHaveLength(32);
+        const sql = new pg.Pool({ connectionString: platform.run.postgres.url });
+        try {
+          // The entries of the recording end in 2098, and the round comes a minute later.
+          await sql.query('UPDATE orders.sale SET entries_close_at_ms = $2 WHERE sale_id = $1', [open, Date.now()]);
+          await eventually(async () => {
+            await sql.query(`UPDATE orders.raffle SET round = round || '{"atMs": 1}' WHERE sale_id = $1`, [open]);
+            await api.admin('operator', 'POST', `/sales/${open}/raffle/draw`, { reason: 'No beacon.' });
+            const raffle = expectStatus(200, await api.admin('operator', 'GET', `/sales/${open}/raffle`));
+            expect(raffle).toMatchObject({ entries: 4, seed: expect.any(String), items: [{ unpaid: 1 }] });
+          }, patience);
+        } finally {
+          await sql.end();
+        }
+        for (const id of [open, drawn])
+          expect(verdictOn(await exportOf(api, id))).toEqual({ exit: 0, lines: ['verified'] });
+      });
 
     it('accounts for every unit afterwards', async () => {
       await eventually(

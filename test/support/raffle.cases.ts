@@ -12,7 +12,9 @@ export interface RaffleStage {
 const entriesOpenMs = 20_000;
 
 /** Test cases of the commands about raffles. They share one raffle, whose list closes between them. */
-export function raffleCases(stage: () => RaffleStage): Record<'raffle show' | 'raffle draw', () => Promise<void>> {
+export function raffleCases(
+  stage: () => RaffleStage,
+): Record<`raffle ${'show' | 'draw' | 'check'}`, () => Promise<void>> {
   let begun: Promise<string> | undefined;
   const raffle = (): Promise<string> => (begun ??= enteredRaffle(stage().api));
   const out = async (args: string): Promise<string> => (await stage().ended(0, args)).out;
@@ -21,7 +23,10 @@ export function raffleCases(stage: () => RaffleStage): Record<'raffle show' | 'r
     'raffle show': async () => {
       const [{ api, ended }, id] = [stage(), await raffle()];
       await eventually(async () => expect(await out(`raffle show ${id}`)).toMatch(/^entries +2$/m));
-      expect(await out(`raffle show ${id}`)).toMatch(new RegExp(`^seed +-$[^]*^${id}-1 +1 +2 +0 +0 +-$`, 'm'));
+      // Without a beacon, the raffle is drawn at its closing, which a slow run has passed by now.
+      const shown = await out(`raffle show ${id}`);
+      expect(shown).toMatch(new RegExp(`^${id}-1 +1 +2 +[01] +0 +[-1]$`, 'm'));
+      expect(/^seed +-$/m.test(shown)).toBe(/^drawn +-$/m.test(shown));
       expect(await out(`sale show ${id}`)).toMatch(/^mode +raffle$[^]*^entries close +2.+Z$/m);
       expect(await out('sale list')).toMatch(new RegExp(`^${id} .* raffle `, 'm'));
       const race = await api.armedSale([{}]);
@@ -47,6 +52,17 @@ export function raffleCases(stage: () => RaffleStage): Record<'raffle show' | 'r
         );
         expect(report).not.toMatch(/attempts|waiting line/i);
       });
+    },
+    'raffle check': async () => {
+      const [{ ended }, id] = [stage(), await raffle()];
+      const check = `raffle check ${id}`;
+      const unproven = /^the raffle is consistent, but not proven: no beacon[^;]*; no authority[^;]*$/m;
+      await eventually(async () => expect(await out(check)).toMatch(unproven), { timeoutMs: 2 * entriesOpenMs });
+      expect((await ended(1, `${check} --require-proof`)).out).toMatch(/^winners cancelled by staff +0$/m);
+      expect(await out(`raffle show ${id}`)).toMatch(/^entries withdrawn +0$/m);
+      expect((await ended(2, `${check} --roots ${import.meta.filename}`)).err).toContain('certificates in PEM');
+      expect((await ended(2, `${check} --chain ${import.meta.filename}`)).err).toContain('the JSON of a chain');
+      expect((await ended(1, 'raffle check none')).err).toContain('NOT_FOUND');
     },
   };
 }

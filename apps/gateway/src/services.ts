@@ -16,6 +16,8 @@ const timeoutsMs: Partial<Record<RequestName, number>> = {
   'get-sale-result': 60_000,
   'draw-raffle': 60_000,
   'get-raffle-list': 10_000,
+  'get-raffle-proof': 10_000,
+  'get-raffle-winners': 10_000,
   'check-provider': 45_000,
   'compare-settlement': 15_000,
   'get-settlement': 10_000,

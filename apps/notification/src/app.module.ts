@@ -46,6 +46,7 @@ import { ReminderPerson1777000077103 } from './migrations/1777000077103-reminder
 import { LoginLink1777000077500 } from './migrations/1777000077500-login-link.migration.js';
 import { MailDelivery1778000078100 } from './migrations/1778000078100-mail-delivery.migration.js';
 import { StaffMails1778000078300 } from './migrations/1778000078300-staff-mails.migration.js';
+import { EntryMail1779000079203 } from './migrations/1779000079203-entry-mail.migration.js';
 import { MovedSaleJob } from './moved/moved-sale.job.js';
 import { MovedSaleStore } from './moved/moved-sale.store.js';
 import { RaffleMailQueue } from './raffle/raffle-mail.queue.js';
@@ -110,6 +111,7 @@ export const postgres: Omit<PostgresOptions, 'url'> = {
     LoginLink1777000077500,
     MailDelivery1778000078100,
     StaffMails1778000078300,
+    EntryMail1779000079203,
   ],
   applicationName: 'notification',
 };

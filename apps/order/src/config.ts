@@ -89,10 +89,18 @@ export const configSchema = z
      */
     ARCHIVE_AFTER_HOURS: z.coerce.number().min(24).max(8_760).default(24),
     /**
-     * The least time from the closing of a raffle's list to the round of the beacon that decides its draw. In this time, everybody
-     * can note the list's digest.
+     * The time from the end of a raffle's entries to the round of the beacon that decides its draw. The list must be stamped in this
+     * time. Applies to raffles that are approved from then on.
+     * @default 600
      */
-    RAFFLE_ROUND_DELAY_SECONDS: z.coerce.number().int().min(1).max(3_600).default(60),
+    RAFFLE_ROUND_DELAY_SECONDS: z.coerce.number().int().min(1).max(3_600).optional(),
+    /**
+     * Time-stamping authorities (RFC 3161) that witness the lists of raffles, such as `http://timestamp.digicert.com`, with commas
+     * between. If one fails, the next is asked. They get only a hash. Without a witness, no raffle is proven.
+     */
+    WITNESS_URLS: settingList
+      .pipe(z.array(z.url({ protocol: /^https?$/, error: 'must be http or https URLs, with commas between' })))
+      .default([]),
   })
   .superRefine((config, context) => {
     for (const fault of providerFaults(config)) context.addIssue({ code: 'custom', ...fault });

@@ -54,6 +54,7 @@ import { MoreTerms1773000063001 } from './migrations/1773000063001-more-terms.mi
 import { Picture1774000065001 } from './migrations/1774000065001-picture.migration.js';
 import { PausedByMerchant1775000067601 } from './migrations/1775000067601-paused-by-merchant.migration.js';
 import { AnnounceOffers1776000076103 } from './migrations/1776000076103-announce-offers.migration.js';
+import { DrawTerms1779000079102 } from './migrations/1779000079102-draw-terms.migration.js';
 import { PersonRule1777000077101 } from './migrations/1777000077101-person-rule.migration.js';
 import { EndedLogin1777000077401 } from './migrations/1777000077401-ended-login.migration.js';
 import { Staff1777000077600 } from './migrations/1777000077600-staff.migration.js';
@@ -143,6 +144,7 @@ const migrations = [
   EndedLogin1777000077401,
   Staff1777000077600,
   TermsText1778000078401,
+  DrawTerms1779000079102,
 ];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {

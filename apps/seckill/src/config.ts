@@ -16,8 +16,8 @@ export const configSchema = z.object({
   REDIS_AOF_REQUIRED: z.stringbool().default(true),
   /**
    * Servers of the public random beacon drand, such as `https://api.drand.sh`, with commas between. If one fails, the
-   * next is asked. With a beacon, everybody can check that the draw of a waiting line was fair. Without servers, draws
-   * use no beacon.
+   * next is asked. With a beacon, a draw depends on a public number that the platform cannot predict. Without servers,
+   * draws use no beacon.
    */
   BEACON_URLS: settingList
     .pipe(z.array(z.url({ protocol: /^https?$/, error: 'must be http or https URLs, with commas between' })))

@@ -24,6 +24,7 @@ STAFF_OPERATORS: {{ join "," . | quote }}
 {{- end }}
 JWT_MAIL_CLAIM: email
 BEACON_URLS: https://api.drand.sh,https://api2.drand.sh,https://drand.cloudflare.com
+WITNESS_URLS: http://timestamp.digicert.com,http://timestamp.sectigo.com
 {{- if .Values.extraCa.name }}
 NODE_EXTRA_CA_CERTS: /run/secrets/floodgate/ca.crt
 {{- end }}

@@ -47,6 +47,12 @@ spec:
         - ipBlock: { cidr: 0.0.0.0/0, except: [10.0.0.0/8, 100.64.0.0/10, 172.16.0.0/12, 192.168.0.0/16, 169.254.0.0/16] }
       ports: {{ include "floodgate.ports" . }}
     {{- end }}
+    {{- if and (eq $name "order") (contains "http://" (include "floodgate.settings" $component | fromJson | dig "WITNESS_URLS" "" | toString)) }}
+    # The witnesses of raffles. Time stamps are signed, so authorities serve them without TLS.
+    - to:
+        - ipBlock: { cidr: 0.0.0.0/0, except: [10.0.0.0/8, 100.64.0.0/10, 172.16.0.0/12, 192.168.0.0/16, 169.254.0.0/16] }
+      ports: [{ protocol: TCP, port: 80 }]
+    {{- end }}
     {{- if and (eq $name "gateway") $policy.oidcNetworks }}
     # An identity provider with a private address.
     - to: {{ include "floodgate.peers" (dict "networks" $policy.oidcNetworks) }}

@@ -491,6 +491,10 @@ export interface components {
             /** @description Needed only if the sale has a `challenge`. */
             entryToken?: string;
         };
+        RaffleEntryPage: {
+            items: components["schemas"]["RaffleEntry"][];
+            nextCursor: components["schemas"]["NextCursor"];
+        };
         RaffleDrawRequest: {
             /** @description For the audit log. */
             reason: string;
@@ -510,6 +514,16 @@ export interface components {
             number: number | null;
             /** @description The lower numbers that wait for this item. Null unless the entry is `WAITING`. */
             ahead: number | null;
+            /** @description After the draw: the rank among the entries for the same item. */
+            place?: number;
+            /** @description With `place`: the entries for this item. */
+            itemEntries?: number;
+            /** @description The account is blocked now. The entry counts again when the block ends, unless a higher number wins its item before. */
+            blocked?: boolean;
+            /** @description With `LOST`: the draw has not decided this. The raffle was withdrawn, has ended before its draw, or has ended with a unit left for this entry. */
+            calledOff?: boolean;
+            /** @description With `WON`: if the order is not paid in time, its unit goes to a waiting entry. */
+            passesOn?: boolean;
             /**
              * @description Why an entry of the closed list gets nothing.
              * @enum {string|null}
@@ -517,8 +531,12 @@ export interface components {
             outReason: "withdrawn" | "blocked" | "erased" | null;
             /** @description The reservation and order that the entry got. */
             reservationId: string | null;
-            /** @description A compact signed string that names sale, pseudonym, item and time. */
+            /** @description A compact signed string that names sale, pseudonym, item, time and round. */
             receipt: string;
+            /** @description In format 2, hex. `pseudonym` is a hash of the sale, this value and the person. Others could find the person in the list with it. */
+            salt?: string;
+            /** @description In format 2. Null if the raffle has no beacon. */
+            round?: components["schemas"]["RaffleRound"] | null;
             /** @description The receipt of the reservation, as every reservation has one. Only for the account that has the order. */
             reservationReceipt?: string;
         };
@@ -537,13 +555,8 @@ export interface components {
             closedAt: components["schemas"]["Timestamp"] | null;
             /** @description SHA-256 of the closed list, hex. */
             digest: string | null;
-            /** @description The round of the public beacon that decides the draw. It is named with `digest`, and published later. */
-            round: {
-                /** @description The hash that names a chain of drand, hex. */
-                chain: string;
-                round: number;
-                at: components["schemas"]["Timestamp"];
-            } | null;
+            /** @description The round of the public beacon that decides the draw. Format 2 names it from the approval, format 1 with `digest`. A raffle without a beacon also names one with `digest`, but does not use it. */
+            round: components["schemas"]["RaffleRound"] | null;
             drawnAt: components["schemas"]["Timestamp"] | null;
             /** @description Hex, after the draw. */
             seed: string | null;
@@ -560,6 +573,18 @@ export interface components {
             /** @description The pages of the closed list. */
             pages: number | null;
             items: components["schemas"]["RaffleItem"][];
+            /** @description The rules of the draw. Absent means 1, which raffles have that an earlier release has approved. Only format 2 has the following fields, and can be proven. */
+            format?: number;
+            /** @description `round` is the first one that is published at least this long after `entriesCloseAt`. 0: the raffle has no beacon, and is drawn at the closing. */
+            roundDelaySeconds?: number;
+            /** @description The root of the Merkle tree (RFC 9162) of the closed list, hex. */
+            root?: string | null;
+        };
+        RaffleRound: {
+            /** @description The hash that names a chain of drand, hex. */
+            chain: string;
+            round: number;
+            at: components["schemas"]["Timestamp"];
         };
         RaffleItem: {
             itemId: components["schemas"]["Id"];
@@ -579,6 +604,50 @@ export interface components {
                 string,
                 string
             ][];
+        };
+        RaffleLine: {
+            pseudonym: string;
+            itemId: components["schemas"]["Id"];
+            /** @description The place in the list, from 0. */
+            index: number;
+            /** @description The inclusion proof of RFC 9162, from the leaf upwards, hex. */
+            path: string[];
+        };
+        RaffleWinners: {
+            itemId: components["schemas"]["Id"];
+            page: number;
+            pages: number;
+            winners: components["schemas"]["RaffleLine"][];
+        };
+        RaffleProof: {
+            saleId: components["schemas"]["Id"];
+            /** @description What the sale offered when the list was closed. Null before, and in format 1. */
+            closing: {
+                timeToPaySeconds: number;
+                units: {
+                    itemId: components["schemas"]["Id"];
+                    units: number;
+                }[];
+            } | null;
+            /** @description Null if no witness has stamped the list before the round. A check takes the time from the token. */
+            stamp: {
+                /** @description A `TimeStampToken` of RFC 3161 with its certificates, in base64. */
+                token: string;
+                at: components["schemas"]["Timestamp"];
+            } | null;
+            /** @description Counted by the platform. Each can move a unit to the next number. */
+            steering: {
+                /** @description Entries of the closed list that lost their turn by a block. */
+                blocked: number;
+                /** @description Entries whose person was erased after the closing. */
+                erased: number;
+                /** @description Entries that were taken back after the closing. */
+                withdrawn: number;
+                /** @description Winners whose order staff or the shop ended. */
+                cancelled: number;
+                /** @description Winners who were given less than the time to pay, or lost it because the sale was withdrawn or its units were missing. */
+                shortTime: number;
+            };
         };
         ReminderOffer: {
             /** @description The platform sends reminders, and it is not too late for one. */
@@ -1123,7 +1192,7 @@ export interface components {
          */
         LatePayment: "refund" | "reacquire";
         /**
-         * @description What a declined payment does to its order: `release` (the default) ends it; with `retry` the buyer can pay again until `payBy`.
+         * @description What a declined payment does to its order: `release` (the default) ends it; with `retry` the buyer can pay again until `payBy`. A raffle always acts as with `retry`.
          * @enum {string}
          */
         AfterDecline: "release" | "retry";
@@ -1729,6 +1798,9 @@ export interface components {
             title: string;
             opensAt: components["schemas"]["Timestamp"];
             closesAt: components["schemas"]["Timestamp"];
+            mode?: components["schemas"]["SaleMode"];
+            /** @description Only in a raffle. */
+            entriesCloseAt?: components["schemas"]["Timestamp"];
         };
         EventItem: {
             id: components["schemas"]["Id"];
@@ -1818,7 +1890,7 @@ export interface components {
             /** @description An https URL without a user name. */
             url: string;
             /** @description Only these types of events. Null: all. */
-            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
+            types?: ("order.paid" | "order.fulfilled" | "order.refunding" | "order.released" | "order.packed" | "order.shipped" | "order.delivered" | "order.changed" | "order.buyer-withdrew" | "refund.wanted" | "sale.opened" | "sale.drawn" | "sale.ended" | "sale.changed" | "item.sold-out" | "item.back")[] | null;
         };
         Webhook: {
             merchantId: string;
@@ -2318,7 +2390,7 @@ export interface components {
          * @description `paid` is the confirmation of an order. `docs/build/mails.md` lists the kinds by topic.
          * @enum {string}
          */
-        MailKind: "login-code" | "login-link" | "reminder" | "reminder-moved" | "reminder-called-off" | "moved" | "called-off" | "raffle-won" | "not-drawn" | "raffle-over" | "raffle-cancelled" | "created" | "to-collect" | "paid" | "address-missing" | "fulfilled" | "collected" | "shipped" | "delivered" | "buyer-withdrew" | "part-refunded" | "refunded" | "closed" | "replaced" | "returned" | "kept";
+        MailKind: "login-code" | "login-link" | "reminder" | "reminder-moved" | "reminder-called-off" | "moved" | "called-off" | "raffle-entered" | "raffle-won" | "not-drawn" | "raffle-over" | "raffle-cancelled" | "created" | "to-collect" | "paid" | "address-missing" | "fulfilled" | "collected" | "shipped" | "delivered" | "buyer-withdrew" | "part-refunded" | "refunded" | "closed" | "replaced" | "returned" | "kept";
         /** @description `en`, `zh-CN`, or a translation such as `de`. Absent: the platform's `BUYER_LANGUAGE`. */
         MailLanguage: string;
         /**
@@ -2863,6 +2935,7 @@ export interface components {
             at: components["schemas"]["Timestamp"];
             opensAt: components["schemas"]["Timestamp"];
             closesAt: components["schemas"]["Timestamp"];
+            mode?: components["schemas"]["SaleMode"];
             /** @description Only for a raffle. `getAdminRaffle` has its state, because `condition` is about reservations. */
             entriesCloseAt?: components["schemas"]["Timestamp"];
             state: components["schemas"]["SaleState"];

@@ -9,7 +9,16 @@ export { logOutEverywhere } from './logout.js';
 export { loginLinkHash, logInWithCode, logInWithLink, parseLoginLink, requestLoginCode } from './mail-login.js';
 export type { LoginArea, LoginLink, PendingLogin } from './mail-login.js';
 export type { KeyStore } from './browser/key-store.js';
-export { cancel, checkPayment, getOrder, getReservation, listMyOrders, listMyReservations, pay } from './orders.js';
+export {
+  cancel,
+  checkPayment,
+  getOrder,
+  getReservation,
+  listMyOrders,
+  listMyRaffleEntries,
+  listMyReservations,
+  pay,
+} from './orders.js';
 export { declareBuyerWithdrawal } from './buyer-withdrawal.js';
 export { describeOrder, type Formats, type OrderDescription } from './order/describe-order.js';
 export { chargeRows, moneyTexts, paymentRows, type Billed, type MoneyRow } from './order/money-rows.js';
@@ -17,14 +26,18 @@ export { orderNumber } from './order/order-number.js';
 export { isWithdrawnFrom, type OrderFacts, type OrderStatus } from './order/order-status.js';
 export { orderTitle } from './order/order-title.js';
 export { refundText } from './order/reservation-texts.js';
+export { checkRaffleResult } from './raffle/check.js';
+export { checkRaffleDraw } from './raffle/check-draw.js';
 export {
-  checkRaffleResult,
-  raffleCheckSteps,
-  type RaffleCheck,
-  type RaffleCheckOptions,
-  type RaffleCheckStep,
-} from './raffle/check.js';
-export { enterRaffle, getRaffle, getRaffleEntry, withdrawRaffleEntry } from './raffle/raffle.js';
+  enterRaffle,
+  getRaffle,
+  getRaffleEntry,
+  getRaffleProof,
+  plannedRound,
+  withdrawRaffleEntry,
+} from './raffle/raffle.js';
+export { raffleCheckSteps } from './raffle/verdict.js';
+export type * from './raffle/verdict.js';
 export { getReceipt } from './receipt.js';
 export { getRecipient, setRecipient } from './recipient.js';
 export { getReminder, getReminderOffer, removeReminder, setReminder } from './reminders.js';
@@ -34,7 +47,7 @@ export { reserve, type ReserveOptions } from './reserve/reserve.js';
 export { reserveAll, type AllReserved, type Wanted } from './reserve/reserve-all.js';
 export { enterCode, getSale, listSales } from './sales.js';
 export { openSale, type SaleSession } from './session/sale-session.js';
-export { nextUnitsAt, type SalePhase, type SaleView } from './session/sale-view.js';
+export { isRaffle, nextUnitsAt, type SalePhase, type SaleView } from './session/sale-view.js';
 export type { TabChannel, Tabs } from './browser/tabs.js';
 export { currencyDecimals, formatCount, formatDuration, formatMoney, formatTime } from './texts/format.js';
 export { browserLanguage, type Language } from './texts/language.js';

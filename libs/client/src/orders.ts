@@ -59,3 +59,10 @@ function press<T>(client: Client, path: string, body?: unknown): Promise<Result<
   presses.set(name, running);
   return running as Promise<Result<T>>;
 }
+
+/** One page of the buyer's entries in all raffles, newest first. */
+export const listMyRaffleEntries = (
+  client: Client,
+  cursor?: string | null,
+): Promise<Result<Schemas['RaffleEntryPage']>> =>
+  client.request(`/v1/me/raffle-entries${cursor ? `?cursor=${encodeURIComponent(cursor)}` : ''}`);

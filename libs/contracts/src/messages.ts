@@ -5,6 +5,7 @@ import { idSchema, items, timeMs } from './message-fields.js';
 import { offerMessages } from './offer.js';
 import { orderNotices, orderNoticeSchema, parcelNotices } from './order-notices.js';
 import { personRules } from './person.js';
+import { drawTermsSchema } from './raffle-proof.js';
 import { storedSaleStates } from './sale-state.js';
 import { saleFrame } from './shop.js';
 import { switchStateSchema } from './switches.js';
@@ -39,6 +40,8 @@ export const saleDocumentSchema = z.object({
   lanes: z.int().min(1),
   /** How the sale counts people. Absent: `letter-case`. */
   personRule: z.enum(personRules).optional(),
+  /** Absent in a race, and in a raffle that an earlier release has approved. */
+  drawTerms: drawTermsSchema.optional(),
   /** When it was closed or withdrawn. Absent: it ends, or has ended, at its closing time. */
   endedAtMs: timeMs.optional(),
   /** True: it was withdrawn before it could sell, so the public list does not show it. */
@@ -310,9 +313,14 @@ export const messages = {
   'order.shipped': parcelNotices,
   /** fulfilment: the buyer has the goods. */
   'order.delivered': parcelNotices,
+  /** order: these accounts have entered a raffle at `atMs`, or have changed their entries. */
+  'raffle.entered': z.object({ saleId: idSchema, atMs: timeMs, accountIds: z.array(accountSchema).min(1).max(1_000) }),
+  /** order: a raffle is drawn, and its first winners have their orders. */
+  'raffle.drawn': z.object({ saleId: idSchema }),
   /**
    * order: entrants of a raffle who have no order, after the first grants (`drawn`) or at the end (`over`). They may come again in another
    * message. `entries`: of the whole raffle. `number` null: it has ended before the draw. `withdrawn`: the sale was withdrawn.
+   * `calledOff`: it has ended although a unit was left for this entry.
    */
   'raffle.results': z.object({
     saleId: idSchema,
@@ -320,7 +328,14 @@ export const messages = {
     withdrawn: z.boolean().optional(),
     entries: z.int().min(1),
     losers: z
-      .array(z.object({ accountId: accountSchema, itemId: idSchema, number: z.int().min(1).nullable() }))
+      .array(
+        z.object({
+          accountId: accountSchema,
+          itemId: idSchema,
+          number: z.int().min(1).nullable(),
+          calledOff: z.boolean().optional(),
+        }),
+      )
       .min(1)
       .max(1_000),
   }),

@@ -59,6 +59,8 @@ export const orderNoticeSchema = z.object({
   replacedBy: idSchema.optional(),
   /** In `order.created`: its buyer has won it in a raffle. */
   won: z.boolean().optional(),
+  /** With `won`: other entries wait for the item, and the raffle still runs at `payByMs`. */
+  passesOn: z.boolean().optional(),
 });
 export type OrderNotice = z.infer<typeof orderNoticeSchema>;
 export const orderNotices = z.object({ saleId: idSchema, orders: z.array(orderNoticeSchema).min(1) });

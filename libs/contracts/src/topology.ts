@@ -51,9 +51,11 @@ export const queues = {
     prefetch: 50,
     attempts: 20,
   },
+  'fulfilment.note-draw': { binds: ['raffle.drawn'], prefetch: 1, attempts: 20 },
   'notification.forget-sale': { binds: ['sale.purged'], prefetch: 1, attempts: 20 },
   'notification.note-sale': { binds: ['sale.approved', 'sale.changed', 'stock.changed'], prefetch: 8, attempts: 20 },
   'notification.confirm-withdrawal': { binds: ['confirm-buyer-withdrawal'], prefetch: 8, attempts: 20 },
+  'notification.confirm-entries': { binds: ['raffle.entered'], prefetch: 8, attempts: 20 },
   'notification.tell-entrants': { binds: ['raffle.results'], prefetch: 1, attempts: 20 },
   'notification.tell-buyer': {
     binds: [

@@ -108,6 +108,11 @@ export const crashPoints = {
     means: 'the list of a raffle has its digest and its round; nothing is committed',
     hitBy: 'test/drills/raffle.drill-spec.ts',
   },
+  'raffle.before-stamp-commit': {
+    service: 'order',
+    means: 'the witness has stamped the list of a raffle; the stamp is not stored',
+    hitBy: 'test/drills/raffle.drill-spec.ts',
+  },
   'raffle.before-draw-commit': {
     service: 'order',
     means: 'the entries of a raffle have their numbers; nothing is committed',

@@ -86,7 +86,7 @@ export const proofMutants: readonly Mutant[] = [
     name: 'export-names-accounts',
     guard: 'an export contains no personal data',
     file: 'apps/order/src/records/proof/sale.exporter.ts',
-    find: 'account: erasedWinner ?? pseudonymOf(ridSecret, accountId),',
+    find: 'account: entrant ?? pseudonymOf(ridSecret, accountId),',
     replace: 'account: accountId,',
     test: { path: exportTest, name: 'does not reveal the buyers' },
   },

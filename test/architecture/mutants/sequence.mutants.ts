@@ -58,8 +58,8 @@ export const sequenceMutants: readonly Mutant[] = [
       [
         'list-not-verified',
         'the entries are the published ones',
-        "entries.length !== count || list.digest('hex') !== digest",
-        'entries.length !== count',
+        " && list.digest('hex') === digest",
+        '',
         'the choice of a loser is changed',
       ],
       [
@@ -133,7 +133,7 @@ export const sequenceMutants: readonly Mutant[] = [
     name: 'erased-winner-accused',
     guard: 'an erasure leaves the proof of a raffle valid',
     file: 'apps/order/src/records/proof/sale.exporter.ts',
-    find: 'erasedWinner ?? ',
+    find: 'entrant ?? ',
     replace: '',
     test: { path: sequenceTest, name: 'is verified after the draw' },
   },

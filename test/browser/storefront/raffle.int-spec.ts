@@ -64,7 +64,7 @@ describe("a raffle's page", () => {
     await become(granting);
     await says(page, 'The numbers are drawn');
     await become(raffleScene('DRAWN', {}));
-    await says(page, 'number 812 of 5,000. This item has gone to numbers up to 655. 40 units are not paid yet.');
+    await says(page, '40 units are not paid yet.');
     expect(await page.locator('.out, .stock .bar, .buy').count()).toBe(0);
 
     const order = reservation('ORDERED', { items: [{ itemId: ownItem, quantity: 1 }], payBy: inMinutes(350) });
@@ -78,6 +78,8 @@ describe("a raffle's page", () => {
     const body = `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Shop</title><main>
 <script type="module" src="${gatewayUrl}/floodgate-sale.js"></script><floodgate-sale sale="S1"></floodgate-sale></main>`;
     const made = raffleScene('DRAWN', {});
+    // The sample has a real round of 2023.
+    made.sale.entriesCloseAt = made.raffle.entriesCloseAt = made.raffle.closedAt!;
     const page = await open(made, looks[0], '/blank');
     await page.route(shop, (route) => route.fulfill({ contentType: 'text/html', body }));
     await page.addInitScript(
@@ -90,8 +92,9 @@ describe("a raffle's page", () => {
     await page.goto(shop);
     expect(await page.evaluate(() => typeof crypto.subtle)).toBe('undefined');
     await press(page, 'Check my result');
-    await says(page, 'also gets number 812. This proves', '.check');
-    await says(page, 'a public random value. It does not prove', '.check');
+    await says(page, 'Consistent, but not proven. Your browser also gets', '.check');
+    await says(page, 'number 812. That is place 812 among the entries for your item.', '.check');
+    await says(page, 'signature of the public beacon drand.Missing for a proof:', '.check');
     expect(await layoutFaults(page, 'raffle-checked')).toEqual([]);
 
     // A real signature, but of round 42.
@@ -99,7 +102,16 @@ describe("a raffle's page", () => {
       '95a9f9f5b231b7714de1553105d8ffdf3dcda24cfdb1e689319bccf79a9c8ce430a91b811fbfaf763900bc998b5d686a';
     Object.assign(made.raffle.beacon!, { signature, randomness: randomnessOf(signature) });
     await press(page, 'Check my result');
-    await says(page, 'The check failed. The random value is not from the round', '.check');
+    await says(page, 'Wrong. The random value is not from the round', '.check');
+  });
+
+  it("calls a round wrong that was known before the end of the entries in the sale's terms", async () => {
+    const made = raffleScene('DRAWN', {});
+    made.raffle.entriesCloseAt = made.raffle.closedAt!;
+    const page = await open(made);
+    await press(page, 'Check my result');
+    await says(page, 'it was known before entries closed', '.check');
+    expect(await layoutFaults(page, 'raffle-wrong')).toEqual([]);
   });
 
   it('says that a draw had no beacon', async () => {

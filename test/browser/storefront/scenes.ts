@@ -9,6 +9,8 @@ export interface Scene {
   sales: SaleSummary[];
   reservations: Reservation[];
   orders?: Schemas['Order'][];
+  /** The buyer's entries in all raffles. */
+  entries?: Schemas['RaffleEntry'][];
   line?: SaleLine;
   place?: Schemas['LinePlace'];
   /** How far the payment of the reservation is. */

@@ -68,7 +68,7 @@ const written: Record<string, Row> = {
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
     getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
     listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
-    getRaffleEntry enterRaffle withdrawRaffleEntry logOutEverywhere`,
+    getRaffleEntry getRaffleEntryPath listMyRaffleEntries enterRaffle withdrawRaffleEntry logOutEverywhere`,
   ),
 
   // Sales.

@@ -193,8 +193,9 @@ export async function payOnline(scene: Scene, order: Order, button: Button): Pro
   }
   // Alipay and WeChat Pay report a declined payment as closed, so the order goes on.
   const isDeclined = state === 'declined' && !isWallet;
-  if (isDeclined && features.afterDecline === 'retry') await awaitEnd(scene, paymentId);
-  const isDecided = hasTaken(pressed) || (isDeclined && features.afterDecline === 'release');
+  const mayRetry = features.afterDecline === 'retry' || features.mode === 'lottery';
+  if (isDeclined && mayRetry) await awaitEnd(scene, paymentId);
+  const isDecided = hasTaken(pressed) || (isDeclined && !mayRetry);
   return `${state} at ${provider}${isDecided ? `, ${await learnOutcome(scene, order)}` : ''}`;
 }
 

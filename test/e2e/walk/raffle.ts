@@ -28,9 +28,13 @@ export function numberEntries({ books }: World, { digest, seed }: { digest: stri
   for (const entry of listed) entry.number = tickets.indexOf(ticketOf(entry)) + 1;
 }
 
+export const canWin = (state: string): boolean => state === 'ENTERED' || state === 'WAITING';
+export const readEntry = (scene: Scene, { buyer }: Entry) =>
+  scene.caller.send(asBuyer(buyer), 'getRaffleEntry', { at: raffleId(scene) });
+
 /** The buyer looks at the entry, and the books get its order if it has won. Returns the state that the platform shows. */
 export async function lookAtEntry(scene: Scene, entry: Entry): Promise<string> {
-  const { body, isAccepted } = await scene.caller.send(asBuyer(entry.buyer), 'getRaffleEntry', { at: raffleId(scene) });
+  const { body, isAccepted } = await readEntry(scene, entry);
   if (!isAccepted) return 'gone';
   const shown = `${entry.name} has ${body.number}, by the books ${entry.number}`;
   demand(body.number === entry.number, 'the number of an entry follows from the list and the seed', shown);
@@ -73,7 +77,7 @@ export async function serveEntries(scene: Scene): Promise<void> {
       );
 }
 
-/** Waits until an entry that was taken back or blocked has no chance any more. It may win until the last moment. */
+/** Waits until an entry that was taken back has no chance any more. It may win until the last moment. */
 export function learnExit(scene: Scene, entry: Entry): Promise<string> {
   return scene.caller.until(async () => {
     const state = await lookAtEntry(scene, entry);
@@ -86,6 +90,20 @@ export function learnExit(scene: Scene, entry: Entry): Promise<string> {
     );
     entry.state = booked;
     return `it is ${booked}`;
+  });
+}
+
+/** Waits until an entry whose block was lifted counts again. It is out only if a higher number has won its product meanwhile. */
+export function learnReturn(scene: Scene, entry: Entry): Promise<string> {
+  return scene.caller.until(async () => {
+    const { blocked, outReason, number, itemId, state } = (await readEntry(scene, entry)).body;
+    awaited(!blocked, 'an entry counts again when its block is lifted', entry.name);
+    if (outReason !== 'blocked') return canWin(state) ? 'it counts again' : `it is ${state ?? 'gone'}`;
+    const { items } = await scene.caller.read(scene.cast.merchant, 'getAdminRaffle', { at: raffleId(scene) });
+    const { lastNumber } = items.find((item: { itemId: string }) => item.itemId === itemId);
+    demand(lastNumber > number, 'a blocked entry is out only if its turn has passed', entry.name);
+    entry.state = 'out';
+    return 'it is out';
   });
 }
 

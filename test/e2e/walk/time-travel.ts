@@ -7,9 +7,15 @@ import type { World } from './world.js';
 /** The next change of the sale brings the new time to the other services. */
 export async function endTimeToEnter(world: World, { id }: Session): Promise<void> {
   const terms = { entriesCloseAtMs: Date.now() + 1 };
-  await connected(world, (sql) =>
-    sql.query('UPDATE promotion.sale SET more_terms = more_terms || $2 WHERE id = $1', [id, terms]),
-  );
+  // The walk's platform has no beacon. With a chain that no server has, the list stays closed until an operator lets the draw go ahead.
+  const chain = { hash: 'c4'.repeat(32), genesis_time: 0, period: 1 };
+  await connected(world, async (sql) => {
+    await sql.query('UPDATE orders.raffle SET terms = terms || $2 WHERE sale_id = $1', [
+      id,
+      { chain, delaySeconds: 1 },
+    ]);
+    await sql.query('UPDATE promotion.sale SET more_terms = more_terms || $2 WHERE id = $1', [id, terms]);
+  });
 }
 
 export async function endTimeToPay(world: World, { id, session }: Order): Promise<void> {

@@ -17,6 +17,7 @@ const secondsOf = {
   'private-infra.int': 25,
   'reconcile.int': 25,
   'beacon.draw.int': 25,
+  'raffle-proof.int': 20,
   'walk.e2e': 120,
   'counts.e2e': 60,
   'cli.e2e': 55,

@@ -44,13 +44,20 @@ export const exportCommands: readonly Command[] = [
     about: 'verify such an export; exit 0 only if it is valid',
     role: 'none',
     parameters: [{ name: 'dir', about: 'the folder of the export' }],
-    options: [{ flags: '--earlier <file>', about: 'the certificate of an earlier export of the sale' }],
+    options: [
+      { flags: '--earlier <file>', about: 'the certificate of an earlier export of the sale' },
+      { flags: '--roots <file>', about: 'root certificates (PEM) of time-stamping authorities that you trust' },
+      { flags: '--chain <file>', about: 'the JSON of a chain of the beacon that you trust, besides quicknet' },
+      { flags: '--require-proof', about: 'exit 0 only if the sale is a raffle that is proven' },
+    ],
     offline: true,
     // Runs the same program that auditors run, without access to any setting.
-    async run({ args: [dir], options: { earlier } }) {
+    async run({ args: [dir], options: { earlier, roots, chain, requireProof } }) {
       // Relative to the built command.
       const program = fileURLToPath(new URL('../../tools/verify.mjs', import.meta.url));
-      const more = earlier === undefined ? [] : ['--earlier', path.resolve(earlier)];
+      const files = Object.entries({ earlier, roots, chain });
+      const more = files.flatMap(([name, file]) => (file === undefined ? [] : [`--${name}`, path.resolve(file)]));
+      if (requireProof) more.push('--require-proof');
       const child = spawn(process.execPath, [program, path.resolve(dir), ...more], { stdio: 'inherit', env: {} });
       const [code] = (await once(child, 'exit')) as [number | null];
       const endings: readonly Ending[] = ['done', 'refused'];

@@ -12,6 +12,7 @@ const empty: Raffle = {
 it.each<[Partial<Raffle>, string]>([
   [{ state: 'CLOSED', round }, `waits for round 7 of the beacon, due at ${at}`],
   [{ state: 'CLOSED' }, 'takes no more entries, and waits for the closing of its list'],
+  [{ state: 'CLOSED', closedAt: at, round, roundDelaySeconds: 0 }, 'has no beacon, and draws its numbers now'],
   [{ state: 'DRAWN', round, drawnAt: at, beacon }, 'drawn with round 7 of the beacon'],
   [{ state: 'OVER', round, drawnAt: at }, 'over; drawn without the beacon, so nobody can prove that the draw was fair'],
   [{ state: 'OVER', round }, 'ended before the draw'],

@@ -7,6 +7,8 @@ export function raffleStatus(raffle: Raffle): string {
   const { state, round, drawnAt, entriesCloseAt } = raffle;
   if (state === 'UPCOMING') return 'takes entries from the opening';
   if (state === 'OPEN') return `takes entries until ${entriesCloseAt}`;
+  if (state === 'CLOSED' && raffle.closedAt && raffle.roundDelaySeconds === 0)
+    return 'has no beacon, and draws its numbers now';
   if (state === 'CLOSED')
     return round
       ? `waits for round ${round.round} of the beacon, due at ${round.at}`

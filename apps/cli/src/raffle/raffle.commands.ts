@@ -1,7 +1,11 @@
+import { plannedRound, type RaffleSteering } from '@floodgate/client';
 import { command, type Command, type Result } from '../command/command.js';
 import { auditReason, saleId } from '../command/options.js';
+import { Failure } from '../failure.js';
 import { pairs, table } from '../output/table.js';
+import { raffleCheckCommand } from './check.command.js';
 import { raffleRows, raffleStatus, type Raffle } from './raffle-text.js';
+import { steeringRows } from './verdict-text.js';
 
 export const raffleCommands: readonly Command[] = [
   command({
@@ -9,8 +13,18 @@ export const raffleCommands: readonly Command[] = [
     about: 'the entries of a raffle, the values of its draw, and how far the numbers have got',
     role: 'merchant (own sales), approver, operator, auditor or support',
     parameters: [saleId],
-    run: async ({ gateway, args: [id] }) => shown(await gateway.call('getAdminRaffle', { path: { id } })),
+    async run({ gateway, args: [id] }) {
+      const raffle = await gateway.call('getAdminRaffle', { path: { id } });
+      if (raffle.drawnAt === null) return shown(raffle);
+      const proof = await gateway.call('getRaffleProof', { path: { saleId: id } }).catch((error: unknown) => {
+        // Staff still see a raffle that the public no longer does.
+        if (error instanceof Failure && error.problem?.status === 404) return null;
+        throw error;
+      });
+      return shown(raffle, proof?.steering);
+    },
   }),
+  raffleCheckCommand,
   command({
     name: 'raffle draw',
     about: 'let a draw go ahead that waits for the beacon; without the beacon, nobody can prove that it was fair',
@@ -32,7 +46,9 @@ export const raffleCommands: readonly Command[] = [
   }),
 ];
 
-const shown = (raffle: Raffle): Result => ({
+const roundText = (round: Raffle['round']): string | null => round && `${round.round}, at ${round.at}`;
+
+const shown = (raffle: Raffle, steering?: RaffleSteering): Result => ({
   value: raffle,
   lines: [
     ...pairs([
@@ -41,8 +57,11 @@ const shown = (raffle: Raffle): Result => ({
       ...raffleRows(raffle),
       ['hash of the seed', raffle.seedHash],
       ['digest of the list', raffle.digest],
+      ['root of the list', raffle.root],
+      ['round', roundText(plannedRound(raffle))],
       ['seed', raffle.seed],
       ['randomness', raffle.beacon?.randomness],
+      ...(steering ? steeringRows(steering) : []),
     ]),
     '',
     ...table(

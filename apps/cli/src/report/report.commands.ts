@@ -1,4 +1,5 @@
 import { writeFileSync } from 'node:fs';
+import { isRaffle } from '@floodgate/contracts';
 import { verdictEnding } from '../audit/audit.commands.js';
 import { command, type Command } from '../command/command.js';
 import { saleId } from '../command/options.js';
@@ -41,7 +42,7 @@ export const reportCommands: readonly Command[] = [
         gateway.call('getSaleResult', input),
         gateway.call('auditSale', input),
       ]);
-      const raffle = sale.mode === 'lottery' ? await gateway.call('getAdminRaffle', input) : undefined;
+      const raffle = isRaffle(sale) ? await gateway.call('getAdminRaffle', input) : undefined;
       const parts: ReportParts = { sale, report: figures, result, audit, answers, raffle };
       if (out !== undefined) write(out, reportPage(parts));
       const lines =

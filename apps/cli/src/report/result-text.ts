@@ -1,4 +1,4 @@
-import type { SaleView, View } from '@floodgate/contracts';
+import { isRaffle, type SaleView, type View } from '@floodgate/contracts';
 import { raffleRows, type Raffle } from '../raffle/raffle-text.js';
 
 type Result = View.Schema<'SaleResult'>;
@@ -45,7 +45,7 @@ export function adviceLines(sale: SaleView, { advice, obstacles = [] }: Result):
   if (sale.state !== 'ENDED') return [];
   const names = namesOf(sale);
   const nameOf = (itemId: string): string => names.get(itemId) ?? itemId;
-  const texts = sale.mode === 'lottery' ? { ...sentences, ...raffleSentences } : sentences;
+  const texts = isRaffle(sale) ? { ...sentences, ...raffleSentences } : sentences;
   return [
     ...obstacles.flatMap(({ kind, count, itemId }) => obstacleSentences[kind]?.(count, nameOf(itemId)) ?? []),
     ...advice.map(({ kind, count, itemId = '', afterMs = 0 }) => texts[kind](count, nameOf(itemId), seconds(afterMs))),

@@ -1,4 +1,4 @@
-import { moneyText, type SaleView } from '@floodgate/contracts';
+import { isRaffle, moneyText, type SaleView } from '@floodgate/contracts';
 import { command, type Call, type Command, type Result } from '../command/command.js';
 import { limitOption, saleId } from '../command/options.js';
 import { usageFailure } from '../failure.js';
@@ -8,7 +8,7 @@ import { checkWarnings } from '../output/warnings.js';
 import { armSale, armSeconds } from './arm-sale.js';
 
 const staff = 'merchant (own sales), approver, operator or auditor';
-const modeOf = ({ mode }: Pick<SaleView, 'mode'>): string => (mode === 'lottery' ? 'raffle' : mode);
+const modeOf = (sale: Pick<SaleView, 'mode'>): string => (isRaffle(sale) ? 'raffle' : 'race');
 
 export const saleCommands: readonly Command[] = [
   command({

@@ -1,17 +1,16 @@
 import {
-  createClient,
   logInWithCode,
   logInWithLink,
   parseLoginLink,
   requestLoginCode,
   type Client,
   type PendingLogin,
-  type Refusal,
 } from '@floodgate/client';
 import { requestOf } from '@floodgate/contracts/api';
 import { command, type Command, type Session } from '../command/command.js';
-import { Failure, usageFailure } from '../failure.js';
+import { usageFailure } from '../failure.js';
 import { checkedAddress } from '../gateway/checked-input.js';
+import { clientOf, failureOf } from '../gateway/public-client.js';
 import { plainText } from '../output/plain-text.js';
 import type { SavedLogin } from './saved-logins.js';
 
@@ -61,17 +60,6 @@ export const loginCommands: readonly Command[] = [
   }),
 ];
 
-/** The client of the pages solves the gateway's puzzles. A redirect could send the code to another host, so none is followed. */
-const clientOf = ({ url, timeoutMs }: Session, stop: AbortSignal): Client =>
-  createClient({
-    url: url.href.replace(/\/$/, ''),
-    timeoutMs,
-    fetch: (target, init) => {
-      const signal = AbortSignal.any([stop, init.signal ?? stop]);
-      return fetch(target, { ...init, redirect: 'manual', signal });
-    },
-  });
-
 /** @returns null if the mailbox gets no further code now, but its newest mail has a link */
 async function requestCode(client: Client, email: string): Promise<PendingLogin | null> {
   const pending = await requestLoginCode(client, { email }, 'staff');
@@ -105,10 +93,4 @@ async function enterCode(
     else if (login.code === 'UNAUTHENTICATED' && login.triesLeft) question = 'The code is wrong. Try again: ';
     else throw failureOf(login);
   }
-}
-
-function failureOf({ status, code, detail, requestId }: Refusal): Failure {
-  const isRefused = status >= 400 && status < 500;
-  const problem = status === 0 ? null : { status, code, detail, ...(requestId === undefined ? {} : { requestId }) };
-  return new Failure(isRefused ? 'refused' : 'unknown', `${code}: ${detail}`, problem);
 }

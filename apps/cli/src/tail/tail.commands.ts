@@ -1,3 +1,4 @@
+import { isRaffle } from '@floodgate/contracts';
 import { command, type Command } from '../command/command.js';
 import { integer, saleId } from '../command/options.js';
 import { checkedId } from '../gateway/checked-input.js';
@@ -30,7 +31,7 @@ export const tailCommands: readonly Command[] = [
       let last: Sample | null = null;
       return watch(call, { everySeconds: every, ...(count ? { looksMax: count } : {}) }, async () => {
         const live = await gateway.firstEvent('streamLiveSale', { query });
-        const raffle = live.entriesCloseAt ? { raffle: await gateway.call('getRaffle', { path: query }) } : {};
+        const raffle = isRaffle(live) ? { raffle: await gateway.call('getRaffle', { path: query }) } : {};
         const [sample, before] = [{ ...sampleOf(live), ...raffle }, last];
         last = sample;
         return {

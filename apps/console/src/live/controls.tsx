@@ -1,3 +1,4 @@
+import { isRaffle } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
@@ -22,7 +23,7 @@ export function Controls({ sale }: { sale: LiveSale }): JSX.Element | null {
     <>
       {state === 'OPEN' ? (
         <Confirm title={t.pauseAsk(title)} action={t.pause} isDangerous onConfirm={() => run('pauseSale', { path })}>
-          <p>{sale.entriesCloseAt ? raffle.pauseHint : t.pauseSays(sale)}</p>
+          <p>{isRaffle(sale) ? raffle.pauseHint : t.pauseSays(sale)}</p>
         </Confirm>
       ) : (
         <button class="primary" onClick={() => void resume()}>
@@ -31,7 +32,7 @@ export function Controls({ sale }: { sale: LiveSale }): JSX.Element | null {
       )}
       <Confirm title={t.endAsk(title)} action={t.end} isDangerous onConfirm={() => run('closeSale', { path })}>
         <p>{t.endSays(sale)}</p>
-        {sale.entriesCloseAt && <p>{raffle.endHint}</p>}
+        {isRaffle(sale) && <p>{raffle.endHint}</p>}
       </Confirm>
       <Fault fault={fault} />
     </>

@@ -1,4 +1,4 @@
-import { formatCount, formatMoney } from '@floodgate/client';
+import { formatCount, formatMoney, isRaffle } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLanguage } from '../parts/values.js';
 import { sumOf, type Raffle } from '../sales/raffle/raffle-stage.js';
@@ -13,13 +13,13 @@ export function Figures({ sale, raffle }: { sale: LiveSale; raffle: Raffle | nul
   const words = useRaffleTexts();
   const language = useLanguage();
   const money = useMoney(sale);
-  const { units, perSecond, orders, undecidedMs, entriesCloseAt } = sale;
+  const { units, perSecond, orders, undecidedMs } = sale;
   return (
     <dl class="live-figures">
       <Figure title={t.left} value={formatCount(units.left)} more={t.of(units.quota)}>
         <meter aria-label={t.left} max={Math.max(1, units.quota)} value={units.left} />
       </Figure>
-      {entriesCloseAt ? (
+      {isRaffle(sale) ? (
         <Figure title={words.live.entries} value={raffle ? formatCount(raffle.entries) : '–'} more="" />
       ) : (
         <Figure title={t.orders} value={formatCount(perSecond.orders)} more={t.reservations(perSecond.reservations)} />
@@ -33,7 +33,7 @@ export function Figures({ sale, raffle }: { sale: LiveSale; raffle: Raffle | nul
           <small class="refunded">{t.refunded(formatMoney(money.refunded, language))}</small>
         )}
       </Figure>
-      {entriesCloseAt ? (
+      {isRaffle(sale) ? (
         <Figure title={words.live.unpaid} value={raffle ? formatCount(sumOf(raffle, 'unpaid')) : '–'} more="" />
       ) : (
         <Figure title={t.undecided} value={t.shortTime(undecidedMs)} more={t.oldest} isLate={undecidedMs >= 5_000} />

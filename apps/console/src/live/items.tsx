@@ -1,4 +1,4 @@
-import { formatCount } from '@floodgate/client';
+import { formatCount, isRaffle } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { useAction } from '../parts/action.js';
@@ -32,7 +32,7 @@ export function Items({ sale, isOperator }: { sale: LiveSale; isOperator: boolea
     { title: t.item, show: ({ title }) => <b>{title}</b> },
     { title: t.itemLeft, isNumber: true, show: (item) => <Stock item={item} /> },
     { title: t.unpaid, isNumber: true, show: ({ unpaid }) => (unpaid > 0 ? formatCount(unpaid) : '') },
-    !sale.entriesCloseAt && { title: t.soldOutIn, show: (item) => <SoldOutIn item={item} nowMs={sale.atMs} /> },
+    !isRaffle(sale) && { title: t.soldOutIn, show: (item) => <SoldOutIn item={item} nowMs={sale.atMs} /> },
     mayAdd && { title: t.stock, show: (item) => <AddUnits saleId={sale.saleId} item={item} /> },
   ];
   return (

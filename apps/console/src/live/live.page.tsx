@@ -1,4 +1,4 @@
-import type { Schemas } from '@floodgate/client';
+import { isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { may } from '../frame/may.js';
 import type { Me, PageProps } from '../frame/page.js';
@@ -70,7 +70,7 @@ function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element 
   const t = useLiveTexts();
   const { sale, fault, heardMs } = useLiveSale(saleId);
   const ageMs = useAge(heardMs);
-  const read = useRaffle(sale?.entriesCloseAt ? saleId : null);
+  const read = useRaffle(isRaffle(sale) ? saleId : null);
   const raffle = read.fault ? null : read.value;
   if (fault) return <Fault fault={fault} onRetry={() => location.reload()} />;
   if (!sale) return <p role="status">{t.connecting}</p>;
@@ -79,7 +79,7 @@ function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element 
   const isOperator = may(me, 'closeSale');
   const listed = sales.find(({ id }) => id === saleId);
   const isBefore = sale.condition.why === 'opening';
-  const isRacing = !isBefore && !sale.entriesCloseAt;
+  const isRacing = !isBefore && !isRaffle(sale);
   return (
     <div class={ageMs > 0 ? 'live old' : 'live'}>
       <div class="head">

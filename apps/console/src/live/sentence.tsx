@@ -1,3 +1,4 @@
+import { isRaffle } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { addressOf } from '../frame/place.js';
@@ -73,7 +74,7 @@ export function Sentence({ sale, raffle, ageMs }: Props): JSX.Element {
   const { value: shortage, fault } = useShortage(is === 'over' ? null : sale.saleId);
   const missing = shortage?.items[0]?.missing;
   const isPlain = is === 'selling' && (why === null || why === 'quiet');
-  const isOfRaffle = sale.entriesCloseAt !== undefined && !trueOfRaffles.includes(nameOf(sale));
+  const isOfRaffle = isRaffle(sale) && !trueOfRaffles.includes(nameOf(sale));
   const stage = raffle && stageOf(raffle, sale.state, sale.atMs);
   const said = (): [tone: Tone, what: string, reason: string] => {
     if (ageMs > 0) return ['warn', t.lost, t.old(ageMs)];

@@ -1,4 +1,4 @@
-import { formatCount } from '@floodgate/client';
+import { formatCount, isRaffle } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { useKeys } from '../parts/keys.js';
@@ -43,7 +43,7 @@ export function Wall({ sale, raffle, ageMs, onLeave }: Props): JSX.Element {
           <li key={item.id}>
             <span>{item.title}</span>
             <b>{formatCount(item.left)}</b>
-            {!sale.entriesCloseAt && <SoldOutIn item={item} nowMs={sale.atMs} />}
+            {!isRaffle(sale) && <SoldOutIn item={item} nowMs={sale.atMs} />}
           </li>
         ))}
       </ul>

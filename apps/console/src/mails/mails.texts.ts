@@ -25,10 +25,11 @@ const kinds = {
   'reminder-called-off': ['Reminder: sale cancelled', '开售提醒：活动取消'],
   moved: ['Waiting line: new time', '排队通知：时间变更'],
   'called-off': ['Waiting line: sale cancelled', '排队通知：活动取消'],
+  'raffle-entered': ['Raffle entered', '报名确认'],
   'raffle-won': ['Raffle won', '中签通知'],
   'not-drawn': ['Raffle: not drawn yet', '暂未中签'],
   'raffle-over': ['Raffle over', '抽签结束'],
-  'raffle-cancelled': ['Raffle cancelled', '抽签取消'],
+  'raffle-cancelled': ['Raffle called off', '抽签取消'],
   'login-code': ['Login code', '登录验证码'],
   'login-link': ['Login link', '登录链接'],
 } as const satisfies Record<Schemas['MailKind'], Names>;

@@ -1,5 +1,5 @@
 import './result.css';
-import { formatCount, formatMoney, type Schemas } from '@floodgate/client';
+import { formatCount, formatMoney, isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useMemo } from 'preact/hooks';
 import { may } from '../frame/may.js';
@@ -43,13 +43,12 @@ function LoadedResult({ sale }: { sale: Sale }): JSX.Element | null {
   if (fault?.status === 404 || (isWithdrawn && result?.orders.reserved === 0)) return null;
   if (!result) return fault ? <Fault fault={fault} onRetry={reload} /> : <p role="status">{t.loading}</p>;
   // A raffle has no attempts and no speed. Its own section has the entries and the products.
-  const isRaffle = sale.mode === 'lottery';
   return (
     <section class="sale-result" aria-label={t.title}>
       <Money result={result} />
       {result.orders.open > 0 && <p class="notice">{t.open(result.orders.open)}</p>}
-      {!isWithdrawn && <NextTime result={result} names={names} isRaffle={isRaffle} />}
-      {!isRaffle && (
+      {!isWithdrawn && <NextTime result={result} names={names} isRaffle={isRaffle(sale)} />}
+      {!isRaffle(sale) && (
         <>
           <div class="result-pair">
             <Demand result={result} />

@@ -1,4 +1,4 @@
-import type { Schemas } from '@floodgate/client';
+import { isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Fault } from '../parts/fault.js';
@@ -21,7 +21,7 @@ export function SaleAlerts({ sale, missing }: { sale: Schemas['SaleSummary']; mi
   return (
     <span class="sale-alerts">
       <StateChip state={state} />
-      {entriesCloseAt && <span class="chip muted">{isClosed ? raffle.listedClosed : raffle.title}</span>}
+      {isRaffle(sale) && <span class="chip muted">{isClosed ? raffle.listedClosed : raffle.title}</span>}
       {missing !== undefined && <span class="chip bad">{t.missing(missing)}</span>}
       {sale.proposal && !isOver(sale) && <span class="chip warn">{t.changeWaits}</span>}
     </span>

@@ -1,4 +1,4 @@
-import { formatMoney, type Schemas } from '@floodgate/client';
+import { formatMoney, isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { SaleAudience } from '../audience/sale-audience.js';
 import { may } from '../frame/may.js';
@@ -52,7 +52,7 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
   const isApprover = may(me, 'approveSale', sale) && state === 'SUBMITTED';
   const mayAddCodes = isOwn && isOneOf([...editable, 'SUBMITTED'], state);
   const isShort = Boolean(shortage.value?.items.length);
-  const isRunningRaffle = sale.mode === 'lottery' && isOneOf(['OPEN', 'PAUSED'], state);
+  const isRunningRaffle = isRaffle(sale) && isOneOf(['OPEN', 'PAUSED'], state);
   return (
     <>
       <div class="head">
@@ -73,7 +73,7 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       {isApprover && <Approval {...{ sale, me }} />}
       {!isOver(sale) && <Proposal {...{ sale, me }} />}
       <SaleResult {...{ sale, me }} />
-      {sale.mode === 'lottery' && <SaleRaffle {...{ sale, me }} />}
+      {isRaffle(sale) && <SaleRaffle {...{ sale, me }} />}
       {isShareable(sale) && <ShareSale {...{ sale, me }} />}
       <SaleChecks sale={sale} isChecked={mayCheck && isOneOf(beforeOpening, state)} />
       <Terms sale={sale} />
@@ -95,7 +95,7 @@ function Terms({ sale }: { sale: Sale }): JSX.Element {
   const { facts } = useTermTexts();
   const language = useLanguage();
   const { times } = useRaffleTexts();
-  const names = sale.mode === 'lottery' ? times : { ...times, opensAt: t.opens, closesAt: t.closes };
+  const names = isRaffle(sale) ? times : { ...times, opensAt: t.opens, closesAt: t.closes };
   const rows = fieldNames
     .filter((name) => isIn(sale.mode, name))
     .flatMap((name): FactRow[] => {

@@ -1,4 +1,4 @@
-import { formatCount, type Schemas } from '@floodgate/client';
+import { formatCount, isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
@@ -25,7 +25,7 @@ export function SaleSessions({ sale, me }: Props): JSX.Element | null {
   const [isOpen, setOpen] = useState(false);
   const id = sale.activityId;
   if (id !== undefined) return may(me, 'getActivity', sale) ? <Activity {...{ sale, me, id }} /> : null;
-  if (sale.mode === 'lottery' || !may(me, 'createActivity', sale) || copiesMax(sale) < 1) return null;
+  if (isRaffle(sale) || !may(me, 'createActivity', sale) || copiesMax(sale) < 1) return null;
   return (
     <section class="sale-sessions sale-part" aria-label={t.title}>
       <h2>{t.title}</h2>

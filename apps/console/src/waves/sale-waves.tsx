@@ -1,4 +1,4 @@
-import { formatCount, type Schemas } from '@floodgate/client';
+import { formatCount, isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { may } from '../frame/may.js';
@@ -18,7 +18,7 @@ export function SaleWaves({ sale, me }: { sale: Schemas['Sale']; me: Me }): JSX.
   const hasWaves = sale.items.some(({ waves }) => waves);
   const mayEdit = may(me, 'updateSale', sale) && ['DRAFT', 'REJECTED', 'APPROVED'].includes(sale.state);
   // Waves give late buyers a chance, which they have in a raffle anyway.
-  if (!hasWaves && (!mayEdit || sale.mode === 'lottery')) return null;
+  if (!hasWaves && (!mayEdit || isRaffle(sale))) return null;
   const productsOf = (titles: readonly string[]): string => {
     if (titles.length === sale.items.length && titles.length > 1) return t.all;
     return titles.length > titlesMax ? t.some(titles.length) : titles.join(', ');

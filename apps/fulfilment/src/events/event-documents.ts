@@ -53,8 +53,9 @@ export class EventDocuments {
 /** An item's id is the id of its sale, a hyphen and a number. */
 const saleOfItem = (itemId: string): string => itemId.replace(/-\d+$/, '');
 
-const saleOf = ({ id, state, version, title, opensAt, closesAt }: SaleView): EventSaleView => ({
-  ...{ id, state, version, title, opensAt, closesAt },
+const saleOf = ({ id, mode, state, version, title, opensAt, entriesCloseAt, closesAt }: SaleView): EventSaleView => ({
+  ...{ id, mode, state, version, title, opensAt, closesAt },
+  ...(entriesCloseAt && { entriesCloseAt }),
 });
 
 function itemsOf({ id: saleId, closesAt, items }: SaleView, itemIds: readonly string[]): [string, EventItemView][] {

@@ -4,6 +4,7 @@ import { Database, Jobs } from '@floodgate/platform';
 import { eventually, type RunningService } from '@floodgate/platform/testing';
 import { merchant, noticeOf, others, startBesideOthers } from '../support/fake-others.js';
 import { EventStore } from './event.store.js';
+import { SaleNewsStore } from './sale-news.store.js';
 
 let at: RunningService;
 let database: Database;
@@ -172,10 +173,8 @@ describe('the numbers', () => {
   });
 });
 
-it('a sale is announced, opens and ends, and its items are sold out and come back', async () => {
-  const { after } = await page(null);
-  const saleId = 'Mugs';
-  const sale = {
+const mugSale = (saleId: string) =>
+  ({
     ...{
       saleId,
       version: 3,
@@ -201,8 +200,12 @@ it('a sale is announced, opens and ends, and its items are sold out and come bac
         perAccount: null,
       },
     ],
-  } as SaleDocument;
-  await publish('sale.approved', sale);
+  }) as SaleDocument;
+
+it('a sale is announced, opens and ends, and its items are sold out and come back', async () => {
+  const { after } = await page(null);
+  const saleId = 'Mugs';
+  await publish('sale.approved', mugSale(saleId));
   await expectTypes(after, ['sale.changed']);
   others.left.set(`${saleId}-1`, 1);
   await publish('sale.changed', { saleId, version: 4, state: 'ARMED', opensAtMs: Date.now() });
@@ -219,4 +222,19 @@ it('a sale is announced, opens and ends, and its items are sold out and come bac
   const { items } = await page(after);
   expect(items[1]!.data).toMatchObject({ id: saleId, title: 'Mugs' });
   expect(items[2]!.data).toMatchObject({ id: `${saleId}-1`, saleId, price: { amount: 250, currency: 'GBP' } });
+});
+
+it('a raffle is drawn once, and its units that pass on are no news', async () => {
+  const { after } = await page(null);
+  const saleId = 'Draw';
+  others.left.set(`${saleId}-1`, 0);
+  await publish('sale.approved', { ...mugSale(saleId), mode: 'lottery', state: 'ARMED', opensAtMs: Date.now() });
+  await expectTypes(after, ['sale.opened']);
+  await at.get(Jobs).run('watch-sales');
+  await publish('raffle.drawn', { saleId });
+  await expectTypes(after, ['sale.opened', 'sale.drawn']);
+  await at.get(SaleNewsStore).tellDraw(saleId);
+  await publish('sale.changed', { saleId, version: 5, state: 'ENDED' });
+  await expectTypes(after, ['sale.opened', 'sale.drawn', 'sale.ended']);
+  expect((await page(after)).items[1]!.data).toMatchObject({ id: saleId, mode: 'lottery' });
 });

@@ -3,6 +3,7 @@ import {
   type EventType,
   type MessageBody,
   type SaleDocument,
+  type SaleMode,
   type StoredSaleState,
 } from '@floodgate/contracts';
 import { Database, texts, type DeliveryOf } from '@floodgate/platform';
@@ -11,6 +12,7 @@ import { Injectable } from '@nestjs/common';
 /** A sale that has not ended, or of whose end its merchant was not told. */
 export interface LiveSale {
   saleId: string;
+  mode: SaleMode;
   lanes: number;
   version: number;
   state: StoredSaleState;
@@ -45,14 +47,14 @@ export class SaleNewsStore {
     const { saleId, merchantId, lanes, version, state, opensAtMs, closesAtMs } = sale;
     await this.database.query('INSERT INTO merchant (merchant_id) VALUES ($1) ON CONFLICT DO NOTHING', [merchantId]);
     await this.database.query(
-      `INSERT INTO sale_news AS s (sale_id, merchant_no, lanes, version, state, opens_at, closes_at, told_version, told_state)
-       SELECT $1, merchant_no, $3, $4, $5, to_timestamp($6::float8 / 1000), to_timestamp($7::float8 / 1000), CASE WHEN $8 = '' THEN 0 ELSE $4 END, $8
+      `INSERT INTO sale_news AS s (sale_id, merchant_no, lanes, version, state, opens_at, closes_at, told_version, told_state, mode)
+       SELECT $1, merchant_no, $3, $4, $5, to_timestamp($6::float8 / 1000), to_timestamp($7::float8 / 1000), CASE WHEN $8 = '' THEN 0 ELSE $4 END, $8, $9
        FROM merchant WHERE merchant_id = $2
-       ON CONFLICT (sale_id) DO UPDATE SET merchant_no = excluded.merchant_no, lanes = excluded.lanes,
+       ON CONFLICT (sale_id) DO UPDATE SET merchant_no = excluded.merchant_no, lanes = excluded.lanes, mode = excluded.mode,
          version = greatest(s.version, excluded.version), state = CASE WHEN s.version < excluded.version THEN excluded.state ELSE s.state END,
          opens_at = CASE WHEN s.version < excluded.version THEN excluded.opens_at ELSE coalesce(s.opens_at, excluded.opens_at) END,
          closes_at = CASE WHEN s.version < excluded.version THEN excluded.closes_at ELSE coalesce(s.closes_at, excluded.closes_at) END`,
-      [saleId, merchantId, lanes, version, state, opensAtMs, closesAtMs, toldState],
+      [saleId, merchantId, lanes, version, state, opensAtMs, closesAtMs, toldState, sale.mode],
     );
   }
 
@@ -84,7 +86,7 @@ export class SaleNewsStore {
   live(): Promise<LiveSale[]> {
     return this.database.query<LiveSale>({
       name: 'sale-news-live',
-      text: `SELECT sale_id AS "saleId", lanes, version, state, (extract(epoch FROM opens_at) * 1000)::float8 AS "opensAtMs",
+      text: `SELECT sale_id AS "saleId", mode, lanes, version, state, (extract(epoch FROM opens_at) * 1000)::float8 AS "opensAtMs",
           (extract(epoch FROM closes_at) * 1000)::float8 AS "closesAtMs", told_version AS "toldVersion", told_state AS "toldState", sold_out AS "soldOut"
         FROM sale_news WHERE (told_version < version OR told_state NOT IN ('ENDED', 'WITHDRAWN')) AND merchant_no IS NOT NULL`,
       values: [],
@@ -98,6 +100,16 @@ export class SaleNewsStore {
          UPDATE sale_news SET told_version = $2, told_state = $3 WHERE sale_id = $1 AND told_version = $4 AND told_state = $5 RETURNING merchant_no
        ) INSERT INTO new_event (merchant_no, type, subject) SELECT merchant_no, $6, $1 FROM told`,
       [saleId, version, state, toldVersion, toldState, type],
+    );
+  }
+
+  /** Writes the event of a raffle's draw, once. */
+  async tellDraw(saleId: string): Promise<void> {
+    await this.database.query(
+      `WITH told AS (
+         UPDATE sale_news SET told_draw = true WHERE sale_id = $1 AND NOT told_draw AND merchant_no IS NOT NULL RETURNING merchant_no
+       ) INSERT INTO new_event (merchant_no, type, subject) SELECT merchant_no, 'sale.drawn', $1 FROM told`,
+      [saleId],
     );
   }
 

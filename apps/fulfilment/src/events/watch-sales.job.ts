@@ -1,4 +1,5 @@
 import {
+  isRaffle,
   isRehearsal,
   saleStateAt,
   type Answer,
@@ -46,7 +47,9 @@ export class WatchSalesJob {
         await this.sales.tell(sale, state, (state !== sale.toldState && types[state]) || 'sale.changed');
     }
     const open = live.filter((sale) => saleStateAt(sale, nowMs) === 'OPEN');
-    for (let at = 0; at < open.length; at += boardSalesMax) await this.watchStock(open.slice(at, at + boardSalesMax));
+    // The units of a raffle pass from one number to the next, and nobody can buy them in between.
+    const races = open.filter((sale) => !isRaffle(sale));
+    for (let at = 0; at < races.length; at += boardSalesMax) await this.watchStock(races.slice(at, at + boardSalesMax));
     return open.length > 0 || live.some(({ opensAtMs }) => opensAtMs > nowMs && opensAtMs < nowMs + soonMs);
   }
 

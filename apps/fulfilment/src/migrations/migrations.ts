@@ -13,6 +13,7 @@ import { ShortNumber1772000059400 } from './1772000059400-short-number.migration
 import { TrackingKey1772000059410 } from './1772000059410-tracking-key.migration.js';
 import { Rehash1772000059420 } from './1772000059420-rehash.migration.js';
 import { AddressReminder1773000065700 } from './1773000065700-address-reminder.migration.js';
+import { RaffleNews1779000079202 } from './1779000079202-raffle-news.migration.js';
 
 /**
  * In the order in which they run. Each part has its own numbers: `sold-orders` 17700000461xx, `recipient` 462xx, `parcel` 463xx,
@@ -34,4 +35,5 @@ export const migrations = [
   TrackingKey1772000059410,
   Rehash1772000059420,
   AddressReminder1773000065700,
+  RaffleNews1779000079202,
 ];

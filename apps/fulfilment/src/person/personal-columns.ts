@@ -72,7 +72,7 @@ export const personalColumns: Declaration = {
   event: { plain: 'type subject' },
   merchant: { staff: 'merchant_id' },
   new_event: { plain: 'type subject' },
-  sale_news: { plain: 'sale_id state told_state sold_out' },
+  sale_news: { plain: 'sale_id mode state told_state sold_out' },
   sale_recipient: { plain: 'sale_id asked checked_rid' },
   shipment_doubt: { plain: 'rid' },
   sold_sale: { plain: 'sale_id' },

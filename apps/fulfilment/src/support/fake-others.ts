@@ -56,7 +56,15 @@ class FakeOthers {
       listPrice: null,
     }));
     const times = { opensAt: '2026-01-01T00:00:00.000Z', closesAt: '2026-01-02T00:00:00.000Z' };
-    return accept({ id: saleId, state: 'OPEN', version: 3, title: 'Mugs', ...times, items } as unknown as SaleView);
+    return accept({
+      id: saleId,
+      mode: 'lottery',
+      state: 'OPEN',
+      version: 3,
+      title: 'Mugs',
+      ...times,
+      items,
+    } as unknown as SaleView);
   }
 
   @Answers('get-board')

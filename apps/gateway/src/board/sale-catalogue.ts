@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import {
+  isRaffle,
   isRehearsal,
   refuse,
   serviceActor,
@@ -8,6 +9,7 @@ import {
   type Refusal,
   type SaleDocument,
 } from '@floodgate/contracts';
+import QuickLRU from 'quick-lru';
 import { nextSaleSeconds } from '../metrics.js';
 import { Services, isRefusal } from '../services.js';
 import { PlatformClock } from './platform-clock.js';
@@ -29,6 +31,9 @@ const wholeEveryMs = 300_000;
 /** Time for which an ended sale is kept: longer than promotion lists it. */
 const keptAfterEndMs = 3 * 86_400_000;
 
+/** For this long a raffle's page outlasts the deletion of its records. */
+const pastRaffleKeptMs = 60_000;
+
 /** A raffle is open for days, and needs more gateways only for the crowd at its opening. */
 const raffleCrowdMs = 3_600_000;
 
@@ -36,6 +41,7 @@ const raffleCrowdMs = 3_600_000;
 @Injectable()
 export class SaleCatalogue {
   private readonly sales = new Map<string, SaleDocument>();
+  private readonly pastRaffles = new QuickLRU<string, SaleDocument>({ maxSize: 100, maxAge: pastRaffleKeptMs });
   private readonly lookups = new Map<string, Promise<SaleDocument | Refusal>>();
   private listing: Promise<boolean> | null = null;
   private nextListing: Promise<boolean> | null = null;
@@ -89,10 +95,10 @@ export class SaleCatalogue {
 
   /**
    * Finds a sale. Asks promotion about an unknown one before it refuses with SALE_NOT_FOUND: another gateway may have
-   * approved it just now.
+   * approved it just now. A raffle is found until its records are deleted, so that its entrants can check their results.
    */
   async find(saleId: string): Promise<SaleDocument | Refusal> {
-    const known = this.sales.get(saleId);
+    const known = this.sales.get(saleId) ?? this.pastRaffles.get(saleId);
     if (known) return known;
     const running = this.lookups.get(saleId);
     if (running) return running;
@@ -195,7 +201,7 @@ export class SaleCatalogue {
   private secondsToNextSale(nowMs: number): number {
     const waits = [...this.sales.values()]
       .filter(({ state, closesAtMs }) => state !== 'ENDED' && state !== 'WITHDRAWN' && nowMs < closesAtMs)
-      .filter(({ mode, opensAtMs }) => mode === 'race' || nowMs < opensAtMs + raffleCrowdMs)
+      .filter((sale) => !isRaffle(sale) || nowMs < sale.opensAtMs + raffleCrowdMs)
       .map(({ opensAtMs }) => Math.max(0, opensAtMs - nowMs) / 1_000);
     return Math.min(...waits);
   }
@@ -204,11 +210,22 @@ export class SaleCatalogue {
     const found = await this.services.ask('get-sale', { actor: reader, saleId, nowMs: this.clock.nowOrLocalMs() });
     if (!found.ok) return found.code === 'NOT_FOUND' || found.code === 'SALE_NOT_FOUND' ? notFound() : found;
     const { state, closesAt } = found.value;
-    if (!publishedStates.has(state) || Date.parse(closesAt) < this.clock.nowOrLocalMs() - searchedAfterEndMs)
-      return notFound();
+    if (!publishedStates.has(state)) return notFound();
+    if (Date.parse(closesAt) < this.clock.nowOrLocalMs() - searchedAfterEndMs)
+      return isRaffle(found.value) && !found.value.purgedAt ? this.lookUpPastRaffle(saleId) : notFound();
     this.wholeWantedAtMs = performance.now(); // A listing of changes may lack the sale.
     const listed = await this.refresh();
     return this.sales.get(saleId) ?? (listed ? notFound() : refuse('UNAVAILABLE', 'The sales cannot be listed.'));
+  }
+
+  /** It counts as archived: it sells nothing, and the board does not follow it. */
+  private async lookUpPastRaffle(saleId: string): Promise<SaleDocument | Refusal> {
+    const found = await this.services.ask('get-published', { saleId });
+    if (isRefusal(found)) return found;
+    if (!found.sale) return notFound();
+    const document = { ...found.sale, archived: true };
+    this.pastRaffles.set(saleId, document);
+    return document;
   }
 
   private async list(): Promise<boolean> {

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
-import { hash32, refuse, type ItemQuantity, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import { hash32, isRaffle, refuse, type ItemQuantity, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { Board } from './board.js';
 import type { LaneSnapshot } from './lane-snapshot.js';
 import { PlatformClock } from './platform-clock.js';
@@ -29,7 +29,7 @@ export class Sales {
   refusalForAll(saleId: string): Refusal | null {
     const document = this.catalogue.get(saleId);
     if (document?.archived) return ended();
-    if (document?.mode === 'lottery') return onlyByDraw();
+    if (isRaffle(document)) return onlyByDraw();
     const nowMs = this.clock.nowMs();
     if (!document || nowMs === null || isNearBoundary(document, nowMs)) return null;
     const lanes = this.sellingLanes(document);
@@ -74,7 +74,7 @@ export class Sales {
    */
   refusalWithoutLanes(document: SaleDocument): Refusal | null {
     if (document.archived) return ended();
-    if (document.mode === 'lottery') return onlyByDraw();
+    if (isRaffle(document)) return onlyByDraw();
     const nowMs = this.clock.nowMs();
     if (nowMs === null) return refuse('UNAVAILABLE', 'The platform is starting.');
     if (this.board.sale(document.saleId)) return null;

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { isRehearsal, isVirtualBuyer, refuse, type SaleDocument } from '@floodgate/contracts';
+import { isRaffle, isRehearsal, isVirtualBuyer, refuse, type SaleDocument } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { BoardKeeper } from '../board/board-keeper.js';
 import { refusalIfClosed, refusalOutsideWindow } from '../board/sale-window.js';
@@ -38,7 +38,7 @@ export class IssueEntryToken {
     const nowMs = await this.sales.nowForEntry(document);
     if (nowMs === null) return refuse('UNAVAILABLE', 'The platform is starting.');
     // A raffle has no waiting line. Its token only shows that the challenge is solved.
-    const isRace = document.mode === 'race';
+    const isRace = !isRaffle(document);
     const joins = isRace && body?.join === true;
     const lanes = this.sales.board.trustedLanes(document) ?? [];
     const closed = (isRace ? refusalIfClosed : refusalOutsideWindow)(document, lanes, nowMs);

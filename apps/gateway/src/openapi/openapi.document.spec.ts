@@ -51,6 +51,8 @@ describe('the OpenAPI document and the routes', () => {
       'getPrices',
       'getRaffle',
       'getRaffleList',
+      'getRaffleProof',
+      'getRaffleWinners',
       'getReadiness',
       'getReminderOffer',
       'getSale',

@@ -50,6 +50,8 @@ describe('the files of storefront and console', () => {
     expect(await read('gzip, deflate, br, zstd')).toEqual(['br', script]);
     expect(await read('gzip, br;q=0')).toEqual(['gzip', script]);
     expect(await read('')).toEqual([undefined, script]);
+    const withoutBrotli = await get('/console/assets/main-3c4d.js', { 'accept-encoding': 'gzip, br' });
+    expect(gunzipSync(withoutBrotli.rawPayload).toString()).toBe(script);
   });
 
   it('may be cached for ever if their names have a hash, and only shortly otherwise', async () => {

@@ -121,12 +121,12 @@ function serveFolder(server: FastifyInstance, folder: string, base: string): voi
 /** Contents by coding, the smallest first. */
 type Bodies = [coding: string, body: Buffer][];
 
-/** The npm package has no `.gz` files, because gzip is quick enough for the start. Brotli is not. */
+/** The npm package has no `.gz` files, because gzip is quick enough for the start. Brotli is not, so it has the `.br` files that every buyer loads. */
 function builtBodies(file: string): Bodies {
   const identity = readFileSync(file);
-  if (!existsSync(`${file}.br`)) return [['identity', identity]];
   const gzip = existsSync(`${file}.gz`) ? readFileSync(`${file}.gz`) : gzipSync(identity, { level: 9 });
-  return Object.entries({ br: readFileSync(`${file}.br`), gzip, identity });
+  const br = existsSync(`${file}.br`) ? { br: readFileSync(`${file}.br`) } : {};
+  return Object.entries({ ...br, gzip, identity });
 }
 
 function pageOf(html: string, policy: string): StoredFile {

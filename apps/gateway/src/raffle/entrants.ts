@@ -32,6 +32,12 @@ export class Entrants {
     return accept({ ...entry, reservationReceipt: this.receipts.write({ rid, accountId, items, ...order }) });
   }
 
+  async list(ask: Ask<'list-raffle-entries'>): Promise<Outcome<Schema<'RaffleEntryPage'>>> {
+    const page = await this.services.ask('list-raffle-entries', ask);
+    if (!page.ok) return page;
+    return accept({ ...page.value, items: page.value.items.map((entry) => this.handOut(entry, ask.accountId)) });
+  }
+
   withdraw(ask: Ask<'withdraw-raffle-entry'>): Promise<Outcome<null>> {
     return this.services.ask('withdraw-raffle-entry', ask);
   }

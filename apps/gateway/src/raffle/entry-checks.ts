@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { refuse, refuseNoRaffle, type Refusal, type SaleDocument, type Schema } from '@floodgate/contracts';
+import { isRaffle, refuse, refuseNoRaffle, type Refusal, type SaleDocument, type Schema } from '@floodgate/contracts';
 import { refusalOutsideWindow } from '../board/sale-window.js';
 import { Sales } from '../board/sales.js';
 import { Eligibility } from '../entry/eligibility.js';
@@ -24,7 +24,7 @@ export class EntryChecks {
     accountId: string,
     body: Schema<'RaffleEntryRequest'>,
   ): Promise<Refusal | null> {
-    if (document.mode !== 'lottery') return refuseNoRaffle();
+    if (!isRaffle(document)) return refuseNoRaffle();
     const nowMs = await this.sales.nowForEntry(document);
     if (nowMs === null) return refuse('UNAVAILABLE', 'The platform is starting.');
     const refusal =

@@ -1,8 +1,9 @@
 import { Controller } from '@nestjs/common';
-import { accept, refuse } from '@floodgate/contracts';
+import { accept, isRaffle, refuse } from '@floodgate/contracts';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import { ClientAddresses } from '../limits/client-address.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { pageQuery } from '../openapi/page-query.js';
 import { isRefusal } from '../services.js';
 import { EntryChecks } from './entry-checks.js';
 import { Entrants } from './entrants.js';
@@ -35,6 +36,11 @@ export class RaffleEntryController {
     return this.isBeforeArming(saleId, entry) ? refuse('NOT_FOUND', 'This account has no entry.') : entry;
   }
 
+  @Operation('listMyRaffleEntries')
+  listMyRaffleEntries({ query, actor: { accountId } }: Call<'listMyRaffleEntries'>): Promise<Answer> {
+    return this.entrants.list({ accountId, ...pageQuery(query) });
+  }
+
   @Operation('withdrawRaffleEntry')
   async withdrawRaffleEntry({ path: { saleId }, actor: { accountId } }: Call<'withdrawRaffleEntry'>): Promise<Answer> {
     const answer = await this.entrants.withdraw({ saleId, accountId });
@@ -43,7 +49,7 @@ export class RaffleEntryController {
 
   /** The order service learns of a sale when it is armed. Until then, nobody has entered. */
   private isBeforeArming(saleId: string, answer: Answer): boolean {
-    return isUnknownSale(answer) && this.catalogue.get(saleId)?.mode === 'lottery';
+    return isUnknownSale(answer) && isRaffle(this.catalogue.get(saleId));
   }
 }
 

@@ -1,11 +1,11 @@
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import { Controller } from '@nestjs/common';
-import { refuse } from '@floodgate/contracts';
+import { refuse, type Outcome } from '@floodgate/contracts';
 import { PlatformClock } from '../board/platform-clock.js';
 import { codingsOf } from '../http/codings.js';
 import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
-import { sendTagged } from '../openapi/tagged-answer.js';
+import { sendTagged, type Tagged } from '../openapi/tagged-answer.js';
 import { Services } from '../services.js';
 import { pageKeptMs, Raffles } from './raffles.js';
 
@@ -20,8 +20,7 @@ export class RaffleController {
 
   @Operation('getRaffle')
   async getRaffle(call: Call<'getRaffle'>): Promise<Answer | typeof writtenByHandler> {
-    const raffle = await this.raffles.recent(call.path.saleId);
-    return raffle.ok ? sendTagged(call, raffle.value, { 'cache-control': 'public, max-age=1' }) : raffle;
+    return sendShared(call, await this.raffles.recent(call.path.saleId));
   }
 
   @Operation('getRaffleList')
@@ -39,6 +38,22 @@ export class RaffleController {
     return writtenByHandler;
   }
 
+  @Operation('getRaffleProof')
+  async getRaffleProof(call: Call<'getRaffleProof'>): Promise<Answer | typeof writtenByHandler> {
+    return sendShared(call, await this.raffles.proof(call.path.saleId));
+  }
+
+  @Operation('getRaffleWinners')
+  async getRaffleWinners(call: Call<'getRaffleWinners'>): Promise<Answer | typeof writtenByHandler> {
+    const { saleId, itemId, page } = call.path;
+    return sendShared(call, await this.raffles.winners(saleId, itemId, Number(page)));
+  }
+
+  @Operation('getRaffleEntryPath')
+  getRaffleEntryPath({ path, actor }: Call<'getRaffleEntryPath'>): Promise<Answer> {
+    return this.raffles.path(path.saleId, actor.accountId);
+  }
+
   @Operation('getAdminRaffle')
   async getAdminRaffle({ path, actor }: Call<'getAdminRaffle'>): Promise<Answer> {
     const sale = await this.services.ask('get-sale', { actor, saleId: path.id, nowMs: this.clock.nowOrLocalMs() });
@@ -50,6 +65,12 @@ export class RaffleController {
     return forStaff(await this.services.ask('draw-raffle', { actor, saleId: path.id, reason: body.reason }));
   }
 }
+
+const sendShared = (
+  call: Parameters<typeof sendTagged>[0],
+  answer: Outcome<Tagged>,
+): Answer | typeof writtenByHandler =>
+  answer.ok ? sendTagged(call, answer.value, { 'cache-control': 'public, max-age=1' }) : answer;
 
 /** Operations for staff have one code for all that is not found. */
 const forStaff = (answer: Answer): Answer =>

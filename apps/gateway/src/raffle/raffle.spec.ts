@@ -17,6 +17,7 @@ import { WaitingLines } from '../board/waiting-lines.js';
 import { BlockList } from '../entry/block-list.js';
 import { MailAddresses } from '../identity/mail-addresses.js';
 import { readPart } from '../identity/signature.js';
+import { Receipts } from '../reservation/reserve-items.js';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
@@ -24,6 +25,7 @@ import { Raffles } from './raffles.js';
 
 const aRaffle = (saleId: string, changes: Partial<SaleDocument> = {}): SaleDocument =>
   aSale({ saleId, mode: 'lottery', entriesCloseAtMs: Date.now() + hour / 2, ...changes });
+const drawTerms = { delaySeconds: 600, chain: { hash: 'c4', genesis_time: 4_000_000_000, period: 3 } };
 const open = aRaffle('open', { limits: { perAccount: null, perIp: 2 } });
 const sales = [
   open,
@@ -34,6 +36,7 @@ const sales = [
   aRaffle('private', { audience: { byCode: false } }),
   aRaffle('puzzle', { challenge: 'proof-of-work' }),
   aRaffle('limited', { limits: { perAccount: null, perIp: null, attemptsPerMinute: 1 } }),
+  aRaffle('approved', { state: 'APPROVED', entriesCloseAtMs: 4_000_000_001_000, drawTerms }),
   aSale({ saleId: 'race' }),
 ];
 const at = '2030-01-01T00:00:00.000Z';
@@ -45,6 +48,11 @@ const raffle: Schema<'Raffle'> = {
   ...{ saleId: 'old', state: 'OVER', entriesCloseAt: at, entries: 1, seedHash: 'aa', closedAt: at, digest: 'bb' },
   ...{ round: null, drawnAt: at, seed: 'cc', beacon: null, pages: 1, items: [] },
 };
+const provable: Schema<'Raffle'> = {
+  ...raffle,
+  ...{ saleId: 'new', format: 2, root: 'dd' },
+  items: [{ itemId: 'new-1', units: 1, entries: 1, unpaid: 0, paid: 1, lastNumber: 1 }],
+};
 const unknown = refuse('SALE_NOT_FOUND', 'There is no such sale.');
 
 const client = new FakeClient()
@@ -54,7 +62,9 @@ const client = new FakeClient()
   .on('note-addresses', () => ({ noted: true }))
   .on('enter-raffle', ({ saleId }) => (saleId === 'unarmed' ? unknown : accept(entry)))
   .on('withdraw-raffle-entry', () => unknown)
-  .on('get-raffle', ({ saleId }) => (saleId === 'old' ? accept(raffle) : unknown));
+  .on('get-raffle', ({ saleId }) =>
+    saleId === 'old' ? accept(raffle) : saleId === 'new' ? accept(provable) : unknown,
+  );
 let gateway: Gateway;
 beforeAll(async () => {
   gateway = await startBuyersGateway(client);
@@ -136,6 +146,13 @@ describe('an entry', () => {
     expect((await call('getRaffleEntry', 'open', 'other')).json).toEqual({ ...won, receipt: expect.any(String) });
   });
 
+  it("is in the caller's list, with its receipt", async () => {
+    client.on('list-raffle-entries', () => accept({ items: [entry], nextCursor: null }));
+    const { json } = await callOperation(gateway.app, 'listMyRaffleEntries', { headers: bearer('ann', 'buyer') });
+    expect(json.items).toEqual([{ ...entry, receipt: expect.any(String) }]);
+    expect(client.bodies('list-raffle-entries')).toMatchObject([{ accountId: 'ann', cursor: null }]);
+  });
+
   it('does not exist before the arming', async () => {
     client.on('get-raffle-entry', () => unknown);
     expect((await call('getRaffleEntry', 'unarmed')).json.code).toBe('NOT_FOUND');
@@ -181,17 +198,30 @@ describe('a raffle', () => {
     expect(client.count('get-raffle')).toBe(1);
   });
 
+  it('has its page until its records are deleted, but is not listed, and takes no entry', async () => {
+    const sale = aRaffle('past', { state: 'ARMED', opensAtMs: 1, entriesCloseAtMs: 2, closesAtMs: 3 });
+    const view = { state: 'ENDED', mode: 'lottery', closesAt: '2020-01-01T00:00:00.000Z' };
+    const views: Record<string, object> = {
+      past: view,
+      purged: { ...view, purgedAt: at },
+      pastRace: { ...view, mode: 'race' },
+    };
+    client.on('get-sale', ({ saleId }) =>
+      views[saleId] ? accept(views[saleId] as never) : refuse('NOT_FOUND', 'No.'),
+    );
+    client.on('get-published', () => ({ sale }));
+    expect((await call('getSaleDescription', 'past')).json).toMatchObject({ id: 'past', mode: 'lottery' });
+    expect((await call('getSaleStock', 'past')).json.state).toBe('ENDED');
+    expect([await outcomeOf('past'), gateway.catalogue.get('past')]).toEqual(['SALE_ENDED', undefined]);
+    for (const saleId of ['purged', 'pastRace']) expect((await call('getSaleDescription', saleId)).status).toBe(404);
+    expect(client.count('get-published')).toBe(1);
+  });
+
   it('with an invented id costs the order service few reads at once, and a race none', async () => {
-    const { promise, resolve } = Promise.withResolvers<typeof unknown>();
-    client.on('get-raffle-list', () => promise);
     const pages = ['race', 'a', 'b', 'c', 'd', 'e'].map((saleId) => gateway.app.get(Raffles).page(saleId, 1));
-    resolve(unknown);
     expect(await Promise.all(pages)).toMatchObject([
       { code: 'NOT_FOUND' },
-      unknown,
-      unknown,
-      unknown,
-      unknown,
+      ...Array.from({ length: 4 }, () => ({ code: 'SALE_NOT_FOUND' })),
       { code: 'OVERLOADED' },
     ]);
   });
@@ -206,7 +236,7 @@ describe('a raffle', () => {
 
   it('has a list whose pages are read once, and sent with or without gzip', async () => {
     const list: Schema<'RaffleList'> = { page: 1, pages: 1, entries: [[entry.pseudonym, 'open-1']] };
-    client.on('get-raffle-list', ({ page }) => (page === 1 ? accept(list) : refuse('NOT_FOUND', 'No such page.')));
+    client.on('get-raffle-list', () => accept(list));
     const get = (page: string) => callOperation(gateway.app, 'getRaffleList', { path: { saleId: 'old', page } });
     expect((await get('1')).json).toEqual(list);
     const compressed = await gateway.app.inject({
@@ -214,8 +244,28 @@ describe('a raffle', () => {
       headers: { 'accept-encoding': 'gzip' },
     });
     expect(JSON.parse(gunzipSync(compressed.rawPayload).toString())).toEqual(list);
-    expect(client.count('get-raffle-list')).toBe(1);
     expect([(await get('2')).status, (await get('0')).status, (await get('1e1')).status]).toEqual([404, 400, 400]);
+    expect(client.count('get-raffle-list')).toBe(1);
+  });
+
+  it('names its round from the approval, also in the receipt of an entry', async () => {
+    const round = { chain: 'c4', round: 202, at: new Date(4_000_000_603_000).toISOString() };
+    expect((await call('getRaffle', 'approved')).json).toMatchObject({ format: 2, roundDelaySeconds: 600, round });
+    const receipt = gateway.app.get(Receipts).writeForEntry({ ...entry, round });
+    expect(readPart(receipt.split('.')[1]!)).toEqual(['open', entry.pseudonym, 'open-1', Date.parse(at), 'c4', 202]);
+  });
+
+  it('asks the order service only for winners, paths and proofs that exist', async () => {
+    client.on('get-raffle-winners', ({ itemId, page }) => accept({ itemId, page, pages: 2, winners: [] }));
+    const statuses: number[] = [];
+    for (const path of ['new new-1 2', 'new new-1 3', 'new new-2 1', 'old old-1 1', 'approved approved-1 1']) {
+      const [saleId, itemId, page] = path.split(' ') as [string, string, string];
+      statuses.push((await callOperation(gateway.app, 'getRaffleWinners', { path: { saleId, itemId, page } })).status);
+    }
+    expect(statuses).toEqual([200, 404, 404, 404, 404]);
+    expect(client.bodies('get-raffle-winners').map(({ page }) => page)).not.toContain(3);
+    expect((await call('getRaffleEntryPath', 'old')).json.code).toBe('NOT_FOUND');
+    expect((await call('getRaffleProof', 'approved')).json).toMatchObject({ closing: null, stamp: null });
   });
 
   it('is shown only to staff who may see the sale, and drawn by an operator', async () => {

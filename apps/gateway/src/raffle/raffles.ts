@@ -1,12 +1,16 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { Injectable } from '@nestjs/common';
 import {
   accept,
+  isRaffle,
   raffleEntriesMax,
   rafflePageSize,
   refuse,
   refuseNoRaffle,
+  roundOfRaffle,
+  shownRound,
   type Outcome,
   type SaleDocument,
   type Schema,
@@ -27,11 +31,21 @@ const lookupsMax = 4;
 const pagesMax = raffleEntriesMax / rafflePageSize;
 /** A list never changes, but it is deleted with the records of its sale. */
 export const pageKeptMs = 3_600_000;
+const notClosed = 'The list is not closed yet.';
+const noTree = 'An earlier release has approved this raffle, so its check needs the whole list.';
+
+/** An answer with its JSON. */
+type Shared<Name extends 'Raffle' | 'RaffleProof' | 'RaffleWinners'> = Outcome<Tagged & { read: Schema<Name> }>;
+
+const shared = <T>(answer: Outcome<T>): Outcome<Tagged & { read: T }> =>
+  answer.ok ? accept({ ...tagged(answer.value), read: answer.value }) : answer;
 
 /** Reads the public facts of raffles from the order service, once for all who ask at about the same time. */
 @Injectable()
 export class Raffles {
-  private readonly views = new SharedReads<Outcome<Tagged>>();
+  private readonly views = new SharedReads<Shared<'Raffle'>>();
+  private readonly proofs = new SharedReads<Shared<'RaffleProof'>>();
+  private readonly winnerPages = new SharedReads<Shared<'RaffleWinners'>>();
   private readonly pageReads = new SharedReads<Outcome<Buffer>>();
   private readonly pages = new QuickLRU<string, Buffer>({ maxSize: pagesMax, maxAge: pageKeptMs });
   private lookups = 0;
@@ -47,16 +61,47 @@ export class Raffles {
     if (raffle.ok || raffle.code !== 'SALE_NOT_FOUND') return raffle;
     const document = await this.sales.catalogue.find(saleId);
     if (isRefusal(document)) return document;
-    if (document.mode === 'race') return refuseNoRaffle();
+    if (!isRaffle(document)) return refuseNoRaffle();
     return document.archived ? raffle : accept(beforeArming(document, this.sales.clock.nowOrLocalMs()));
   }
 
   /** The raffle as it was at most a second ago. */
-  recent(saleId: string): Promise<Outcome<Tagged>> {
-    return this.views.share(saleId, async () => {
-      const raffle = await this.read(saleId);
-      return raffle.ok ? accept(tagged(raffle.value)) : raffle;
-    });
+  recent(saleId: string): Promise<Shared<'Raffle'>> {
+    return this.views.share(saleId, async () => shared(await this.read(saleId)));
+  }
+
+  async proof(saleId: string): Promise<Shared<'RaffleProof'>> {
+    const raffle = await this.reaching(saleId, 'closedAt');
+    if (!raffle.ok) return raffle;
+    const steering = { blocked: 0, erased: 0, withdrawn: 0, cancelled: 0, shortTime: 0 };
+    if (!raffle.value.read.closedAt) return shared(accept({ saleId, closing: null, stamp: null, steering }));
+    return this.proofs.share(saleId, async () => shared(await this.services.ask('get-raffle-proof', { saleId })));
+  }
+
+  /** Only pages that exist are asked for, so invented items and numbers cost the database nothing. */
+  async winners(saleId: string, itemId: string, page: number): Promise<Shared<'RaffleWinners'>> {
+    const raffle = await this.reaching(saleId, 'drawnAt');
+    if (!raffle.ok) return raffle;
+    const { format, drawnAt, items } = raffle.value.read;
+    if (format !== 2) return refuse('NOT_FOUND', noTree);
+    if (!drawnAt) return refuse('NOT_FOUND', 'The raffle is not drawn yet.');
+    if (!items.some((item) => item.itemId === itemId)) return refuse('NOT_FOUND', 'The raffle has no such item.');
+    const read = (number: number): Promise<Shared<'RaffleWinners'>> =>
+      this.winnerPages.share(`${saleId} ${itemId} ${number}`, async () =>
+        shared(await this.services.ask('get-raffle-winners', { saleId, itemId, page: number })),
+      );
+    const first = await read(1);
+    if (!first.ok || page === 1) return first;
+    return page > first.value.read.pages ? refuse('NOT_FOUND', 'The item has no such page of winners.') : read(page);
+  }
+
+  /** The line of an account's entry, with its path. */
+  async path(saleId: string, accountId: string): Promise<Outcome<Schema<'RaffleLine'>>> {
+    const raffle = await this.reaching(saleId, 'closedAt');
+    if (!raffle.ok) return raffle;
+    const { format, root } = raffle.value.read;
+    if (!root) return refuse('NOT_FOUND', format === 2 ? notClosed : noTree);
+    return this.services.ask('get-raffle-entry-path', { saleId, accountId });
   }
 
   /** A page of the closed list, as JSON that is compressed with gzip. */
@@ -64,6 +109,10 @@ export class Raffles {
     const key = `${saleId} ${page}`;
     const known = this.pages.get(key);
     if (known) return accept(known);
+    const raffle = await this.reaching(saleId, 'closedAt');
+    if (!raffle.ok) return raffle;
+    const { pages } = raffle.value.read;
+    if (page > (pages ?? 0)) return refuse('NOT_FOUND', pages === null ? notClosed : 'The list has no such page.');
     return this.pageReads.share(key, async () => {
       const list = await this.about(saleId, () => this.services.ask('get-raffle-list', { saleId, page }));
       if (!list.ok) return list;
@@ -73,9 +122,19 @@ export class Raffles {
     });
   }
 
+  /** Another gateway may have shown a step already. So if the step is due and the shared answer lacks it, the next answer decides. */
+  private async reaching(saleId: string, step: 'closedAt' | 'drawnAt'): Promise<Shared<'Raffle'>> {
+    const raffle = await this.recent(saleId);
+    if (!raffle.ok) return raffle;
+    const { [step]: reachedAt, entriesCloseAt, state } = raffle.value.read;
+    if (reachedAt || state === 'OVER' || this.sales.clock.nowOrLocalMs() < Date.parse(entriesCloseAt)) return raffle;
+    await delay(reusedMs);
+    return this.recent(saleId);
+  }
+
   private async about<T>(saleId: string, ask: () => Promise<Outcome<T>>): Promise<Outcome<T>> {
     const document = this.sales.catalogue.get(saleId);
-    if (document) return document.mode === 'race' ? refuseNoRaffle() : ask();
+    if (document) return isRaffle(document) ? ask() : refuseNoRaffle();
     if (this.lookups >= lookupsMax) return refuse('OVERLOADED', 'Too many raffles are being looked up.');
     this.lookups++;
     return ask().finally(() => this.lookups--);
@@ -87,9 +146,9 @@ class SharedReads<T> {
   private readonly reads = new Map<string, Promise<T>>();
 
   share(key: string, read: () => Promise<T>): Promise<T> {
-    const shared = this.reads.get(key) ?? read().finally(() => this.forgetSoon(key));
-    this.reads.set(key, shared);
-    return shared;
+    const answer = this.reads.get(key) ?? read().finally(() => this.forgetSoon(key));
+    this.reads.set(key, answer);
+    return answer;
   }
 
   private forgetSoon(key: string): void {
@@ -106,6 +165,7 @@ const beforeArming = (document: SaleDocument, nowMs: number): Schema<'Raffle'> =
   entries: 0,
   seedHash: seedHashOf(document),
   ...{ closedAt: null, digest: null, round: null, drawnAt: null, seed: null, beacon: null, pages: null },
+  ...drawBeforeArming(document),
   items: document.items.map(({ itemId, quota }) => ({
     itemId,
     units: quota,
@@ -115,3 +175,9 @@ const beforeArming = (document: SaleDocument, nowMs: number): Schema<'Raffle'> =
     lastNumber: null,
   })),
 });
+
+function drawBeforeArming({ drawTerms, entriesCloseAtMs }: SaleDocument): Partial<Schema<'Raffle'>> {
+  if (!drawTerms || !entriesCloseAtMs) return {};
+  const round = shownRound(roundOfRaffle(drawTerms, entriesCloseAtMs));
+  return { format: 2, roundDelaySeconds: drawTerms.delaySeconds, round, root: null };
+}

@@ -55,8 +55,9 @@ export class Receipts {
   }
 
   /** The receipt of an entry in a raffle begins with `re1`. */
-  writeForEntry({ saleId, pseudonym, itemId, enteredAt }: RaffleEntryView): string {
-    return this.signed(`re1.${writePart([saleId, pseudonym, itemId, Date.parse(enteredAt)])}`);
+  writeForEntry({ saleId, pseudonym, itemId, enteredAt, round }: RaffleEntryView): string {
+    const named = round ? [round.chain, round.round] : [];
+    return this.signed(`re1.${writePart([saleId, pseudonym, itemId, Date.parse(enteredAt), ...named])}`);
   }
 
   private signed(text: string): string {

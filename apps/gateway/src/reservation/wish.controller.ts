@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { packItems, refuse, type ItemQuantity, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import { isRaffle, packItems, refuse, type ItemQuantity, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { Sales } from '../board/sales.js';
 import { Eligibility } from '../entry/eligibility.js';
 import { refusalAt } from '../entry/gates.js';
@@ -49,7 +49,7 @@ export class WishController {
     accountId: string,
     items: readonly ItemQuantity[],
   ): Promise<Refusal | null> {
-    if (document.mode === 'lottery')
+    if (isRaffle(document))
       return refuse('NO_WISHES', 'This sale is a raffle. Units that come back go to the next numbers.');
     if (document.returns !== 'list')
       return refuse('NO_WISHES', 'This sale has no list. Units that come back are on sale again.');

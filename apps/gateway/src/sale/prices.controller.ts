@@ -1,5 +1,5 @@
 import { Controller } from '@nestjs/common';
-import { skuSchema, type Schema, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import { isRaffle, skuSchema, type Refusal, type SaleDocument, type Schema } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { Sales } from '../board/sales.js';
 import { sendTagged, tagged } from '../openapi/tagged-answer.js';
@@ -23,8 +23,7 @@ export class PricesController {
     if (clock.nowMs() === null || !catalogue.isLoaded) return starting();
     const { merchantId, skuIds } = call.query;
     const open = [...catalogue.all()].filter(
-      (sale) =>
-        sale.merchantId === merchantId && !sale.audience && sale.mode === 'race' && this.sales.sellsForSure(sale),
+      (sale) => sale.merchantId === merchantId && !sale.audience && !isRaffle(sale) && this.sales.sellsForSure(sale),
     );
     const items = skuIds.map((skuId) => ({ skuId, offer: this.offerOf(skuSchema.parse(skuId), open) }));
     return sendTagged(call, tagged({ items }), { 'cache-control': 'public, max-age=1' });

@@ -27,6 +27,7 @@ const saleId = 'Raffle1';
 const itemId = `${saleId}-1`;
 /** The entries that do not wait, by name. */
 const states = new Map<string, RaffleEntryView['state'] | 'erased' | 'unavailable'>();
+let enteredAt = '';
 
 @Controller()
 class FakeOrder {
@@ -35,8 +36,12 @@ class FakeOrder {
     const state = states.get(accountId.split('@')[0]!) ?? 'WAITING';
     if (state === 'erased') return refuse('NOT_FOUND', 'no entry');
     if (state === 'unavailable') return refuse('UNAVAILABLE', 'try again');
-    const entry = { saleId, itemId, state, pseudonym: '', enteredAt: '', number: 812, ahead: 17 };
-    return accept({ entry: { ...entry, outReason: null, reservationId: null }, order: null });
+    const entry = { saleId, itemId, state, pseudonym: 'ab'.repeat(32), enteredAt, number: 812, ahead: 17 };
+    const round = { chain: 'c', round: 7_654_321, at: '2026-01-08T12:10:00.000Z' };
+    return accept({
+      entry: { ...entry, round, place: 98, itemEntries: 600, outReason: null, reservationId: null },
+      order: null,
+    });
   }
 }
 
@@ -55,8 +60,8 @@ beforeAll(async () => {
   }));
   await service.get(Jobs).stop('bulk-mails', 'buyer-messages');
   await query(
-    `INSERT INTO digest_sale (sale_id, version, state, title, goods, opens_at, closes_at, done)
-     VALUES ($1, 1, 'ARMED', 'Air <One>', $2, '2026-01-01 10:00Z', '2026-01-09 18:00Z', true)`,
+    `INSERT INTO digest_sale (sale_id, version, state, title, goods, opens_at, closes_at, entries_close_at, done)
+     VALUES ($1, 1, 'ARMED', 'Air <One>', $2, '2026-01-01 10:00Z', '2026-01-09 18:00Z', '2026-01-08 12:00Z', true)`,
     saleId,
     JSON.stringify([{ itemId, title: 'Air One, 42', quota: 1 }]),
   );
@@ -99,6 +104,41 @@ async function sent(): Promise<string[]> {
 
 const notWon = 'You have not won yet';
 
+describe('the confirmation of an entry', () => {
+  const confirmed = 'ann: You are in the raffle';
+  const entered = (atMs: number) => ({ saleId, atMs, accountIds: ['ann@buyers.example', 'demo'] });
+  const enter = (atMs: number) => {
+    enteredAt = new Date(atMs).toISOString();
+    return service.get(TellEntrantsConsumer).confirm([{ body: entered(atMs) } as never]);
+  };
+
+  it('names the item, the closing, the round and the line in the list', async () => {
+    states.set('ann', 'ENTERED');
+    await service.publisher.publish('raffle.entered', entered(1));
+    await eventually(async () => expect(await sent()).toEqual([confirmed]));
+    const body = server.mails[0]!.text.replaceAll('=\r\n', '');
+    for (const part of ['Air One, 42', '8 January at 12:00 UTC', 'Round 7654321', 'at 12:10 UTC', 'abababab abababab'])
+      expect(body).toContain(part);
+  });
+
+  it('is sent once for each change, also one during its delivery, and gives way to the result', async () => {
+    states.set('ann', 'ENTERED');
+    const mails = [];
+    for (const atMs of [1, 1, 3, 2]) mails.push(await enter(atMs).then(sent));
+    expect(mails).toEqual([[confirmed], [], [confirmed], []]);
+    expect(new Set(server.mails.map(({ text }) => /^Message-ID:\s+(.*)/im.exec(text)![1])).size).toBe(2);
+    await enter(4).then(makeDue);
+    const claimed = await service.get(RaffleMailQueue).claim();
+    await enter(5);
+    await service.get(RaffleMailQueue).finish(claimed!, 'sent');
+    expect(await sent()).toEqual([confirmed]);
+    states.clear();
+    await announce(resultsOf('drawn', ['ann']));
+    expect(await enter(6).then(sent)).toEqual([`ann: ${notWon}`]);
+    expect(server.mails.at(-1)!.text.replaceAll('=\r\n', '')).toContain('812 of 5,000');
+  });
+});
+
 describe('an entrant without an order', () => {
   it('reads the number, the chance that is left, and how to check the result', async () => {
     await service.publisher.publish('raffle.results', resultsOf('drawn', ['ann']));
@@ -106,6 +146,7 @@ describe('an entrant without an order', () => {
     const body = server.mails[0]!.text.replaceAll('=\r\n', '');
     for (const part of ['812 of 5,000', '9 January at 18:00 UTC', 'Check my result', 'Air One, 42', 'item: 17'])
       expect(body).toContain(part);
+    expect(body).toContain('Your place in the draw for this item is 98 of 600.');
     expect(body).toContain(`https://shop.example/sale/${saleId}`);
     expect(body).toContain('Air &lt;One&gt;');
   });
@@ -128,10 +169,12 @@ describe('an entrant without an order', () => {
     expect(await sent()).toEqual(['ann: The raffle is over']);
   });
 
-  it('reads that the raffle was cancelled, if it was withdrawn or has ended before its draw', async () => {
+  it('reads that the raffle was called off, if it was withdrawn, or has ended before its draw or with a unit left', async () => {
     await announce(resultsOf('over', ['ann'], { withdrawn: true }));
     await announce(resultsOf('over', [], { losers: [{ accountId: 'bob@buyers.example', itemId, number: null }] }));
-    expect(await sent()).toEqual(['ann: The raffle was cancelled', 'bob: The raffle was cancelled']);
+    const first = { accountId: 'cid@buyers.example', itemId, number: 1, calledOff: true };
+    await announce(resultsOf('over', [], { losers: [first] }));
+    expect(await sent()).toEqual(['ann', 'bob', 'cid'].map((name) => `${name}: The raffle was called off`));
   });
 
   it('gets no mail that is no longer true', async () => {

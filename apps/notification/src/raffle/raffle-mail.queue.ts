@@ -22,7 +22,12 @@ export class RaffleMailQueue {
     this.rows = new MailRows(database, { name: 'raffle_mail', key, failedState: 'failed', isOwed });
   }
 
-  /** The end of a raffle replaces the news of its draw, also if that has not left yet. All other repetitions change nothing. */
+  /** A change of an entry replaces its confirmation, or makes a new one. Repetitions, and events after the draw, change nothing. */
+  async confirm(saleId: string, accountIds: readonly string[], enteredAtMs: number): Promise<void> {
+    await this.database.query(confirmSql, [saleId, texts(accountIds), new Date(enteredAtMs)]);
+  }
+
+  /** The draw replaces the confirmation, and the end of a raffle the news of its draw, also if that has not left yet. */
   async add(
     saleId: string,
     entries: number,
@@ -57,15 +62,25 @@ export class RaffleMailQueue {
 }
 
 /** The row may have got newer news since the claim. */
-const isClaimed = 'sale_id = $1 AND account_id = $2 AND kind = $3';
+const isClaimed = 'sale_id = $1 AND account_id = $2 AND kind = $3 AND attempts > 0';
+
+/** The gateway stores the entrant's address and language after the entry, and quick changes share one mail. */
+const confirmAfterSeconds = 10;
+
+const confirmSql = `
+INSERT INTO raffle_mail AS known (sale_id, entries, account_id, kind, entered_at, claimed_until)
+SELECT $1, 0, account_id, 'raffle-entered', $3, statement_timestamp() + interval '${confirmAfterSeconds} seconds'
+FROM unnest($2::text[]) AS account_id ORDER BY account_id
+ON CONFLICT (sale_id, account_id) DO UPDATE SET entered_at = excluded.entered_at, state = 'waiting', attempts = 0, claimed_until = excluded.claimed_until
+WHERE known.kind = 'raffle-entered' AND known.entered_at < excluded.entered_at`;
 
 // Sorted, so that two instances never wait for each other's rows.
 const addSql = `
 INSERT INTO raffle_mail AS known (sale_id, entries, account_id, kind, claimed_until)
 SELECT $1, $2, account_id, kind, statement_timestamp() + wait_ms * interval '1 millisecond'
 FROM unnest($3::text[], $4::text[], $5::bigint[]) AS news (account_id, kind, wait_ms) ORDER BY account_id
-ON CONFLICT (sale_id, account_id) DO UPDATE SET kind = excluded.kind, state = 'waiting', attempts = 0, claimed_until = excluded.claimed_until
-WHERE known.kind = 'not-drawn' AND excluded.kind <> 'not-drawn'`;
+ON CONFLICT (sale_id, account_id) DO UPDATE SET kind = excluded.kind, entries = excluded.entries, state = 'waiting', attempts = 0, claimed_until = excluded.claimed_until
+WHERE known.kind = 'raffle-entered' OR known.kind = 'not-drawn' AND excluded.kind <> 'not-drawn'`;
 
 /** The mails that may be sent now, in the order of their index. */
 export const dueRaffleMailsSql = `FROM raffle_mail WHERE state = 'waiting' AND claimed_until <= statement_timestamp() ORDER BY claimed_until`;

@@ -1,41 +1,33 @@
 import { buyerLanguage, formatCount } from '@floodgate/client';
-import type { MessageSettingsView } from '@floodgate/contracts';
+import type { MessageSettingsView, RaffleEntryView } from '@floodgate/contracts';
 import type { StoredSale } from '../sale/sale.store.js';
 import { oneLine, timeFor } from '../tell-buyer/letter.formats.js';
 import { letterTexts, type Letter } from '../tell-buyer/letter.js';
 import { raffleTexts } from './raffle-texts.js';
 
-/** What an entrant without an order is told. `number` is null if the raffle has ended before its draw. */
-export interface RaffleNews {
-  kind: 'not-drawn' | 'raffle-over' | 'raffle-cancelled';
+type OfEntry = Partial<Pick<RaffleEntryView, 'ahead' | 'place' | 'itemEntries' | 'pseudonym' | 'round'>>;
+
+/** What an entrant without an order is told. `number` is null before the draw. */
+export interface RaffleNews extends OfEntry {
+  kind: 'raffle-entered' | 'not-drawn' | 'raffle-over' | 'raffle-cancelled';
   itemId: string;
   number: number | null;
   entries: number;
-  /** The lower numbers that wait for the same item. */
-  ahead?: number | null;
 }
+
+type Words = Pick<Letter, 'heading' | 'sentences' | 'details'>;
 
 /** @param link the raffle's page; null: none is configured */
 export function raffleLetterOf(
-  { kind, itemId, number, entries, ahead = null }: RaffleNews,
+  news: RaffleNews,
   sale: StoredSale,
   reader: MessageSettingsView,
   link: string | null,
 ): Letter {
-  const t = raffleTexts(reader.language);
-  const count = (value: number): string => formatCount(value, buyerLanguage([reader.language]));
-  const place = [count(number ?? 0), count(entries)] as const;
-  const { heading, sentences } = {
-    'not-drawn': {
-      heading: t.notDrawn,
-      sentences: [t.yourNumber(...place), t.stillPossible(timeFor(sale.closesAtMs, reader)), t.howToCheck],
-    },
-    'raffle-over': { heading: t.over, sentences: [t.notReached(...place), t.thanks, t.howToCheck] },
-    'raffle-cancelled': { heading: t.cancelled, sentences: [t.entryEnded, t.thanks] },
-  }[kind];
+  const { kind, itemId } = news;
+  const { heading, sentences, details } = (kind === 'raffle-entered' ? confirmationOf : resultOf)(news, sale, reader);
   const title = oneLine(sale.title);
-  const details: Letter['details'] = [[letterTexts(reader.language).names.sale, title]];
-  if (kind === 'not-drawn' && ahead !== null) details.unshift([t.ahead, count(ahead)]);
+  const label = raffleTexts(reader.language).goToRaffle;
   return {
     saleId: sale.saleId,
     picture: { itemId },
@@ -43,7 +35,34 @@ export function raffleLetterOf(
     heading,
     sentences,
     goods: sale.goods?.filter((item) => item.itemId === itemId).map((item) => oneLine(item.title)) ?? [],
-    details,
-    button: kind === 'raffle-cancelled' || link === null ? null : { label: t.goToRaffle, link },
+    details: [...details, [letterTexts(reader.language).names.sale, title]],
+    button: kind === 'raffle-cancelled' || link === null ? null : { label, link },
   };
+}
+
+/** It is the entrant's evidence from before the draw. A raffle of an earlier release names its round only at the closing. */
+function confirmationOf({ pseudonym, round }: RaffleNews, sale: StoredSale, reader: MessageSettingsView): Words {
+  const t = raffleTexts(reader.language);
+  const sentences = [t.changeUntil(timeFor(sale.entriesCloseAtMs ?? sale.closesAtMs, reader))];
+  if (round) sentences.push(t.drawnBy(String(round.round), timeFor(Date.parse(round.at), reader)));
+  if (round === null) sentences.push(t.drawnAtClosing);
+  sentences.push(sale.isPickup ? t.collectIfWon : t.resultFollows, t.keepMail);
+  // In groups, so that it fits on a phone.
+  const details: Words['details'] = pseudonym ? [[t.pseudonym, pseudonym.replaceAll(/.{8}(?=.)/g, '$& ')]] : [];
+  return { heading: t.entered, sentences, details };
+}
+
+/** The place for the chosen item decides. The number ranks the entries of all items together, so it only stands in the details. */
+function resultOf(news: RaffleNews, sale: StoredSale, reader: MessageSettingsView): Words {
+  const { kind, number, entries, place, itemEntries, ahead = null } = news;
+  const t = raffleTexts(reader.language);
+  if (kind === 'raffle-cancelled') return { heading: t.cancelled, sentences: [t.entryEnded, t.thanks], details: [] };
+  const count = (value: number): string => formatCount(value, buyerLanguage([reader.language]));
+  const standing = place && itemEntries ? [t.yourPlace(count(place), count(itemEntries))] : [];
+  const details: Words['details'] = [[t.number, t.numberOf(count(number ?? 0), count(entries))]];
+  if (kind === 'raffle-over')
+    return { heading: t.over, sentences: [t.notReached, ...standing, t.thanks, t.howToCheck], details };
+  if (ahead !== null) details.unshift([t.ahead, count(ahead)]);
+  const chance = t.stillPossible(timeFor(sale.closesAtMs, reader));
+  return { heading: t.notDrawn, sentences: [...standing, chance, t.howToCheck], details };
 }

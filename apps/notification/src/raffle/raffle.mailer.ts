@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import type { RaffleEntryView } from '@floodgate/contracts';
 import { RequestClient, unlessSilent } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { ListMailer } from '../delivery/list.mailer.js';
@@ -6,6 +7,14 @@ import type { ClaimedMail, MailQueue } from '../delivery/mail-queue.js';
 import { SaleStore } from '../sale/sale.store.js';
 import { RaffleMailQueue, type ClaimedResult } from './raffle-mail.queue.js';
 import { raffleLetterOf } from './raffle.letter.js';
+
+/** The states of an entry in which a mail is still true. */
+const trueIn: Record<ClaimedResult['kind'], readonly RaffleEntryView['state'][]> = {
+  'raffle-entered': ['ENTERED'],
+  'not-drawn': ['WAITING'],
+  'raffle-over': ['WAITING', 'LOST'],
+  'raffle-cancelled': ['ENTERED', 'WAITING', 'LOST'],
+};
 
 /** Offers the mails to entrants who have not won to the dispatcher. */
 @Injectable()
@@ -46,13 +55,15 @@ export class RaffleMailer {
       return 'skipped';
     }
     if (!answer?.ok) throw new Error(`the entries of the raffle ${saleId} are not known`);
-    const { state, itemId, number, ahead } = answer.value.entry;
-    const isTrue = kind === 'not-drawn' ? state === 'WAITING' : state !== 'WON' && state !== 'OUT';
+    const { entry } = answer.value;
+    const isTrue = trueIn[kind].includes(entry.state);
     if (!isTrue) return 'skipped';
     const sale = (await this.sales.find([saleId])).get(saleId);
     if (!sale) throw new Error(`the sale ${saleId} is not known yet`);
-    const id = `${saleId}.${hash('sha256', `${saleId} ${accountId}`, 'hex').slice(0, 32)}.${kind}`;
-    const news = { kind, itemId, number, entries, ahead };
+    // Mail programs hide a mail whose id they know, so each change of an entry has its own.
+    const about = kind === 'raffle-entered' ? `${accountId} ${entry.enteredAt}` : accountId;
+    const id = `${saleId}.${hash('sha256', `${saleId} ${about}`, 'hex').slice(0, 32)}.${kind}`;
+    const news = { ...entry, kind, entries };
     await this.mailer.send(result, id, (reader, link) => raffleLetterOf(news, sale, reader, link), until);
     return 'sent';
   }

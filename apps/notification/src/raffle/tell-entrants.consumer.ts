@@ -12,7 +12,7 @@ import { raffleLetterOf, type RaffleNews } from './raffle.letter.js';
 type Results = MessageBody<'raffle.results'>;
 type Loser = RaffleNews & { accountId: string };
 
-/** Stores a mail for each entrant who has not won. If mail cannot reach an entrant, the message goes to the log, and nothing is stored. */
+/** Stores the mails for entrants who have not won. If mail cannot reach an entrant, a result goes to the log, and nothing is stored. */
 @Controller()
 export class TellEntrantsConsumer {
   private readonly log = new LogChannel();
@@ -24,14 +24,22 @@ export class TellEntrantsConsumer {
     private readonly settings: Settings,
   ) {}
 
+  @Consume('notification.confirm-entries')
+  async confirm(messages: DeliveryOf<'notification.confirm-entries'>[]): Promise<void> {
+    for (const { body } of messages) {
+      const mailed = body.accountIds.filter((accountId) => this.getsMail(accountId));
+      if (mailed.length > 0) await this.queue.confirm(body.saleId, mailed, body.atMs);
+    }
+  }
+
   @Consume('notification.tell-entrants')
   async tell(messages: DeliveryOf<'notification.tell-entrants'>[]): Promise<void> {
     const { reminders } = this.settings;
     for (const { body } of messages) {
       const { saleId, entries } = body;
-      const losers = body.losers.map((loser) => ({ ...loser, entries, kind: kindOf(body, loser.number) }));
+      const losers = body.losers.map((loser) => ({ ...loser, entries, kind: kindOf(body, loser) }));
       const { mailed = [], logged = [] } = Object.groupBy(losers, ({ accountId }) =>
-        reminders && !this.channel.of(accountId).isInstant ? 'mailed' : 'logged',
+        this.getsMail(accountId) ? 'mailed' : 'logged',
       );
       if (reminders) {
         const paced = mailed.map((loser) => ({ ...loser, waitMs: waitMsOf(loser, reminders.perSecond) }));
@@ -39,6 +47,10 @@ export class TellEntrantsConsumer {
       }
       await this.writeToLog(saleId, logged);
     }
+  }
+
+  private getsMail(accountId: string): boolean {
+    return !!this.settings.reminders && !this.channel.of(accountId).isInstant;
   }
 
   private async writeToLog(saleId: string, losers: readonly Loser[]): Promise<void> {
@@ -56,8 +68,8 @@ export class TellEntrantsConsumer {
   }
 }
 
-function kindOf({ step, withdrawn }: Results, number: number | null): RaffleNews['kind'] {
-  if (withdrawn || number === null) return 'raffle-cancelled';
+function kindOf({ step, withdrawn }: Results, { number, calledOff }: Results['losers'][number]): RaffleNews['kind'] {
+  if (withdrawn || calledOff || number === null) return 'raffle-cancelled';
   return step === 'drawn' ? 'not-drawn' : 'raffle-over';
 }
 

@@ -172,6 +172,15 @@ describe('a reminder', () => {
     expect(await sent()).toEqual([]);
   });
 
+  it('of a raffle says until when to enter, and does not ask to come early', async () => {
+    const sale = await aSale(10);
+    await query('UPDATE digest_sale SET entries_close_at = closes_at');
+    await sale.ask('ann');
+    expect(await sent()).toEqual(['ann: The raffle opens soon']);
+    const body = server.mails[0]!.text.replaceAll('=\r\n', '');
+    expect([body.includes('You can enter until'), body.includes('minutes early')]).toEqual([true, false]);
+  });
+
   it('that is too late is dropped and counted, and waits again if the sale is postponed', async () => {
     const sale = await aSale(0.9);
     await sale.ask('ann');

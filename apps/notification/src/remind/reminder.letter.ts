@@ -1,4 +1,4 @@
-import type { MessageSettingsView, StopPage } from '@floodgate/contracts';
+import { isRaffle, type MessageSettingsView, type StopPage } from '@floodgate/contracts';
 import { oneLine, timeFor } from '../tell-buyer/letter.formats.js';
 import type { Letter } from '../tell-buyer/letter.js';
 import { reminderTexts } from './reminder-texts.js';
@@ -13,16 +13,18 @@ export function kindOf({ isCalledOff, opensAtMs, toldOpensAtMs }: News): 'remind
 }
 
 export function reminderLetterOf(
-  news: News & { saleId: string; title: string },
+  news: News & Partial<Pick<ClaimedReminder, 'mode' | 'entriesCloseAtMs'>> & { saleId: string; title: string },
   reader: MessageSettingsView,
   links: { sale: string; stop: string },
 ): Letter {
-  const t = reminderTexts(reader.language);
+  const usual = reminderTexts(reader.language);
+  const t = isRaffle(news) ? { ...usual, ...usual.raffle } : usual;
+  const advice = isRaffle(news) ? t.raffle.noHurry(timeFor(news.entriesCloseAtMs!, reader)) : t.comeEarly;
   const kind = kindOf(news);
   const opensAt = timeFor(news.opensAtMs, reader);
   const told = timeFor(news.toldOpensAtMs ?? news.opensAtMs, reader);
   const { heading, sentences } = {
-    reminder: { heading: t.soon, sentences: [t.opensAt(opensAt), t.comeEarly] },
+    reminder: { heading: t.soon, sentences: [t.opensAt(opensAt), advice] },
     moved: { heading: t.moved, sentences: [t.movedTo(opensAt, told)] },
     'called-off': { heading: t.calledOff, sentences: [t.willNotOpen(told)] },
   }[kind];

@@ -1,4 +1,4 @@
-import { reminderLeavesByMs } from '@floodgate/contracts';
+import { modeSql, reminderLeavesByMs, type SaleMode } from '@floodgate/contracts';
 import { Database, stateIs } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { claimSetSql, MailRows, noProblemSql } from '../delivery/mail-rows.js';
@@ -21,6 +21,8 @@ export interface ClaimedReminder extends ReminderKey {
   /** Null until the sale is armed. */
   title: string | null;
   version: number;
+  mode: SaleMode;
+  entriesCloseAtMs: number | null;
   isCalledOff: boolean;
   opensAtMs: number;
   opensInMs: number;
@@ -128,6 +130,7 @@ WITH claimed AS (
     ORDER BY ${order} LIMIT 1 FOR UPDATE SKIP LOCKED)
   RETURNING *)
 SELECT r.sale_id AS "saleId", r.account_id AS "accountId", token, attempts, mail, title, version,
+  ${modeSql('entries_close_at')} AS mode, ${msOf('entries_close_at')} AS "entriesCloseAtMs",
   s.state = 'WITHDRAWN' AS "isCalledOff", ${msOf('opens_at')} AS "opensAtMs", ${msOf('opens_at - statement_timestamp()')} AS "opensInMs",
   ${msOf('r.told_opens_at')} AS "toldOpensAtMs"
 FROM claimed r JOIN digest_sale s USING (sale_id) LEFT JOIN buyer_contact USING (account_id)`;

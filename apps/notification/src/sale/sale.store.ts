@@ -35,6 +35,8 @@ export interface SaleFacts {
 
 export interface StoredSale extends SaleFacts {
   closesAtMs: number;
+  /** Only in a raffle. */
+  entriesCloseAtMs?: number | null;
   /** Whether orders may have other titles than these. */
   isReworded: boolean;
 }
@@ -129,7 +131,7 @@ export class SaleStore {
     const rows = await this.database.query<StoredSale>({
       name: 'sale-facts',
       text: `SELECT sale_id AS "saleId", title, goods, is_pickup AS "isPickup", is_reworded AS "isReworded",
-          (extract(epoch FROM closes_at) * 1000)::bigint AS "closesAtMs"
+          (extract(epoch FROM closes_at) * 1000)::bigint AS "closesAtMs", (extract(epoch FROM entries_close_at) * 1000)::bigint AS "entriesCloseAtMs"
         FROM digest_sale WHERE sale_id = ANY($1::text[]) AND title IS NOT NULL`,
       values: [[...new Set(saleIds)]],
     });

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import type { MessageSettingsView, View } from '@floodgate/contracts';
 import { confirmationOf } from '../buyer-withdrawal/confirmation.js';
 import { loginLetterOf } from '../login/login-letter.js';
@@ -53,13 +54,17 @@ const withdrawal: Write = ({ sale, order, reader, links }) => {
   return confirmationOf({ saleId: sale.id, order: paid, withdrawal: declared }, order.sale, reader, links.order);
 };
 
+const entriesCloseAtMsOf = ({ entriesCloseAt, closesAt }: SampledSale): number =>
+  Date.parse(entriesCloseAt ?? closesAt);
+
 const reminder =
   (kind: 'reminder' | SaleNews['kind']): Write =>
-  ({ sale: { id, title, opensAt }, reader, links }) => {
+  ({ sale, reader, links }) => {
+    const { id, title, opensAt, mode = 'race' } = sale;
     const opensAtMs = Date.parse(opensAt);
     const toldOpensAtMs = kind === 'moved' ? opensAtMs - hourMs : null;
     const news = { saleId: id, title, opensAtMs, toldOpensAtMs, isCalledOff: kind === 'called-off' };
-    return reminderLetterOf(news, reader, links);
+    return reminderLetterOf({ ...news, mode, entriesCloseAtMs: entriesCloseAtMsOf(sale) }, reader, links);
   };
 
 const toLine =
@@ -73,8 +78,11 @@ const toLine =
 const toEntrant =
   (kind: RaffleNews['kind']): Write =>
   ({ sale, order, reader, links }) => {
-    const news = { kind, itemId: sale.items[0]!.id, number: 312, entries: 4_800, ahead: 12 };
-    const raffle = { ...order.sale, closesAtMs: Date.parse(sale.closesAt), isReworded: false };
+    const entriesCloseAtMs = entriesCloseAtMsOf(sale);
+    const round = { chain: '', round: 76_543_210, at: new Date(entriesCloseAtMs + hourMs / 6).toISOString() };
+    const entry = { itemId: sale.items[0]!.id, pseudonym: hash('sha256', sale.id), round };
+    const news = { kind, ...entry, number: 312, entries: 4_800, place: 63, itemEntries: 960, ahead: 12 };
+    const raffle = { ...order.sale, closesAtMs: Date.parse(sale.closesAt), entriesCloseAtMs, isReworded: false };
     return raffleLetterOf(news, raffle, reader, links.sale);
   };
 
@@ -87,7 +95,8 @@ export const sampleLetters = {
   'reminder-called-off': reminder('called-off'),
   moved: toLine('moved'),
   'called-off': toLine('called-off'),
-  'raffle-won': aboutOrder('created', ({ unpaid }) => ({ ...unpaid, won: true })),
+  'raffle-entered': toEntrant('raffle-entered'),
+  'raffle-won': aboutOrder('created', ({ unpaid }) => ({ ...unpaid, won: true, passesOn: true })),
   'not-drawn': toEntrant('not-drawn'),
   'raffle-over': toEntrant('raffle-over'),
   'raffle-cancelled': toEntrant('raffle-cancelled'),
@@ -118,6 +127,7 @@ export const bulkKinds: ReadonlySet<string> = new Set<SampleKind>([
   'reminder-called-off',
   'moved',
   'called-off',
+  'raffle-entered',
   'not-drawn',
   'raffle-over',
   'raffle-cancelled',

@@ -15,9 +15,13 @@ import type { OfferedSale } from '../sale/offer.client.js';
 import type { OrderNews } from '../tell-buyer/letter-texts.js';
 
 /** What the samples need of a sale. A `SaleView` fits. */
-export type SampledSale = Pick<SaleView, 'id' | 'title' | 'opensAt' | 'closesAt' | 'imageUrls' | 'shipping'> & {
-  items: Pick<SaleView['items'][number], 'id' | 'title' | 'kind' | 'price' | 'taxRate' | 'imageUrl' | 'deliveryNote'>[];
-};
+export type SampledSale = Pick<SaleView, 'id' | 'title' | 'opensAt' | 'closesAt' | 'imageUrls' | 'shipping'> &
+  Partial<Pick<SaleView, 'mode' | 'entriesCloseAt'>> & {
+    items: Pick<
+      SaleView['items'][number],
+      'id' | 'title' | 'kind' | 'price' | 'taxRate' | 'imageUrl' | 'deliveryNote'
+    >[];
+  };
 
 const euros = (amount: number) => ({ amount, currency: 'EUR' });
 

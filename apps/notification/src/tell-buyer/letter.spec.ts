@@ -43,15 +43,19 @@ const builtInLanguages = ['en', 'zh-CN'];
 beforeAll(() => Promise.all(buyerLanguages().map(loadLanguage)));
 describe('the message to the winner of a raffle', () => {
   it('says what was won, until when to pay, and what happens after that', () => {
-    expect(letter('created', { changes: { won: true } })).toMatchObject({
+    expect(letter('created', { changes: { won: true, passesOn: true } })).toMatchObject({
       subject: 'You won the raffle: 3 × Teapot',
       sentences: [expect.stringMatching(/£12.34 by .*27 November at 10:32/), expect.stringContaining('next number')],
       button: { label: 'Pay now' },
     });
   });
 
+  it('does not name the next number unless the unit would go to it', () => {
+    expect(text('created', { changes: { won: true } })).not.toContain('next number');
+  });
+
   it('asks for no payment if the item is free', () => {
-    expect(letter('created', { changes: { won: true, amount: 0 } })).toMatchObject({
+    expect(letter('created', { changes: { won: true, passesOn: true, amount: 0 } })).toMatchObject({
       sentences: ['There is nothing to pay.'],
       button: { label: 'See my order' },
     });

@@ -172,7 +172,12 @@ function wordsOf(
   const isToCollect = status === 'to-collect';
   if (!order.won) return { heading, sentences: all, isToCollect, isRefunded };
   const { won, orNext } = raffleTexts(reader.language);
-  return { heading: won, sentences: order.amount > 0 ? [...all, orNext] : all, isToCollect, isRefunded };
+  return {
+    heading: won,
+    sentences: order.amount > 0 && order.passesOn ? [...all, orNext] : all,
+    isToCollect,
+    isRefunded,
+  };
 }
 
 /** @param link the sale's page; null: none is configured */

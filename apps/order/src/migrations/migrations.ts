@@ -1,6 +1,7 @@
 import { AddActivity1769000045021 } from './add-activity.migration.js';
 import { AddAfterDecline1767000020002 } from './add-after-decline.migration.js';
 import { AddCloseError1765000005001 } from './add-close-error.migration.js';
+import { AddEntryStanding1779000079201 } from './add-entry-standing.migration.js';
 import { AddFulfilledState1765000001000 } from './add-fulfilled-state.migration.js';
 import { AddLedgerSeals1765000009001 } from './add-ledger-seals.migration.js';
 import { AddLaneTransfers1766000013001 } from './add-lane-transfers.migration.js';
@@ -33,6 +34,7 @@ import { AddOutboxOrigin1765000011001 } from './add-outbox-origin.migration.js';
 import { LightenLedgerSeals1766000012001 } from './lighten-ledger-seals.migration.js';
 import { AddPersonRule1777000077102 } from './add-person-rule.migration.js';
 import { AddProductLimits1777000077201 } from './add-product-limits.migration.js';
+import { AddRaffleProofs1779000079101 } from './add-raffle-proofs.migration.js';
 import { AddRaffles1775000068101 } from './add-raffles.migration.js';
 import { AddSaleArchive1768000023031 } from './add-sale-archive.migration.js';
 import { AddSaleExports1765000009002 } from './add-sale-exports.migration.js';
@@ -153,4 +155,6 @@ export const migrations = [
   AddReturnedSurplus1776000076701,
   AddPersonRule1777000077102,
   AddProductLimits1777000077201,
+  AddRaffleProofs1779000079101,
+  AddEntryStanding1779000079201,
 ];

@@ -1,6 +1,5 @@
 import { Module, type DynamicModule } from '@nestjs/common';
 import { AdminActs } from '../common/admin-acts.js';
-import type { Config } from '../config.js';
 import { AnswerWithdrawalController } from './buyer-withdrawal/answer-withdrawal.controller.js';
 import { DeclareWithdrawalController } from './buyer-withdrawal/declare-withdrawal.controller.js';
 import { CodeOwnerStore } from './codes/code-owner.store.js';
@@ -19,10 +18,14 @@ import { ServeKeptUnitsJob } from './place-order/serve-kept-units.job.js';
 import { EnterRaffle } from './raffle/enter-raffle.js';
 import { EntryController } from './raffle/entry.controller.js';
 import { GrantUnits } from './raffle/grant-units.js';
+import { DrawSettings, type DrawConfig } from './raffle/proof/draw-settings.js';
+import { RaffleProofController } from './raffle/proof/proof.controller.js';
+import { RaffleWitness } from './raffle/proof/raffle.witness.js';
 import { RaffleController } from './raffle/raffle.controller.js';
-import { RaffleDraw, roundDelayMsToken } from './raffle/raffle.draw.js';
+import { RaffleDraw } from './raffle/raffle.draw.js';
 import { RaffleJob } from './raffle/raffle.job.js';
 import { TellLosers } from './raffle/tell-losers.js';
+import { WithdrawEntry } from './raffle/withdraw-entry.js';
 import { StaffOrders } from './staff/staff-orders.js';
 import { SupportLimit } from './staff/support-limit.js';
 import { AccountUsageStore } from './steps/account-usage.store.js';
@@ -41,7 +44,7 @@ import { ServeWishes } from './wish/serve-wishes.js';
 import { WishController } from './wish/wish.controller.js';
 import { WishStore } from './wish/wish.store.js';
 
-export type PurchaseConfig = Partial<Pick<Config, 'RAFFLE_ROUND_DELAY_SECONDS'>>;
+export type PurchaseConfig = DrawConfig;
 
 const exported = [
   Arbiter,
@@ -68,6 +71,7 @@ const exported = [
     WishController,
     EntryController,
     RaffleController,
+    RaffleProofController,
     DeclareWithdrawalController,
     AnswerWithdrawalController,
   ],
@@ -87,7 +91,9 @@ const exported = [
     ServeWishes,
     WishStore,
     EnterRaffle,
+    WithdrawEntry,
     RaffleDraw,
+    RaffleWitness,
     GrantUnits,
     TellLosers,
     RaffleJob,
@@ -97,7 +103,7 @@ const exported = [
 })
 export class PurchaseModule {
   static with(imports: DynamicModule[], config: PurchaseConfig = {}): DynamicModule {
-    const roundDelay = { provide: roundDelayMsToken, useValue: (config.RAFFLE_ROUND_DELAY_SECONDS ?? 60) * 1_000 };
-    return { module: PurchaseModule, imports, providers: [roundDelay] };
+    const drawSettings = { provide: DrawSettings, useValue: new DrawSettings(config) };
+    return { module: PurchaseModule, imports, providers: [drawSettings] };
   }
 }

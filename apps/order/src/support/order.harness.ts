@@ -21,6 +21,7 @@ import type { OrderRow } from '../purchase/order/order.row.js';
 import { OrderStore } from '../purchase/order/order.store.js';
 import { isSold, type OrderState } from '../purchase/order/order.transitions.js';
 import { Arbiter } from '../purchase/place-order/arbiter.js';
+import type { DrawConfig } from '../purchase/raffle/proof/draw-settings.js';
 import { accepted } from './accepted.js';
 
 export const price = 250;
@@ -62,14 +63,14 @@ export class OrderHarness {
    * @param sandbox the real sandbox provider
    * @param beside starts a second instance on the same database, with the same provider; stop it before the first one
    * @param others providers besides `sandbox`
-   * @param warehouse an external warehouse
+   * @param settings an external warehouse, or a witness
    * @param through changes the database URL, for example to a proxy
    */
   static async start(
     sandbox?: { url: string; apiKey: string; webhookSecret: string; callbackUrl: string },
     beside?: OrderHarness,
     others: (database: Database) => PaymentProvider[] = () => [],
-    warehouse: WarehouseConfig = {},
+    settings: WarehouseConfig & DrawConfig = {},
     through: (databaseUrl: string) => string = (url) => url,
   ): Promise<OrderHarness> {
     setLogLevel('fatal');
@@ -83,7 +84,7 @@ export class OrderHarness {
           SANDBOX_WEBHOOK_SECRET: [sandbox?.webhookSecret ?? 'secret'],
           CALLBACK_URL: sandbox?.callbackUrl ?? unreachable,
           ...codeSecrets,
-          ...warehouse,
+          ...settings,
         }),
       (builder) =>
         sandbox

@@ -40,8 +40,8 @@ const moreRows = [
   `INSERT INTO offer_title VALUES ($1, 9, now(), 'Sale')`,
   `INSERT INTO offer_item VALUES ($1, $1 || '-1', 9, now(), 'Mug')`,
   `INSERT INTO offer_price VALUES ($1, $1 || '-1', 9, 'infinity', 'infinity', 1)`,
+  `INSERT INTO raffle_block VALUES ($1, 'a', 0, '')`,
   `INSERT INTO raffle_item VALUES ($1, $1 || '-1', 1)`,
-  `INSERT INTO raffle_entry (sale_id, pseudonym, account_id, mailbox, item_id, entered_at) VALUES ($1, '${pseudonym}', 'a', 'a', $1 || '-1', now())`,
   `INSERT INTO old_move (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'PAID'`,
   `INSERT INTO order_country (sale_id, rid, country) SELECT sale_id, rid, 'AT' FROM orders WHERE sale_id = $1`,
   `INSERT INTO forgiven_order (sale_id, rid) SELECT sale_id, rid FROM orders WHERE sale_id = $1 AND state = 'CLOSED'`,
@@ -52,6 +52,9 @@ const moreRows = [
   `INSERT INTO settlement (id, provider, trigger, state) VALUES (md5($1), 'sandbox', 'asked', 'different')`,
   `INSERT INTO settlement_difference (settlement_id, order_id, payment_id, kind, here, there) VALUES (md5($1), $1 || '.x', '', 'state', 'h', 't')`,
 ];
+
+/** The sale is a race, so the verifier refuses its export if it has this row. */
+const entryRow = `INSERT INTO raffle_entry (sale_id, pseudonym, account_id, mailbox, item_id, entered_at) VALUES ($1, '${pseudonym}', 'a', 'a', $1 || '-1', now())`;
 
 /** A sale that may be purged, and its export. */
 export interface EndedSale {
@@ -78,7 +81,7 @@ export class PurgeHarness {
   }
 
   /** A sale with rows in every table, archived as if it had ended long ago, and exported. */
-  async ended(): Promise<EndedSale> {
+  async ended({ hasEntry = true } = {}): Promise<EndedSale> {
     const { at } = this;
     const orders = await exportableSale(at);
     const { saleId, rid } = orders.open;
@@ -88,7 +91,8 @@ export class PurgeHarness {
       await tx.query(`UPDATE payment SET state = 'CLOSED' WHERE payment_id = $1`, [paymentId]);
       await at.arbiter.closeOrders(tx, saleId, [rid], 'payment-timeout');
     });
-    for (const statement of moreRows) await at.database.query(statement, statement.includes('$1') ? [saleId] : []);
+    for (const statement of hasEntry ? [...moreRows, entryRow] : moreRows)
+      await at.database.query(statement, statement.includes('$1') ? [saleId] : []);
     await at.database.query(
       `UPDATE sale SET state = 'ENDED', closes_at_ms = 1, stock_freed = true, archived_at = clock_timestamp() WHERE sale_id = $1`,
       [saleId],

@@ -27,11 +27,14 @@ export const beacon: BeaconRound = {
   randomness: 'ab'.repeat(32),
   signature: 'cd'.repeat(48),
 };
+export const drawTerms = { delaySeconds: 60, chain };
 export const operator = { accountId: 'o-1', roles: ['operator'] };
 
 /** What the order service has published. */
 export const heard = {
   results: [] as MessageBody<'raffle.results'>[],
+  entered: [] as MessageBody<'raffle.entered'>[],
+  drawn: [] as string[],
   created: [] as OrderNotice[],
   acts: [] as MessageBody<'admin.acted'>[],
 };
@@ -52,6 +55,16 @@ class Neighbours {
   @Consume('notification.tell-entrants')
   async results([message]: DeliveryOf<'notification.tell-entrants'>[]): Promise<void> {
     heard.results.push(message!.body);
+  }
+
+  @Consume('notification.confirm-entries')
+  async entered([message]: DeliveryOf<'notification.confirm-entries'>[]): Promise<void> {
+    heard.entered.push(message!.body);
+  }
+
+  @Consume('fulfilment.note-draw')
+  async drawn([message]: DeliveryOf<'fulfilment.note-draw'>[]): Promise<void> {
+    heard.drawn.push(message!.body.saleId);
   }
 
   @Consume('notification.tell-buyer')
@@ -87,7 +100,7 @@ export class TestRaffle {
     }));
     const allotments = new Map(items.map((item) => [item.itemId, item.quota]));
     fakeLanes.set(saleId, { allotments, rows: new Map(), relayLength: 0 });
-    const terms = { saleId, items, mode: 'lottery' as const, entriesCloseAtMs: Date.now() + 300_000 };
+    const terms = { saleId, items, mode: 'lottery' as const, entriesCloseAtMs: Date.now() + 300_000, drawTerms };
     return new TestRaffle(at, await at.sale({ ...terms, ...changes }));
   }
 
@@ -144,7 +157,10 @@ export class TestRaffle {
   }
 
   async endEntries(): Promise<void> {
-    await this.at.database.query('UPDATE sale SET entries_close_at_ms = 1 WHERE sale_id = $1', [this.saleId]);
+    await this.at.database.query('UPDATE sale SET entries_close_at_ms = $2 WHERE sale_id = $1', [
+      this.saleId,
+      Date.now() - 1,
+    ]);
   }
 
   async close(): Promise<void> {

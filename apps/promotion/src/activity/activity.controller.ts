@@ -1,4 +1,13 @@
-import { accept, hasRight, refuseField, type Actor, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
+import {
+  accept,
+  hasRight,
+  isRaffle,
+  refuseField,
+  type Actor,
+  type Answer,
+  type Ask,
+  type Outcome,
+} from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { notAMerchant } from '../sale/draft/draft.controller.js';
@@ -75,7 +84,7 @@ export class ActivityController {
     const original = await this.sales.find(copyOf);
     if (!original || !isOwner(original, actor))
       return refuseField('/copyOf', 'is no sale of this merchant', `There is no sale ${copyOf} of this merchant.`);
-    if (original.mode === 'lottery') return invalid([{ path: '/copyOf', message: noSession }]);
+    if (isRaffle(original)) return invalid([{ path: '/copyOf', message: noSession }]);
     const faults: Fault[] = [];
     const sales: Sale[] = [];
     for (const [at, times] of sessions.entries()) {

@@ -1,5 +1,6 @@
 import {
   accept,
+  isRaffle,
   refuse,
   saleStateAt,
   type Activity,
@@ -60,7 +61,7 @@ export function judgeMembers(
 
 function whyNot(sale: Sale | undefined, actor: Actor, nowMs: number): string | null {
   if (!sale || !isOwner(sale, actor)) return 'is no sale of this merchant';
-  if (sale.mode === 'lottery') return noSession;
+  if (isRaffle(sale)) return noSession;
   if (sale.activity) return `belongs to the activity ${sale.activity.id} already`;
   const state = saleStateAt(sale, nowMs);
   return concerned.submit.includes(sale.state) ? null : `is ${state}, and only a draft or a rejected sale can join`;

@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { namesOf, saleTerms, type ChangedPrice, type MessageBody } from '@floodgate/contracts';
+import { isRaffle, namesOf, saleTerms, type ChangedPrice, type MessageBody } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { rewordingOf } from './change/rewording.js';
 import { idOfItem, type Sale } from './sale.js';
 import { unpublished } from './sale.rows.js';
 import { hasSameWords, SaleWords } from './search/sale-words.store.js';
 
-const isPublic = ({ state }: Sale): boolean => !unpublished.includes(state);
+export const isPublic = ({ state }: Sale): boolean => !unpublished.includes(state);
 
 /** Passes the changes of sales on to the search and to other services. */
 @Injectable()
@@ -32,7 +32,7 @@ export class SaleNews {
         closesAtMs: after.closesAtMs,
         paymentWindowMs: after.paymentWindowSeconds * 1_000,
         ...(after.collectByMs === null ? {} : { collectByMs: after.collectByMs }),
-        ...(after.entriesCloseAtMs === null ? {} : { entriesCloseAtMs: after.entriesCloseAtMs }),
+        ...(isRaffle(after) ? { entriesCloseAtMs: after.entriesCloseAtMs! } : {}),
         recipient: after.recipient,
         ...changedPrices(after),
         ...(isReworded(before, after) ? { reworded: true } : {}),

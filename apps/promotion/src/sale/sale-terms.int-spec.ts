@@ -1,9 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { namesOf, saleTerms, sampleInputs, termDefaults } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
+import { eventually } from '@floodgate/platform/testing';
 import { MoreTerms1773000063001 } from '../migrations/1773000063001-more-terms.migration.js';
-import { fromNow, merchant, minuteMs, PromotionFixture } from '../support/promotion.fixture.js';
+import { approver, fromNow, merchant, minuteMs, PromotionFixture } from '../support/promotion.fixture.js';
 import { saleInput } from '../support/sale.samples.js';
+import { soundDrawTerms, soundFacts } from '../support/sound-facts.js';
 import { SaleStore } from './sale.store.js';
 
 let at: PromotionFixture;
@@ -46,6 +48,15 @@ describe('a term', () => {
     expect(await shown(id)).toMatchObject({ mode: 'lottery', entriesCloseAt: first });
     const copy = await at.client.ask('copy-sale', { actor: merchant, saleId: id, ...times, entriesCloseAt: other });
     expect(copy).toMatchObject({ value: { mode: 'lottery', entriesCloseAt: other } });
+  });
+
+  it('of a draw is fixed by the approval, which is refused while the round cannot be named', async () => {
+    const { id } = await at.submitted({ mode: 'lottery', entriesCloseAt: fromNow(2 * minuteMs) });
+    at.facts.set(id, (sale) => soundFacts(sale, { draw: null }));
+    expect(await at.move(id, 'approve', approver)).toMatchObject({ code: 'UNAVAILABLE' });
+    at.facts.delete(id);
+    expect(await at.move(id, 'approve', approver)).toMatchObject({ ok: true });
+    await eventually(() => expect(at.messagesOf('sale.approved', id)).toMatchObject([{ drawTerms: soundDrawTerms }]));
   });
 
   it('of a later release stays when this release changes the sale', async () => {

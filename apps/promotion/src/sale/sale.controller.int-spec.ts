@@ -255,6 +255,8 @@ describe('the list for gateways', () => {
     expect(seen).toEqual(expect.arrayContaining(shown));
     expect(seen.filter((id) => hidden.some((sale) => sale.id === id))).toEqual([]);
     expect(new Set(seen).size).toBe(seen.length);
+    const one = async (saleId: string) => (await client.ask('get-published', { saleId })).sale?.saleId;
+    expect([await one(shown[0]!), await one(hidden[0]!.id)]).toEqual([shown[0], undefined]);
   });
 
   it('contains only changes since an earlier list, including those of transactions that were open then', async () => {

@@ -2,6 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import {
   accept,
   hasRight,
+  isRaffle,
   merchantOf,
   refuse,
   refuseCursor,
@@ -9,6 +10,7 @@ import {
   type Actor,
   type Answer,
   type Ask,
+  type DrawTerms,
   type Outcome,
   type SaleView,
 } from '@floodgate/contracts';
@@ -18,11 +20,15 @@ import { PreflightFacts } from './preflight/preflight.facts.js';
 import { preflight, warnings } from './preflight/preflight.js';
 import { ifSeen, notFound } from './draft/edit-sale.js';
 import { pictureWarnings } from './pictures.js';
+import { isPublic } from './sale-news.js';
 import type { Sale } from './sale.js';
 import { lanesMaxToken, lanesFor } from './sale.lanes.js';
 import { SaleStore } from './sale.store.js';
 import { isInReach, judgeAction, maySee } from './sale.transitions.js';
 import { briefView, saleDocument, saleView } from './sale.view.js';
+
+const noDrawTerms =
+  'The round of the raffle cannot be named, because order or seckill does not answer. Approve it again later.';
 
 /** Lists sales, changes their state, and checks them before arming. Refusals are return values; exceptions mean that a server is down. */
 @Controller()
@@ -62,12 +68,14 @@ export class SaleController {
   /** Submits, recalls, approves, rejects, pauses, resumes, closes or withdraws a sale. `judgeAction` lists the refusals. */
   @Answers('move-sale')
   async move({ actor, saleId, action, reason, seenVersion, nowMs }: Ask<'move-sale'>): Promise<Answer<'move-sale'>> {
+    const drawTerms = action === 'approve' ? await this.drawTermsFor(saleId) : null;
     const outcome = await this.sales.change(saleId, { accountId: actor.accountId, action, reason }, (sale) => {
       if (!isInReach(sale, action, actor)) return notFound();
       const judged = ifSeen(judgeAction(sale, action, actor, reason, nowMs), sale, seenVersion, nowMs);
-      return judged.ok && action === 'approve'
-        ? accept({ ...judged.value, lanes: lanesFor(sale, this.lanesMax) })
-        : judged;
+      if (!judged.ok || action !== 'approve') return judged;
+      const approved = { ...judged.value, lanes: lanesFor(sale, this.lanesMax) };
+      if (!isRaffle(sale)) return accept(approved);
+      return drawTerms ? accept({ ...approved, drawTerms }) : refuse('UNAVAILABLE', noDrawTerms);
     });
     // Starts the job now, because a sale that is approved after its opening time should sell as soon as possible.
     if (outcome.ok && action === 'approve') this.jobs.wake('arm-sales');
@@ -95,6 +103,18 @@ export class SaleController {
   async listPublished({ cursor, since }: Ask<'list-published'>): Promise<Answer<'list-published'>> {
     const { sales, next, mark } = await this.sales.published(cursor, since ?? null, Date.now());
     return { sales: sales.map(saleDocument), next, mark };
+  }
+
+  @Answers('get-published')
+  async getPublished({ saleId }: Ask<'get-published'>): Promise<Answer<'get-published'>> {
+    const sale = await this.sales.find(saleId);
+    return { sale: sale && isPublic(sale) ? saleDocument(sale) : null };
+  }
+
+  /** Asks before the sale is locked. Null for a race, and if there is no answer. */
+  private async drawTermsFor(saleId: string): Promise<DrawTerms | null> {
+    const sale = await this.sales.find(saleId);
+    return sale ? ((await this.facts.drawOf(sale))?.terms ?? null) : null;
   }
 
   private async findFor(actor: Actor, saleId: string): Promise<Outcome<Sale>> {

@@ -1,3 +1,4 @@
+import { isRaffle } from '@floodgate/contracts';
 import type { Sale } from './sale.js';
 
 /** Injection token: the most lanes of a sale. */
@@ -15,7 +16,7 @@ export function lanesFor(
   { items, limits, returns, mode }: Pick<Sale, 'items' | 'limits' | 'returns' | 'mode'>,
   lanesMax: number,
 ): number {
-  if (limits.perIp || returns === 'list' || mode === 'lottery') return 1;
+  if (limits.perIp || returns === 'list' || isRaffle({ mode })) return 1;
   const scarcest = Math.min(
     ...items.map(({ quota, waves }) => Math.min(quota, ...(waves ?? []).map(({ units }) => units))),
   );

@@ -69,6 +69,7 @@ export function saleOf(row: SaleEntity): Sale {
     endedAtMs: row.endedAtMs ?? (isOver ? row.updatedAtMs : undefined),
     isCopied: armAsks > 0,
     pausedByMerchant: row.pausedByMerchant || undefined,
+    drawTerms: row.drawTerms ?? undefined,
     shop: row.shop ?? undefined,
     activity: row.activity ?? undefined,
     copiedFrom: row.copiedFrom ?? undefined,

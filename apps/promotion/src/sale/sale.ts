@@ -2,6 +2,7 @@ import {
   itemId,
   type Activity,
   type itemTerms,
+  type DrawTerms,
   type PersonRule,
   type saleTerms,
   type Shop,
@@ -88,6 +89,8 @@ export interface Sale extends SaleContent {
   lanes: number;
   /** How the sale counts people. It never changes. */
   personRule: PersonRule;
+  /** How a raffle is drawn. Absent until the approval, and if an earlier release has approved it. */
+  drawTerms?: DrawTerms;
   /** The key that signs the ids of reservations (HMAC), as hex digits. It must never leave the platform. */
   ridSecret: string;
   /** The activity to which the sale belongs as a session. */

@@ -58,6 +58,7 @@ export function saleDocument(sale: Sale): SaleDocument {
   return {
     ...{ saleId, version, state, shop, activity, ridSecret, lanes, endedAtMs },
     personRule: sale.personRule,
+    ...(sale.drawTerms ? { drawTerms: sale.drawTerms } : {}),
     ...terms,
     paymentWindowMs: paymentWindowSeconds * 1_000,
     ...(codes === 'all' ? { needsAllCodes: true } : {}),

@@ -46,6 +46,7 @@ export class PromotionFixture {
     const fake = {
       gather: (sale: Sale) => Promise.resolve(factsOf(sale)),
       ofSale: (sale: Sale) => Promise.resolve(factsOf(sale)),
+      drawOf: (sale: Sale) => Promise.resolve(factsOf(sale).draw),
     };
     const codes = {
       count: (sale: Sale) =>

@@ -1,6 +1,8 @@
 import type { Facts } from '../sale/preflight/preflight.facts.js';
 import { idOfItem, type Sale } from '../sale/sale.js';
 
+export const soundDrawTerms = { delaySeconds: 60, chain: { hash: 'c4'.repeat(32), genesis_time: 0, period: 3 } };
+
 /** The answers of the other services about a sale that passes every check and that Redis has loaded. */
 export function soundFacts(sale: Sale, changes: Partial<Facts> = {}): Facts {
   const nowMs = Date.now();
@@ -38,6 +40,7 @@ export function soundFacts(sale: Sale, changes: Partial<Facts> = {}): Facts {
     clocks: { redis: clock, postgres: clock },
     alerts: 'works',
     mail: null,
+    draw: { terms: soundDrawTerms, hasWitness: true },
     ...changes,
   };
 }

@@ -4,8 +4,11 @@ import type { Shop } from './shop-frame.js';
 
 export type SaleDescription = Schemas['SaleDescription'];
 
-/** The sales of these orders, by id. Caches have them. A sale that is not loaded yet, or was deleted, is missing. */
-export function useSalesOf(client: Client, orders: readonly Order[] | null): ReadonlyMap<string, SaleDescription> {
+/** The sales of these orders or entries, by id. Caches have them. A sale that is not loaded yet, or was deleted, is missing. */
+export function useSalesOf(
+  client: Client,
+  orders: readonly Pick<Order, 'saleId'>[] | null,
+): ReadonlyMap<string, SaleDescription> {
   const [sales, setSales] = useState<ReadonlyMap<string, SaleDescription>>(new Map());
   const asked = useRef(new Set<string>());
   useEffect(() => {

@@ -1,4 +1,13 @@
-import { getOrder, listMyOrders, refusalText, type Client, type Order, type Refusal } from '@floodgate/client';
+import {
+  getOrder,
+  listMyOrders,
+  listMyRaffleEntries,
+  refusalText,
+  type Client,
+  type Order,
+  type Refusal,
+  type Schemas,
+} from '@floodgate/client';
 import { LoginForm, useLater, type LoginStore } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useCallback, useEffect, useState, type Dispatch, type StateUpdater } from 'preact/hooks';
@@ -80,7 +89,9 @@ function Orders({ client, orderId, onSales }: OrdersProps): JSX.Element {
   useEffect(() => void load(null), [load]);
   const renewAll = useCallback(() => void renew(client, orderId, setOrders), [client, orderId]);
   useEffect(() => whileVisible(renewAll, lookAtOrdersMs), [renewAll]);
-  const sales = useSalesOf(client, orders);
+  const [entries, setEntries] = useEntries(client, !orderId && orders !== null);
+  const sales = useSalesOf(client, orders && [...orders, ...(entries?.items ?? [])]);
+  const raffles = useLater(!!entries?.items[0], () => import('./my-entries.js'));
   const isEmpty = orders?.length === 0;
   useEffect(() => void ((isEmpty || sales.size > 0) && onSales([...sales.values()])), [sales, isEmpty]);
   if (orderId && refusal?.code === 'NOT_FOUND')
@@ -104,7 +115,7 @@ function Orders({ client, orderId, onSales }: OrdersProps): JSX.Element {
           {t.loading}
         </p>
       )}
-      {orders?.length === 0 && (
+      {isEmpty && entries?.items.length === 0 && (
         <div class="empty card">
           <h2>{t.noOrders}</h2>
           <p>{t.noOrdersHint}</p>
@@ -123,8 +134,21 @@ function Orders({ client, orderId, onSales }: OrdersProps): JSX.Element {
           {t.more}
         </button>
       )}
+      {raffles && entries && <raffles.MyEntries client={client} page={entries} sales={sales} onMore={setEntries} />}
     </>
   );
+}
+
+/** The first page of the buyer's raffle entries. They stand below the orders, so they are loaded after them. Empty after a refusal. */
+function useEntries(client: Client, isNeeded: boolean) {
+  const state = useState<Schemas['RaffleEntryPage']>();
+  useEffect(() => {
+    if (isNeeded)
+      void listMyRaffleEntries(client).then((answer) =>
+        state[1](answer.ok ? answer.value : { items: [], nextCursor: null }),
+      );
+  }, [client, isNeeded]);
+  return state;
 }
 
 /** One page of the buyer's orders, or a page with the one that is named. */

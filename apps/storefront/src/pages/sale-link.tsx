@@ -1,4 +1,4 @@
-import { formatMoney, type Client, type SalePhase, type SaleSummary } from '@floodgate/client';
+import { formatMoney, isRaffle, type Client, type SalePhase, type SaleSummary } from '@floodgate/client';
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { Countdown, ShortCountdown } from '../look/countdown.js';
@@ -25,7 +25,7 @@ export function withCurrentSessions(sales: readonly SaleSummary[]): SaleSummary[
 export const phaseOf = (sale: SaleSummary): Exclude<SalePhase, 'loading'> => {
   if (isOver(sale)) return 'ended';
   if (sale.state === 'PAUSED') return 'paused';
-  return isOpen(sale) ? (sale.soldOut && sale.mode !== 'lottery' ? 'sold-out' : 'open') : 'upcoming';
+  return isOpen(sale) ? (sale.soldOut && !isRaffle(sale) ? 'sold-out' : 'open') : 'upcoming';
 };
 
 interface Props {
@@ -39,9 +39,8 @@ export function SaleLink({ sale, client, isHero }: Props): JSX.Element {
   const { t, time, language } = useWords();
   const phase = phaseOf(sale);
   const { clock } = client;
-  const isRaffle = sale.mode === 'lottery';
-  const raffle = useLater(isRaffle, () => import('../sale/raffle/raffle-summary.js'));
-  const { chip, left } = isRaffle
+  const raffle = useLater(isRaffle(sale), () => import('../sale/raffle/raffle-summary.js'));
+  const { chip, left } = isRaffle(sale)
     ? (raffle?.raffleSummary(sale, phase, clock, language) ?? {})
     : {
         chip: phase === 'sold-out' && sale.nextUnitsAt ? t.moreAt(time(sale.nextUnitsAt)) : t.phases[phase],

@@ -1,4 +1,12 @@
-import { openSale, refusalText, type Place, type Refusal, type SaleSession, type SaleView } from '@floodgate/client';
+import {
+  isRaffle,
+  openSale,
+  refusalText,
+  type Place,
+  type Refusal,
+  type SaleSession,
+  type SaleView,
+} from '@floodgate/client';
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
@@ -36,8 +44,8 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   const purchase = usePurchase(session, view, { saleId, logins, account, tell, isPaidInShop });
   const onServed = (reservationId: string): void => showServed(reservationId, session, tell);
   const wishing = useWish(client, view.sale, { isLoggedIn: logins.isLoggedIn, onServed });
-  const isRaffle = view.sale?.mode === 'lottery';
-  const raffle = useLater(isRaffle, () => import('./raffle/raffle-panel.js'));
+  const showsRaffle = isRaffle(view.sale);
+  const raffle = useLater(showsRaffle, () => import('./raffle/raffle-panel.js'));
   const wish = useLater(!!wishing?.waiting || !!wishing?.wasRemoved, () => import('./wish-card.js'));
   const card = useLater(view.place !== null, () => import('./line-card.js'));
   const acceptsCodes = view.sale?.acceptsCodes === true;
@@ -48,9 +56,9 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   useEffect(() => tellStates(view.reservations, tell), [view.reservations]);
   const { sale, phase, reservations } = view;
   useTellShown(sale, tell);
-  if (!sale || phase === 'loading' || (isRaffle && !raffle))
+  if (!sale || phase === 'loading' || (showsRaffle && !raffle))
     return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
-  if (raffle && isRaffle)
+  if (raffle && showsRaffle)
     return <raffle.RafflePanel {...{ session, view, sale, logins, account, purchase, tell, onServed }} />;
   const place = shownPlace(view);
   const line = { stopWanting: purchase.clear, recallPlace: session.recallPlace };

@@ -1,4 +1,4 @@
-import { nextUnitsAt, type Sale, type ServerClock, type SaleView } from '@floodgate/client';
+import { isRaffle, nextUnitsAt, type Sale, type SaleView, type ServerClock } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Countdown } from '../look/countdown.js';
 import { productLimitOf } from './limits.js';
@@ -27,7 +27,7 @@ export function SaleStatus({ sale, view, clock, pictureBase, hasPlace, isBrief }
   const more = phase === 'sold-out' ? nextUnitsAt(sale) : null;
   // A product page has the pictures and the description itself, and often the same title.
   const isPage = isOneProduct(sale.items);
-  const ofProduct = isPage && sale.mode === 'race' && sale.items[0] ? productLimitOf(sale.items[0]) : Infinity;
+  const ofProduct = isPage && !isRaffle(sale) && sale.items[0] ? productLimitOf(sale.items[0]) : Infinity;
   const limit = Math.min(sale.limits.perAccount ?? Infinity, ofProduct);
   const isRepeated = isPage && sale.items[0] && nameOf(sale.items[0]) === sale.title;
   const picture = !isPage && sale.imageUrls?.[0];

@@ -786,26 +786,50 @@ export const remind = {
 };
 
 export const raffleMails = {
+  entered: 'Sie nehmen an der Verlosung teil',
+  changeUntil: (time: string) =>
+    `Teilnahmeschluss ist am ${time}. Bis dahin können Sie Ihre Teilnahme ändern oder zurückziehen.`,
+  drawnBy: (round: string, time: string) =>
+    `Runde ${round} einer öffentlichen Zufallsquelle entscheidet die Ziehung. Sie erscheint am ${time}.`,
+  drawnAtClosing:
+    'Die Ziehung folgt direkt nach dem Teilnahmeschluss. Sie nutzt keine öffentliche Zufallsquelle und lässt sich daher nicht beweisen.',
+  resultFollows: 'Das Ergebnis erhalten Sie per E-Mail. Bisher sind Ihnen keine Kosten entstanden.',
+  collectIfWon:
+    'Nur Abholung: Bei einem Gewinn wird der Artikel für Sie bestellt, und Sie zahlen bei der Abholung. Das Ergebnis erhalten Sie per E-Mail.',
+  keepMail:
+    'Bewahren Sie diese E-Mail auf. Nach der Ziehung können Sie sie mit den Werten auf der Seite der Verlosung vergleichen.',
+  pseudonym: 'Ihr Eintrag in der Liste',
   won: 'Sie haben bei der Verlosung gewonnen',
   orNext: 'Nach Ablauf der Frist geht der Artikel an die nächste Nummer.',
   notDrawn: 'Noch nicht gewonnen',
-  yourNumber: (own: string, entries: string) =>
-    `Sie haben Nummer ${own} von ${entries}. Die niedrigsten Nummern gewinnen zuerst.`,
+  yourPlace: (place: string, entries: string) =>
+    `Für diesen Artikel haben Sie Platz ${place} von ${entries}. Die ersten Plätze gewinnen.`,
+  number: 'Ihre Nummer unter allen Teilnahmen',
+  numberOf: (own: string, entries: string) => `${own} von ${entries}`,
   stillPossible: (until: string) =>
     `Sie haben noch eine Chance: Bis ${until} gehen nicht bezahlte Artikel an die nächsten Nummern. Wenn Sie nachrücken, erhalten Sie eine E-Mail.`,
   over: 'Die Verlosung ist beendet',
-  notReached: (own: string, entries: string) =>
-    `Leider haben Sie diesmal nicht gewonnen. Sie hatten Nummer ${own} von ${entries}.`,
+  notReached: 'Leider haben Sie diesmal nicht gewonnen.',
   cancelled: 'Die Verlosung wurde abgesagt',
   entryEnded: 'Es tut uns leid: Diese Verlosung wurde abgesagt, und Ihr Los kann nicht mehr gewinnen.',
   thanks: 'Ihnen entstehen keine Kosten. Vielen Dank für Ihre Teilnahme.',
   howToCheck:
-    'Sie können die Ziehung selbst prüfen: Öffnen Sie die Verlosung, melden Sie sich an und wählen Sie „Mein Ergebnis prüfen“.',
+    'Sie können Ihre Nummer selbst nachrechnen: Öffnen Sie die Verlosung, melden Sie sich an und wählen Sie „Mein Ergebnis prüfen“.',
   goToRaffle: 'Zur Verlosung',
   ahead: 'Vor Ihnen bei diesem Artikel',
 };
 
 export const reminderMails = {
+  raffle: {
+    soon: 'Die Verlosung startet bald',
+    opensAt: (time: string) => `Ab ${time} können Sie teilnehmen.`,
+    noHurry: (time: string) =>
+      `Teilnahmeschluss ist am ${time}, und früh dabei zu sein bringt keinen Vorteil. Diese Erinnerung ist keine Teilnahme.`,
+    movedTo: (time: string, told: string) => `Die Teilnahme beginnt am ${time} statt am ${told}.`,
+    calledOff: 'Verlosung abgesagt',
+    willNotOpen: (told: string) => `Wir haben die Verlosung am ${told} abgesagt.`,
+    goToSale: 'Zur Verlosung',
+  },
   soon: 'Bald geht es los',
   opensAt: (time: string) => `Die Aktion beginnt am ${time}.`,
   comeEarly:
@@ -841,6 +865,9 @@ export const raffle = {
   closesAt: (time: string) => `Teilnahmeschluss: ${time}`,
   winnersPay: (duration: string) => `Zahlungsfrist bei Gewinn: ${duration}`,
   how: 'Wer ausgelost wird, darf kaufen. Die Teilnahme ist kostenlos, und früh dabei zu sein bringt keinen Vorteil.',
+  howAtPickup:
+    'Nur Abholung. Bei einem Gewinn wird der Artikel für Sie bestellt, und Sie zahlen bei der Abholung. Früh dabei zu sein bringt keinen Vorteil.',
+  noProof: 'Diese Verlosung nutzt keine öffentliche Zufallsquelle. Ihr Ergebnis lässt sich daher nicht beweisen.',
   paused: 'Die Verlosung pausiert. Danach sind die nächsten Nummern an der Reihe.',
   units: (count: number) => `${number(count)} Stück`,
   entries,
@@ -848,6 +875,10 @@ export const raffle = {
   logIn: 'Melden Sie sich an, um an der Verlosung teilzunehmen.',
   logInToSee: 'Sie haben teilgenommen? Melden Sie sich an, um Ihr Ergebnis zu sehen.',
   enter: 'Teilnehmen',
+  enterToOrder: 'Teilnehmen und bei Gewinn zahlungspflichtig bestellen',
+  changeToOrder: 'Wechseln und bei Gewinn zahlungspflichtig bestellen',
+  collect: (price: string, time: string, place: string | null) =>
+    `Bei Gewinn hole ich den Artikel bis ${time} ab und zahle ${price}. Nur Abholung${place ? `: ${place}` : '.'}`,
   entering: 'Einen Moment …',
   change: 'Zu diesem Artikel wechseln',
   isEntered: 'Sie nehmen hierfür teil',
@@ -872,30 +903,44 @@ export const raffle = {
   drawAt: (time: string) =>
     `Die Teilnahmeliste steht fest. Die Ziehung nutzt einen öffentlichen Zufallswert, der erst noch erscheint (${time}).`,
   drawLate: 'Die Teilnahmeliste steht fest. Die Ziehung folgt, sobald ihr öffentlicher Zufallswert vorliegt.',
-  number: (own: number, all: number) => `Sie haben Nummer ${number(own)} von ${number(all)}.`,
+  drawNow: 'Die Teilnahmeliste steht fest. Die Ziehung beginnt jetzt.',
+  onHold: 'Ihre Teilnahme ruht',
+  onHoldHint:
+    'Ihr Konto ist gesperrt. Nach der Sperre zählt Ihre Teilnahme wieder, falls Sie bis dahin nicht übersprungen wurden. Bitte wenden Sie sich an den Shop.',
+  yourPlace: (place: number, all: number, units: number) =>
+    `Für diesen Artikel haben Sie Platz ${number(place)} von ${number(all)}. Es gibt ${number(units)} Stück.`,
+  number: (own: number, all: number) => `Unter allen Teilnahmen haben Sie Nummer ${number(own)} von ${number(all)}.`,
   granting: 'Die Nummern sind gezogen',
   grantingHint: 'Die niedrigsten Nummern kommen zuerst an die Reihe. Ihr Ergebnis erscheint hier.',
   waiting: 'Bisher nicht ausgelost',
-  lastNumber: (last: number) => `Dieser Artikel ging an die Nummern bis ${number(last)}.`,
-  unpaid: (count: number) => `${notPaid(count)}. Was nicht rechtzeitig bezahlt wird, geht an die nächsten Nummern.`,
+  unpaid: (count: number) =>
+    `${notPaid(count)}. Bis zum Ende der Verlosung gehen unbezahlte Stücke an die nächsten Plätze.`,
   noneUnpaid: 'Es steht keine Zahlung mehr aus. Wird ein Stück frei, geht es an die nächste Nummer.',
   won: 'Sie haben gewonnen',
-  yoursUntil: (time: string) =>
-    `Der Artikel ist bis ${time} für Sie reserviert. Ohne Zahlung geht er dann an die nächste Nummer.`,
+  yoursUntil: (time: string) => `Der Artikel ist bis ${time} für Sie reserviert.`,
+  orNext: 'Ohne Zahlung geht er dann an den nächsten Platz.',
   otherSpelling:
     'Die Bestellung gehört dem Konto, das zuletzt teilgenommen hat. Melden Sie sich mit dieser Schreibweise Ihrer E-Mail-Adresse an.',
   orderEnded: 'Sie haben gewonnen, aber Ihre Bestellung ist beendet',
   lost: 'Diesmal nicht ausgelost',
   lostHint: 'Die Verlosung ist beendet. Danke für Ihre Teilnahme.',
-  noDraw: 'Die Verlosung endete ohne Ziehung',
+  calledOff: 'Die Verlosung wurde abgesagt',
+  calledOffHint: 'Es tut uns leid, dass sie nicht wie geplant stattfinden konnte. Ihnen entstehen keine Kosten.',
   out: 'Sie nehmen nicht mehr teil',
   outReasons: {
     withdrawn: 'Sie haben Ihre Teilnahme zurückgezogen.',
-    blocked: 'Ihr Konto kann nicht teilnehmen. Bitte wenden Sie sich an den Shop.',
+    blocked: 'Ihr Konto war während der Verlosung gesperrt. Bitte wenden Sie sich an den Shop.',
     erased: 'Ihre persönlichen Daten wurden gelöscht.',
   },
   notEntered: 'Sie haben nicht teilgenommen',
+  myEntries: 'Meine Teilnahmen',
+  showRaffle: 'Verlosung ansehen',
 
+  noBeacon:
+    'Diese Ziehung fand ohne die öffentliche Zufallsquelle statt. Die Plattform hätte das Ergebnis vorher kennen können. Dass die Ziehung fair war, lässt sich daher nicht beweisen.',
+};
+
+export const raffleCheck = {
   values: 'Werte der Ziehung',
   pseudonym: 'Ihr Eintrag in der Liste',
   digest: 'Prüfsumme der Liste',
@@ -904,27 +949,54 @@ export const raffle = {
   round: 'Runde der Zufallsquelle',
   randomness: 'Zufallswert',
   atDrand: (round: number) => `Runde ${round} bei drand vergleichen`,
-  noBeacon:
-    'Diese Ziehung fand ohne die öffentliche Zufallsquelle statt. Die Plattform hätte das Ergebnis vorher kennen können. Dass die Ziehung fair war, lässt sich daher nicht beweisen.',
+  steering: {
+    title: 'Nach dem Teilnahmeschluss, laut Plattform:',
+    none: 'Laut Plattform wurde nach dem Teilnahmeschluss keine Teilnahme entfernt, kein Gewinn storniert und keine Zahlungsfrist verkürzt.',
+    blocked: 'Gesperrte Teilnahmen',
+    erased: 'Gelöschte Teilnahmen',
+    withdrawn: 'Zurückgezogene Teilnahmen',
+    cancelled: 'Vom Shop stornierte Gewinne',
+    shortTime: 'Gewinne mit kürzerer Zahlungsfrist',
+  },
 
   check: 'Mein Ergebnis prüfen',
   checking: 'Wird geprüft …',
-  passed: (own: number) => `Geprüft: Auch Ihr Browser errechnet Nummer ${number(own)}.`,
-  proves:
-    'Das beweist, dass Ihre Teilnahme in der veröffentlichten Liste steht und Ihre Nummer aus dieser Liste, dem Startwert und einem öffentlichen Zufallswert folgt.',
-  provesWithoutBeacon:
-    'Das beweist, dass Ihre Teilnahme in der veröffentlichten Liste steht und Ihre Nummer aus dieser Liste und den Werten der Plattform folgt.',
-  provesNot:
-    'Es beweist nicht, dass jede Teilnahme von einer anderen Person stammt: Wer viele Konten hat, hat viele Chancen.',
-  unverified:
-    'Die Signatur des Zufallswerts wurde nicht geprüft, weil diese Seite den Schlüssel seiner Quelle nicht kennt.',
-  failed: 'Die Prüfung ist fehlgeschlagen.',
-  failures: {
+  verdicts: { proven: 'Bewiesen.', consistent: 'Stimmig, aber nicht bewiesen.', wrong: 'Falsch.' },
+  listed: 'Die Liste enthält einen Eintrag, der nur zu Ihrem Konto gehört.',
+  stamped: (authority: string, time: string) =>
+    `„${authority}“ hat die Liste mit einem Zeitstempel bezeugt (${time}), bevor der Zufallswert bekannt war.`,
+  verified: 'Der Zufallswert trägt die Signatur der öffentlichen Zufallsquelle drand.',
+  lost: (winners: number, units: number) =>
+    `Von Ihrem Artikel gab es ${number(units)} Stück, und ${people(winners)} mit niedrigerer Nummer ${plural(winners, 'hat', 'haben')} gewonnen.`,
+  won: (place: number) => `Sie stehen auf Platz ${number(place)} der Gewinne für Ihren Artikel.`,
+  follows: (own: number, place: number) =>
+    `Auch Ihr Browser errechnet Nummer ${number(own)}. Das ist Platz ${number(place)} unter den Teilnahmen für Ihren Artikel.`,
+  missing: {
+    title: 'Zum Beweis fehlt:',
+    beacon: 'Ein Zufallswert aus einer Quelle, die diese Seite kennt. Die Plattform könnte ihn gewählt haben.',
+    witness:
+      'Ein Zeitstempel von vor der Ziehung, dem diese Seite vertrauen kann. Die Plattform könnte die Liste danach geändert haben.',
+    result: 'Eine Gewinnliste, die Ihr Ergebnis erklärt. Vielleicht wurde nicht alles vergeben.',
+  },
+  notShown: {
+    title: 'Diese Prüfung zeigt nicht,',
+    people: 'dass jede Teilnahme von einer anderen Person stammt.',
+    oneList:
+      'dass die Plattform nur eine Liste bezeugen ließ. Vergleichen Sie die Runde und Ihren Eintrag unter „Werte der Ziehung“ mit Ihrer Bestätigungsmail.',
+    later: 'dass die Gewinne ausgeliefert wurden oder wer unbezahlte Artikel bekam.',
+    own: 'dass dieser Eintrag in der Liste nur Ihnen gehört.',
+    page: 'dass diese Seite ehrlich ist, denn sie stammt von der Plattform. Der Client von Floodgate prüft dasselbe auf Ihrem Rechner.',
+  },
+  faults: {
     unchanged: 'Eine Prüfsumme oder die Runde hat sich geändert, seit dieser Browser sie zuerst gesehen hat.',
     seed: 'Der Startwert passt nicht zu seiner veröffentlichten Prüfsumme.',
-    beacon: 'Der Zufallswert stammt nicht aus der Runde, die über die Ziehung entscheiden musste.',
+    beacon:
+      'Der Zufallswert stammt nicht aus der Runde, die über die Ziehung entscheiden musste, oder er war schon vor dem Teilnahmeschluss bekannt.',
+    stamp: 'Der Zeitstempel ist beschädigt oder gilt für eine andere Liste oder andere Bedingungen.',
     list: 'Die Teilnahmeliste passt nicht zu ihrer veröffentlichten Prüfsumme.',
-    entry: 'In der veröffentlichten Liste fehlt Ihre Teilnahme mit dem gewählten Artikel.',
+    entry: 'In der Liste fehlt Ihre Teilnahme mit dem gewählten Artikel, oder der gezeigte Eintrag ist nicht Ihrer.',
+    winners: 'Ein Gewinn steht nicht in der Liste für Ihren Artikel oder wird doppelt genannt.',
+    'passed-over': 'Sie hätten gewinnen müssen: Ihr Artikel ging an eine höhere Nummer.',
     number: 'Ihre Nummer folgt nicht aus der Liste und den Werten der Ziehung.',
   },
   failedHint: 'Speichern Sie Ihren Beleg und wenden Sie sich an den Shop.',

@@ -1,70 +1,25 @@
 import type { Client } from '../client.js';
 import type { Result } from '../http/refusal.js';
 import { retry } from '../http/retry.js';
-import type { Raffle, RaffleEntry, Schemas } from '../types.js';
-import { keepsCommitments } from './commitments.js';
-import { getRaffle, getRaffleEntry, rafflePath } from './raffle.js';
+import type { RaffleEntry, Schemas } from '../types.js';
+import { notedPseudonym } from './commitments.js';
+import { getRaffle, getRaffleEntry, plannedRound } from './raffle.js';
+import { checkNumber } from './steps/digest-draw.js';
+import { Inspection } from './steps/inspection.js';
+import { pseudonymOf } from './steps/person.js';
+import { checkedTickets, isListed, lineOf, winnersOwed, winningTickets } from './steps/tickets.js';
+import { checkWitness } from './steps/witness.js';
+import type { RaffleCheck, RaffleCheckOptions } from './verdict.js';
 
 /**
- * The steps of the check, in their order.
- * - `unchanged`: the seed's hash, the digest and the round are those that this browser saw first.
- * - `seed`: the seed fits its hash.
- * - `beacon`: the draw used the round that was named, the round was published after the closing, and the randomness fits its signature.
- * - `list`: the list has the digest, and each entry once.
- * - `entry`: the list has the buyer's entry with its item.
- * - `number`: the buyer's number follows from list, seed and randomness.
- */
-export const raffleCheckSteps = ['unchanged', 'seed', 'beacon', 'list', 'entry', 'number'] as const;
-export type RaffleCheckStep = (typeof raffleCheckSteps)[number];
-
-export interface RaffleCheck {
-  /** The first step that has failed. Null if all have passed. */
-  failed: RaffleCheckStep | null;
-  /**
-   * `verified`: drand has signed the round. `unverified`: its signature was not checked, so compare the round at drand. `none`: the draw had
-   * no beacon, so the platform could have known its result.
-   */
-  beacon: 'verified' | 'unverified' | 'none';
-  /** What was checked. */
-  raffle: Raffle;
-  entry: RaffleEntry;
-}
-
-type Bytes = Uint8Array<ArrayBuffer>;
-type Sha256 = (data: Bytes) => Uint8Array | Promise<Uint8Array>;
-
-export interface RaffleCheckOptions {
-  /** Called after each page of the list, with the share that is done, up to 1. */
-  onProgress?: (share: number) => void;
-  signal?: AbortSignal;
-  /** Default: web cryptography, which pages without https do not have. There, pass `sha256` of @noble/hashes. */
-  sha256?: Sha256;
-  /** Verifies a BLS signature on G1 (RFC 9380), and may throw if it is malformed. Without it, the beacon is `unverified`. */
-  isSigned?: (signature: Uint8Array, message: Uint8Array, publicKey: Uint8Array) => boolean;
-}
-
-/** The chain of drand whose key is known here, and not taken from the platform. */
-const quicknet = {
-  hash: '52db9ba70e0cc0f6eaf7803dd07447a1f5477735fd3f661792ba94600c84e971',
-  publicKey:
-    '83cf0f2896adee7eb8b5f01fcad3912212c437e0073e911fb90022d3e760183c8c4b450b6a0a6c3ac6a5776a2d1064510d1fec758c921cc22b0e17e63aaf4bcb5ed66304de9cf809bd274ca73bab4af5a6e9c76a4bc09e76eae8991ef5ece45a',
-  firstRoundAtMs: 1_692_803_367_000,
-  periodMs: 3_000,
-};
-
-/** A page of the list has half a megabyte. */
-const pageTimeoutMs = 60_000;
-
-/**
- * Computes the buyer's number from the published list, seed and beacon. It loads about 6 MB for 100,000 entries. A refusal means that
- * nothing was checked; it is `NOT_FOUND` before the draw, and without an entry.
+ * Checks the buyer's result. It loads the buyer's line and the winners of the item; only in a raffle of an earlier release, the whole list.
+ * A refusal means that nothing was checked; it is `NOT_FOUND` before the draw, and without an entry.
  */
 export async function checkRaffleResult(
   client: Client,
   saleId: string,
   options: RaffleCheckOptions = {},
 ): Promise<Result<RaffleCheck>> {
-  const { sha256 = webSha256, isSigned } = options;
   const [published, own] = await Promise.all([
     retry(client, () => getRaffle(client, saleId)),
     retry(client, () => getRaffleEntry(client, saleId)),
@@ -72,105 +27,48 @@ export async function checkRaffleResult(
   if (!published.ok) return published;
   if (!own.ok) return own;
   const [raffle, entry] = [published.value, own.value];
-  if (raffle.seed === null || !entry || entry.number === null)
+  if (raffle.drawnAt === null || !entry || entry.number === null)
     return { ok: false, code: 'NOT_FOUND', detail: 'The buyer has no drawn number in this raffle.', status: 0 };
 
-  let beacon: RaffleCheck['beacon'] = raffle.beacon ? 'unverified' : 'none';
-  const result = (failed: RaffleCheck['failed']): Result<RaffleCheck> => ({
-    ok: true,
-    value: { failed, beacon, raffle, entry },
+  const check: Inspection = new Inspection(client, raffle, options);
+  const found: Pick<RaffleCheck, 'entry' | 'place' | 'item'> = { entry, place: null, item: null };
+  const result = await check.run(saleId, async () => {
+    if (raffle.format === 2) Object.assign(found, await checkTicket(check, entry));
+    else found.place = await checkNumber(check, entry, await notedPseudonym(client, saleId));
   });
-  if (!keepsCommitments(client, raffle)) return result('unchanged');
-  if (!(await isHashOf(raffle.seedHash, raffle.seed, sha256))) return result('seed');
-  if (!(await isNamedRound(raffle, sha256))) return result('beacon');
-  if (isSigned && raffle.beacon?.chain === quicknet.hash) {
-    if (!(await isSignedByDrand(raffle.beacon, sha256, isSigned))) return result('beacon');
-    beacon = 'verified';
-  }
-  const list = await readList(client, raffle, entry, { ...options, sha256 });
-  if (!list.ok) return list;
-  if (!list.value.isPublished) return result('list');
-  if (list.value.itemId !== entry.itemId) return result('entry');
-  return result(list.value.number === entry.number ? null : 'number');
+  return result.ok ? { ok: true, value: { ...result.value, ...found } } : result;
 }
 
-/** Whether the draw used the round that was named at the closing, and nobody could know it then. True without a beacon. */
-async function isNamedRound({ beacon, round, closedAt }: Raffle, sha256: Sha256): Promise<boolean> {
-  if (!beacon) return true;
-  if (beacon.chain !== round?.chain || beacon.round !== round.round) return false;
-  const { hash, firstRoundAtMs, periodMs } = quicknet;
-  const atMs = round.chain === hash ? firstRoundAtMs + (round.round - 1) * periodMs : Date.parse(round.at);
-  return atMs >= Date.parse(closedAt ?? '') && isHashOf(beacon.randomness, beacon.signature, sha256);
+async function checkTicket(check: Inspection, entry: RaffleEntry): Promise<Pick<RaffleCheck, 'entry' | 'item'>> {
+  const { itemId } = entry;
+  check.require(entry.round?.round === plannedRound(check.raffle)?.round, 'unchanged');
+  const ticketOf = await checkedTickets(check, [entry.enteredAt]);
+  const units = (await checkWitness(check)).get(itemId);
+  await checkOwnLine(check, entry);
+  const own = await ticketOf(entry.pseudonym);
+  check.require(units !== undefined, 'stamp');
+  const winners = await winningTickets(check, itemId, ticketOf, check.options.onProgress);
+  const lowerWinners = winners.filter((ticket) => ticket < own).length;
+  check.require((entry.number ?? 0) > lowerWinners, 'number');
+
+  // The entry is read after the winners, so that a win in between does not look like a fault.
+  const { state, outReason, reservationId } = await check.load<RaffleEntry>('/entry', { anonymous: false });
+  const isReached = lowerWinners < winners.length;
+  const hasWon = state === 'WON' && winners.includes(own);
+  check.require(!isReached || hasWon || state === 'OUT', 'passed-over');
+  const hasLost = state !== 'WON' && !isReached && lowerWinners >= winnersOwed(check, itemId, units);
+  if (hasWon || hasLost) check.missing.delete('result');
+  return { entry: { ...entry, state, outReason, reservationId }, item: { units, lowerWinners } };
 }
 
-/** drand signs the SHA-256 of the round's number. */
-async function isSignedByDrand(
-  { round, signature }: NonNullable<Raffle['beacon']>,
-  sha256: Sha256,
-  isSigned: NonNullable<RaffleCheckOptions['isSigned']>,
-): Promise<boolean> {
-  const message = await sha256(fromHex(round.toString(16).padStart(16, '0')));
-  try {
-    return isSigned(fromHex(signature), message, fromHex(quicknet.publicKey));
-  } catch {
-    return false; // The bytes are not a point of the curve.
-  }
+/** Computes the buyer's line from the account that is logged in, and finds it in the list. */
+async function checkOwnLine(check: Inspection, { salt = '', pseudonym, itemId }: RaffleEntry): Promise<void> {
+  const { client, raffle, hash } = check;
+  const account = await client.account();
+  if (account === null) throw new TypeError('The token of the buyer has no claim `sub`.');
+  check.require(pseudonym === (await pseudonymOf(hash, raffle.saleId, salt, account)), 'entry');
+  check.require(pseudonym === ((await notedPseudonym(client, raffle.saleId)) ?? pseudonym), 'entry');
+  const line = lineOf(pseudonym, itemId);
+  const place = await check.load<Schemas['RaffleLine']>('/entry/path', { anonymous: false });
+  check.require(await isListed(check, line, place), 'entry');
 }
-
-interface ReadList {
-  isPublished: boolean;
-  /** The item that the list has for the buyer's pseudonym. */
-  itemId: string | null;
-  number: number;
-}
-
-/** Loads the list page by page. The number is the rank of the buyer's ticket, so counting the smaller tickets is enough. */
-async function readList(
-  client: Client,
-  raffle: Raffle,
-  { pseudonym: own }: RaffleEntry,
-  { sha256, onProgress, signal }: RaffleCheckOptions & { sha256: Sha256 },
-): Promise<Result<ReadList>> {
-  const key = toHex(await sha256(utf8(`${raffle.seed}\n${raffle.digest}\n${raffle.beacon?.randomness ?? ''}`)));
-  const ticketOf = async (pseudonym: string): Promise<Uint8Array> => sha256(utf8(`${key}\n${pseudonym}`));
-  const ownTicket = await ticketOf(own);
-  const read: ReadList = { isPublished: true, itemId: null, number: 1 };
-  const lines: string[] = [];
-  let [count, last] = [0, ''];
-  const pages = raffle.pages ?? 0;
-  for (let page = 1; page <= pages; page++) {
-    const path = `${rafflePath(raffle.saleId)}/list/${page}`;
-    const load = () =>
-      client.request<Schemas['RaffleList']>(path, { anonymous: true, timeoutMs: pageTimeoutMs, signal });
-    const answer = await retry(client, load, { signal });
-    if (!answer.ok) return answer;
-    const { entries } = answer.value;
-    for (const [pseudonym, itemId] of entries) {
-      // With a space or a line break in a value, two different lists could have the same text.
-      if (pseudonym <= last || /\s/.test(pseudonym + itemId)) read.isPublished = false;
-      if (pseudonym === own) read.itemId = itemId;
-      last = pseudonym;
-    }
-    const tickets = await Promise.all(entries.map(([pseudonym]) => ticketOf(pseudonym)));
-    read.number += tickets.filter((ticket) => isSmaller(ticket, ownTicket)).length;
-    lines.push(entries.map(([pseudonym, itemId]) => `${pseudonym} ${itemId}\n`).join(''));
-    count += entries.length;
-    onProgress?.(page / pages);
-  }
-  if (count !== raffle.entries || toHex(await sha256(utf8(lines.join('')))) !== raffle.digest) read.isPublished = false;
-  return { ok: true, value: read };
-}
-
-function isSmaller(one: Uint8Array, other: Uint8Array): boolean {
-  const at = one.findIndex((byte, index) => byte !== other[index]);
-  return (one[at] ?? 0) < (other[at] ?? 0);
-}
-
-/** The key is made from the text of a value, so only one way to write its bytes may pass. */
-const isHashOf = async (hash: string, hex: string, sha256: Sha256): Promise<boolean> =>
-  /^(?:[0-9a-f]{2})+$/.test(hex) && toHex(await sha256(fromHex(hex))) === hash;
-
-const webSha256: Sha256 = async (data) => new Uint8Array(await crypto.subtle.digest('SHA-256', data));
-const utf8 = (text: string): Bytes => new TextEncoder().encode(text);
-const fromHex = (hex: string): Bytes => Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
-const toHex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');

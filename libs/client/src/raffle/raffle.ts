@@ -2,10 +2,16 @@ import type { Client } from '../client.js';
 import { entryToken, untilOpening } from '../entry/entry.js';
 import type { Result } from '../http/refusal.js';
 import { retry } from '../http/retry.js';
-import type { Raffle, RaffleEntry } from '../types.js';
-import { noteCommitments } from './commitments.js';
+import type { Raffle, RaffleEntry, Schemas } from '../types.js';
+import { noteCommitments, noteEntry } from './commitments.js';
 
 export const rafflePath = (saleId: string): string => `/v1/sales/${encodeURIComponent(saleId)}/raffle`;
+
+/** The round of the beacon that the draw waits for. Null before it is named, and in a raffle without a beacon. */
+export const plannedRound = ({
+  round,
+  roundDelaySeconds,
+}: Pick<Raffle, 'round' | 'roundDelaySeconds'>): Raffle['round'] => (roundDelaySeconds === 0 ? null : round);
 
 /** The first token may be a kept one that has expired. */
 const tokensMax = 2;
@@ -20,8 +26,13 @@ export async function getRaffle(client: Client, saleId: string): Promise<Result<
   return answer;
 }
 
+/** The time stamp of the closed list, what it covers, and the counts of what staff and buyers did after the closing. */
+export const getRaffleProof = (client: Client, saleId: string): Promise<Result<Schemas['RaffleProof']>> =>
+  client.request(`${rafflePath(saleId)}/proof`, { anonymous: true });
+
 /** Enters the buyer for one unit of an item, or changes the entry to this item. It solves the sale's puzzle, if there is one. */
 export async function enterRaffle(client: Client, saleId: string, itemId: string): Promise<Result<RaffleEntry>> {
+  const account = await client.account();
   let token: string | undefined;
   for (let tokens = 0; ; tokens++) {
     const body = { itemId, entryToken: token };
@@ -30,6 +41,7 @@ export async function enterRaffle(client: Client, saleId: string, itemId: string
       () => client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`, { method: 'PUT', body }),
       { waitFor: (refusal) => untilOpening(client, refusal) },
     );
+    if (answer.ok) noteEntry(client, { saleId, account }, answer.value, 'made');
     if (answer.ok || answer.code !== 'ENTRY_TOKEN_INVALID' || tokens === tokensMax) return answer;
     const next = await entryToken(client, saleId, token);
     if (!next.ok) return next;
@@ -42,7 +54,9 @@ export async function enterRaffle(client: Client, saleId: string, itemId: string
  * the order.
  */
 export async function getRaffleEntry(client: Client, saleId: string): Promise<Result<RaffleEntry | null>> {
+  const account = await client.account();
   const answer = await client.request<RaffleEntry>(`${rafflePath(saleId)}/entry`);
+  if (answer.ok) noteEntry(client, { saleId, account }, answer.value, 'seen');
   return !answer.ok && answer.code === 'NOT_FOUND' ? { ok: true, value: null } : answer;
 }
 

@@ -11,7 +11,7 @@ import type { Accepted, Payment, ReservationItem, Sale, Schemas } from '../types
 import { isShown, onWake } from '../browser/wake.js';
 import { failedLoad } from './first-load.js';
 import { myReservations, queued, type MyReservations } from './my-reservations.js';
-import { canReserveIn, mineIn, phaseInLine, phaseOf, type SalePhase, type SaleView } from './sale-view.js';
+import { canReserveIn, isRaffle, mineIn, phaseInLine, phaseOf, type SalePhase, type SaleView } from './sale-view.js';
 
 /** The logic of a sale's page, without its appearance. It sends requests only while it has subscribers. */
 export interface SaleSession {
@@ -181,10 +181,6 @@ class Session implements SaleSession {
     this.prepared = '';
   }
 
-  private isRaffle(): boolean {
-    return this.view.sale?.mode === 'lottery';
-  }
-
   private set(changes: Partial<SaleView>): void {
     this.view = { ...this.view, ...changes };
     for (const callback of this.subscribers.values()) callback();
@@ -219,7 +215,7 @@ class Session implements SaleSession {
     const pauseMs = lookMs[this.stockPhase === 'open' && isWaiting ? 'sold-out' : this.stockPhase];
     const soonMs = (isWaiting && answer.ok && answer.value.lookAgainMs) || Infinity;
     if (pauseMs !== undefined)
-      this.lookIn((this.isRaffle() ? raffleLookMs : Math.min(pauseMs, soonMs)) * (1 + Math.random() / 2));
+      this.lookIn((isRaffle(this.view.sale) ? raffleLookMs : Math.min(pauseMs, soonMs)) * (1 + Math.random() / 2));
   }
 
   private async notLoaded(answer: Refusal): Promise<void> {
@@ -243,7 +239,7 @@ class Session implements SaleSession {
     const before = this.stockPhase;
     const next = (this.stockPhase = phaseOf(sale, clock.isKnown ? clock.now() : null));
     // A raffle has no line, and nobody reserves in it.
-    if (this.isRaffle()) return this.set({ phase: next });
+    if (isRaffle(sale)) return this.set({ phase: next });
     if (next !== before) {
       // What was loaded before the opening is old. All pages load it again, but not at the same moment.
       if (before === 'upcoming') this.lookIn(lookMs.open! * Math.random());
@@ -281,7 +277,7 @@ class Session implements SaleSession {
     this.prepared = wanted;
     this.stopTimes();
     const stops = [
-      ...(this.isRaffle() ? [] : [prepareEntry(this.client, sale)]),
+      ...(isRaffle(sale) ? [] : [prepareEntry(this.client, sale)]),
       ...[opensAt, closesAt].map((time) => this.client.clock.at(Date.parse(time), this.setPhase)),
     ];
     this.stopTimes = () => stops.forEach((stop) => stop());

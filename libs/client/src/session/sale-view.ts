@@ -57,7 +57,7 @@ export function phaseOf({ state, mode, opensAt, closesAt, items }: Sale, nowMs: 
   if (state === 'ENDED' || state === 'WITHDRAWN' || (nowMs !== null && nowMs >= Date.parse(closesAt))) return 'ended';
   if (nowMs === null ? state === 'APPROVED' || state === 'ARMED' : nowMs < Date.parse(opensAt)) return 'upcoming';
   if (state === 'PAUSED') return 'paused';
-  return mode !== 'lottery' && items.every(({ soldOut }) => soldOut) ? 'sold-out' : 'open';
+  return !isRaffle({ mode }) && items.every(({ soldOut }) => soldOut) ? 'sold-out' : 'open';
 }
 
 /**
@@ -93,3 +93,6 @@ const nextToPay = (reservations: readonly MyReservation[]): MyReservation | null
   reservations
     .filter(({ state, payment }) => state === 'ORDERED' && payment !== 'confirming')
     .sort((a, b) => Date.parse(a.payBy ?? '') - Date.parse(b.payBy ?? ''))[0] ?? null;
+
+/** Whether buyers enter this sale, and a draw decides who may buy. */
+export const isRaffle = (sale: { mode?: string } | null | undefined): boolean => sale?.mode === 'lottery';

@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { refuse, type Refusal } from '../errors.js';
+import type { DrawTerms } from '../raffle-proof.js';
 import type { Schema } from '../views/schema.js';
 import type { BeaconRound, BeaconTimes } from '../waiting-line.js';
-import { accountId, actor, itemId, reason, saleId } from './fields.js';
+import { accountId, actor, itemId, page, reason, saleId } from './fields.js';
 import { toOrder, toSeckill } from './row.js';
 
 /** An entry without its receipts, which the gateway signs. */
@@ -31,14 +32,24 @@ export const raffleRequests = {
     entry: RaffleEntryView;
     order: { number: number; reservedAtMs: number } | null;
   }>(),
+  /** The entries of all spellings of the account, newest first. */
+  'list-raffle-entries': toOrder({ accountId, ...page }).outcome<{
+    items: RaffleEntryView[];
+    nextCursor: string | null;
+  }>(),
   'withdraw-raffle-entry': toOrder({ saleId, accountId }).outcome<null>(),
   'get-raffle': toOrder({ saleId }).outcome<Schema<'Raffle'>>(),
   /** `NOT_FOUND` before the list is closed, and after its last page. */
   'get-raffle-list': toOrder({ saleId, page: z.int().min(1) }).outcome<Schema<'RaffleList'>>(),
+  'get-raffle-proof': toOrder({ saleId }).outcome<Schema<'RaffleProof'>>(),
+  'get-raffle-winners': toOrder({ saleId, itemId, page: z.int().min(1) }).outcome<Schema<'RaffleWinners'>>(),
+  'get-raffle-entry-path': toOrder({ saleId, accountId }).outcome<Schema<'RaffleLine'>>(),
+  /** The terms that a raffle gets if it is approved now. */
+  'get-draw-terms': toOrder({}).answer<{ terms: DrawTerms; hasWitness: boolean }>(),
   /** An operator lets the draw go ahead, with the beacon's round only if it can be fetched now. */
   'draw-raffle': toOrder({ actor, saleId, reason }).outcome<Schema<'Raffle'>>(),
-  /** The configured chain of the beacon, also if no server is configured. */
-  'get-beacon-chain': toSeckill({}).answer<{ chain: BeaconTimes & { hash: string } }>(),
+  /** The configured chain of the beacon, also if no server is configured. `isOn` says whether one is; older services leave it out. */
+  'get-beacon-chain': toSeckill({}).answer<{ chain: BeaconTimes & { hash: string }; isOn?: boolean }>(),
   /** Null: no server has the round with the right signature. */
   'get-beacon-round': toSeckill({ chain: z.string(), round: z.int().min(1) }).answer<{ beacon: BeaconRound | null }>(),
 };

@@ -99,6 +99,8 @@ export const saleRequests = {
       .regex(/^\d{1,20}$/)
       .optional(),
   }).checkedAnswer({ sales: z.array(saleDocumentSchema), next: z.string().nullable(), mark: z.string().optional() }),
+  /** One sale that the public may see, however long ago it has ended. */
+  'get-published': toPromotion({ saleId }).checkedAnswer({ sale: saleDocumentSchema.nullable() }),
   /** Ids of at most {@link foundMax} public sales that have all these words in their texts or SKUs, by opening time. */
   'search-sales': toPromotion({ text: z.string().max(200), merchantId: accountId.nullable() }).checkedAnswer({
     saleIds: z.array(z.string()),

@@ -13,16 +13,16 @@ const beforeArming = afterApproval('consent', 'refused', 'refused');
 const onlyInDraft = afterApproval('refused', 'refused', 'refused');
 const fixed: ChangeRule = { ...onlyInDraft, DRAFT: 'refused', REJECTED: 'refused' };
 
-const kept = { copy: 'same', rehearsal: <Value>(value: Value) => value, sessions: 'any' } as const;
+const kept = { copy: 'same', rehearsal: <Value>(value: Value) => value, sessions: 'any', raffles: 'any' } as const;
 const renewed = { ...kept, copy: 'new' } as const;
 /** For what virtual buyers cannot do: they share one address, solve no puzzles, are in no audience, and get no goods or codes. */
 const rehearsedAs = <const Value>(value: Value) => ({ ...kept, rehearsal: () => value });
-/** For choices that give buyers units after the end of their session. */
-const inSessionsOnly = <const Value>(only: Value) => ({ ...kept, sessions: { only } });
+/** For choices that give buyers units after the end of their session, or without a draw. */
+const inSessionsAndRafflesOnly = <const Value>(only: Value) => ({ ...kept, sessions: { only }, raffles: { only } });
 
 /**
  * The terms of a sale: everything that its merchant sets, except the items. Each has its kind with its default, its rule for changes, its
- * rule for copies, and the place where buyers see it. Changes of a sale are listed in this order.
+ * rules for copies and raffles, and the place where buyers see it. Changes of a sale are listed in this order.
  */
 export const saleTerms = {
   title: saleTerm(kind.text(500), always, kept, 'list'),
@@ -41,7 +41,12 @@ export const saleTerms = {
   recipient: saleTerm(kind.choice(recipientKinds, 'none'), always, rehearsedAs('none'), 'list'),
   opensAtMs: saleTerm(kind.time, beforeOpening, renewed, 'list'),
   /** Until when a raffle takes entries. Null in a race. */
-  entriesCloseAtMs: saleTerm(kind.optionalTime, beforeOpening, { ...rehearsedAs(null), copy: 'moves' }, 'list'),
+  entriesCloseAtMs: saleTerm(
+    kind.optionalTime,
+    beforeOpening,
+    { ...rehearsedAs(null), copy: 'moves', raffles: 'needed' },
+    'list',
+  ),
   paymentWindowSeconds: saleTerm(kind.plain(z.int().min(1).max(86_400), z.int()), consented, kept, 'list'),
   /** The gateways enforce `attemptsPerMinute`, which is per account, and `totalAttemptsPerMinute`. */
   limits: saleTerm(kind.limits, beforeArming, { ...kept, rehearsal: (all) => ({ ...all, perIp: null }) }, 'list'),
@@ -55,13 +60,18 @@ export const saleTerms = {
   latePayment: saleTerm(
     kind.choice(['refund', 'reacquire'], 'refund'),
     beforeArming,
-    inSessionsOnly('refund'),
+    inSessionsAndRafflesOnly('refund'),
     'hidden',
   ),
-  /** What happens after a declined payment: the order is released, or the buyer can pay again. */
-  afterDecline: saleTerm(kind.choice(['release', 'retry'], 'release'), beforeArming, kept, 'hidden'),
+  /** What happens after a declined payment: the order is released, or the buyer can pay again. A win is kept until its deadline. */
+  afterDecline: saleTerm(
+    kind.choice(['release', 'retry'], 'release'),
+    beforeArming,
+    { ...kept, raffles: { always: 'retry' } },
+    'hidden',
+  ),
   /** Who gets units that come back: the buyers on the page (`line`), or those who wished for them (`list`). */
-  returns: saleTerm(kind.choice(['line', 'list'], 'line'), beforeArming, inSessionsOnly('line'), 'list'),
+  returns: saleTerm(kind.choice(['line', 'list'], 'line'), beforeArming, inSessionsAndRafflesOnly('line'), 'list'),
   /** `all`: the sale is armed only if there is a code for every unit of its vouchers. Null: one code per item is enough. */
   codes: saleTerm(kind.orNull(z.enum(['all']), z.enum(['all'])), beforeArming, rehearsedAs(null), 'hidden'),
   /** Gateways name the merchant only beside its shop. */

@@ -5,7 +5,7 @@ import { choice } from './term-kinds.js';
 
 const kind = choice(['paper', 'box'], 'paper');
 const change = afterApproval('now', 'now', 'now');
-const copies = { copy: 'new', rehearsal: () => 'paper' as const, sessions: 'any' } as const;
+const copies = { copy: 'new', rehearsal: () => 'paper' as const, sessions: 'any', raffles: 'any' } as const;
 
 it('a term compiles only with all of its rules, and with values of its own kind', () => {
   // @ts-expect-error: no place for buyers
@@ -13,7 +13,9 @@ it('a term compiles only with all of its rules, and with values of its own kind'
   // @ts-expect-error: no rule for most states
   itemTerm(kind, { DRAFT: 'draft' }, copies);
   // @ts-expect-error: no rule for rehearsals
-  itemTerm(kind, change, { copy: 'same', sessions: 'any' });
+  itemTerm(kind, change, { copy: 'same', sessions: 'any', raffles: 'any' });
+  // @ts-expect-error: no rule for raffles
+  itemTerm(kind, change, { copy: 'same', sessions: 'any', rehearsal: copies.rehearsal });
   // @ts-expect-error: no such value
   itemTerm(kind, change, { ...copies, sessions: { only: 'bag' } });
   expect(saleTerm(kind, change, copies, 'page')).toMatchObject({ change, copy: 'new', buyers: 'page' });

@@ -37,7 +37,7 @@ export const afterApproval = (approved: Effect, armed: Effect, open: Effect): Ch
   WITHDRAWN: 'refused',
 });
 
-/** What becomes of a term in the sales that are made from a sale. */
+/** What becomes of a term in the sales that are made from a sale, and in a raffle. */
 export interface CopyRule<Value> {
   /** In a copy, also as a session. `new`: the request names it, or it gets its default. `moves`: by as much as the opening. */
   copy: 'same' | 'new' | 'moves';
@@ -45,6 +45,11 @@ export interface CopyRule<Value> {
   rehearsal(value: Value): Value;
   /** The values that a session may have, if its activity allows each buyer one session. */
   sessions: 'any' | { only: Value };
+  /**
+   * `needed`: a raffle must have the term, and a race must not. `only`: other values are refused. `always`: other values are accepted,
+   * because released programs send them, but this one applies.
+   */
+  raffles: 'any' | 'needed' | { only: Value } | { always: Value };
 }
 
 /** Where buyers see a term: in the `list` of sales and on the sale's page, only on its `page`, or not at all. */

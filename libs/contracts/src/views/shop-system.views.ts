@@ -15,6 +15,7 @@ export const eventTypes = [
   'order.buyer-withdrew',
   'refund.wanted',
   'sale.opened',
+  'sale.drawn',
   'sale.ended',
   'sale.changed',
   'item.sold-out',

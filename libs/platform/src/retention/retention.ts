@@ -201,7 +201,7 @@ export const retention: readonly RetentionRule[] = [
   {
     schema: 'notification',
     table: 'raffle_mail',
-    holds: 'which entrants of a raffle were told that they have not won',
+    holds: 'which entrants of a raffle got a confirmation, or were told that they have not won',
     keepMinutes: 30 * day,
     old: 'sale_id IN (SELECT sale_id FROM digest_sale WHERE closes_at < $1)',
     why: 'counted from the planned end of the sale; until then a repeated event makes no second mail',

@@ -1,4 +1,7 @@
 import { expect } from '@jest/globals';
+import { sampleAnswer, sampleRoot, sampleTimes } from '../../../../libs/client/src/testing/stamped-raffle.sample.js';
+import { stampedRaffle } from '../../../../libs/client/src/testing/stamped-raffle.sample.js';
+import { trustRoot } from '../../own-root.js';
 import { events, inMinutes, type Scenes } from '../scene.js';
 import { selling } from './live.scenes.js';
 import { sale as race } from './sales.scenes.js';
@@ -39,6 +42,10 @@ const answers = {
 };
 let reason: string | undefined;
 
+const stamped = await stampedRaffle({ entries: 7, itemId: '41' });
+const publicParts = ['', '/proof', '/list/1', '/items/41/winners/1', '/items/other/winners/1'];
+const other = { ...sale.items[1], id: 'other' };
+
 export const scenes: Scenes = {
   form: {
     roles: ['merchant'],
@@ -48,8 +55,8 @@ export const scenes: Scenes = {
       await page.locator('[name=opensAt]').fill('2031-03-03T10:00');
       await page.locator('[name=mode]').last().check();
       expect(await page.locator('[name=closesAt]').inputValue()).toBe('2031-03-08T10:00');
-      // A race has three more: the audience, the waitlist and late payments.
-      expect(await page.locator('.sale-fields details .check').count()).toBe(2);
+      // A race has four more: the audience, the waitlist, late payments and declined payments.
+      expect(await page.locator('.sale-fields details .check').count()).toBe(1);
     },
     shows: '.audience .notice',
   },
@@ -59,6 +66,7 @@ export const scenes: Scenes = {
     answers: {
       ...answers,
       'GET /v1/admin/sales/drop/raffle': () => (reason ? drawn : closed),
+      'GET /v1/sales/drop/raffle/proof': stamped.proof,
       'POST /v1/admin/sales/drop/raffle/draw': ({ body }) => {
         reason = body.reason;
         return drawn;
@@ -74,6 +82,33 @@ export const scenes: Scenes = {
     },
     shows: '.sale-raffle td:text-is("371")',
   },
+  checked: {
+    roles: ['merchant'],
+    at: '#/sales/S1',
+    answers: {
+      ...answers,
+      'GET /v1/admin/sales/S1': {
+        ...sale,
+        id: 'S1',
+        entriesCloseAt: sampleTimes.closing,
+        items: [sale.items[0], other],
+      },
+      'GET /v1/admin/sales/S1/reminders': answers['GET /v1/admin/sales/drop/reminders'],
+      'GET /v1/admin/sales/S1/raffle': stamped.raffle,
+      ...Object.fromEntries(
+        publicParts.map((part) => [`GET /v1/sales/S1/raffle${part}`, () => sampleAnswer(stamped, part)!]),
+      ),
+    },
+    act: async (page) => {
+      await trustRoot(page, 'console', sampleRoot);
+      stamped.winners = stamped.ranked.slice(1, 4).map(({ line }) => line);
+      await page.locator('.draw-check button').click();
+      await page.locator('[data-verdict=wrong]').waitFor();
+      stamped.proof.steering.blocked = 1;
+      await page.locator('.draw-check button').click();
+    },
+    shows: '.draw-check:has([data-verdict=proven]) dd:text-is("1")',
+  },
   'live-while-the-draw-waits': {
     roles: ['merchant'],
     at: '#/live/drop',
@@ -82,7 +117,7 @@ export const scenes: Scenes = {
       'GET /v1/admin/sales/drop/raffle': closed,
       'GET /v1/admin/live': events({
         ...{ ...selling, saleId: 'drop', title: sale.title, condition: { is: 'selling', why: 'quiet' }, line: null },
-        ...{ opensAt: sale.opensAt, entriesCloseAt: sale.entriesCloseAt, closesAt: sale.closesAt },
+        ...{ mode: 'lottery', opensAt: sale.opensAt, entriesCloseAt: sale.entriesCloseAt, closesAt: sale.closesAt },
         units: { left: 600, unpaid: 0, quota: 600, items: 3, soldOutItems: 0 },
         items: sizes.map((id) => ({ id, title: `Trail runner ${id}`, left: 200, quota: 200, unpaid: 0 })),
         orders: { reserved: 0, ordered: 0, open: 0, paid: 0, released: 0, amount: { amount: 0, currency: 'EUR' } },

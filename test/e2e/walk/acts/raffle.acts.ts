@@ -1,7 +1,16 @@
 import type { Entry, Offer, Product, Session } from '../books.js';
 import { readOffer } from '../offers.js';
 import { asBuyer, newBuyer, outcomeOf, spellingOf, type Scene } from '../purchase.js';
-import { learnExit, numberEntries, raffleId, serveEntries, waitingEntries } from '../raffle.js';
+import {
+  canWin,
+  learnExit,
+  learnReturn,
+  numberEntries,
+  raffleId,
+  readEntry,
+  serveEntries,
+  waitingEntries,
+} from '../raffle.js';
 import { endTimeToEnter } from '../time-travel.js';
 import { awaited, demand } from '../waiting.js';
 import type { World } from '../world.js';
@@ -59,9 +68,14 @@ export const raffleActs = {
       const { caller, cast } = scene;
       const at = [spellingOf(entry.mailbox, die)];
       await caller.must(cast.operator, 'blockAccount', { at, body: { reason: 'Walk' } });
-      const outcome = await learnExit(scene, entry);
+      await caller.until(async () => {
+        const { state, blocked } = (await readEntry(scene, entry)).body;
+        // Another act may have lifted the block.
+        const isLifted = !(await caller.send(cast.operator, 'getBlockedAccount', { at })).isAccepted;
+        awaited(blocked || isLifted || !canWin(state), 'the entry of a blocked account is on hold', entry.name);
+      });
       await caller.send(cast.operator, 'unblockAccount', { at });
-      return outcome;
+      return learnReturn(scene, entry);
     },
   }),
   close: act({

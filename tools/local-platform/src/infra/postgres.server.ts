@@ -42,6 +42,8 @@ export function postgresServer(options: PostgresOptions): ServerSpec {
     listen_addresses: '127.0.0.1',
     unix_socket_directories: '',
     max_connections: '200', // A platform opens up to 35, and tests run several at a time.
+    // Only used pages take memory. With the default of 128 MB, the draw of a million entries rereads and rewrites an index page for each.
+    shared_buffers: '512MB',
     log_min_messages: 'warning',
   };
   return {

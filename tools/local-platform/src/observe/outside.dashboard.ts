@@ -110,10 +110,10 @@ export const outsideDashboard: Dashboard = {
       queries: { oldest: 'max(floodgate_order_export_oldest_seconds)' },
     },
     {
-      title: 'Draws of raffles that wait for the beacon',
+      title: 'Draws of raffles that wait for the witness or the beacon',
       alert: 'RaffleDrawWaits',
       unit: 's',
-      description: "Time since the beacon's round was due.",
+      description: "Time since the list's time stamp, or the beacon's round, was due.",
       queries: { '{{sale}}': orZero('max by (sale) (floodgate_raffle_draw_waiting_seconds)') },
     },
   ],

@@ -43,7 +43,7 @@ export const nodeFlags = ['--max-semi-space-size=64'] as const;
 export const nodeFlagsOf = (app: AppName): readonly string[] =>
   app === 'fulfilment' ? ['--max-semi-space-size=2'] : nodeFlags;
 
-/** A setting of order for tests and the demo: a raffle can be drawn a second after its list is closed, instead of a minute. */
+/** A setting of order for tests and the demo: the round of a raffle comes a second after its entries end, instead of ten minutes. */
 export const quickDraws = { RAFFLE_ROUND_DELAY_SECONDS: '1' } as const;
 
 /** The ports of a platform's processes on 127.0.0.1. They stay the same after a restart. */

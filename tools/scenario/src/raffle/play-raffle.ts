@@ -1,4 +1,4 @@
-import { drawKey, raffleNumbers, type ListedEntry } from '@floodgate/contracts';
+import { drawKey, raffleTicket, type ListedEntry } from '@floodgate/contracts';
 import type { AnswerOf } from '@floodgate/contracts/api';
 
 import { mapAtOnce } from '../buyers/at-once.js';
@@ -38,20 +38,18 @@ export async function playRaffle(setting: Omit<Scene, 'entrants'>, progress: Pro
   await mapAtOnce(stage.plan.presses, 128, (press) => enter(scene, press));
   progress.phase = 'all buyers have entered; the list closes soon';
   const closed = await raffleWhen(scene, ({ digest, state }) => digest !== null || state === 'OVER');
-  progress.phase = `the list is closed; ${scene.hasBeacon ? 'the draw waits for the beacon' : 'there is no beacon, so an operator lets the draw go ahead'}`;
-  if (!scene.hasBeacon) await goAhead(scene);
+  progress.phase = `the list is closed; ${scene.hasBeacon ? 'the draw waits for the beacon' : 'there is no beacon, so the seed decides'}`;
+  if (!scene.hasBeacon && closed.roundDelaySeconds !== 0) await goAhead(scene);
   const drawn = await raffleWhen(scene, ({ state }) => state === 'DRAWN' || state === 'OVER');
-  const { seed, beacon, digest, drawnAt, pages } = drawn;
-  if (seed === null || digest === null || drawnAt === null) throw new Error('the raffle was not drawn');
+  const { seed, digest, beacon, drawnAt, pages } = drawn;
+  if (!seed || !digest || drawnAt === null) throw new Error('the raffle was not drawn');
   progress.phase = 'drawn; winners pay, and unpaid units go to the next numbers';
   const list = await readList(scene, pages ?? 0);
-  const numbers = raffleNumbers(
-    drawKey(seed, { digest, beacon }),
-    list.map(({ pseudonym }) => pseudonym),
-  );
+  const key = drawKey(seed, { digest, beacon });
   const ranked = list
-    .map((entry) => ({ ...entry, number: numbers.get(entry.pseudonym)! }))
-    .toSorted((one, other) => one.number - other.number);
+    .map((entry) => ({ entry, ticket: raffleTicket(key, entry.pseudonym) }))
+    .toSorted((one, other) => (one.ticket < other.ticket ? -1 : 1))
+    .map(({ entry }, at) => ({ ...entry, number: at + 1 }));
   const queues = [...Map.groupBy(ranked, ({ itemId }) => itemId).values()];
   const closeWhenSold = async (): Promise<void> => {
     const isSold = ({ items }: Raffle): boolean => items.every(({ paid, units }) => paid === units);
@@ -61,7 +59,14 @@ export async function playRaffle(setting: Omit<Scene, 'entrants'>, progress: Pro
   await Promise.all([closeWhenSold(), ...queues.map((queue) => awaitTurns(scene, queue, purchases))]);
   await purchases.end();
   const promised = { seedHash, digest: closed.digest };
-  return { promised, seed, round: beacon?.round ?? null, drawnAtMs: Date.parse(drawnAt), ranked, entrants };
+  return {
+    promised,
+    seed,
+    round: beacon?.round ?? null,
+    drawnAtMs: Date.parse(drawnAt),
+    ranked,
+    entrants,
+  };
 }
 
 function raffleWhen({ stage, sale }: Scene, isReached: (raffle: Raffle) => boolean) {
@@ -83,7 +88,7 @@ async function enter({ stage, sale, entrants }: Scene, press: Press): Promise<vo
   stage.attemptOf(press, sale).exchanges.push(refusal);
 }
 
-/** An operator lets the draw go ahead. That is refused until the time of the round. */
+/** An operator lets the draw go ahead, if the platform has a beacon that the scenario does not count on. That is refused until the time of the round. */
 async function goAhead({ stage, sale, staff }: Scene): Promise<void> {
   const input = { path: { id: sale.id }, body: { reason: 'This platform has no public beacon.' } };
   const ask = () => staff.operator.ask('drawRaffleWithoutBeacon', input);

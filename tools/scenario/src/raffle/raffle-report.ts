@@ -5,7 +5,7 @@ import { turnsOf } from '../verdict/raffle-rules.js';
 /** How a raffle went. */
 export interface RaffleReport {
   entries: number;
-  /** The round of the beacon. Null: an operator let the draw go ahead without it. */
+  /** The round of the beacon. Null: the draw had none. */
   round: number | null;
   /** From the draw until every unit had its first order. */
   grantsSeconds: number;
@@ -36,7 +36,7 @@ export function raffleRows(report: RaffleReport): [string, string][] {
   const { entries, round, grantsSeconds, winners, skipped, verifier } = report;
   const beacon =
     round === null
-      ? 'without a public beacon, which needs the internet: an operator let it go ahead, and the proof says so'
+      ? 'without a public beacon, which needs the internet: consistent, but not proven'
       : `with round ${round} of the beacon`;
   const sequence =
     skipped === 0 ? 'they are the lowest numbers of each item' : `${number(skipped)} lower numbers got NONE`;

@@ -48,6 +48,7 @@ function* lowestNumbersWin({ raffle, items }: Evidence): Iterable<Fault> {
 }
 
 function* exportVerifies({ raffle }: Evidence): Iterable<Fault> {
-  if (raffle && raffle.verifier.at(-1) !== 'verified')
+  // The verifier has only the key of drand's chain. With another beacon, its last line goes on with what it could not check.
+  if (raffle && !raffle.verifier.at(-1)?.startsWith('verified'))
     yield fault('unexplained', 'export', `the verifier rejects the export: ${raffle.verifier.slice(-4).join('; ')}`);
 }

@@ -1,8 +1,18 @@
 import type { Schemas } from '@floodgate/client';
 
 export type Raffle = Schemas['Raffle'];
-/** What a raffle does now. `closed`: its draw is due soon. `late`: the draw waits for the beacon. */
-export type Stage = 'upcoming' | 'open' | 'closed' | 'late' | 'drawn' | 'paused' | 'sold' | 'over' | 'undrawn';
+/** What a raffle does now. `closed`: its draw is due soon. `drawing`: it has no round to wait for. `late`: the draw waits for the beacon. */
+export type Stage =
+  | 'upcoming'
+  | 'open'
+  | 'closed'
+  | 'drawing'
+  | 'late'
+  | 'drawn'
+  | 'paused'
+  | 'sold'
+  | 'over'
+  | 'undrawn';
 
 /** The platform fetches a round and draws the numbers within this time. */
 const drawMs = 30_000;
@@ -21,6 +31,7 @@ export function stageOf(raffle: Raffle, saleState: Schemas['SaleState'], nowMs: 
     case 'OPEN':
       return saleState === 'PAUSED' ? 'paused' : 'open';
     case 'CLOSED':
+      if (raffle.roundDelaySeconds === 0 && !isDrawLate(raffle, nowMs)) return 'drawing';
       return isDrawLate(raffle, nowMs) ? 'late' : 'closed';
     case 'DRAWN':
       if (sumOf(raffle, 'paid') >= sumOf(raffle, 'units')) return 'sold';

@@ -1,4 +1,4 @@
-import { formatCount, type Schemas } from '@floodgate/client';
+import { formatCount, plannedRound, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { may } from '../../frame/may.js';
@@ -13,6 +13,7 @@ import { say } from '../../parts/notice.js';
 import { Time } from '../../parts/values.js';
 import { namesOf } from '../../result/item-names.js';
 import { isOver } from '../code-shortage.js';
+import { DrawCheck } from './draw-check.js';
 import { stageOf, sumOf, type Raffle } from './raffle-stage.js';
 import './raffle.css';
 import { useRaffleTexts } from './raffle.texts.js';
@@ -50,8 +51,8 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
       <div class={stage === 'late' ? 'notice warn' : 'card'}>
         <h2 aria-live="polite">{what}</h2>
         <p>{next}</p>
-        {stage === 'late' && !isOperator && <p>{t.askTeam}</p>}
-        {stage === 'late' && isOperator && raffle.round && <GoAhead sale={sale} />}
+        {stage === 'late' && !isOperator && plannedRound(raffle) && <p>{t.askTeam}</p>}
+        {stage === 'late' && isOperator && plannedRound(raffle) && <GoAhead sale={sale} />}
         {isDrawn && !raffle.beacon && <p class="notice warn">{t.unproven}</p>}
         <Proof raffle={raffle} />
       </div>
@@ -66,6 +67,7 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
             ]}
           />
           <Products {...{ sale, raffle }} />
+          {isDrawn && <DrawCheck key={sale.id} raffle={raffle} />}
         </>
       )}
     </section>
@@ -98,7 +100,9 @@ function GoAhead({ sale: { id, title } }: { sale: Sale }): JSX.Element {
   );
 }
 
-function Proof({ raffle: { seedHash, digest, round, drawnAt, seed, beacon } }: { raffle: Raffle }): JSX.Element {
+function Proof({ raffle }: { raffle: Raffle }): JSX.Element {
+  const { seedHash, digest, root, drawnAt, seed, beacon } = raffle;
+  const round = plannedRound(raffle);
   const t = useRaffleTexts();
   const code = (text: string | null | undefined) => (text ? <code>{text}</code> : null);
   const time = (iso: string | null | undefined) => (iso ? <Time iso={iso} withSeconds /> : null);
@@ -109,7 +113,7 @@ function Proof({ raffle: { seedHash, digest, round, drawnAt, seed, beacon } }: {
       <Facts
         rows={[
           [t.seedHash, code(seedHash)],
-          [t.digest, code(digest)],
+          [t.digest, code(root ?? digest)],
           [t.round, round?.round ?? null],
           [t.roundAt, time(round?.at)],
           [t.drawnAt, time(drawnAt)],

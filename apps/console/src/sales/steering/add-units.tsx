@@ -1,4 +1,4 @@
-import { formatMoney, type Schemas } from '@floodgate/client';
+import { formatMoney, isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useAction } from '../../parts/action.js';
@@ -92,7 +92,7 @@ function UnitsForm({
       {item.kind === 'voucher' && <p class="notice warn">{t.needsCodes}</p>}
       <p>
         {isNumber && <b>{t.total(item.quota, item.quota + delta, formatMoney(item.price, language))}</b>}{' '}
-        {mode === 'lottery' ? raffle.addedUnits : t.final}
+        {isRaffle({ mode }) ? raffle.addedUnits : t.final}
       </p>
       <Submit action={t.add} isBusy={isBusy} fault={available === null ? fault : null} other={[t.cancel, onClose]} />
     </Form>

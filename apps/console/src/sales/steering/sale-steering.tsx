@@ -1,4 +1,4 @@
-import type { Schemas } from '@floodgate/client';
+import { isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { may } from '../../frame/may.js';
 import type { Me } from '../../frame/page.js';
@@ -32,7 +32,7 @@ export function SaleSteering({ sale, me }: Props): JSX.Element {
           onConfirm={(run) => run('pauseSale', { path })}
           done={t.paused}
         >
-          <p>{sale.mode === 'lottery' ? raffle.pauseHint : t.pauseHint}</p>
+          <p>{isRaffle(sale) ? raffle.pauseHint : t.pauseHint}</p>
         </Confirm>
       )}
       {state === 'PAUSED' && maySteer && <Resume sale={sale} me={me} />}

@@ -1,3 +1,4 @@
+import { isRaffle } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Field, Input } from '../../parts/field.js';
 import { useLanguage } from '../../parts/values.js';
@@ -40,7 +41,7 @@ export function SaleFields({ isNew = true, values, faults, onChange }: Props & {
     return isIn(values.mode, name) && (!onlyFor || (onlyFor === 'new' ? isNew : onlyFor === values.kind));
   });
   // Only an audience protects a raffle from people with many accounts.
-  const rare = names.filter((name) => formFields[name].isRare && !(name === 'audience' && values.mode === 'lottery'));
+  const rare = names.filter((name) => formFields[name].isRare && !(name === 'audience' && isRaffle(values)));
   const usual = names.filter((name) => !rare.includes(name));
   return (
     <div class="card sale-fields">
@@ -81,12 +82,11 @@ function SaleField({ name, values, faults, onChange }: Props & { name: FieldName
   const { label, hint, placeholder, options = {} }: FieldTexts = useTermTexts().form[name];
   const words = useFaultTexts();
   const raffle = useRaffleTexts();
-  const isRaffle = values.mode === 'lottery';
   const { input, attributes } = formFields[name];
   const set = (next: FormValues[FieldName]): void => onChange({ ...values, [name]: next });
   if (name === 'audience') {
     const fault = faults[name] && words.fields[faults[name]];
-    const texts = isRaffle ? { label: raffle.onlyInvited, advice: raffle.manyAccounts } : { label };
+    const texts = isRaffle(values) ? { label: raffle.onlyInvited, advice: raffle.manyAccounts } : { label };
     return <AudienceField {...texts} fault={fault} value={values[name] ?? null} onChange={set} />;
   }
   if (name === 'pictures') {
@@ -137,7 +137,6 @@ export function Times({ values, faults, onChange }: Props): JSX.Element {
   const words = useFaultTexts();
   const language = useLanguage();
   const fixed = useFixed();
-  const isRaffle = values.mode === 'lottery';
   const openUntil = (name: TimeName): string | false => {
     const lengthMs = new Date(values[name]).getTime() - new Date(values.opensAt).getTime();
     return lengthMs > 0 && t.lasts(lengthText(lengthMs, language));
@@ -146,7 +145,7 @@ export function Times({ values, faults, onChange }: Props): JSX.Element {
     ({
       type: 'datetime-local',
       name,
-      label: isRaffle ? raffle.times[name] : t.form[name].label,
+      label: isRaffle(values) ? raffle.times[name] : t.form[name].label,
       value: values[name],
       fault: faults[name] && words.fields[faults[name]],
       disabled: fixed.field(name),
@@ -156,8 +155,11 @@ export function Times({ values, faults, onChange }: Props): JSX.Element {
   return (
     <div class="beside times">
       <Input {...time('opensAt')} hint={t.zone(zoneText(language))} />
-      {isRaffle && <Input {...time('entriesCloseAt')} hint={openUntil('entriesCloseAt')} />}
-      <Input {...time('closesAt')} hint={isRaffle ? rounds > 0 && raffle.rounds(rounds) : openUntil('closesAt')} />
+      {isRaffle(values) && <Input {...time('entriesCloseAt')} hint={openUntil('entriesCloseAt')} />}
+      <Input
+        {...time('closesAt')}
+        hint={isRaffle(values) ? rounds > 0 && raffle.rounds(rounds) : openUntil('closesAt')}
+      />
     </div>
   );
 }

@@ -1,3 +1,4 @@
+import { isRaffle } from '@floodgate/client';
 import { keysOf } from '../../parts/keys-of.js';
 import type { FormFault, Sale, Terms } from './form-field.js';
 import { formFields, type FieldName, type FormValues } from './terms.js';
@@ -46,7 +47,7 @@ export function formFaults(values: FormValues, nowMs: number, openedBefore = fal
   }
   if (faults.opensAt || faults.entriesCloseAt || faults.closesAt) return faults;
   const [opens, closes] = [new Date(values.opensAt).getTime(), new Date(values.closesAt).getTime()];
-  const draws = values.mode === 'lottery' ? new Date(values.entriesCloseAt).getTime() : null;
+  const draws = isRaffle(values) ? new Date(values.entriesCloseAt).getTime() : null;
   if (draws !== null && draws <= opens) faults.entriesCloseAt = 'entries-before-opening';
   else if (draws !== null && closes <= draws) faults.closesAt = 'before-draw';
   else if (closes <= opens) faults.closesAt = 'before-opening';

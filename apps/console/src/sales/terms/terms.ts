@@ -102,7 +102,7 @@ const rows = {
   perIp: field({ ...limit('perIp'), isRare: true }),
   attemptsPerMinute: field({ ...limit('attemptsPerMinute'), isRare: true }),
   totalAttemptsPerMinute: field({ ...limit('totalAttemptsPerMinute'), isRare: true }),
-  retry: field({ ...toggle('afterDecline', 'retry', 'release'), empty: true }),
+  retry: field({ ...toggle('afterDecline', 'retry', 'release'), empty: true, only: { mode: 'race' } }),
   wishes: field({ ...toggle('returns', 'list', 'line'), only: { mode: 'race', otherwise: false } }),
   lateOrders: field({ ...toggle('latePayment', 'reacquire', 'refund'), only: { mode: 'race', otherwise: false } }),
   challenge: toggle('challenge', 'proof-of-work', 'none'),

@@ -1,3 +1,4 @@
+import { isRaffle } from '@floodgate/client';
 import { localTime } from '../../parts/local-time.js';
 import type { FormValues } from './terms.js';
 
@@ -16,9 +17,9 @@ function later(local: string, hours: number): string {
 
 /** Most races are short, so an hour is a good beginning. */
 const usual = {
-  entriesCloseAt: ({ mode, opensAt }: FormValues) => (mode === 'lottery' ? later(opensAt, entryHours) : ''),
+  entriesCloseAt: ({ mode, opensAt }: FormValues) => (isRaffle({ mode }) ? later(opensAt, entryHours) : ''),
   closesAt: ({ mode, opensAt, entriesCloseAt, paymentHours }: FormValues) =>
-    mode === 'lottery' ? later(entriesCloseAt, usualRounds * Number(paymentHours)) : later(opensAt, 1),
+    isRaffle({ mode }) ? later(entriesCloseAt, usualRounds * Number(paymentHours)) : later(opensAt, 1),
 };
 
 /** Fills in the times that follow from other fields. They keep following these until somebody chooses another time. */

@@ -1,12 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import type {
-  LiveItemView,
-  LiveSaleView,
-  OrderCounts,
-  ProblemCode,
-  SaleAttempts,
-  SaleDocument,
-  SaleSecond,
+import {
+  isRaffle,
+  type LiveItemView,
+  type LiveSaleView,
+  type OrderCounts,
+  type ProblemCode,
+  type SaleAttempts,
+  type SaleDocument,
+  type SaleSecond,
 } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 import { nextUnits } from '../../board/next-units.js';
@@ -65,7 +66,7 @@ export class LiveSales {
         stillMs: line.stillSince === null ? 0 : nowMs - Date.parse(line.stillSince),
       },
       // A raffle refuses all reservations, which is no fault.
-      refused: document.mode === 'lottery' ? {} : refused,
+      refused: isRaffle(document) ? {} : refused,
       reservations: this.reservationsOf(saleId),
     });
     return {
@@ -74,6 +75,7 @@ export class LiveSales {
       at: isoTime(nowMs),
       opensAt: isoTime(opensAtMs),
       closesAt: isoTime(closesAtMs),
+      mode: document.mode,
       ...(entriesCloseAtMs ? { entriesCloseAt: isoTime(entriesCloseAtMs) } : {}),
       state,
       condition,

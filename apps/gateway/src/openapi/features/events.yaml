@@ -57,6 +57,8 @@ components:
         title: { type: string }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        mode: { $ref: 'sales.yaml#/components/schemas/SaleMode' }
+        entriesCloseAt: { $ref: 'common.yaml#/components/schemas/Timestamp', description: Only in a raffle. }
     EventItem:
       type: object
       required: [id, saleId, skuId, title, price, listPrice, until]

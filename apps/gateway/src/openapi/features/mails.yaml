@@ -42,7 +42,7 @@ paths:
       operationId: listPersonMails
       summary: What became of a buyer's mails about sales
       description: |-
-        Reminders, results of raffles that the account has not won, and news for a waiting line: the newest 50, newest first.
+        Reminders, the newest mail of raffles that the account has not won, and news for a waiting line: the newest 50, newest first.
         `listOrderMails` has the mails about orders. Mails with login codes are not stored.
       x-roles: [operator, support]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AccountId' }]
@@ -122,6 +122,7 @@ components:
         - reminder-called-off
         - moved
         - called-off
+        - raffle-entered
         - raffle-won
         - not-drawn
         - raffle-over

@@ -115,6 +115,7 @@ components:
         at: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
         closesAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+        mode: { $ref: 'sales.yaml#/components/schemas/SaleMode' }
         entriesCloseAt:
           $ref: 'common.yaml#/components/schemas/Timestamp'
           description: Only for a raffle. `getAdminRaffle` has its state, because `condition` is about reservations.

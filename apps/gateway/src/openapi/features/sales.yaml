@@ -209,7 +209,7 @@ components:
     AfterDecline:
       type: string
       enum: [release, retry]
-      description: 'What a declined payment does to its order: `release` (the default) ends it; with `retry` the buyer can pay again until `payBy`.'
+      description: 'What a declined payment does to its order: `release` (the default) ends it; with `retry` the buyer can pay again until `payBy`. A raffle always acts as with `retry`.'
     Returns:
       type: string
       enum: [line, list]

@@ -148,6 +148,7 @@ components:
               - order.buyer-withdrew
               - refund.wanted
               - sale.opened
+              - sale.drawn
               - sale.ended
               - sale.changed
               - item.sold-out

@@ -173,9 +173,11 @@ describe('a payment that the shop reports', () => {
     const told = { state: 'captured', reference: 'till-8' } as const;
     await at.database.transaction((tx) => at.service.get(ShopMoney).record(tx, merchant, order, told));
     await at.database.query('UPDATE orders SET pay_by = clock_timestamp() WHERE rid = $1', [placed.rid]);
-    await at.service.get(Sweeper).sweep(new AbortController().signal);
-    // The sweeper skips the order if the report's handler has it already.
-    await eventually(async () => expect(await at.state(placed)).toBe('PAID'));
+    // Like the job, which runs twice a second: a run closes nothing while the service doubts that buyers can reach it.
+    await eventually(async () => {
+      await at.service.get(Sweeper).sweep(new AbortController().signal);
+      expect(await at.state(placed)).toBe('PAID');
+    });
   });
 
   it('pays the order also if the service died before it handled the report', async () => {

@@ -113,7 +113,7 @@ export class OrderAnnouncer {
   async tell(
     tx: Transaction,
     orders: readonly OrderRow[],
-    more: Pick<OrderNotice, 'handedOver' | 'replacedBy' | 'won'> = {},
+    more: Pick<OrderNotice, 'handedOver' | 'replacedBy' | 'won' | 'passesOn'> = {},
   ): Promise<void> {
     const announced = orders.filter(({ state }) => Object.hasOwn(events, state));
     if (announced.length > 0) tx.afterCommit(() => countOrders(announced));

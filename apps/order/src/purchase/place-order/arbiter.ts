@@ -1,4 +1,11 @@
-import type { Allotment, EndCause, ItemQuantity, ReleaseReason, Reservation } from '@floodgate/contracts';
+import {
+  isRaffle,
+  type Allotment,
+  type EndCause,
+  type ItemQuantity,
+  type ReleaseReason,
+  type Reservation,
+} from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { lockStock } from '../../stock/ledger/lane-stock.js';
@@ -59,7 +66,7 @@ export class Arbiter {
       if ((await this.sales.holdEpoch(tx, saleId, lane)) === epoch) work.epoch = epoch;
       await this.saga.order.repeat(work, existing);
     }
-    if (isRaffle(work)) return this.refuse(work, lane, fresh, 'order-rejected');
+    if (isRaffle(work.sale)) return this.refuse(work, lane, fresh, 'order-rejected');
     const unparked = (await this.saga.order.unpark(work, existing)).map(purchaseOf);
     const purchases = await this.decide(work, lane, fresh, 'PENDING');
     await this.payFree(work, [...unparked, ...purchases]);
@@ -77,7 +84,7 @@ export class Arbiter {
     reservations: readonly Reservation[],
   ): Promise<{ parked: string[]; rejected: string[] }> {
     const { work, fresh } = await this.lockReservations(tx, saleId, lane, reservations);
-    const valid = isRaffle(work) ? [] : fresh.filter((reservation) => hasValidItems(work, lane, reservation));
+    const valid = isRaffle(work.sale) ? [] : fresh.filter((reservation) => hasValidItems(work, lane, reservation));
     const invalid = fresh.filter((reservation) => !valid.includes(reservation));
     const rows = [
       ...ordersOf(await this.decide(work, lane, valid, 'STUCK')),
@@ -311,8 +318,6 @@ export class Arbiter {
     return { tx, sale, stock, nowMs: sale.readAtMs };
   }
 }
-
-const isRaffle = ({ sale }: PurchaseWork): boolean => sale.entriesCloseAtMs !== null;
 
 /** Whether every item belongs to the sale, and none is listed twice. */
 const hasValidItems = (work: PurchaseWork, lane: number, { items }: Reservation): boolean =>

@@ -1,5 +1,7 @@
 import {
   accept,
+  entrantPseudonym,
+  entrantSalt,
   pseudonymOf,
   raffleEntriesMax,
   raffleEntryKey,
@@ -9,7 +11,7 @@ import {
   type Ask,
   type Refusal,
 } from '@floodgate/contracts';
-import { Batcher, Database, isoTime, texts, type Transaction } from '@floodgate/platform';
+import { Batcher, Database, isoTime, Outbox, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { countEntries, findEntries, type Entry } from './entries.sql.js';
 import { lockRaffle, readRaffle, refuseMissing, takesNoEntries, type Raffle } from './raffle.row.js';
@@ -30,7 +32,10 @@ export class EnterRaffle {
     gathers: true,
   });
 
-  constructor(private readonly database: Database) {}
+  constructor(
+    private readonly database: Database,
+    private readonly outbox: Outbox,
+  ) {}
 
   enter(request: Request): Promise<Result> {
     return this.batcher.ask(request);
@@ -52,7 +57,7 @@ export class EnterRaffle {
     return this.database.transaction(async (tx) => {
       const raffle = (await lockRaffle(tx, saleId))!;
       const refusal = refusalByTime(raffle);
-      return refusal ? requests.map(() => refusal) : write(tx, raffle, requests);
+      return refusal ? requests.map(() => refusal) : write(tx, raffle, requests, this.outbox);
     });
   }
 }
@@ -65,7 +70,7 @@ function refusalByTime(raffle: Raffle): Refusal | null {
 }
 
 /** Decides the requests in their order. A changed entry keeps its address, so a change never breaks a limit. */
-async function write(tx: Transaction, raffle: Raffle, requests: readonly Request[]): Promise<Result[]> {
+async function write(tx: Transaction, raffle: Raffle, requests: readonly Request[], outbox: Outbox): Promise<Result[]> {
   const { saleId, perIp } = raffle;
   const wanted = requests.map(({ accountId }) => ({ saleId, accountId }));
   const known = new Map((await findEntries(tx, wanted)).flatMap((entry) => (entry ? [[entry.mailbox, entry]] : [])));
@@ -95,12 +100,18 @@ async function write(tx: Transaction, raffle: Raffle, requests: readonly Request
   if (written.size > 0) {
     await store(tx, raffle, [...written.values()]);
     await countEntries(tx, saleId, counts);
+    const accountIds = [...written.values()].map(({ accountId }) => accountId);
+    await outbox.add(tx, 'raffle.entered', [{ saleId, atMs: raffle.nowMs, accountIds }]);
   }
   return results;
 }
 
-const newEntry = ({ saleId, ridSecret, nowMs }: Raffle, mailbox: string, accountId: string, itemId: string): Entry => ({
-  ...{ saleId, mailbox, accountId, itemId, pseudonym: pseudonymOf(ridSecret, accountId), enteredAt: new Date(nowMs) },
+const pseudonymIn = ({ saleId, ridSecret, terms }: Raffle, mailbox: string, accountId: string): string =>
+  terms ? entrantPseudonym(saleId, entrantSalt(ridSecret, mailbox), accountId) : pseudonymOf(ridSecret, accountId);
+
+const newEntry = (raffle: Raffle, mailbox: string, accountId: string, itemId: string): Entry => ({
+  ...{ saleId: raffle.saleId, mailbox, accountId, itemId, draw: raffle },
+  ...{ pseudonym: pseudonymIn(raffle, mailbox, accountId), enteredAt: new Date(raffle.nowMs) },
   ...{ number: null, ahead: null, rid: null, order: null, outReason: null, isOver: false },
 });
 

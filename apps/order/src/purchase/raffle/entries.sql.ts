@@ -1,7 +1,8 @@
-import { personKey, raffleEntryKey, type RaffleEntryView } from '@floodgate/contracts';
+import { personKey, raffleEntryKey, type Block, type RaffleEntryView } from '@floodgate/contracts';
 import { bindPerson, isPerson, numbers, texts, type Database, type Transaction } from '@floodgate/platform';
 import { candidatesSql } from '../order/orders-of-person.sql.js';
-import { isOverSql } from './raffle.row.js';
+import { isOverSql, type Raffle } from './raffle.row.js';
+import { standingSql, waitsSql, type Standing } from './standing.sql.js';
 
 type OutReason = NonNullable<RaffleEntryView['outReason']>;
 
@@ -20,15 +21,15 @@ export interface Entry {
   /** What the receipt of the order contains. */
   order: { number: number; reservedAtMs: number } | null;
   outReason: OutReason | null;
+  /** Absent in an entry that was just made. */
+  standing?: Standing;
   /** Whether the raffle is over. */
   isOver: boolean;
+  /** What the salt and the round follow from. */
+  draw: Pick<Raffle, 'ridSecret' | 'terms' | 'round' | 'entriesCloseAtMs'>;
 }
 
 const earlierKeyOf = (accountId: string): string => raffleEntryKey({ personRule: 'letter-case' }, accountId);
-
-/** The entries that are drawn and can still get a unit. */
-export const waitsSql = (entry: string): string =>
-  `${entry}.number IS NOT NULL AND ${entry}.rid IS NULL AND ${entry}.out_reason IS NULL`;
 
 /** All entries between the first waiting one and `e` wait too, unless they are out. So only these few are counted. */
 const aheadSql = `SELECT e.place - head.place - (SELECT count(*) FROM raffle_entry x
@@ -47,6 +48,9 @@ export async function findEntries(
        e.number, CASE WHEN ${waitsSql('e')} THEN (${aheadSql}) END AS ahead, e.rid, e.out_reason AS "outReason",
        (SELECT json_build_object('number', o.number, 'reservedAtMs', extract(epoch FROM o.reserved_at) * 1000)
           FROM orders o WHERE o.sale_id = e.sale_id AND o.rid = e.rid) AS "order",
+       ${standingSql} AS standing,
+       (SELECT json_build_object('ridSecret', s.rid_secret, 'terms', r.terms, 'round', r.round, 'entriesCloseAtMs', s.entries_close_at_ms)
+          FROM raffle r JOIN sale s USING (sale_id) WHERE r.sale_id = e.sale_id) AS draw,
        (SELECT ${isOverSql} FROM raffle r JOIN sale s USING (sale_id) WHERE r.sale_id = e.sale_id) AS "isOver"
      FROM unnest($1::text[], $2::text[], $3::text[]) WITH ORDINALITY AS w (sale_id, key, earlier_key, at)
      JOIN LATERAL (SELECT CASE person_rule WHEN 'mailbox' THEN w.key ELSE w.earlier_key END AS key FROM sale WHERE sale_id = w.sale_id OFFSET 0) AS person ON true
@@ -100,6 +104,18 @@ export async function lockRafflesOf<E extends EntryPlace>(
   return bySale;
 }
 
+/** The entries of the mailboxes `$2` in the sale `$1`. Postgres expects a new sale to have one entry, and might read all of them. */
+const theirs = `ctid = ANY (ARRAY(SELECT ctid FROM (SELECT ctid, sale_id FROM raffle_entry WHERE mailbox = ANY($2) OFFSET 0) AS e WHERE sale_id = $1))`;
+
+/** Notes that an entrant is blocked, or no longer is. Ignores older versions. Call it under the raffle's lock. */
+export async function noteBlock(tx: Transaction, { saleId, mailbox }: EntryPlace, block: Block): Promise<void> {
+  await tx.query(
+    `UPDATE raffle_entry SET block_version = $3, blocked_until = CASE WHEN $4 THEN coalesce(to_timestamp($5::bigint / 1000.0), 'infinity') END
+     WHERE ${theirs} AND coalesce(block_version, 0) < $3`,
+    [saleId, texts([mailbox]), block.version, block.blocked, block.untilMs],
+  );
+}
+
 /**
  * Ends the chance of these entries. Before the closing, they are deleted. The closed list never changes, so its entries are
  * marked as out, unless they have won or the raffle has ended. Call it under the raffle's lock.
@@ -108,14 +124,12 @@ export async function takeOut(
   tx: Transaction,
   saleId: string,
   entries: readonly EntryPlace[],
-  reason: OutReason,
+  reason: Exclude<OutReason, 'blocked'>,
 ): Promise<void> {
   const [raffle] = await tx.query<{ isClosed: boolean; hasEnded: boolean }>(
     `SELECT closed_at IS NOT NULL AS "isClosed", telling = 'over' AS "hasEnded" FROM raffle WHERE sale_id = $1`,
     [saleId],
   );
-  // Postgres expects a new sale to have one entry. With the sale as a condition, it may read all of them.
-  const theirs = `ctid = ANY (ARRAY(SELECT ctid FROM (SELECT ctid, sale_id FROM raffle_entry WHERE mailbox = ANY($2) OFFSET 0) AS e WHERE sale_id = $1))`;
   const values = [saleId, texts(entries.map(({ mailbox }) => mailbox))];
   if (!raffle?.isClosed) {
     const sql = `DELETE FROM raffle_entry WHERE ${theirs} RETURNING item_id AS "itemId"`;

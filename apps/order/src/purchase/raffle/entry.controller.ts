@@ -1,10 +1,10 @@
-import { accept, refuse, refuseInRaffle, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, refuse, refuseCursor, type Answer, type Ask, type Block } from '@floodgate/contracts';
 import { Answers, Batcher, Consume, Database, type DeliveryOf } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { EnterRaffle } from './enter-raffle.js';
-import { entriesOfPerson, findEntries, lockRafflesOf, takeOut, type Entry, type EntryPlace } from './entries.sql.js';
-import { lockRaffle, readRaffle, refuseMissing } from './raffle.row.js';
+import { entriesOfPerson, findEntries, lockRafflesOf, noteBlock, type Entry, type EntryPlace } from './entries.sql.js';
 import { entryView } from './raffle.views.js';
+import { WithdrawEntry } from './withdraw-entry.js';
 
 /** Buyers make, see and take back their entries. All spellings of a mail address share one entry. */
 @Controller()
@@ -18,6 +18,7 @@ export class EntryController {
   constructor(
     private readonly database: Database,
     private readonly entering: EnterRaffle,
+    private readonly withdrawing: WithdrawEntry,
   ) {}
 
   @Answers('enter-raffle')
@@ -32,32 +33,37 @@ export class EntryController {
     return accept({ entry: entryView(entry), order: entry.accountId === accountId ? entry.order : null });
   }
 
-  @Answers('withdraw-raffle-entry')
-  withdraw({ saleId, accountId }: Ask<'withdraw-raffle-entry'>): Promise<Answer<'withdraw-raffle-entry'>> {
-    return this.database.transaction(async (tx) => {
-      if (!(await lockRaffle(tx, saleId))) return refuseMissing(tx, saleId);
-      const [entry] = await findEntries(tx, [{ saleId, accountId }]);
-      if (entry?.rid) return refuseInRaffle('has-order');
-      if (entry && !entry.isOver) await takeOut(tx, saleId, [entry], 'withdrawn');
-      return accept(null);
-    });
+  /** A person has few entries, so all are read for each page. The cursor is the time and the sale of a page's last entry. */
+  @Answers('list-raffle-entries')
+  async list({ accountId, limit, cursor }: Ask<'list-raffle-entries'>): Promise<Answer<'list-raffle-entries'>> {
+    if (cursor !== null && !/^\d{15}\.[\w-]+$/.test(cursor)) return refuseCursor();
+    const saleIds = new Set((await entriesOfPerson(this.database, accountId)).map(({ saleId }) => saleId));
+    const found = await Promise.all([...saleIds].map((saleId) => this.finder.ask({ saleId, accountId })));
+    const entries = found
+      .filter((entry) => entry !== null)
+      .filter((entry) => cursor === null || cursorOf(entry) < cursor)
+      .toSorted((one, other) => (cursorOf(one) < cursorOf(other) ? 1 : -1));
+    const nextCursor = entries.length > limit ? cursorOf(entries[limit - 1]!) : null;
+    return accept({ items: entries.slice(0, limit).map(entryView), nextCursor });
   }
 
-  /** Blocked accounts may not buy, so their entries get nothing. A block that ends before the entries do costs no entry. */
+  @Answers('withdraw-raffle-entry')
+  async withdraw(ask: Ask<'withdraw-raffle-entry'>): Promise<Answer<'withdraw-raffle-entry'>> {
+    return this.withdrawing.withdraw(ask, await this.finder.ask(ask));
+  }
+
+  /** A blocked entry stays in the list, and counts again when its block ends. It is out only if its turn comes before: see `GrantUnits`. */
   @Consume('order.bar-entries')
   async bar([message]: DeliveryOf<'order.bar-entries'>[]): Promise<void> {
-    const blocks = message!.body.entries.filter(({ blocked }) => blocked);
-    if (blocks.length === 0) return;
+    const entries: (EntryPlace & { block: Block })[] = [];
+    for (const block of message!.body.entries)
+      for (const entry of await entriesOfPerson(this.database, block.accountId)) entries.push({ ...entry, block });
+    if (entries.length === 0) return;
     await this.database.transaction(async (tx) => {
-      const entries: (EntryPlace & { untilMs: number })[] = [];
-      for (const { accountId, untilMs } of blocks)
-        for (const entry of await entriesOfPerson(tx, accountId))
-          entries.push({ ...entry, untilMs: untilMs ?? Infinity });
-      for (const [saleId, ofRaffle] of await lockRafflesOf(tx, entries)) {
-        const { nowMs, entriesCloseAtMs } = (await readRaffle(tx, saleId))!;
-        const lasting = ofRaffle.filter(({ untilMs }) => untilMs > Math.max(nowMs, entriesCloseAtMs));
-        await takeOut(tx, saleId, lasting, 'blocked');
-      }
+      await lockRafflesOf(tx, entries);
+      for (const entry of entries) await noteBlock(tx, entry, entry.block);
     });
   }
 }
+
+const cursorOf = ({ enteredAt, saleId }: Entry): string => `${String(enteredAt.getTime()).padStart(15, '0')}.${saleId}`;

@@ -1,13 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import { crashPoint, Database, numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
+import { MissingCodesStore } from '../../stock/codes/pool/missing-codes.store.js';
 import { freeUnits } from '../../stock/ledger/lane-stock.js';
 import { Arbiter } from '../place-order/arbiter.js';
 import { CheckInventory } from '../steps/check-inventory.js';
 import { agreementAt, type AgreedReservation } from '../steps/order-offer.js';
-import type { PurchaseWork } from '../steps/purchase.js';
-import { waitsSql } from './entries.sql.js';
+import { payByOf, type PurchaseWork } from '../steps/purchase.js';
 import { lockRaffle } from './raffle.row.js';
+import { isBlockedSql, isWantedSql, waitsSql } from './standing.sql.js';
 
 /** Orders in one transaction. Payments of earlier winners wait for its lock. */
 const grantsAtOnce = 250;
@@ -19,6 +20,7 @@ interface Winner {
   accountId: string;
   ipHash: string;
   itemId: string;
+  number: number;
   enteredAt: Date;
 }
 
@@ -29,6 +31,7 @@ export class GrantUnits {
     private readonly database: Database,
     private readonly arbiter: Arbiter,
     private readonly inventory: CheckInventory,
+    private readonly codes: MissingCodesStore,
   ) {}
 
   /** Makes the next orders. `stopped`: there are units for waiting entries, but the raffle is paused or over. */
@@ -60,13 +63,15 @@ export class GrantUnits {
     return rows.map(({ itemId }) => itemId);
   }
 
-  /** Units that the merchant does not really have stay free, and their entries wait until they are delivered. */
+  /** Units that the merchant does not really have, or that lack a code, stay free. Their entries wait until these are delivered. */
   private async choose(work: PurchaseWork, itemIds: readonly string[]): Promise<AgreedReservation[]> {
     const { tx, sale, stock, nowMs } = work;
     // The sale may have ended while this transaction waited for the lane.
     if (nowMs >= sale.closesAtMs || sale.state === 'ENDED' || sale.state === 'WITHDRAWN') return [];
     const free = new Map(itemIds.map((itemId) => [itemId, freeUnits(stock.get(0, itemId))]));
-    const winners = await nextEntries(tx, sale.saleId, await this.inventory.existing(work, 0, free));
+    const units = await this.withCodes(work, await this.inventory.existing(work, 0, free));
+    const winners = await nextEntries(tx, sale.saleId, units);
+    if (winners.length === 0) return [];
     const reservations = winners.map(({ accountId, ipHash, itemId, enteredAt }) => ({
       rid: `${sale.saleId}.${randomBytes(16).toString('base64url')}`,
       accountId,
@@ -82,15 +87,48 @@ export class GrantUnits {
        WHERE e.sale_id = n.sale_id AND e.pseudonym = n.pseudonym`,
       [sale.saleId, texts(winners.map(({ pseudonym }) => pseudonym)), texts(reservations.map(({ rid }) => rid))],
     );
+    await passOverBlocked(tx, sale.saleId, winners);
+    if (payByOf(sale, nowMs).getTime() < sale.closesAtMs) work.passingOn = await stillWanted(tx, sale.saleId, itemIds);
     return reservations;
   }
+
+  /** Of a voucher, only as many units as it has codes that no other order needs. */
+  private async withCodes(work: PurchaseWork, units: ReadonlyMap<string, number>): Promise<Map<string, number>> {
+    const { tx, sale, stock } = work;
+    const covered = new Map(units);
+    for (const [itemId, quantity] of units)
+      if (stock.get(0, itemId).kind === 'voucher')
+        covered.set(itemId, Math.min(quantity, await this.codes.unpromised(tx, sale.saleId, itemId)));
+    return covered;
+  }
+}
+
+/** A blocked entry is out once a higher number has won its item. If it came back later, a higher number would have won before it. */
+async function passOverBlocked(tx: Transaction, saleId: string, winners: readonly Winner[]): Promise<void> {
+  const highest = new Map(winners.map(({ itemId, number }) => [itemId, number]));
+  await tx.query(
+    `UPDATE raffle_entry SET out_reason = 'blocked', out_at = clock_ms() WHERE ctid = ANY (ARRAY(
+       SELECT passed.ctid FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::int[]) AS m (item_id, number) OFFSET 0) AS won,
+         LATERAL (SELECT e.ctid FROM raffle_entry e WHERE e.sale_id = won.sale_id AND e.item_id = won.item_id AND ${waitsSql('e')}
+           AND e.number < won.number AND e.blocked_until IS NOT NULL ORDER BY e.number OFFSET 0) AS passed))`,
+    [saleId, texts([...highest.keys()]), numbers([...highest.values()])],
+  );
+}
+
+/** Those of the items for which entries still wait. */
+async function stillWanted(tx: Transaction, saleId: string, itemIds: readonly string[]): Promise<Set<string>> {
+  const rows = await tx.query<{ itemId: string }>(
+    `SELECT w.item_id AS "itemId" FROM (SELECT $1::text AS sale_id, unnest($2::text[]) AS item_id OFFSET 0) AS w WHERE ${isWantedSql('w')}`,
+    [saleId, texts(itemIds)],
+  );
+  return new Set(rows.map(({ itemId }) => itemId));
 }
 
 /** The lowest waiting numbers for these units, lowest first. */
 function nextEntries(tx: Transaction, saleId: string, units: ReadonlyMap<string, number>): Promise<Winner[]> {
   return tx.query<Winner>(
     `SELECT next.pseudonym, next.account_id AS "accountId", next.ip_hash AS "ipHash", next.item_id AS "itemId",
-       next.entered_at AS "enteredAt"
+       next.number, next.entered_at AS "enteredAt"
      FROM (SELECT $1::text AS sale_id, * FROM unnest($2::text[], $3::int[]) AS m (item_id, units) OFFSET 0) AS free,
        LATERAL (${nextSql('free', 'least(free.units, $4)')}) AS next
      ORDER BY next.number LIMIT $4`,
@@ -98,7 +136,7 @@ function nextEntries(tx: Transaction, saleId: string, units: ReadonlyMap<string,
   );
 }
 
-/** The next waiting entries for the sale and the item of the row `item`. */
+/** The next waiting entries for the sale and the item of the row `item`, without the blocked ones. */
 const nextSql = (item: string, limit: string): string =>
   `SELECT * FROM raffle_entry e WHERE e.sale_id = ${item}.sale_id AND e.item_id = ${item}.item_id AND ${waitsSql('e')}
-   ORDER BY e.number LIMIT ${limit}`;
+   AND NOT ${isBlockedSql('e')} ORDER BY e.number LIMIT ${limit}`;

@@ -53,7 +53,7 @@ export class RaffleController {
   private async allow({ saleId, round }: Raffle, accountId: string, reason: string): Promise<void> {
     await this.database.transaction(async (tx) => {
       const allowed = await tx.query(
-        'UPDATE raffle SET go_ahead_at = clock_ms() WHERE sale_id = $1 AND go_ahead_at IS NULL AND drawn_at IS NULL RETURNING 1',
+        'UPDATE raffle SET go_ahead_at = clock_ms() WHERE sale_id = $1 AND go_ahead_at IS NULL AND (drawn_at IS NULL OR round IS NULL) RETURNING 1',
         [saleId],
       );
       if (allowed.length > 0)
@@ -62,9 +62,10 @@ export class RaffleController {
   }
 }
 
-function refusalOfDraw({ drawnAt, isOver, round, nowMs }: Raffle): Refusal | null {
-  if (drawnAt) return refuseInRaffle('drawn');
+function refusalOfDraw({ closedAt, drawnAt, goAheadAt, isOver, round, nowMs }: Raffle): Refusal | null {
+  // A raffle without a beacon needs no go-ahead. It accepts the first one, because existing programs send it and expect success.
+  if (drawnAt && (round || goAheadAt)) return refuseInRaffle('drawn');
   if (isOver) return refuseInRaffle('over');
-  if (!round) return refuseInRaffle('not-closed');
-  return nowMs < round.atMs ? refuseInRaffle('round-not-due') : null;
+  if (!closedAt) return refuseInRaffle('not-closed');
+  return round && nowMs < round.atMs ? refuseInRaffle('round-not-due') : null;
 }

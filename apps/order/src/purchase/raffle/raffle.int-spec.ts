@@ -1,13 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import {
-  drawKey,
-  drawSeed,
-  pseudonymOf,
-  raffleDigest,
-  raffleEntriesMax,
-  raffleNumbers,
-  rafflePageSize,
-} from '@floodgate/contracts';
+import { drawKey, drawSeed, raffleDigest, raffleEntriesMax, raffleNumbers, rafflePageSize } from '@floodgate/contracts';
 import { metrics } from '@floodgate/platform';
 import { eventually, gate } from '@floodgate/platform/testing';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
@@ -29,11 +21,6 @@ const page = ({ saleId }: TestRaffle, number: number) =>
   at.service.client.ask('get-raffle-list', { saleId, page: number });
 const entriesByItem = async (raffle: TestRaffle) => (await raffle.view()).items.map(({ entries }) => entries);
 
-const block = (...blocks: [accountId: string, untilMs: number | null][]) =>
-  at.service.publisher.publish('block-list.changed', {
-    entries: blocks.map(([accountId, untilMs]) => ({ accountId, version: 1, blocked: true, untilMs })),
-  });
-
 async function erase(accountId: string): Promise<unknown> {
   const persons = at.service.get(PersonStore);
   return persons.erase(await persons.find(accountId), `person-${randomUUID().replaceAll('-', '')}`);
@@ -49,7 +36,7 @@ describe('an entry', () => {
     expect(await raffle.entry('ada@shop.example')).toMatchObject({
       state: 'ENTERED',
       itemId: raffle.item(2),
-      pseudonym: pseudonymOf(raffle.sale.ridSecret, 'Ada+2@shop.example'),
+      pseudonym: first.pseudonym,
     });
     expect(await entriesByItem(raffle)).toEqual([1, 1]);
     accepted(await raffle.withdraw('ada+3@shop.example'));
@@ -124,20 +111,18 @@ describe('an entry', () => {
     expect(await entered).toMatchObject(because('entries-closed'));
   });
 
-  it('is deleted before the closing if its account is blocked or erased, and afterwards stays in the list as out', async () => {
+  it('is deleted before the closing if its account is erased, and afterwards stays in the list as out', async () => {
     const raffle = await TestRaffle.open(at, [9]);
-    const [early, gone, withdrawn, blocked, erased, stays] = await raffle.crowd(6);
-    await Promise.all([block([early!.replace('@', '+x@'), null], [stays!, Date.now() + 60_000]), erase(gone!)]);
-    await eventually(async () => expect(await entriesByItem(raffle)).toEqual([4]));
+    const [gone, withdrawn, erased, stays] = await raffle.crowd(4);
+    await erase(gone!);
+    expect(await entriesByItem(raffle)).toEqual([3]);
     await raffle.close();
     const list = await page(raffle, 1);
     accepted(await raffle.withdraw(withdrawn!));
-    await block([blocked!, null]);
     expect(await erase(erased!)).toMatchObject({ kept: [], underPseudonym: [{ place: 'orders.raffle_entry' }] });
-    await eventually(async () => expect(await raffle.entry(blocked!)).toMatchObject({ outReason: 'blocked' }));
     expect(await raffle.draw()).not.toContain(erased);
     expect(await page(raffle, 1)).toEqual(list);
-    expect(await raffle.states([withdrawn!, blocked!, stays!])).toEqual(['OUT', 'OUT', 'WON']);
+    expect(await raffle.states([withdrawn!, stays!])).toEqual(['OUT', 'WON']);
     expect(await raffle.find(erased!)).toMatchObject({ code: 'NOT_FOUND' });
     expect(await at.units(raffle)).toMatchObject({ held: 1 });
     expect(await raffle.withdraw(stays!)).toMatchObject(because('has-order'));
@@ -145,8 +130,8 @@ describe('an entry', () => {
 });
 
 describe('the draw', () => {
-  it('follows the published list, its digest and a later round of the beacon', async () => {
-    const raffle = await TestRaffle.open(at, [0, 0]);
+  it('of format 1 follows the published list, its digest and a later round of the beacon', async () => {
+    const raffle = await TestRaffle.open(at, [0, 0], { drawTerms: undefined });
     const [account] = await raffle.crowd(1);
     await at.database.query(
       `INSERT INTO raffle_entry (sale_id, pseudonym, account_id, item_id, entered_at)

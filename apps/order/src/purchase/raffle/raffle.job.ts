@@ -12,7 +12,7 @@ const staleMs = 30_000;
 
 const drawWaiting = gaugeFrom(
   'floodgate_raffle_draw_waiting_seconds',
-  'By how much the draw of a raffle is past the time of its round, or its list past the time to close it.',
+  'By how much the draw of a raffle is past the time of its round, or its list past the time to close it and have it stamped.',
   'sale',
 );
 
@@ -30,7 +30,7 @@ export class RaffleJob {
   @Job({ name: 'raffles' })
   async run(stopping: AbortSignal): Promise<void> {
     const raffles = await unfinishedRaffles(this.database);
-    showWaiting(raffles);
+    showWaiting(raffles, (raffle) => this.draws.dueAtMs(raffle));
     const errors: unknown[] = [];
     for (const raffle of raffles)
       if (!stopping.aborted) await this.advance(raffle, stopping).catch((error: unknown) => errors.push(error));
@@ -41,7 +41,7 @@ export class RaffleJob {
     const { saleId } = raffle;
     if (raffle.isOver) return this.tell(saleId, 'over', stopping);
     if (!takesNoEntries(raffle)) return;
-    if (!raffle.closedAt) return this.draws.close(saleId);
+    if (!raffle.closedAt) return this.draws.close(raffle);
     if (!raffle.drawnAt && !(await this.draws.draw(raffle))) return;
     let result = await this.grants.grant(saleId);
     for (let batches = 1; result === 'granted' && batches < batchesMax && !stopping.aborted; batches++)
@@ -56,13 +56,10 @@ export class RaffleJob {
   }
 }
 
-function showWaiting(raffles: readonly Raffle[]): void {
+function showWaiting(raffles: readonly Raffle[], dueAtMs: (raffle: Raffle) => number): void {
   const readAtMs = performance.now();
   const waiting = raffles
     .filter(({ drawnAt, isOver }) => !drawnAt && !isOver)
-    .map(({ saleId, round, entriesCloseAtMs, nowMs }) => {
-      const lateMs = Math.max(0, nowMs - (round?.atMs ?? entriesCloseAtMs));
-      return [{ sale: saleId }, lateMs / 1_000] as const;
-    });
+    .map((raffle) => [{ sale: raffle.saleId }, Math.max(0, raffle.nowMs - dueAtMs(raffle)) / 1_000] as const);
   drawWaiting.read = () => (performance.now() - readAtMs < staleMs ? waiting : []);
 }

@@ -1,7 +1,9 @@
 import {
   refuse,
   refuseNoRaffle,
+  roundOfRaffle,
   type BeaconRound,
+  type DrawTerms,
   type NamedRound,
   type PersonRule,
   type Refusal,
@@ -20,12 +22,17 @@ export interface Raffle {
   personRule: PersonRule;
   /** The entries so far, or those of the closed list. */
   entries: number;
-  /** These four are null until the list is closed. */
+  /** Null: the raffle has format 1. */
+  terms: DrawTerms | null;
+  /** Null without a beacon. In format 1 it is named when the list is closed. */
+  round: NamedRound | null;
+  /** These four are null until the list is closed. Format 1 has no root. */
   closedAt: Date | null;
   digest: string | null;
-  round: NamedRound | null;
+  root: string | null;
   /** The first pseudonym on each page of the list. */
   pageStarts: string[] | null;
+  stampedAt: Date | null;
   /** When an operator allowed a draw without the round. */
   goAheadAt: Date | null;
   drawnAt: Date | null;
@@ -46,14 +53,21 @@ const rafflesSql = `SELECT r.sale_id AS "saleId", s.state AS "saleState", s.open
     s.per_ip AS "perIp", s.rid_secret AS "ridSecret", s.person_rule AS "personRule",
     coalesce(r.entries, (SELECT sum(i.entries) FROM raffle_item i WHERE i.sale_id = r.sale_id), 0) AS entries,
     r.closed_at AS "closedAt", r.digest, r.round, r.page_starts AS "pageStarts", r.go_ahead_at AS "goAheadAt", r.drawn_at AS "drawnAt", r.beacon,
+    r.terms, r.root, r.stamped_at AS "stampedAt",
     r.telling, r.told_until AS "toldUntil", ${isOverSql} AS "isOver", ${nowMsSql} AS "nowMs"
   FROM raffle r JOIN sale s USING (sale_id)`;
+
+/** The round follows from the end of the entries, which can change until the opening. So it is stored only with the closed list. */
+export const withRound = <R extends Pick<Raffle, 'round' | 'terms' | 'entriesCloseAtMs'>>(raffle: R): R => ({
+  ...raffle,
+  round: raffle.round ?? (raffle.terms && roundOfRaffle(raffle.terms, raffle.entriesCloseAtMs)),
+});
 
 /** Null: this service has no such sale, or it is no raffle. */
 export async function readRaffle(from: Transaction | Database, saleId: string): Promise<Raffle | null> {
   const text = `${rafflesSql} WHERE r.sale_id = $1`;
   const [raffle] = await from.query<Raffle>({ name: 'raffle-read', text, values: [saleId] });
-  return raffle ?? null;
+  return raffle ? withRound(raffle) : null;
 }
 
 /**
@@ -72,11 +86,13 @@ export async function lockRaffle(
 }
 
 /** The raffles whose losers do not all know yet that they are over. */
-export const unfinishedRaffles = (database: Database): Promise<Raffle[]> =>
-  database.query<Raffle>({
+export async function unfinishedRaffles(database: Database): Promise<Raffle[]> {
+  const raffles = await database.query<Raffle>({
     name: 'raffle-unfinished',
     text: `${rafflesSql} WHERE r.telling = 'drawn' OR r.told_until IS NOT NULL ORDER BY s.entries_close_at_ms`,
   });
+  return raffles.map(withRound);
+}
 
 /** Entries end by the clock, also while no job has closed the list yet. */
 export const takesNoEntries = ({ closedAt, entriesCloseAtMs, nowMs }: Raffle): boolean =>

@@ -1,13 +1,24 @@
-import { drawSeed, rafflePageSize, seedHash, type RaffleEntryView, type View } from '@floodgate/contracts';
+import {
+  drawSeed,
+  entrantSalt,
+  publishedRound,
+  rafflePageSize,
+  seedHash,
+  shownRound,
+  type RaffleEntryView,
+  type View,
+} from '@floodgate/contracts';
 import { isoTime, type Database } from '@floodgate/platform';
+import { joinItemLanesSql } from '../../stock/sale/item-lanes.sql.js';
 import type { Entry } from './entries.sql.js';
-import { takesNoEntries, type Raffle } from './raffle.row.js';
+import { takesNoEntries, withRound, type Raffle } from './raffle.row.js';
 
 type RaffleView = View.Schema<'Raffle'>;
 
 export function entryView(entry: Entry): RaffleEntryView {
   const { saleId, itemId, pseudonym, number, outReason } = entry;
   const state = stateOfEntry(entry);
+  const { terms, ridSecret, round } = withRound(entry.draw);
   return {
     saleId,
     itemId,
@@ -18,16 +29,18 @@ export function entryView(entry: Entry): RaffleEntryView {
     ahead: state === 'WAITING' ? entry.ahead : null,
     outReason,
     reservationId: entry.rid,
+    ...(terms && { salt: entrantSalt(ridSecret, entry.mailbox), round: shownRound(round) }),
+    ...entry.standing,
   };
 }
 
 /** Reads only counters and the ends of indexes, so the cost does not grow with the entries. */
 export async function raffleView(database: Database, raffle: Raffle): Promise<RaffleView> {
-  const { saleId, entries, digest, round, drawnAt, beacon } = raffle;
+  const { saleId, entries, digest, drawnAt, beacon, terms, root } = raffle;
   const items = await database.query<View.Schema<'RaffleItem'>>(
     `SELECT i.item_id AS "itemId", i.quota + i.later_units AS units, coalesce(c.entries, 0) AS entries, l.held AS unpaid, l.sold AS paid,
        (SELECT max(e.number) FROM raffle_entry e WHERE e.sale_id = i.sale_id AND e.item_id = i.item_id AND e.rid IS NOT NULL) AS "lastNumber"
-     FROM sale_item i JOIN lane_item l USING (sale_id, item_id) LEFT JOIN raffle_item c USING (sale_id, item_id)
+     FROM sale_item i ${joinItemLanesSql} LEFT JOIN raffle_item c ON c.sale_id = i.sale_id AND c.item_id = i.item_id
      WHERE i.sale_id = $1 ORDER BY i.item_no`,
     [saleId],
   );
@@ -40,12 +53,13 @@ export async function raffleView(database: Database, raffle: Raffle): Promise<Ra
     seedHash: seedHash(seed),
     closedAt: raffle.closedAt?.toISOString() ?? null,
     digest,
-    round: round && { chain: round.chain, round: round.round, at: isoTime(round.atMs) },
+    round: shownRound(publishedRound(raffle)),
     drawnAt: drawnAt?.toISOString() ?? null,
     seed: drawnAt ? seed : null,
     beacon,
     pages: raffle.pageStarts?.length ?? null,
     items,
+    ...(terms && { format: 2, roundDelaySeconds: terms.delaySeconds, root }),
   };
 }
 

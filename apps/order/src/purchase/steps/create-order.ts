@@ -25,7 +25,9 @@ export class CreateOrder {
     const orders = ordersOf(purchases);
     if (work.epoch === undefined) await this.sync(work, orders);
     else await this.announcer.confirm(work.tx, orders, work.epoch);
-    await this.announcer.tell(work.tx, orders, work.areWon ? { won: true } : {});
+    if (!work.areWon) return this.announcer.tell(work.tx, orders);
+    for (const [passesOn, some] of Map.groupBy(orders, ({ items }) => work.passingOn?.has(items[0]!.itemId) ?? false))
+      await this.announcer.tell(work.tx, some, { won: true, passesOn });
   }
 
   /** Sends the state of existing orders to Redis again. Their reservations came again, so Redis may not know it. */

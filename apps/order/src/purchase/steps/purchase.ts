@@ -27,6 +27,8 @@ export interface PurchaseWork {
   replacedBy?: string;
   /** The new orders are won in a raffle. */
   areWon?: boolean;
+  /** The items whose units go to the next numbers if these winners do not pay. */
+  passingOn?: ReadonlySet<string>;
   /** A provider has captured exactly the price of each order, so their payments need not be read. */
   arePaidExactly?: boolean;
 }

@@ -1,8 +1,9 @@
-import type { BeaconRound, ProductLimit, View } from '@floodgate/contracts';
+import type { BeaconRound, DrawTerms, ProductLimit, RaffleClosing, View } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { joinItemLanesSql } from '../../stock/sale/item-lanes.sql.js';
 import { moneySql, takenSql } from '../../purchase/money/payment-money.js';
+import { withRound } from '../../purchase/raffle/raffle.row.js';
 import { productLimitsSql } from '../../stock/sale/product-limits.sql.js';
 import { saleColumns, type VersionedSale } from '../../stock/sale/sale.store.js';
 import { passesSql } from '../../stock/stock-change/passes.sql.js';
@@ -31,12 +32,19 @@ export interface SalePolicy extends VersionedSale {
 /** How far a raffle has come. What has not happened yet is null. */
 export interface RaffleRecord {
   entriesCloseAtMs: number;
+  /** Null in format 1, which also has no `root`, `closing` and `stamp`. */
+  terms: DrawTerms | null;
+  root: string | null;
+  closing: RaffleClosing | null;
+  stamp: string | null;
   closedAt: Date | null;
   entries: number | null;
   digest: string | null;
   round: { chain: string; round: number; atMs: number } | null;
   drawnAt: Date | null;
   beacon: BeaconRound | null;
+  /** Of all winners. It is less than the sale's present time to pay if the merchant has raised that. */
+  shortestTimeToPaySeconds: number | null;
 }
 
 /** Only a surplus explains that a payment has returned its whole price, and still has money. */
@@ -50,7 +58,8 @@ const sources = {
       reserved_at AS "reservedAt", created_at AS "createdAt", paid_at AS "paidAt", priced_at AS "pricedAt", missing, CASE WHEN NOT w.got_kept_units THEN w.made_at END AS "wishedAt",
       CASE WHEN w.got_kept_units THEN w.made_at END AS "waitedSince", shipping::float8 AS shipping,
       CASE WHEN (SELECT entries_close_at_ms IS NOT NULL FROM sale WHERE sale_id = $1) THEN o.cause END AS "endCause",
-      (SELECT jsonb_object_agg(e.rid, e.pseudonym) FROM raffle_entry e WHERE e.sale_id = $1 AND e.rid IS NOT NULL AND e.mailbox IS NULL) ->> o.rid AS "erasedWinner"
+      (SELECT jsonb_object_agg(e.rid, e.pseudonym) FROM raffle_entry e WHERE e.sale_id = $1 AND e.rid IS NOT NULL
+        AND (e.mailbox IS NULL OR (SELECT terms IS NOT NULL FROM raffle WHERE sale_id = $1))) ->> o.rid AS entrant
     FROM orders o LEFT JOIN (SELECT rid AS wished, made_at, got_kept_units FROM wish WHERE sale_id = $1 AND rid IS NOT NULL) AS w ON w.wished = o.rid
     WHERE sale_id = $1 ORDER BY rid`,
   payments: `SELECT p.payment_id AS id, p.rid AS "orderId", p.provider, p.amount::float8 AS amount, p.currency, p.state, p.pays AS "isOrders",
@@ -120,11 +129,13 @@ export class ExportStore {
   /** Null: the sale is no raffle. */
   async raffle(tx: Transaction, saleId: string): Promise<RaffleRecord | null> {
     const [raffle] = await tx.query<RaffleRecord>(
-      `SELECT s.entries_close_at_ms::float8 AS "entriesCloseAtMs", r.closed_at AS "closedAt", r.entries, r.digest, r.round, r.drawn_at AS "drawnAt", r.beacon
+      `SELECT s.entries_close_at_ms::float8 AS "entriesCloseAtMs", r.closed_at AS "closedAt", r.entries, r.digest, r.round, r.drawn_at AS "drawnAt", r.beacon,
+         r.terms, r.root, r.closing, r.stamp,
+         (SELECT floor(extract(epoch FROM min(o.pay_by - o.created_at)))::float8 FROM orders o WHERE o.sale_id = $1) AS "shortestTimeToPaySeconds"
        FROM sale s JOIN raffle r USING (sale_id) WHERE sale_id = $1 AND s.entries_close_at_ms IS NOT NULL`,
       [saleId],
     );
-    return raffle ?? null;
+    return raffle ? withRound(raffle) : null;
   }
 
   async items(tx: Transaction, saleId: string): Promise<ItemUnits[]> {

@@ -6,6 +6,8 @@ import {
   personKey,
   pseudonymOf,
   seedHash,
+  publishedRound,
+  shownRound,
   type Draw,
   type View,
 } from '@floodgate/contracts';
@@ -30,7 +32,7 @@ import { sealedAtOnceMax, SealStore, type ChainHead, type SealedEntry } from './
  * The format of the certificate and the files. A verifier must refuse formats that it does not know. The later ones are used
  * only where they are needed, so that an old copy of the verifier accepts all other sales. The third one has several prices of an item,
  * the fourth one a shipping fee, the fifth one a raffle, the sixth one a paid order that has given back some of its units, or an
- * order with prices from before its reservation. The seventh one has the limit of a product.
+ * order with prices from before its reservation. The seventh one has the limit of a product, the eighth one a raffle of format 2.
  */
 const formats = {
   first: 'floodgate-certificate/1',
@@ -40,6 +42,7 @@ const formats = {
   fifth: 'floodgate-certificate/5',
   sixth: 'floodgate-certificate/6',
   seventh: 'floodgate-certificate/7',
+  eighth: 'floodgate-certificate/8',
 } as const;
 export const wishesFile = 'wishes.ndjson';
 const files = {
@@ -166,6 +169,7 @@ export class SaleExporter {
     policy: SalePolicy,
     raffle: RaffleRecord | null,
   ): Promise<keyof typeof formats> {
+    if (raffle?.terms) return 'eighth';
     if (policy.productLimits) return 'seventh';
     if (await this.store.needsSixthFormat(tx, policy.saleId)) return 'sixth';
     if (raffle) return 'fifth';
@@ -223,33 +227,33 @@ function numbered({ account, inDraw, number }: ExportRow, draw: (Draw & { key: s
 }
 
 /** The seed stays secret until the draw: with it, an entrant could compute the numbers of a draw without the beacon. */
-function shownRaffle(
-  { entriesCloseAtMs, closedAt, entries, digest, round, drawnAt, beacon }: RaffleRecord,
-  seed: string,
-): object {
+function shownRaffle(raffle: RaffleRecord, seed: string): object {
+  const { closedAt, entries, digest, drawnAt, beacon, shortestTimeToPaySeconds, terms, root, closing, stamp } = raffle;
   const isDrawn = drawnAt !== null && digest !== null;
   return {
-    entriesCloseAt: isoTime(entriesCloseAtMs),
+    entriesCloseAt: isoTime(raffle.entriesCloseAtMs),
     seedHash: seedHash(seed),
     closedAt,
     entries,
     digest,
-    round: round && { chain: round.chain, round: round.round, at: isoTime(round.atMs) },
+    round: shownRound(publishedRound(raffle)),
     drawnAt,
     seed: isDrawn ? seed : null,
     beacon: isDrawn ? beacon : null,
     key: isDrawn ? drawKey(seed, { digest, beacon }) : null,
+    shortestTimeToPaySeconds,
+    ...(terms && { format: 2, roundDelaySeconds: terms.delaySeconds, root, closing, stamp }),
   };
 }
 
 /**
  * A row in its exported form. The account is replaced by a pseudonym that is the same in the whole sale, and that only
- * the sale's secret connects to the account. The order of a raffle keeps the pseudonym of its entry after an erasure.
+ * the sale's secret connects to the account. The order of a raffle has the pseudonym of its entry, also after an erasure.
  */
 function shown(
   {
     accountId,
-    erasedWinner,
+    entrant,
     endCause,
     missing,
     pricedAt,
@@ -281,8 +285,8 @@ function shown(
     ...(waitedSince ? { waitedSince } : {}),
     ...(shipping ? { shipping } : {}),
     ...(endCause ? { cause: endCause } : {}),
-    account: erasedWinner ?? pseudonymOf(ridSecret, accountId),
-    ...(person !== accountId && { person: pseudonymOf(ridSecret, person) }),
+    account: entrant ?? pseudonymOf(ridSecret, accountId),
+    ...(!entrant && person !== accountId && { person: pseudonymOf(ridSecret, person) }),
   };
 }
 

@@ -51,7 +51,7 @@ class FakeSeckill {
 let harness: SaleExportHarness;
 let at: OrderHarness;
 let sale: SaleDocument;
-/** The exports of one raffle, from its start to its end. */
+/** The exports of one raffle of format 1, from its start to its end. */
 let dirs: Record<'empty' | 'open' | 'closed' | 'drawn', string>;
 const accounts = Array.from({ length: 16 }, (_, nth) => `entrant-${nth}`);
 const itemOf = (account: string): string => sale.items[accounts.indexOf(account) % 2]!.itemId;
@@ -112,7 +112,7 @@ beforeAll(async () => {
   const open = await harness.exported(saleId);
   await at.database.query('UPDATE sale SET entries_close_at_ms = opens_at_ms + 1 WHERE sale_id = $1', [saleId]);
   await eventually(async () => {
-    await at.service.get(RaffleDraw).close(saleId);
+    await at.service.get(RaffleDraw).close((await readRaffle(at.database, saleId))!);
     expect((await readRaffle(at.database, saleId))!.closedAt).not.toBeNull();
   });
   const closed = await harness.exported(saleId);
@@ -140,6 +140,7 @@ describe('the export of a raffle', () => {
     expect([code, text]).toEqual([0, expect.stringMatching(/raffle of 16 entries, list [0-9a-f]{64}/)]);
     expect(text).toMatch(/taken on trust: (1 withdrawn, 1 erased|1 erased, 1 withdrawn)\n/);
     expect(text).toContain('were ended, taken on trust: 1 cancelled-by-staff\n');
+    expect(text).toMatch(/before their time to pay \(\d+ s\) was over: 1 cancelled-by-staff\n/);
     expect(linesOf(dirs.drawn, 'orders.ndjson')).toHaveLength(6);
     expect(textOf(dirs.drawn)).not.toMatch(/entrant-|person-/);
   });
@@ -187,6 +188,14 @@ const digestAgain = (made: Export): string =>
   (raffleOf(made)['digest'] = raffleDigest(
     made.entries.map((e) => ({ pseudonym: e['account'], itemId: e['itemId'] })),
   ));
+
+/** Calls the order that staff have cancelled expired. With `afterSeconds`, the ledger agrees, and must be chained again. */
+function expire({ orders, ledger }: Export, afterSeconds?: number): void {
+  const order = orders.find(({ cause }) => cause === 'cancelled-by-staff')!;
+  Object.assign(order, { reason: 'payment-timeout', cause: undefined });
+  const [held, released] = ledger.filter(({ operationId }) => operationId === order['id']) as [Row, Row];
+  if (afterSeconds) released['at'] = new Date(Date.parse(held['at']) + afterSeconds * 1_000).toISOString();
+}
 
 const forgeries: Record<string, [(made: Export) => unknown, RegExp]> = {
   'a winner is exchanged for a loser': [(made) => exchange(made, 0, 5), /serves number \d+, while number \d+ waited/],
@@ -240,6 +249,7 @@ const forgeries: Record<string, [(made: Export) => unknown, RegExp]> = {
     (made) => (raffleOf(made)['beacon'].signature = 'ac'.repeat(48)),
     /^the randomness of the draw is not/,
   ],
+  'a cancelled order is called expired': [(made) => expire(made), /^order \S+ is said to have expired, but lost/],
   'the draw is hidden': [
     (made) => (raffleOf(made)['key'] = null),
     /^an entry has a number or an order before the draw$/,
@@ -267,6 +277,20 @@ describe('a forged raffle whose files match its certificate is rejected', () => 
     expect(await harness.findingsOf(dir, certificateOf(dirs.closed))).toBe(
       'the raffle has another digest than in the earlier certificate',
     );
+  });
+});
+
+describe('the verifier', () => {
+  it.each([
+    ['none', 0],
+    ['1 payment-timeout', 60],
+  ])('counts a winner whose order expired in time only if later winners got more: %s', async (counted, moreSeconds) => {
+    const change = (made: Export): void => {
+      expire(made, sale.paymentWindowMs / 1_000);
+      made.certificate['policy'].paymentWindowSeconds += moreSeconds;
+    };
+    const { code, text } = await harness.verify(harness.forged(change, { from: dirs.drawn, chained: true }));
+    expect([code, text]).toEqual([0, expect.stringContaining(`was over: ${counted}\n`)]);
   });
 });
 

@@ -39,7 +39,9 @@ describe('a purged sale', () => {
     await eventually(async () =>
       expect(await harness.tablesWith(sale.saleId)).toEqual(['inventory', 'sale_purge', 'stripe_session']),
     );
-    expect(await harness.exports.verify(sale.dir)).toMatchObject({
+    const race = await harness.ended({ hasEntry: false });
+    await harness.purge(race);
+    expect(await harness.exports.verify(race.dir)).toMatchObject({
       code: 0,
       text: expect.stringContaining('verified'),
     });

@@ -86,6 +86,7 @@ const afterOrders: readonly string[] = [
     'wish',
     'raffle',
     'raffle_item',
+    'raffle_block',
     'raffle_entry',
     'stock_change',
     'line_place',

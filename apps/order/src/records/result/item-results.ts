@@ -1,6 +1,6 @@
-import type { View } from '@floodgate/contracts';
+import { isRaffle, type View } from '@floodgate/contracts';
 import type { Database } from '@floodgate/platform';
-import { waitsSql } from '../../purchase/raffle/entries.sql.js';
+import { waitsSql } from '../../purchase/raffle/standing.sql.js';
 import type { SaleCopy } from '../../stock/sale/sale.store.js';
 import { ReportStore } from '../report/report.store.js';
 import { AttemptTallyStore } from './attempt-tally.store.js';
@@ -14,9 +14,7 @@ type Demand = Pick<ItemResult, 'missed' | 'entries'>;
 export async function readItemResults(from: Database, sale: SaleCopy, attempts: Attempts): Promise<ItemResult[]> {
   const { saleId, opensAtMs } = sale;
   const [items, soldOut] = await Promise.all([readItemUnits(from, saleId), new ReportStore(from).soldOut(saleId)]);
-  const demand = await (sale.entriesCloseAtMs === null
-    ? missedAttempts(from, saleId, attempts)
-    : entries(from, saleId));
+  const demand = await (!isRaffle(sale) ? missedAttempts(from, saleId, attempts) : entries(from, saleId));
   const times = new Map(soldOut.map(({ itemId, soldOutAt }) => [itemId, soldOutAt]));
   return items.map((item) => {
     const at = times.get(item.itemId);

@@ -43,6 +43,7 @@ describe('the draw in an export', () => {
     expect(await harness.findingsOf(dir)).toBe('');
     const { code, text } = await harness.verify(dir);
     expect([code, text]).toEqual([0, expect.stringContaining(`compare https://api.drand.sh/${quicknet}/public/1000`)]);
+    expect(text).toMatch(/\nverified, except for the signature of the round.*\n$/);
   });
 
   it('is refused if the beacon did not sign the round, or its randomness is another', async () => {

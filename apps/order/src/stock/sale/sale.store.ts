@@ -1,8 +1,12 @@
 import {
   chargeKinds,
+  isRaffle,
+  isRaffleSql,
   maySeeSale,
+  modeSql,
   refuse,
   termDefaults,
+  termInMode,
   type Actor,
   type ChargeTerms,
   type LaneLoad,
@@ -11,6 +15,7 @@ import {
   type ProductLimit,
   type Refusal,
   type SaleDocument,
+  type SaleMode,
   type StoredSaleState,
 } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
@@ -33,7 +38,8 @@ export interface SaleCopy extends ChargeTerms {
   merchantId: string;
   opensAtMs: number;
   closesAtMs: number;
-  /** Until when a raffle takes entries. Null: the sale is no raffle. */
+  mode: SaleMode;
+  /** Until when a raffle takes entries. Null in a race. */
   entriesCloseAtMs: number | null;
   paymentWindowMs: number;
   latePayment: SaleDocument['latePayment'];
@@ -68,7 +74,7 @@ interface LaneLoadRow extends Omit<LaneLoad, 'unpaidMax' | 'productLimits'> {
 }
 
 export const saleColumns = `sale_id AS "saleId", version, state, merchant_id AS "merchantId", opens_at_ms::float8 AS "opensAtMs", closes_at_ms::float8 AS "closesAtMs",
-  entries_close_at_ms::float8 AS "entriesCloseAtMs", payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, person_rule AS "personRule", collect_by_ms::float8 AS "collectByMs", returns, ${chargeTermsSql('sale')}, armed, stock_freed AS "stockFreed",
+  ${modeSql('entries_close_at_ms')} AS mode, entries_close_at_ms::float8 AS "entriesCloseAtMs", payment_window_ms::float8 AS "paymentWindowMs", currency, per_account AS "perAccount", per_ip AS "perIp", unpaid_max AS "unpaidMax", lanes, person_rule AS "personRule", collect_by_ms::float8 AS "collectByMs", returns, ${chargeTermsSql('sale')}, armed, stock_freed AS "stockFreed",
   late_payment AS "latePayment", ${termsHistorySql} AS "termsHistory",
   (extract(epoch FROM clock_ms()) * 1000)::float8 AS "readAtMs"`;
 
@@ -111,7 +117,6 @@ export class SaleStore {
    */
   async copy(tx: Transaction, sale: SaleDocument): Promise<boolean> {
     if (await this.isPurged(tx, sale.saleId)) return false;
-    const isRaffle = sale.mode === 'lottery';
     const inserted = await tx.query(
       `INSERT INTO sale (sale_id, version, state, title, merchant_id, opens_at_ms, closes_at_ms, payment_window_ms, late_payment, currency,
          unpaid_max, per_account, per_ip, rid_secret, lanes, after_decline, returns, activity_id, collect_by_ms, needs_all_codes, one_session_per_buyer, shop_name, entries_close_at_ms,
@@ -134,20 +139,21 @@ export class SaleStore {
         sale.limits.perIp,
         sale.ridSecret,
         sale.lanes,
-        sale.afterDecline ?? termDefaults.afterDecline,
+        termInMode(sale, 'afterDecline') ?? termDefaults.afterDecline,
         sale.returns ?? termDefaults.returns,
         sale.activity?.id ?? null,
         sale.collectByMs ?? null,
         sale.needsAllCodes ?? false,
         sale.activity?.oneSessionPerBuyer ?? false,
         sale.shop?.name ?? null,
-        isRaffle ? (sale.entriesCloseAtMs ?? sale.closesAtMs) : null,
+        isRaffle(sale) ? (sale.entriesCloseAtMs ?? sale.closesAtMs) : null,
         sale.personRule ?? 'letter-case',
         ...chargeKinds.map((kind) => (sale[kind] ? JSON.stringify(sale[kind]) : null)),
       ],
     );
     if (inserted.length === 0) return false;
-    if (isRaffle) await tx.query('INSERT INTO raffle (sale_id) VALUES ($1)', [sale.saleId]);
+    const drawTerms = sale.drawTerms ? JSON.stringify(sale.drawTerms) : null;
+    if (isRaffle(sale)) await tx.query('INSERT INTO raffle (sale_id, terms) VALUES ($1, $2)', [sale.saleId, drawTerms]);
     await copyItems(tx, sale);
     await tx.query('INSERT INTO lane (sale_id, lane) SELECT $1, generate_series(0, $2 - 1)', [sale.saleId, sale.lanes]);
     await tx.query(
@@ -226,7 +232,7 @@ export class SaleStore {
       `SELECT l.sale_id AS "saleId", l.lane, s.lanes, l.epoch, l.loaded_epoch AS "loadedEpoch", s.version,
          CASE WHEN s.state IN ('PAUSED', 'ENDED', 'WITHDRAWN') THEN s.state ELSE 'ARMED' END AS state,
          s.opens_at_ms::float8 AS "opensAtMs", s.closes_at_ms::float8 AS "closesAtMs", s.per_ip AS "perIp",
-         CASE WHEN s.entries_close_at_ms IS NULL THEN s.per_account ELSE 0 END AS "perAccount",
+         CASE WHEN ${isRaffleSql('s.entries_close_at_ms')} THEN 0 ELSE s.per_account END AS "perAccount",
          s.unpaid_max AS "unpaidMax", s.person_rule AS "personRule", ${productLimitsSql('l.sale_id')} AS "productLimits",
          (SELECT json_agg(json_build_object('itemId', i.item_id, 'allotment', li.allotment - li.written_off, 'allotmentVersion', li.allotment_version, 'perAccount', i.per_account) ORDER BY i.item_no)
             FROM lane_item li CROSS JOIN LATERAL (SELECT * FROM sale_item WHERE sale_id = li.sale_id AND item_id = li.item_id OFFSET 0) AS i

@@ -1,3 +1,4 @@
+import { isRaffle } from '@floodgate/contracts';
 import type { Sale } from '../sale.js';
 
 /**
@@ -5,7 +6,7 @@ import type { Sale } from '../sale.js';
  * offer any more.
  */
 export function worseForEntrants(sale: Sale, changes: Partial<Sale>, nowMs: number): string | null {
-  if (sale.entriesCloseAtMs === null || nowMs < sale.entriesCloseAtMs) return null;
+  if (!isRaffle(sale) || nowMs < sale.entriesCloseAtMs!) return null;
   const dearer = changes.items?.find((item, at) => item.price.amount > sale.items[at]!.price.amount);
   if (dearer)
     return `The price of ${dearer.skuId} cannot be raised any more: the raffle's entries have closed, and winners pay at most the price at which they entered.`;

@@ -38,7 +38,7 @@ export class CopyController {
       opensAt,
       closesAt,
       ...(collectBy === undefined ? {} : { collectBy }),
-      ...(entriesCloseAt === undefined ? {} : { entriesCloseAt }),
+      ...(entriesCloseAt && { entriesCloseAt }),
     };
     const content = copiedContent(original, times);
     if (!content.ok) return content;

@@ -1,6 +1,7 @@
 import {
   accept,
   apiName,
+  isRaffle,
   itemTerms,
   namesOf,
   readTerms,
@@ -55,11 +56,11 @@ export function readSalePatch(
   const movedByMs = Date.parse(String(others['opensAt'])) - Date.parse(draft.opensAt) || 0;
   const items = moveWaves(draft.items, movedByMs);
   const isPickup = (others['payment'] ?? draft.payment) === 'at-pickup';
-  const isRaffle = (others['mode'] ?? draft.mode) === 'lottery';
+  const staysRaffle = isRaffle({ ...draft, ...others });
   const moved = {
     ...movedTimes(draft, movedByMs),
     ...(isPickup ? {} : { collectBy: undefined }),
-    ...(isRaffle ? {} : { entriesCloseAt: undefined }),
+    ...(staysRaffle ? {} : { entriesCloseAt: undefined }),
   };
   // A sale that gets `shipping` also gets the default recipient of such sales.
   const recipient = !draft.shipping && draft.recipient === 'none' ? undefined : draft.recipient;

@@ -1,8 +1,9 @@
+import type { DrawTerms } from '@floodgate/contracts';
 import { describe, expect, it } from '@jest/globals';
 import type { Actor } from '@floodgate/contracts';
 import { copySale } from '../../rehearsal/copy-sale.js';
 import { draftSale } from '../../support/sale.samples.js';
-import { soundFacts } from '../../support/sound-facts.js';
+import { soundDrawTerms, soundFacts } from '../../support/sound-facts.js';
 import { editSale } from '../draft/edit-sale.js';
 import { copiedContent } from '../draft/new-draft.js';
 import { preflight } from '../preflight/preflight.js';
@@ -67,7 +68,17 @@ describe('the preflight of a raffle', () => {
     expect([rowOf(raffle(), true)?.warning, rowOf(draftSale(), false)?.warning]).toEqual([undefined, undefined]);
   });
 
-  it('fails only if the entries close before the arming', () => {
+  it('says what keeps the draw from being proven, and fails if the sale closes before the round', () => {
+    const rowWith = (terms: DrawTerms, hasWitness: boolean) =>
+      preflight(raffle(), soundFacts(raffle(), { draw: { terms, hasWitness } }), nowMs).rows.find(
+        ({ check }) => check === 'features',
+      );
+    expect(rowWith(soundDrawTerms, false)?.warning).toContain('WITNESS_URLS');
+    expect(rowWith({ ...soundDrawTerms, delaySeconds: 0 }, true)?.warning).toContain('drawn at the closing');
+    expect(rowWith({ ...soundDrawTerms, delaySeconds: 3_600 }, true)?.ok).toBe(false);
+  });
+
+  it('fails if the entries close before the arming', () => {
     expect(rowOf(raffle({ state: 'APPROVED' }), true, entriesCloseAtMs)?.ok).toBe(false);
     expect(rowOf(raffle({ state: 'ARMED' }), true, entriesCloseAtMs)?.ok).toBe(true);
   });

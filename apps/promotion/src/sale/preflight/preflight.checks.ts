@@ -97,7 +97,7 @@ export const checks: readonly Check[] = [
   {
     check: 'features',
     when: 'before',
-    fault: (sale, _facts, nowMs) => raffleFault(sale, nowMs),
+    fault: raffleFault,
     fine: modeNote,
     warning: raffleWarning,
   },

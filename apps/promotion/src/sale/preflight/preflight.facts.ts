@@ -1,5 +1,12 @@
 import { Injectable, Logger } from '@nestjs/common';
-import type { AlertDelivery, LaneRecord, RedisCheck, StockCheck } from '@floodgate/contracts';
+import {
+  isRaffle,
+  type AlertDelivery,
+  type Answer,
+  type LaneRecord,
+  type RedisCheck,
+  type StockCheck,
+} from '@floodgate/contracts';
 import { Database, errorText, QueueInspector, RequestClient, unlessSilent } from '@floodgate/platform';
 import { AudienceMembers } from '../../audience/audience.members.js';
 import type { Sale } from '../sale.js';
@@ -31,6 +38,8 @@ export interface Facts extends SaleFacts {
   alerts: AlertDelivery | null;
   /** Also only for a person. */
   mail: MailFacts | null;
+  /** Only for a person, and for a raffle. */
+  draw?: Answer<'get-draw-terms'> | null;
 }
 
 /**
@@ -65,7 +74,7 @@ export class PreflightFacts {
   ) {}
 
   async gather(sale: Sale, use: FactsUse): Promise<Facts> {
-    const [ofSale, redis, postgres, brokerFaults, lanes, alerts, mail] = await Promise.all([
+    const [ofSale, redis, postgres, brokerFaults, lanes, alerts, mail, draw] = await Promise.all([
       this.ofSale(sale),
       this.timed(() => unlessSilent(this.client.ask('check-redis', {}))),
       this.timed(() => this.database.query<{ atMs: number }>(clockSql)),
@@ -73,6 +82,7 @@ export class PreflightFacts {
       this.lanesOf(sale),
       use === 'person' ? unlessSilent(this.client.ask('check-alerts', {})) : null,
       use === 'person' ? this.mailOf(sale) : null,
+      use === 'person' ? this.drawOf(sale) : null,
     ]);
     const known = redis.value?.ok ? redis.value.value : null;
     return {
@@ -82,6 +92,7 @@ export class PreflightFacts {
       lanes,
       alerts,
       mail,
+      draw,
       clocks: {
         redis: known && { ...redis, atMs: known.nowMs },
         postgres: { ...postgres, atMs: postgres.value[0]!.atMs },
@@ -122,13 +133,19 @@ export class PreflightFacts {
     return this.brokerCheck;
   }
 
-  private async mailOf({ id: saleId, opensAtMs, closesAtMs, entriesCloseAtMs }: Sale): Promise<MailFacts | null> {
-    const resultsMs = entriesCloseAtMs === null ? null : closesAtMs - entriesCloseAtMs;
+  private async mailOf(sale: Sale): Promise<MailFacts | null> {
+    const { id: saleId, opensAtMs, closesAtMs, entriesCloseAtMs } = sale;
+    const resultsMs = isRaffle(sale) ? closesAtMs - entriesCloseAtMs! : null;
     const [mail, raffle] = await Promise.all([
       unlessSilent(this.client.ask('check-mail', { saleId, opensAtMs, resultsMs })),
       resultsMs === null ? null : unlessSilent(this.client.ask('get-raffle', { saleId })),
     ]);
     return mail && { ...mail, entries: raffle?.ok && raffle.value.drawnAt === null ? raffle.value.entries : 0 };
+  }
+
+  /** How the raffle would be drawn if it were approved now. Null for a race. */
+  async drawOf({ mode }: Sale): Promise<Answer<'get-draw-terms'> | null> {
+    return isRaffle({ mode }) ? unlessSilent(this.client.ask('get-draw-terms', {})) : null;
   }
 
   private async lanesOf({ id: saleId, lanes: laneCount }: Sale): Promise<LaneRecord[] | null> {

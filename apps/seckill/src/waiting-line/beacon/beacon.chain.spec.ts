@@ -1,6 +1,8 @@
+import { hash } from 'node:crypto';
 import { describe, expect, it } from '@jest/globals';
 import { roundFrom } from '@floodgate/contracts';
 import { loadConfig } from '@floodgate/platform';
+import { fetchBeacon, roundAt, roundTime, type ChainClient, type ChainInfo } from 'drand-client';
 import { configSchema } from '../../config.js';
 import { isSigned, quicknet } from './beacon.chain.js';
 
@@ -20,6 +22,27 @@ describe('a recorded round of the public beacon', () => {
     expect(await isSigned(quicknet, round + 1, signature)).toBe(false);
     for (const wrong of [another, '00'.repeat(48), 'c0'.padEnd(96, '0')])
       expect(await isSigned(quicknet, round, wrong)).toBe(false);
+  });
+
+  it('is judged in the same way by the client of drand, which also agrees about its time', async () => {
+    const info = quicknet as ChainInfo;
+    const [round, signature] = recorded[1]!;
+    const randomness = hash('sha256', Buffer.from(signature, 'hex'));
+    const theirs = (claimed: number): Promise<boolean> => {
+      const get = () => Promise.resolve({ round: claimed, signature, randomness });
+      const chain = () => ({ baseUrl: '', info: () => Promise.resolve(info) });
+      const client: ChainClient = {
+        options: { disableBeaconVerification: false, noCache: true },
+        get,
+        latest: get,
+        chain,
+      };
+      return fetchBeacon(client, claimed).then(Boolean, () => false);
+    };
+    const ours = (claimed: number): Promise<boolean> => isSigned(quicknet, claimed, signature);
+    for (const judge of [theirs, ours]) expect([await judge(round), await judge(round + 1)]).toEqual([true, false]);
+    const atMs = roundTime(info, round);
+    expect([roundFrom(quicknet, atMs), roundAt(atMs, info)]).toEqual([{ round, atMs }, round]);
   });
 });
 

@@ -11,7 +11,7 @@ export class BeaconController {
   @Answers('get-beacon-chain')
   chain(): Answer<'get-beacon-chain'> {
     const { hash, genesis_time, period } = this.beacon.chain;
-    return { chain: { hash, genesis_time, period } };
+    return { chain: { hash, genesis_time, period }, isOn: this.beacon.isOn };
   }
 
   @Answers('get-beacon-round')

@@ -107,7 +107,10 @@ describe('a draw with the public beacon', () => {
 
   it('gives the order service the chain and its rounds, for raffles', async () => {
     const { hash, genesis_time, period } = testChain;
-    expect(await seckill.client.ask('get-beacon-chain', {})).toEqual({ chain: { hash, genesis_time, period } });
+    expect(await seckill.client.ask('get-beacon-chain', {})).toEqual({
+      chain: { hash, genesis_time, period },
+      isOn: true,
+    });
     expect(await seckill.client.ask('get-beacon-round', { chain: hash, round: 1_000 }, { timeoutMs: 20_000 })).toEqual({
       beacon: { chain: hash, ...signedRound(1_000) },
     });

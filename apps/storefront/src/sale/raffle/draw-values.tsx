@@ -1,27 +1,40 @@
-import type { Raffle } from '@floodgate/client';
+import { getRaffleProof, plannedRound, type Client, type Raffle, type RaffleSteering } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useRaffleTexts } from './raffle-texts.js';
+import { useEffect, useState } from 'preact/hooks';
+import { useCheckTexts } from './check-texts.js';
+import { Steering } from './steering.js';
 
 interface Props {
+  client: Client;
   raffle: Raffle;
   pseudonym: string | undefined;
-  /** Before the draw the values are shown, because noting them then is what binds the platform. */
+  /** Before the draw the values are shown, because only noting them then binds the platform to one list. */
   isOpen: boolean;
 }
 
 /** What the platform has published about the draw. */
-export function DrawValues({ raffle, pseudonym, isOpen }: Props): JSX.Element {
-  const t = useRaffleTexts();
+export function DrawValues({ client, raffle, pseudonym, isOpen }: Props): JSX.Element {
+  const t = useCheckTexts();
+  const [isAsked, setAsked] = useState(false);
+  const [steering, setSteering] = useState<RaffleSteering | null>(null);
+  useEffect(() => {
+    if (isAsked)
+      void getRaffleProof(client, raffle.saleId).then((proof) => proof.ok && setSteering(proof.value.steering));
+  }, [isAsked]);
   const values = [
-    [t.digest, raffle.digest],
-    [t.round, raffle.round?.round],
+    [t.round, plannedRound(raffle)?.round],
+    [t.pseudonym, pseudonym],
+    [t.digest, raffle.root ?? raffle.digest],
     [t.randomness, raffle.beacon?.randomness],
     [t.seedHash, raffle.seedHash],
     [t.seed, raffle.seed],
-    [t.pseudonym, pseudonym],
   ] as const;
   return (
-    <details class="draw-values" open={isOpen}>
+    <details
+      class="draw-values"
+      open={isOpen}
+      onToggle={({ currentTarget }) => setAsked(currentTarget.open && !!raffle.drawnAt)}
+    >
       <summary>{t.values}</summary>
       <dl>
         {values.map(
@@ -34,6 +47,7 @@ export function DrawValues({ raffle, pseudonym, isOpen }: Props): JSX.Element {
             ),
         )}
       </dl>
+      {steering && <Steering counts={steering} />}
     </details>
   );
 }

@@ -1,4 +1,4 @@
-import type { Raffle, Sale, SaleItem } from '@floodgate/client';
+import { formatMoney, type Raffle, type Sale, type SaleItem } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { isBinding } from '../../terms/binding.js';
 import { TermsNote } from '../../terms/terms-note.js';
@@ -33,7 +33,7 @@ export function Chances(props: Props & { raffle: Raffle | null; entry: Entering[
 /** The button that enters the raffle for an item, and why the last press failed. */
 export function EnterRow({ item, stage, sale, entering }: Props & { sale: Sale; entering: Entering }): JSX.Element {
   const t = useRaffleTexts();
-  const usual = useWords().t;
+  const { t: usual, time, language } = useWords();
   const { entry, press, enter } = entering;
   const own = item && press?.itemId === item.id ? press : null;
   function button(): { text: string; onClick?: () => void } {
@@ -47,7 +47,11 @@ export function EnterRow({ item, stage, sale, entering }: Props & { sale: Sale; 
   // A winner who pays at the counter presses no other button.
   const binds = !!item && !!onClick && isBinding(sale, item.price.amount);
   const isOrder = binds && item.price.amount > 0;
-  const label = isOrder ? usual.orderToPay : text;
+  const label = isOrder ? (entry ? t.changeToOrder : t.enterToOrder) : text;
+  const pickup =
+    item &&
+    sale.collectBy &&
+    t.collect(formatMoney(item.price, language), time(sale.collectBy), pickupPlaceOf(item, sale));
   return (
     <div class="row buy">
       {item && isOneProduct(sale.items) && <Picked item={item} />}
@@ -56,13 +60,25 @@ export function EnterRow({ item, stage, sale, entering }: Props & { sale: Sale; 
         key="main"
         class={`main ${onClick ? 'primary' : ''}`}
         aria-disabled={!onClick}
-        aria-label={item && `${label}: ${item.title}`}
+        aria-label={item && `${pickup ? `${label} ${pickup}` : label}: ${item.title}`}
         onClick={onClick}
       >
         {label}
+        {pickup && ' '}
+        {pickup && (
+          <span class="if-won" dir="auto">
+            {pickup}
+          </span>
+        )}
       </button>
-      {binds && <TermsNote shop={sale.shop} lead={isOrder ? text : undefined} />}
+      {binds && <TermsNote shop={sale.shop} />}
       {own?.refusal && <RaffleRefusal refusal={own.refusal} />}
     </div>
   );
 }
+
+/** A longer delivery note does not fit on a button. It stands beside the item anyway. */
+const placeLengthMax = 100;
+
+const pickupPlaceOf = ({ deliveryNote }: SaleItem, { shop }: Sale): string | null =>
+  deliveryNote && deliveryNote.length <= placeLengthMax ? deliveryNote : (shop?.name ?? null);

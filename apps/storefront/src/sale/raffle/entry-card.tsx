@@ -62,14 +62,16 @@ export function EntryCard(props: Props): JSX.Element | null {
       {raffle?.drawnAt && !raffle.beacon && <p class="notice no-beacon">{t.noBeacon}</p>}
       {entry && <Actions {...props} entry={entry} />}
       {refusal && <RaffleRefusal refusal={refusal} />}
-      {raffle?.digest && <DrawValues raffle={raffle} pseudonym={entry?.pseudonym} isOpen={stage === 'closed'} />}
+      {(raffle?.digest || raffle?.round) && (
+        <DrawValues {...{ client, raffle }} pseudonym={entry?.pseudonym} isOpen={stage === 'closed'} />
+      )}
     </section>
   );
 }
 
 function Actions({ sale, raffle, stage, entering, client, entry }: Props & { entry: RaffleEntry }): JSX.Element {
   const t = useRaffleTexts();
-  const check = useCheck(client, sale.id);
+  const check = useCheck(client, sale);
   const [isAsking, setAsking] = useState(false);
   const mayWithdraw = (entry.state === 'ENTERED' || entry.state === 'WAITING') && stage !== 'over';
   const isFinal = mayWithdraw && isAsking;
@@ -100,9 +102,9 @@ function Actions({ sale, raffle, stage, entering, client, entry }: Props & { ent
 
 /** Offers a file with the signed receipt, and with what the platform has published so far. */
 function saveReceipt({ title }: Sale, entry: RaffleEntry, raffle: Raffle | null): void {
-  const { saleId, itemId, pseudonym, enteredAt, number, receipt } = entry;
-  const { seedHash, digest, round } = raffle ?? {};
-  const content = { title, saleId, itemId, pseudonym, enteredAt, number, receipt, seedHash, digest, round };
+  const { saleId, itemId, pseudonym, salt, enteredAt, number, receipt } = entry;
+  const { seedHash, digest, root, round } = raffle ?? {};
+  const content = { title, saleId, itemId, pseudonym, salt, enteredAt, number, receipt, seedHash, digest, root, round };
   const link = document.createElement('a');
   link.href = URL.createObjectURL(new Blob([JSON.stringify(content, null, 2)], { type: 'application/json' }));
   link.download = `raffle-${saleId}.json`;

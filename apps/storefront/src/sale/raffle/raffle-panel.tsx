@@ -16,6 +16,7 @@ import type { TellStep } from '../sale-steps.js';
 import type { Purchase } from '../use-purchase.js';
 import { Chances, EnterRow } from './enter-row.js';
 import { EntryCard } from './entry-card.js';
+import { hasNoBeacon } from './outcome.js';
 import { RaffleStatus } from './raffle-status.js';
 import { useRaffleTexts } from './raffle-texts.js';
 import css from './raffle.css?inline';
@@ -62,7 +63,7 @@ export function RafflePanel(props: Props): JSX.Element {
     <>
       <OutdatedNotice refusal={view.outdated ?? watched.outdated ?? entering.outdated} />
       <section class="sale raffle" data-stage={stage}>
-        <RaffleStatus {...{ sale, stage, phase, client }} hasEntry={!!entry} />
+        <RaffleStatus {...{ sale, stage, phase, client }} hasEntry={!!entry} hasNoBeacon={hasNoBeacon(raffle)} />
         <WithReminder {...{ logins, sale, phase, account }}>
           {account === null && (
             <SaleLogin {...{ logins, phase, reason }} purchase={{ needsLogin, forgetLogin, later: null }} />

@@ -15,10 +15,11 @@ interface Props {
   client: Client;
   /** A buyer with an entry needs no explanation. */
   hasEntry: boolean;
+  hasNoBeacon: boolean;
 }
 
 /** The raffle's title, its stage, and the time until entries open or close. */
-export function RaffleStatus({ sale, stage, phase, client, hasEntry }: Props): JSX.Element {
+export function RaffleStatus({ sale, stage, phase, client, hasEntry, hasNoBeacon }: Props): JSX.Element {
   const t = useRaffleTexts();
   const { t: usual, time, duration } = useWords();
   const shipping = useShipping(sale.shipping);
@@ -61,7 +62,8 @@ export function RaffleStatus({ sale, stage, phase, client, hasEntry }: Props): J
         </div>
       )}
       {shipping && takesEntries(stage) && <shipping.ShippingTerms sale={sale} />}
-      {takesEntries(stage) && !hasEntry && <p class="notice">{t.how}</p>}
+      {takesEntries(stage) && !hasEntry && <p class="notice">{sale.payment === 'at-pickup' ? t.howAtPickup : t.how}</p>}
+      {hasNoBeacon && (takesEntries(stage) || stage === 'closed') && <p class="notice no-proof">{t.noProof}</p>}
       {stage === 'drawn' && phase === 'paused' && <p class="notice">{t.paused}</p>}
       {sale.state === 'WITHDRAWN' && <p class="notice">{usual.withdrawn}</p>}
     </header>

@@ -1,4 +1,4 @@
-import type { ItemQuantity } from '@floodgate/contracts';
+import { isRaffleSql, type ItemQuantity } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import type { CodeClaim } from './code-claim.store.js';
@@ -7,12 +7,20 @@ import type { CodeClaim } from './code-claim.store.js';
 const needsAllSql = `(s.needs_all_codes AND NOT s.stock_freed AND s.state NOT IN ('ENDED', 'WITHDRAWN')
   AND s.closes_at_ms > extract(epoch FROM clock_timestamp()) * 1000)`;
 
-/** The units of item `$2` that are reserved or paid and have no code yet; if the sale needs all codes, also those that it can still sell. */
-const neededSql = `((SELECT coalesce(sum(held), 0) FROM lane_item WHERE sale_id = $1 AND item_id = $2)
+/** Whether the orders of sale `s` can count on their codes. A raffle makes no winner without one. */
+const promisesCodesSql = `(${needsAllSql} OR ${isRaffleSql('s.entries_close_at_ms')})`;
+
+/** The units of item `$2` that are reserved or paid and have no code yet. */
+const promisedSql = `((SELECT coalesce(sum(held), 0) FROM lane_item WHERE sale_id = $1 AND item_id = $2)
   + (SELECT coalesce(sum((i ->> 'quantity')::int), 0) FROM code_claim c CROSS JOIN jsonb_array_elements(c.items) AS i
-     WHERE c.sale_id = $1 AND c.state = 'WAITING' AND i ->> 'itemId' = $2)
+     WHERE c.sale_id = $1 AND c.state = 'WAITING' AND i ->> 'itemId' = $2))`;
+
+/** If the sale needs all codes, also the units that it can still sell. */
+const neededSql = `(${promisedSql}
   + (SELECT coalesce(sum(l.allotment - l.held - l.sold - l.burned + CASE WHEN l.lane = 0 THEN i.later_units ELSE 0 END), 0)
      FROM sale s JOIN sale_item i USING (sale_id) JOIN lane_item l USING (sale_id, item_id) WHERE sale_id = $1 AND item_id = $2 AND ${needsAllSql}))`;
+
+const freeCodesSql = `code c JOIN code_pool p USING (pool_id) WHERE p.sale_id = $1 AND p.item_id = $2 AND c.state = 'FREE'`;
 
 /** The redeemed codes of item `w` whose units were refunded by item, in orders that go on. */
 const redeemedAndRefundedSql = `SELECT coalesce(sum(greatest(0,
@@ -33,15 +41,22 @@ export class MissingCodesStore {
     return row!.needed;
   }
 
-  /** How many codes an item lacks after this transaction's changes. 0 unless the sale needs a code for every unit. */
+  /** How many codes an item lacks after this transaction's changes. 0 unless the sale needs a code for every unit, or is a raffle. */
   async shortage(tx: Transaction, saleId: string, itemId: string): Promise<number> {
     if (!(await this.lock(tx, saleId))) return 0;
     const [row] = await tx.query<{ missing: number }>(
-      `SELECT greatest(0, ${neededSql} - count(*))::int AS missing FROM code c JOIN code_pool p USING (pool_id)
-       WHERE p.sale_id = $1 AND p.item_id = $2 AND c.state = 'FREE'`,
+      `SELECT greatest(0, ${neededSql} - count(*))::int AS missing FROM ${freeCodesSql}`,
       [saleId, itemId],
     );
     return row!.missing;
+  }
+
+  /** How many free codes of an item no order needs. In a raffle, they stay free until this transaction ends. */
+  async unpromised(tx: Transaction, saleId: string, itemId: string): Promise<number> {
+    await this.lock(tx, saleId);
+    const sql = `SELECT greatest(0, count(*) - ${promisedSql})::int AS codes FROM ${freeCodesSql}`;
+    const [row] = await tx.query<{ codes: number }>(sql, [saleId, itemId]);
+    return row!.codes;
   }
 
   /**
@@ -71,10 +86,10 @@ export class MissingCodesStore {
     );
   }
 
-  /** Returns whether the sale needs all codes. Then two transactions cannot both count on the same spare code. */
+  /** Returns whether the sale promises codes. Then two transactions cannot both count on the same spare code. */
   private async lock(tx: Transaction, saleId: string): Promise<boolean> {
     const locked = await tx.query(
-      `SELECT pg_advisory_xact_lock(hashtextextended('spare codes of ' || s.sale_id, 0)) FROM sale s WHERE s.sale_id = $1 AND ${needsAllSql}`,
+      `SELECT pg_advisory_xact_lock(hashtextextended('spare codes of ' || s.sale_id, 0)) FROM sale s WHERE s.sale_id = $1 AND ${promisesCodesSql}`,
       [saleId],
     );
     return locked.length > 0;

@@ -1,0 +1,2 @@
+// Loaded only for a check.
+export { checkTimeStamp, isSigned, sha256 } from '@floodgate/client/cryptography';

@@ -1,0 +1,83 @@
+import { formatCount as n } from '@floodgate/client';
+import { textsOf } from '@floodgate/pages';
+import { counted } from '../../parts/words.js';
+
+export const useDrawCheckTexts = textsOf({
+  en: {
+    title: 'Fairness of the draw',
+    hint: 'Your browser loads the public list of entries, and repeats the draw.',
+    check: 'Check the draw',
+    checking: 'Checking…',
+    notLoaded: 'The check could not load its data. Please try again.',
+    verdicts: { proven: 'Proven.', consistent: 'Consistent, but not proven.', wrong: 'Wrong.' },
+    proven: (authority: string, time: string) =>
+      `The witness “${authority}” stamped the list on ${time}, before drand published the random number. The winners follow from both.`,
+    passedOver: (count: number) =>
+      `${counted(count, 'lower number')} got no unit. At least as many entries are counted below as blocked, erased or withdrawn.`,
+    missing: {
+      beacon: 'There is no public random number from a source that this page knows.',
+      witness: 'There is no time stamp from before the draw that this page can trust.',
+      result: 'The check could not confirm that all units went to the lowest numbers.',
+    },
+    faults: {
+      unchanged: 'A value of the draw has changed since this browser first saw it.',
+      seed: 'The seed does not match its published fingerprint.',
+      beacon: 'The random number is not from the round that had to decide the draw.',
+      stamp: 'The time stamp is damaged, or it is about another list or other terms.',
+      list: 'The list of entries does not match its published fingerprint.',
+      entry: 'An entry is not in the list.',
+      winners: 'A winner is not in the list for that product, or is named twice.',
+      'passed-over': 'Units went to higher numbers while lower ones waited.',
+      number: 'A number does not follow from the draw.',
+    },
+    limits:
+      'No check shows that each entry is a different person, or that only one list was stamped. This page comes from the platform: for an independent check, run “floodgate raffle check”.',
+    steering: 'After entries closed',
+    steeringHint: 'Buyers see these counts too.',
+    counts: {
+      blocked: 'Entries blocked',
+      erased: 'Entries erased',
+      withdrawn: 'Entries withdrawn',
+      cancelled: 'Winners cancelled by staff',
+      shortTime: 'Winners with less time to pay',
+    },
+  },
+  'zh-CN': {
+    title: '开奖的公平性',
+    hint: '浏览器将加载公开的报名名单，并重新计算开奖结果。',
+    check: '核验开奖',
+    checking: '正在核验…',
+    notLoaded: '核验所需的数据加载失败，请重试。',
+    verdicts: { proven: '已获证明。', consistent: '数据一致，但未获证明。', wrong: '结果有误。' },
+    proven: (authority, time) =>
+      `见证方“${authority}”于 ${time} 为名单加盖了时间戳，早于 drand 公布随机数。中签者由两者共同决定。`,
+    passedOver: (count) => `有 ${n(count)} 个更小的号码未获得商品，不超过下方被屏蔽、删除或取消的报名数。`,
+    missing: {
+      beacon: '缺少来自本页面已知来源的公开随机数。',
+      witness: '缺少开奖前加盖、且本页面可以信任的时间戳。',
+      result: '无法确认全部商品都分配给了号码最小的人。',
+    },
+    faults: {
+      unchanged: '开奖数据与本浏览器最初看到的不同。',
+      seed: '种子与公布的指纹不符。',
+      beacon: '随机数并非来自应当决定本次开奖的轮次。',
+      stamp: '时间戳已损坏，或对应的是另一份名单或其他条款。',
+      list: '报名名单与公布的指纹不符。',
+      entry: '有报名不在名单中。',
+      winners: '有中签者不在该商品的报名名单中，或被重复列出。',
+      'passed-over': '号码更小的人仍在等待，商品却分给了号码更大的人。',
+      number: '有号码与开奖数据不符。',
+    },
+    limits:
+      '任何核验都无法证明每个报名来自不同的人，也无法证明只有一份名单加盖了时间戳。本页面由平台提供；如需独立核验，请运行“floodgate raffle check”。',
+    steering: '报名截止后',
+    steeringHint: '买家也能看到这些数字。',
+    counts: {
+      blocked: '被屏蔽的报名',
+      erased: '被删除的报名',
+      withdrawn: '本人取消的报名',
+      cancelled: '被工作人员取消的中签者',
+      shortTime: '付款时间不足的中签者',
+    },
+  },
+});

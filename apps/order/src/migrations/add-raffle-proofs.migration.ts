@@ -1,0 +1,34 @@
+import type { MigrationInterface, QueryRunner } from 'typeorm';
+
+/** What proves a raffle of format 2: the terms of its draw, the Merkle tree of its list, and the witness's time stamp. */
+export class AddRaffleProofs1779000079101 implements MigrationInterface {
+  async up(runner: QueryRunner): Promise<void> {
+    await runner.query(`
+      ALTER TABLE raffle
+        -- Null: an earlier release has approved the raffle.
+        ADD COLUMN terms jsonb,
+        -- These two are written when the list is closed.
+        ADD COLUMN root text,
+        ADD COLUMN closing jsonb,
+        -- The token in base64, and its time.
+        ADD COLUMN stamp text,
+        ADD COLUMN stamped_at timestamptz;
+      -- The list in blocks of equal size. The lower part of a path is computed from the entries of one block.
+      CREATE TABLE raffle_block (
+        sale_id text COLLATE "C" NOT NULL,
+        -- The first pseudonym of the block.
+        start text COLLATE "C" NOT NULL,
+        -- From 0.
+        number int NOT NULL,
+        -- The hashes from the block's root to the list's root.
+        path bytea NOT NULL,
+        PRIMARY KEY (sale_id, start)
+      );
+    `);
+  }
+
+  async down(runner: QueryRunner): Promise<void> {
+    await runner.query(`DROP TABLE raffle_block;
+      ALTER TABLE raffle DROP COLUMN terms, DROP COLUMN root, DROP COLUMN closing, DROP COLUMN stamp, DROP COLUMN stamped_at`);
+  }
+}

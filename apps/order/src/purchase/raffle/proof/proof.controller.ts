@@ -1,0 +1,47 @@
+import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { Answers, Database, RequestClient } from '@floodgate/platform';
+import { Controller } from '@nestjs/common';
+import { findEntries } from '../entries.sql.js';
+import { readRaffle, refuseMissing } from '../raffle.row.js';
+import { DrawSettings } from './draw-settings.js';
+import { linesOf } from './list-tree.js';
+import { proofView, winnersView } from './proof.views.js';
+
+/** States the terms of new draws, and gives out what the check of a raffle needs. */
+@Controller()
+export class RaffleProofController {
+  constructor(
+    private readonly database: Database,
+    private readonly client: RequestClient,
+    private readonly settings: DrawSettings,
+  ) {}
+
+  @Answers('get-draw-terms')
+  async terms(): Promise<Answer<'get-draw-terms'>> {
+    const { chain, isOn = true } = await this.client.ask('get-beacon-chain', {});
+    const { delaySeconds, witnessUrls } = this.settings;
+    return { terms: { delaySeconds: isOn ? delaySeconds : 0, chain }, hasWitness: witnessUrls.length > 0 };
+  }
+
+  @Answers('get-raffle-proof')
+  async proof({ saleId }: Ask<'get-raffle-proof'>): Promise<Answer<'get-raffle-proof'>> {
+    const raffle = await readRaffle(this.database, saleId);
+    return raffle ? accept(await proofView(this.database, raffle)) : refuseMissing(this.database, saleId);
+  }
+
+  @Answers('get-raffle-winners')
+  async winners(ask: Ask<'get-raffle-winners'>): Promise<Answer<'get-raffle-winners'>> {
+    const raffle = await readRaffle(this.database, ask.saleId);
+    if (!raffle) return refuseMissing(this.database, ask.saleId);
+    const winners = await winnersView(this.database, raffle, ask);
+    return winners ? accept(winners) : refuse('NOT_FOUND', 'The raffle has no such page of winners.');
+  }
+
+  @Answers('get-raffle-entry-path')
+  async path({ saleId, accountId }: Ask<'get-raffle-entry-path'>): Promise<Answer<'get-raffle-entry-path'>> {
+    const [entry] = await findEntries(this.database, [{ saleId, accountId }]);
+    if (!entry) return refuse('NOT_FOUND', 'You have no entry in this raffle.');
+    const [line] = await linesOf(this.database, saleId, [entry.pseudonym]);
+    return line ? accept(line) : refuse('NOT_FOUND', 'The list is not closed yet, or the raffle has format 1.');
+  }
+}
