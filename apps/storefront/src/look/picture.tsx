@@ -1,3 +1,4 @@
+import { isUploadedPicture, longPictureRatio, pictureSizeUrl, pictureWidths } from '@floodgate/contracts/pictures';
 import { homeUrl } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -9,24 +10,31 @@ interface Props {
   base: string;
   /** Whether the buyer sees this picture first. It is then loaded at once, and before others. */
   isFirst?: boolean;
+  /** How wide the page shows it, as in the HTML attribute. The default is `100vw`. */
+  sizes?: string;
   onLoad?: (image: HTMLImageElement) => void;
 }
 
 /** A picture of a sale or an item; without one, a tile with its first letter, in a colour of its own. */
-export function Picture({ url, title, base, isFirst = false, onLoad }: Props): JSX.Element {
+export function Picture({ url, title, base, isFirst = false, sizes, onLoad }: Props): JSX.Element {
   const [failed, setFailed] = useState<string | null>(null);
   const source = url ? sourceOf(url, base) : null;
-  if (source && source !== failed)
+  // `loading` comes before the addresses, because Safari and Firefox begin to load as soon as they have one.
+  if (source && source.src !== failed)
     return (
       <img
         class="picture"
-        src={source}
         alt=""
         loading={isFirst ? 'eager' : 'lazy'}
         fetchpriority={isFirst ? 'high' : 'auto'}
         decoding="async"
-        onLoad={({ currentTarget }) => onLoad?.(currentTarget)}
-        onError={() => setFailed(source)}
+        sizes={sizes}
+        {...source}
+        onLoad={({ currentTarget: image }) => {
+          image.toggleAttribute('data-long', image.naturalHeight > longPictureRatio * image.naturalWidth);
+          onLoad?.(image);
+        }}
+        onError={() => setFailed(source.src)}
       />
     );
   return (
@@ -37,14 +45,23 @@ export function Picture({ url, title, base, isFirst = false, onLoad }: Props): J
 }
 
 /** Merchants write addresses with https, or paths on the platform's host. Browsers load no other pictures into the pages. */
-function sourceOf(url: string, base: string): string | null {
+function sourceOf(url: string, base: string): { srcset?: string; src: string } | null {
   try {
     const host = new URL(base || homeUrl(), location.href);
     const source = new URL(url, host);
-    return source.protocol === 'https:' || source.origin === host.origin ? source.href : null;
+    if (isUploadedPicture(source, host)) return { srcset: widthsOf(source), src: source.href };
+    return source.protocol === 'https:' || source.origin === host.origin ? { src: source.href } : null;
   } catch {
     return null; // No address.
   }
+}
+
+/** A screen with more than two pixels for each CSS pixel gets only two: the eye sees no difference, and three would double the bytes. */
+function widthsOf(source: URL): string {
+  const factor = Math.max(1, devicePixelRatio / 2);
+  return pictureWidths
+    .map((width) => `${pictureSizeUrl(source, `${width}.webp`)} ${Math.ceil(width * factor)}w`)
+    .join();
 }
 
 /** Degrees on the colour wheel, always the same for a text. */
