@@ -1,8 +1,9 @@
 import { finishReturnedLogin } from '@floodgate/pages';
 import { loginStoreOf } from './login/logins.js';
+import { EmbeddedAccount } from './pages/embedded-account.js';
 import { defineSaleElement } from './sale/sale-element.js';
 
 // The script's host is the gateway, unless the attribute `gateway` names another one.
 const gateway = new URL(import.meta.url).origin;
 await finishReturnedLogin(loginStoreOf(gateway));
-defineSaleElement(gateway);
+defineSaleElement(gateway, EmbeddedAccount);

@@ -27,7 +27,7 @@ describe('the address form', () => {
       return route.fulfill({ status: 403, json: { code: 'FORBIDDEN', type: 'urn:floodgate:problem' } });
     };
     const page = await tabs.open({ ...gateway, answer }, '/#/sale/S1', look);
-    await page.locator('.recipient h4').waitFor();
+    await page.locator('.recipient .heading').waitFor();
     return page;
   }
   const field = (page: Page, name: string) => page.locator(`.recipient [name=${name}]`);

@@ -20,6 +20,7 @@ import { hasMoneyLines, useMoneyLines } from '../money/use-money-lines.js';
 import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { useCardTexts } from './order-card-texts.js';
+import { PayButton } from './order-pay-button.js';
 import type { SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
 
@@ -27,12 +28,14 @@ interface Props {
   order: Order;
   sale: SaleDescription | undefined;
   client: Client;
+  /** The card stands in a shop's own page. There the buyer pays at the sale, because the shop may take the payment itself. */
+  isEmbedded: boolean;
   /** Loads the orders again. */
   onChanged: () => void;
 }
 
 /** An order in "My orders": its state, its items, and what the buyer can do. */
-export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Element {
+export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props): JSX.Element {
   const { t, time, language } = useWords();
   const { total } = useCardTexts();
   const { id, state, reference } = order;
@@ -41,11 +44,13 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
   const notes = order.items.map(({ itemId }) => sale?.items.find((item) => item.id === itemId)?.deliveryNote);
   const facts = { ...order, payment: payment ?? null, notes, lacksRecipient: lacksRecipient(stored) };
   const { status, title } = orderTitle(facts, language);
-  const isToPay = payment !== undefined && (status === 'to-pay' || status === 'declined');
+  const isToPay = !isEmbedded && payment !== undefined && (status === 'to-pay' || status === 'declined');
   const isKept = (state === 'PAID' || state === 'FULFILLED') && status !== 'refunded';
   const isWanted = isKept && !isWithdrawnFrom(order);
   const asked =
-    isWanted && !order.parcel && !order.handedOverAt && sale?.recipient !== 'none' ? sale?.recipient : undefined;
+    (isWanted || isToPay) && !order.parcel && !order.handedOverAt && sale?.recipient !== 'none'
+      ? sale?.recipient
+      : undefined;
   const hasCodes = isWanted && state === 'FULFILLED' && (order.lines?.some(({ kind }) => kind === 'voucher') ?? true);
   const isToCollect = status === 'to-collect' && !isWithdrawnFrom(order);
   const recipient = useLater(!!asked, () => import('../recipient/recipient-card.js'));
@@ -70,13 +75,6 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
       <OrderState facts={facts} status={status}>
         <h3>{payment === undefined ? t.loading : title}</h3>
       </OrderState>
-      <Items order={order} />
-      <p class="total">
-        <small>{total}</small>
-        <InclTax items={order.items} />
-        <strong>{order.amount.amount === 0 ? t.free : formatMoney(order.amount, language)}</strong>
-      </p>
-      <Payment order={order} />
       {isToPay && order.payBy && <p class="pay-until">{t.payBy(time(order.payBy))}</p>}
       {asked && recipient && (
         <recipient.RecipientCard
@@ -84,18 +82,30 @@ export function OrderCard({ order, sale, client, onChanged }: Props): JSX.Elemen
           asked={asked}
           sale={sale}
           items={order.items}
-          isPaid
+          isPaid={isKept}
           client={client}
           onStored={setStored}
           onCancelled={onChanged}
         />
       )}
+      <Items order={order} />
+      <p class="total">
+        <small>{total}</small>
+        <InclTax items={order.items} />
+        <strong>{order.amount.amount === 0 ? t.free : formatMoney(order.amount, language)}</strong>
+      </p>
+      <Payment order={order} />
+      {isToPay && (
+        <PayButton order={order} client={client} isWaiting={!sale || (!!asked && !recipient)} onRefused={onChanged} />
+      )}
       {pickup && isToCollect && <pickup.PickupCard orderId={id} />}
       {codes && hasCodes && <codes.Codes orderId={id} client={client} />}
       {receipt && <receipt.ReceiptButton orderId={id} order={order} client={client} />}
-      <a class={`button ${isToPay ? 'primary' : ''}`} href={linkTo.sale(order.saleId)}>
-        {isToPay ? (order.terms ? t.orderAndPay : t.pay)(formatMoney(order.amount, language)) : t.toSale}
-      </a>
+      {!isEmbedded && (
+        <a class="button" href={linkTo.sale(order.saleId)}>
+          {t.toSale}
+        </a>
+      )}
       {withdrawals && <withdrawals.BuyerWithdrawals order={order} client={client} onChanged={onChanged} />}
       {order.terms && <TermsNote shop={{ ...sale?.shop, termsUrl: order.terms.url }} />}
     </li>

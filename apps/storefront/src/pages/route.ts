@@ -6,7 +6,8 @@ export type Route =
   | { page: 'sales' }
   | { page: 'sale'; saleId: string }
   | { page: 'activity'; activityId: string }
-  | { page: 'orders'; orderId: string | undefined };
+  | { page: 'orders'; orderId: string | undefined }
+  | { page: 'missing' };
 
 /** Only the gateway also serves the storefront at `/sale/ID`. */
 const hasPaths = homePath() !== undefined;
@@ -28,19 +29,20 @@ export function goTo(link: string, replaces: boolean): void {
 export function routeOf({ hash, pathname }: Location | HTMLAnchorElement): Route {
   // Some apps add a part after `#` to a shared link.
   const place = hash.startsWith('#/') || !hasPaths ? hash.slice(1) : pathname;
-  const [, page, id] = /^\/(sale|activity)\/([\w.~-]{1,64})$/.exec(place) ?? [];
+  // Newsletters add a slash to a link, and chats take the full stop of the sentence into it.
+  const [, page, id] = /^\/(sale|activity)\/([\w~-]{1,64})/.exec(place) ?? [];
   if (id !== undefined) return page === 'sale' ? { page, saleId: id } : { page: 'activity', activityId: id };
   // Mails link to one order. Their servers may add parameters.
-  const [isOrders, orderId] = /^\/orders(?:\?id=([\w.~-]+).*)?$/.exec(place) ?? [];
-  return isOrders ? { page: 'orders', orderId } : { page: 'sales' };
+  const [isOrders, orderId] = /^\/orders\/?(?:\?id=([\w.~-]*[\w~-]).*)?$/.exec(place) ?? [];
+  return isOrders ? { page: 'orders', orderId } : { page: /^\/\w/.test(place) ? 'missing' : 'sales' };
 }
 
 /** Also turns `/#/sale/ID` into `/sale/ID`, because buyers share what the address bar shows. */
 function currentRoute(): Route {
   const route = routeOf(location);
   const { search, hash } = location;
-  if (hasPaths)
-    history.replaceState(null, '', route.page === 'sale' ? linkTo.sale(route.saleId) + search : root + search + hash);
+  if (hasPaths && route.page === 'sale') history.replaceState(null, '', linkTo.sale(route.saleId) + search);
+  else if (hasPaths && hash.startsWith('#/')) history.replaceState(null, '', root + search + hash);
   return route;
 }
 

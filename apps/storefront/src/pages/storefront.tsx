@@ -52,6 +52,7 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const sessions = useLater(route.page === 'activity' || activity !== null, () => import('./sessions.js'));
   const list = useLater(route.page === 'sales', () => import('./sale-list.page.js'));
   const orders = useLater(route.page === 'orders', () => import('./orders.page.js'));
+  const missing = useLater(route.page === 'missing', () => import('./missing.page.js'));
   useEffect(() => showColours(document.documentElement, shop, true), [shop]);
   const title = [route.page === 'orders' ? t.myOrders : t.sales, shop?.name].filter(Boolean).join(' · ');
   // The page of a sale sends its own title as soon as it knows it, and the shop at the same time.
@@ -103,6 +104,7 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
             onShop={setShop}
           />
         )}
+        {route.page === 'missing' && missing && <missing.MissingPage />}
       </main>
       <Footer shop={shop} />
     </>

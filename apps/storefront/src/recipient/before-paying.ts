@@ -1,2 +1,40 @@
-/** The forms that are open, by order. Each one gets the buyer's press on "Pay", and calls `pay` when it has asked for what is missing. */
-export const openForms = new Map<string, (pay: () => void) => void>();
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+
+type Check = (pay: () => void) => void;
+
+/** A payment waits this long for each step of its address. What was not stored is sent when the buyer comes back from paying. */
+export const addressWaitMsMax = 2_000;
+
+/** By order. Each check gets the buyer's press on "Pay", and calls `pay` when it has asked for what is missing. */
+const checks = new Map<string, Check>();
+
+/** Pays as soon as the order has its recipient. */
+export function payAfterRecipient(orderId: string, pay: () => void): void {
+  const askFirst = checks.get(orderId);
+  return askFirst ? askFirst(pay) : pay();
+}
+
+/** @param check null: the order can be paid at once */
+export function useCheckBeforePaying(orderId: string | null, check: Check | null): void {
+  useLayoutEffect(() => {
+    if (orderId === null || check === null) return undefined;
+    checks.set(orderId, check);
+    return () => void (checks.get(orderId) === check && checks.delete(orderId));
+  });
+}
+
+/** A quick buyer presses "Pay" before the address form has loaded. That press waits for the form. */
+export function useHeldPress(orderId: string, isLoading: boolean): void {
+  const held = useRef<(() => void) | null>(null);
+  const release = (next: Check): void => {
+    const pay = held.current;
+    held.current = null;
+    if (pay) next(pay);
+  };
+  const hold: Check = (pay) => {
+    held.current = pay;
+    setTimeout(() => release((late) => late()), addressWaitMsMax);
+  };
+  useCheckBeforePaying(orderId, isLoading ? hold : null);
+  useEffect(() => void (isLoading || release((pay) => payAfterRecipient(orderId, pay))), [isLoading]);
+}

@@ -40,12 +40,20 @@ export function Countries({
   }, [language, ofShop.join(), served?.join()]);
 }
 
+/** The value of the option with which the buyer asks for a text field. */
+export const unlistedRegion = '?';
+
 /** All but Chinese readers get the names in Latin letters. */
 export function Regions({ regions }: { regions: readonly Region[] }): JSX.Element {
   const { language } = useWords();
-  if (language === 'zh-CN') return <>{options(regions)}</>;
-  const named = regions.map(({ code, name, latin }) => ({ code, name: latin ?? name }));
-  return <>{options(named.sort((one, other) => one.name.localeCompare(other.name, language)))}</>;
+  const t = useRecipientTexts();
+  const named =
+    language === 'zh-CN'
+      ? regions
+      : regions
+          .map(({ code, name, latin }) => ({ code, name: latin ?? name }))
+          .sort((one, other) => one.name.localeCompare(other.name, language));
+  return <>{options([...named, { code: unlistedRegion, name: t.notListed }])}</>;
 }
 
 const options = (named: readonly { code: string; name: string }[]): JSX.Element[] =>

@@ -1,21 +1,20 @@
-import { getRecipient, type Client, type OrderRecipient, type Recipient, type Schemas } from '@floodgate/client';
-import { addressLines } from '@floodgate/contracts/address';
+import { getRecipient, type Client, type OrderRecipient, type Schemas } from '@floodgate/client';
 import { dependsOnCountry, servedCountries } from '@floodgate/contracts/shipping';
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { useWords } from '../texts/words.js';
+import { useHeldPress } from './before-paying.js';
 import { CancelPaid } from './cancel-paid.js';
+import { GivenRecipient } from './given-recipient.js';
+import { keptRecipient, type KeptRecipient } from './kept-recipient.js';
 import { RecipientForm } from './recipient-form.js';
 import { useRecipientTexts } from './recipient-texts.js';
-import { useRecipientStyles } from './recipient-styles.js';
-import { remembered } from './remembered.js';
 import type { Occasion } from './use-recipient.js';
 
 interface Props {
   orderId: string;
   asked: Schemas['RecipientKind'];
   /** Undefined while it is not known. */
-  sale: Pick<Schemas['SaleDescription'], 'shop' | 'shipping' | 'items'> | undefined;
+  sale: Pick<Schemas['SaleDescription'], 'id' | 'closesAt' | 'shop' | 'shipping' | 'items'> | undefined;
   items: readonly { itemId: string }[];
   isPaid: boolean;
   client: Client;
@@ -33,16 +32,16 @@ export function RecipientCard(props: Props): JSX.Element | null {
   const ordered = sale?.items.filter(({ id }) => items.some(({ itemId }) => itemId === id));
   const served = servedCountries(sale?.shipping, ordered ?? []);
   const root = useRef<HTMLElement>(null);
-  useRecipientStyles(root);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
   /** What the form begins with. Null while nothing is known. */
-  const [last, setLast] = useState<{ recipient: Recipient | null } | null>(null);
+  const [last, setLast] = useState<{ account: string | null; kept: KeptRecipient | null } | null>(null);
+  useHeldPress(orderId, last === null);
   const [isChanging, setChanging] = useState(false);
   const load = async (): Promise<void> => {
-    const [answer, recipient] = await Promise.all([getRecipient(client, orderId), remembered(client)]);
+    const [answer, account] = await Promise.all([getRecipient(client, orderId), client.account()]);
     // Without an answer, the buyer can type already. The form says if it cannot be saved.
     setStored(answer.ok ? answer.value : null);
-    setLast({ recipient });
+    setLast({ account, kept: keptRecipient(account, sale?.id) });
   };
   useEffect(() => void load(), [client, orderId]);
   useEffect(() => void (stored && onStored?.(stored)), [stored]);
@@ -60,34 +59,22 @@ export function RecipientCard(props: Props): JSX.Element | null {
     <section ref={root} class="recipient" tabIndex={-1} aria-label={asked === 'address' ? t.where : t.who}>
       {last && !isGiven && (
         <RecipientForm
-          {...{ orderId, asked, countries, served, isPaid, client }}
+          {...{ orderId, sale, asked, countries, served, isPaid, client, ...last }}
           isNeededToPay={asked === 'address' && dependsOnCountry(sale?.shipping, ordered ?? [])}
           given={stored?.recipient ?? null}
-          remembered={last.recipient}
+          hasFocus={isChanging}
           onSaved={onSaved}
         />
       )}
       {isPaid && asked === 'address' && stored?.recipient === null && (
         <CancelPaid orderId={orderId} client={client} onCancelled={onCancelled} />
       )}
-      {isGiven && <Given recipient={stored!.recipient!} />}
+      {isGiven && <GivenRecipient recipient={stored!.recipient!} />}
       {isGiven && stored!.mayChange && (
         <button class="link" onClick={() => setChanging(true)}>
           {t.change}
         </button>
       )}
     </section>
-  );
-}
-
-function Given({ recipient }: { recipient: Recipient }): JSX.Element {
-  const t = useRecipientTexts();
-  const { language } = useWords();
-  const { phone, mail } = recipient;
-  return (
-    <>
-      <h4>{t.goesTo}</h4>
-      <p dir="auto">{[...addressLines(recipient, language), phone, mail].filter(Boolean).join('\n')}</p>
-    </>
   );
 }

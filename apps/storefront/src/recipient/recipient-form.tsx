@@ -1,42 +1,44 @@
 import { addressFormatOf, regionIn, type Field } from '@floodgate/contracts/address';
 import type { JSX } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { addStyles } from '../look/styles.js';
 import { useShipping } from '../shipping/use-shipping.js';
-import { openForms } from './before-paying.js';
-import { Countries, Regions } from './choices.js';
+import { useWords } from '../texts/words.js';
+import { addressWaitMsMax, useCheckBeforePaying } from './before-paying.js';
+import { Countries, Regions, unlistedRegion } from './choices.js';
 import { FieldRow } from './field-row.js';
+import { GivenRecipient } from './given-recipient.js';
 import { useRecipientTexts } from './recipient-texts.js';
-import { useRecipient, type RecipientOptions } from './use-recipient.js';
+import css from './recipient.css?inline';
+import { completeRecipient, useRecipient, type RecipientOptions } from './use-recipient.js';
 
-/** A payment waits this long for the address to be stored. What was not stored is sent when the buyer comes back from paying. */
-const savingMsMax = 2_000;
+addStyles(css);
+
+type Editing = ReturnType<typeof useRecipient>;
 
 interface Props extends RecipientOptions {
-  isPaid: boolean;
+  isPaid?: boolean;
   /** The country decides whether the order can be delivered, or what its tax is. So the buyer cannot pay first. */
-  isNeededToPay: boolean;
+  isNeededToPay?: boolean;
+  /** The buyer has opened the form with a press. */
+  hasFocus: boolean;
 }
 
 /** The form is sent by its button, by a press on "Pay", and when the buyer leaves it with all that is needed. */
 export function RecipientForm(props: Props): JSX.Element {
-  const { orderId, asked, isPaid, isNeededToPay, given, served } = props;
+  const { orderId, asked, isPaid, isNeededToPay, given, kept, served } = props;
   const shipping = useShipping(served ?? undefined);
   const t = useRecipientTexts();
+  const { language } = useWords();
   const form = useRef<HTMLFormElement>(null);
   const focus = (field: Field | undefined): void =>
     form.current?.querySelector<HTMLElement>(`[name=${field}]`)?.focus();
   const recipient = useRecipient(props, focus);
-  const { state, isKept, setKept, isChanged, save } = recipient;
+  const { state, isKept, remember, isChanged, regions, save } = recipient;
   const payAnyway = useAskingBeforePaying(orderId, given && !isChanged ? null : () => save('press'));
-  const isReady = recipient.regions !== null;
-  const hasBegun = useRef(false);
-  useEffect(() => {
-    if (!isReady || hasBegun.current) return;
-    hasBegun.current = true;
-    // The buyer has typed it before, here or for another order.
-    if (given) focus('name');
-    else void save('begin');
-  }, [isReady]);
+  const isBeginning = useBeginning(props, recipient, focus);
+  const prepared = isBeginning && !isChanged && completeRecipient(kept, props, regions ?? [], language);
+  if (prepared) return <GivenRecipient recipient={prepared} />;
   return (
     <form
       ref={form}
@@ -47,11 +49,13 @@ export function RecipientForm(props: Props): JSX.Element {
       }}
       onFocusOut={({ relatedTarget }) => {
         const isInside = relatedTarget instanceof Node && form.current?.contains(relatedTarget);
-        if (!isInside && isChanged) void save('leave');
+        // The browser also sends this event when the buyer's turn removes the form, in the middle of a word.
+        if (!isInside && isChanged) setTimeout(() => void (form.current && save('leave')));
       }}
     >
-      <h4>{asked === 'address' ? t.where : t.who}</h4>
+      <p class="heading">{asked === 'address' ? t.where : t.who}</p>
       {isPaid && <small>{t.paidHint}</small>}
+      {orderId === null && <small>{t.earlyHint}</small>}
       {shipping && served && asked === 'address' && <shipping.ServedCountries countries={served} />}
       {payAnyway && !isPaid && state !== 'saved' && (
         <div class="before-paying">
@@ -65,9 +69,10 @@ export function RecipientForm(props: Props): JSX.Element {
       )}
       <Fields {...props} recipient={recipient} />
       <label class="remember">
-        <input type="checkbox" checked={isKept} onChange={({ currentTarget }) => setKept(currentTarget.checked)} />
+        <input type="checkbox" checked={isKept} onChange={({ currentTarget }) => remember(currentTarget.checked)} />
         {t.remember}
       </label>
+      {!isKept && <small>{t.keptForSale}</small>}
       <button aria-disabled={state === 'saving'}>
         {state === 'saving' ? t.saving : state === 'saved' ? t.saved : t.save}
       </button>
@@ -80,29 +85,52 @@ export function RecipientForm(props: Props): JSX.Element {
   );
 }
 
-function Fields(props: RecipientOptions & { recipient: ReturnType<typeof useRecipient> }): JSX.Element {
+/** Gives an order what the buyer has typed before. Returns whether that is still going on. */
+function useBeginning(props: Props, { regions, isChanged, save }: Editing, focus: (field: Field) => void): boolean {
+  const { orderId, kept, hasFocus } = props;
+  const isUnfinished = kept?.isDraft === true && !isChanged;
+  const [isBeginning, setBeginning] = useState(orderId !== null && !hasFocus && !isUnfinished);
+  const isReady = regions !== null;
+  useEffect(() => void (hasFocus && focus('name')), []);
+  useEffect(() => {
+    if (isReady && isBeginning) void save('begin').then(() => setBeginning(false));
+  }, [isReady]);
+  return isBeginning;
+}
+
+function Fields(props: RecipientOptions & { recipient: Editing }): JSX.Element {
   const { orderId, asked, countries, served } = props;
   const { typed, rows, regions, faults, change } = props.recipient;
+  const root = useRef<HTMLDivElement>(null);
+  /** The country whose list lacks the buyer's region. Countries split and merge their provinces. */
+  const [typedIn, setTypedIn] = useState<string | null>(null);
+  useEffect(() => void (typedIn && root.current?.querySelector<HTMLElement>('[name=region]')?.focus()), [typedIn]);
+  const isTyped = regions?.length === 0 || typedIn === typed.country;
   const listed = regions ?? [];
-  const region = regionIn(listed, typed.region)?.code ?? typed.region ?? '';
-  // A shop's server may have stored a region that the list lacks.
+  const region = (isTyped ? undefined : regionIn(listed, typed.region)?.code) ?? typed.region ?? '';
+  // The buyer or a shop's server may have stored a region that the list lacks.
   const all = region && !regionIn(listed, region) ? [...listed, { code: region, name: region }] : listed;
   const choices: Partial<Record<Field, JSX.Element>> = {
     country: <Countries ofShop={countries} served={served} />,
-    region: regions?.length === 0 ? undefined : <Regions regions={all} />,
+    region: isTyped ? undefined : <Regions regions={all} />,
+  };
+  const onText = (field: Field, text: string): void => {
+    const isUnlisted = field === 'region' && !isTyped && text === unlistedRegion;
+    if (isUnlisted) setTypedIn(typed.country ?? null);
+    change(field, isUnlisted ? '' : text);
   };
   return (
-    <div class="fields">
+    <div ref={root} class="fields">
       {rows.map((row) => (
         <FieldRow
           key={row.field}
           {...row}
-          id={`${row.field}-${orderId}`}
+          id={`${row.field}-${orderId ?? 'early'}`}
           format={asked === 'address' ? addressFormatOf(typed.country) : null}
           text={row.field === 'region' ? region : (typed[row.field] ?? '')}
           choices={choices[row.field] ?? null}
           fault={faults[row.field]}
-          onText={(text) => change(row.field, text)}
+          onText={(text) => onText(row.field, text)}
         />
       ))}
     </div>
@@ -113,22 +141,18 @@ function Fields(props: RecipientOptions & { recipient: ReturnType<typeof useReci
  * Saves the form before the payment. If the buyer has to correct something, returns a function that pays all the same.
  * @param save null: there is nothing to save
  */
-function useAskingBeforePaying(orderId: string, save: (() => Promise<boolean>) | null): (() => void) | null {
+function useAskingBeforePaying(orderId: string | null, save: (() => Promise<boolean>) | null): (() => void) | null {
   const [held, setHeld] = useState<{ pay: () => void } | null>(null);
   const isAsking = useRef(false);
-  useLayoutEffect(() => {
-    if (!save) return undefined;
-    const ask = async (pay: () => void): Promise<void> => {
-      if (isAsking.current) return;
-      isAsking.current = true;
-      const late = new Promise<boolean>((resolve) => setTimeout(resolve, savingMsMax, true));
-      const mayPay = await Promise.race([save(), late]);
-      isAsking.current = false;
-      setHeld(mayPay ? null : { pay });
-      if (mayPay) pay();
-    };
-    openForms.set(orderId, (pay) => void ask(pay));
-    return () => void openForms.delete(orderId);
-  });
+  const ask = async (pay: () => void): Promise<void> => {
+    if (isAsking.current || !save) return;
+    isAsking.current = true;
+    const late = new Promise<boolean>((resolve) => setTimeout(resolve, addressWaitMsMax, true));
+    const mayPay = await Promise.race([save(), late]);
+    isAsking.current = false;
+    setHeld(mayPay ? null : { pay });
+    if (mayPay) pay();
+  };
+  useCheckBeforePaying(orderId, save && ((pay) => void ask(pay)));
   return held?.pay ?? null;
 }

@@ -3,49 +3,59 @@ import {
   correctedCountry,
   isCountry,
   faultsOf,
+  parseTypedMailAddress,
   recipientOf,
   rowsOf,
   typedOf,
   type Faults,
   type Field,
+  type Region,
   type Typed,
 } from '@floodgate/contracts/address';
 import { useStoredState } from '@floodgate/pages';
 import { useRef, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
 import { firstCountry } from './choices.js';
-import { remember } from './remembered.js';
+import { keepDraft, keepRecipient, type KeptFor, type KeptRecipient } from './kept-recipient.js';
 import { useRegions } from './use-regions.js';
 
 /** Why the form is sent: it is complete from the beginning, the buyer left it, or pressed a button. */
 export type Occasion = 'begin' | 'leave' | 'press';
 
-export interface RecipientOptions {
-  orderId: string;
+/** What a sale asks for. */
+export interface RecipientTerms {
   asked: Schemas['RecipientKind'];
   /** The countries of the shop. */
   countries: readonly string[];
   /** The countries to which the order can go. Null: all. */
   served: readonly string[] | null;
+}
+
+export interface RecipientOptions extends RecipientTerms {
+  /** Null: there is no order yet, so only this device keeps the recipient. */
+  orderId: string | null;
+  sale: KeptFor | undefined;
   client: Client;
-  /** What the buyer wants to change. */
+  account: string | null;
+  /** What the order has, and the buyer wants to change. */
   given: Recipient | null;
-  remembered: Recipient | null;
-  /** @param saved null: it could not be changed any more */
+  kept: KeptRecipient | null;
+  /** @param saved null: there is no order, or it could not be changed any more */
   onSaved: (saved: OrderRecipient | null, occasion: Occasion) => void;
 }
 
 /** What the buyer has typed, and how it is stored. @param focus moves the focus to the first faulty field */
 export function useRecipient(options: RecipientOptions, focus: (field: Field | undefined) => void) {
-  const { orderId, asked, client, given, remembered, onSaved } = options;
-  const [draft, setDraft] = useStoredState<Typed | null>(`floodgate recipient ${orderId}`, null);
-  const typed = withCountry(draft ?? typedOf(given ?? remembered ?? {}), options);
+  const { orderId, sale, asked, client, account, given, kept, onSaved } = options;
+  const { draft, setDraft, isKept, setKept } = useDraft(options);
+  const ownMail = parseTypedMailAddress(account ?? '') ?? undefined;
+  const first = given ? typedOf(given) : { ...(ownMail && { mail: ownMail }), ...kept?.typed };
+  const typed = withCountry(draft ?? first, options);
   const rows = rowsOf(asked, typed, useWords().language);
   const regions = useRegions(asked === 'address' ? typed.country : undefined);
   const newest = useRef(draft);
   newest.current = draft;
   const sending = useRef<Promise<boolean> | null>(null);
-  const [isKept, setKept] = useState(remembered !== null);
   const [faults, setFaults] = useState<Faults>({});
   const [state, setState] = useState<'typing' | 'saving' | 'saved' | 'failed'>('typing');
 
@@ -58,15 +68,16 @@ export function useRecipient(options: RecipientOptions, focus: (field: Field | u
   const send = async (occasion: Occasion): Promise<boolean> => {
     setState('saving');
     const recipient = recipientOf(rows, typed, regions ?? []);
-    const answer = await setRecipient(client, orderId, recipient);
+    // The next order of this sale needs it too, for example after a declined card.
+    keepRecipient(account, sale, recipient, isKept);
+    const answer = orderId === null ? null : await setRecipient(client, orderId, recipient);
     // If the buyer has continued to type, that text is sent next time.
     const isNewest = newest.current === draft;
-    setState(isNewest ? (answer.ok ? 'saved' : 'failed') : 'typing');
+    setState(isNewest ? (answer?.ok === false ? 'failed' : 'saved') : 'typing');
     if (!isNewest) return false;
-    if (answer.ok) {
+    if (!answer || answer.ok) {
       setDraft(null);
-      if (isKept || remembered) await remember(client, isKept ? recipient : null);
-      onSaved(answer.value, occasion);
+      onSaved(answer?.value ?? null, occasion);
     } else if (answer.code === 'INVALID_TRANSITION') onSaved(null, occasion);
     else if (answer.code === 'INVALID_REQUEST')
       return show(Object.fromEntries(answer.errors.map(({ path }) => [path.split('/')[1], 'refused'])));
@@ -88,13 +99,48 @@ export function useRecipient(options: RecipientOptions, focus: (field: Field | u
     setFaults(field === 'country' ? {} : { ...faults, [field]: undefined });
     setState('typing');
   };
-  return { typed, rows, regions, faults, state, isKept, setKept, isChanged: draft !== null, change, save };
+  const remember = (isOn: boolean): void => {
+    setKept(isOn);
+    setDraft(typed, isOn);
+    setState('typing');
+  };
+  // A buyer who has logged in by mail has typed that address already.
+  const hasMail = ownMail !== undefined && first.mail === ownMail && typed.mail === ownMail && !faults.mail;
+  const shownRows = rows.filter(({ field }) => field !== 'mail' || !hasMail);
+  return { typed, rows: shownRows, regions, faults, state, isKept, remember, isChanged: draft !== null, change, save };
+}
+
+/** The unsaved texts survive a reload. Those of a buyer who waits also survive the turn, at which the order's form replaces this one. */
+function useDraft({ orderId, sale, account, kept }: RecipientOptions) {
+  const [ofOrder, setOfOrder] = useStoredState<Typed | null>(`floodgate recipient ${orderId}`, null);
+  const [early, setEarly] = useState<Typed | null>(null);
+  const [isKept, setKept] = useState(kept?.isRemembered ?? false);
+  const setDraft = (typed: Typed | null, isRemembered = isKept): void => {
+    if (orderId !== null) return setOfOrder(typed);
+    setEarly(typed);
+    if (typed && sale) keepDraft(account, sale, typed, isRemembered);
+  };
+  return { draft: orderId === null ? early : ofOrder, setDraft, isKept, setKept };
+}
+
+/** What this device keeps, if the sale can take it as it is. */
+export function completeRecipient(
+  kept: KeptRecipient | null,
+  terms: RecipientTerms,
+  regions: readonly Region[],
+  language: string,
+): Recipient | null {
+  if (!kept || kept.isDraft) return null;
+  const typed = withCountry(kept.typed, terms);
+  const rows = rowsOf(terms.asked, typed, language);
+  return Object.keys(faultsOf(rows, typed)).length === 0 ? recipientOf(rows, typed, regions) : null;
 }
 
 /** If an earlier address has a code that is no country, or a country that is not served, the buyer chooses again. */
-function withCountry(typed: Typed, { countries, served }: RecipientOptions): Typed {
+function withCountry(typed: Typed, { countries, served }: RecipientTerms): Typed {
   const isServed = (code: string): boolean => isCountry(code) && (served?.includes(code) ?? true);
-  const likely = served?.length === 1 ? served : countries.filter(isServed);
+  const ofShop = countries.filter(isServed);
+  const likely = ofShop.length > 0 ? ofShop : (served ?? []);
   const country = correctedCountry(typed.country ?? firstCountry(likely) ?? '');
   return { ...typed, country: isServed(country) ? country : '' };
 }

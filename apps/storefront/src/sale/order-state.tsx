@@ -1,6 +1,10 @@
 import type { OrderFacts, OrderStatus } from '@floodgate/client';
 import { useLater } from '@floodgate/pages';
 import type { ComponentChildren, JSX } from 'preact';
+import css from '../look/sale/reservation.css?inline';
+import { addStyles } from '../look/styles.js';
+
+addStyles(css);
 
 interface Props {
   facts: OrderFacts;

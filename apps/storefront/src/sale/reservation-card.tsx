@@ -16,6 +16,10 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { useCountdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
 import { hasMoneyLines, useMoneyLines } from '../money/use-money-lines.js';
+// oxlint-disable-next-line import/no-unassigned-import -- The press on "Pay" imports this, and must not wait for the network.
+import '../pay/open-provider.js';
+import { fitsPayBar, payLabel } from '../pay/pay-button.js';
+import { useHeldPress } from '../recipient/before-paying.js';
 import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { reservationTax } from './incl-tax.js';
@@ -50,12 +54,14 @@ export function ReservationCard(props: Props): JSX.Element {
   const isConfirming = status === 'confirming';
   const asked = status === 'ended' || status === 'refunded' ? undefined : sale.recipient;
   const recipient = useLater(!!asked, () => import('../recipient/recipient-card.js'));
+  useHeldPress(reservation.id, !!asked && !recipient);
   const pickup = useLater(status === 'to-collect', () => import('../pickup/pickup-card.js'));
   const hasCodes =
     state === 'FULFILLED' && status !== 'refunded' && !!facts.lines?.some(({ kind }) => kind === 'voucher');
   const codes = useLater(hasCodes, () => import('./codes.js'));
   const hasPaid = (state === 'PAID' || state === 'FULFILLED' || status === 'refunded') && !!reservation.amount?.amount;
   const receipt = useLater(hasPaid, () => import('../receipt/receipt-button.js'));
+  const held = <Held {...props} seenItems={facts.seenItems} />;
   return (
     <li class={`reservation card ${isConfirming ? 'confirming' : state.toLowerCase()}`}>
       <OrderState facts={facts} status={status}>
@@ -63,7 +69,7 @@ export function ReservationCard(props: Props): JSX.Element {
           {title}
         </h3>
       </OrderState>
-      <Held {...props} seenItems={facts.seenItems} />
+      {!asked && held}
       {asked && recipient && (
         <recipient.RecipientCard
           orderId={reservation.id}
@@ -76,6 +82,8 @@ export function ReservationCard(props: Props): JSX.Element {
         />
       )}
       <div class="due">
+        {/* The form must not stand between the goods and the button that orders them. */}
+        {asked && held}
         <Total {...props} />
         {state === 'QUEUED' && reservation.ahead !== null && reservation.ahead > 0 && (
           <p>{t.ahead(reservation.ahead)}</p>
@@ -133,11 +141,11 @@ function Held({ reservation, client, seenItems }: Props & { seenItems: SeenItems
 
 /** The time left to pay, and the buttons. */
 function ToPay({ reservation, sale, client, view, purchase }: Props): JSX.Element {
-  const { t, time, language } = useWords();
+  const words = useWords();
+  const { t, time, language } = words;
   const { press, act, isPaidInShop } = purchase;
   const busy = view.busy && press?.of === reservation.id ? press.action : null;
-  const isInDock = reservation.id === view.toPay?.id;
-  const amount = reservation.amount ? formatMoney(reservation.amount, language) : '';
+  const isInDock = reservation.id === view.toPay?.id && fitsPayBar(sale, reservation);
   const [isSure, setSure] = useState(false);
   const leftMs = useCountdown(client.clock, reservation.payBy ? Date.parse(reservation.payBy) : null);
   const isPickup = reservation.payment === 'at-pickup';
@@ -173,11 +181,7 @@ function ToPay({ reservation, sale, client, view, purchase }: Props): JSX.Elemen
               aria-disabled={busy !== null}
               onClick={() => busy ?? act(reservation.id, 'pay')}
             >
-              {busy === 'pay'
-                ? t.paying
-                : isPaidInShop
-                  ? t.checkout
-                  : (sale.shop?.termsUrl ? t.orderAndPay : t.pay)(amount)}
+              {busy === 'pay' ? t.paying : payLabel(sale, reservation, isPaidInShop, words)}
             </button>
           )}
           <button class="link" onClick={() => setSure(true)}>

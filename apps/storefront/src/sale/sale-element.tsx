@@ -1,12 +1,14 @@
 import { buyerLanguage, type BuyerLanguage } from '@floodgate/client';
 import { LanguageContext, SaleContext } from '@floodgate/pages';
-import { render } from 'preact';
+import { render, type ComponentType } from 'preact';
 import { loginStoreOf, ShopLogin, tokensFrom, type Logins, type TokenSource } from '../login/logins.js';
 import { showColours } from '../look/shop-colours.js';
 import { styles } from '../look/styles.js';
 import { loadTexts } from '../texts/load-texts.js';
 import { SalePanel } from './sale-panel.js';
 import type { SaleSteps } from './sale-steps.js';
+
+type BelowSale = ComponentType<{ logins: Logins; saleId: string }>;
 
 /**
  * `<floodgate-sale sale="…">`: a sale in any page. Attributes: `sale`, `lang`, `gateway` (default: the host of the script), and
@@ -15,6 +17,7 @@ import type { SaleSteps } from './sale-steps.js';
 class FloodgateSale extends HTMLElement {
   static readonly observedAttributes = ['sale', 'lang', 'gateway', 'token-url', 'checkout'];
   static gateway = '';
+  static Below: BelowSale | undefined;
   private source: TokenSource | null = null;
   private logins: Logins | null = null;
   /** The texts that were asked for last. Earlier ones may arrive after them. */
@@ -62,6 +65,7 @@ class FloodgateSale extends HTMLElement {
               tell={this.tell}
               isPaidInShop={this.getAttribute('checkout') === 'shop'}
             />
+            {FloodgateSale.Below && <FloodgateSale.Below logins={this.logins} saleId={saleId} />}
           </SaleContext.Provider>
         </div>
       </LanguageContext.Provider>,
@@ -95,8 +99,10 @@ class FloodgateSale extends HTMLElement {
 /**
  * Starts the elements of the page.
  * @param gateway the gateway of elements without the attribute; empty: the host of the page
+ * @param Below what a shop's page lacks, and the storefront has in its header
  */
-export function defineSaleElement(gateway: string): void {
+export function defineSaleElement(gateway: string, Below?: BelowSale): void {
+  FloodgateSale.Below = Below;
   FloodgateSale.gateway = gateway;
   customElements.define('floodgate-sale', FloodgateSale);
 }

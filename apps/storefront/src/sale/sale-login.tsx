@@ -12,7 +12,7 @@ interface Props {
   acceptsCodes?: boolean;
   /** Why to log in, if not in order to buy. */
   reason?: string;
-  purchase: Pick<Purchase, 'needsLogin' | 'later' | 'forgetLogin'>;
+  purchase: Pick<Purchase, 'needsLogin' | 'waitsToPay' | 'later' | 'forgetLogin'>;
 }
 
 /** The login in the page; above the page, if the buyer has pressed a button that needs it. */
@@ -20,7 +20,7 @@ export function SaleLogin({ logins, phase, acceptsCodes, purchase, reason: own }
   const { t } = useWords();
   const usual = acceptsCodes ? t.logInForCode : phase === 'upcoming' ? t.logInEarly : t.logInToBuy;
   const reason = own ?? (phase === 'ended' ? t.logInToPay : usual);
-  const pressed = own ?? (purchase.later ? t.logInForTurn : t.logInToReserve);
+  const pressed = purchase.waitsToPay ? t.logInAgain : (own ?? (purchase.later ? t.logInForTurn : t.logInToReserve));
   if (logins instanceof ShopLogin) return <ShopLoginCard logins={logins} reason={reason} />;
   if (purchase.needsLogin) return <LoginSheet logins={logins} reason={pressed} onClose={purchase.forgetLogin} />;
   return <LoginForm logins={logins} reason={reason} />;

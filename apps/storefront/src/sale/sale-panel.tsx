@@ -13,6 +13,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import { ShopLogin, type Logins } from '../login/logins.js';
 import { useMailLanguage } from '../login/mail-language.js';
 import { ProductList } from './product/product-list.js';
+import { GetReady } from '../recipient/get-ready.js';
 import { WithReminder } from '../remind/with-reminder.js';
 import { useWords } from '../texts/words.js';
 import { Dock } from './dock.js';
@@ -77,7 +78,9 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
           hasPlace={place !== null}
           isBrief={place !== null || reservations.some(({ state }) => state !== 'RELEASED')}
         />
-        {unpaid && limit && account && <unpaid.UnpaidNotice key={account} {...{ client, saleId, limit, view }} />}
+        {unpaid && limit && account && (
+          <unpaid.UnpaidNotice key={account} {...{ client, saleId, limit, view }} onBarred={purchase.setBarred} />
+        )}
         {place && card && (
           <card.LineCard
             {...{ place, sale }}
@@ -99,6 +102,7 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
           />
         )}
         <ProductList {...{ view, sale, purchase, wishing }} pictureBase={client.url} />
+        <GetReady {...{ sale, client, account }} isWaiting={purchase.later !== null} isCommitted={purchase.isAsked} />
         <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
       </section>
     </>

@@ -1,15 +1,12 @@
-import { buyerLanguage, type Refusal, type ReservationItem, type SaleSession, type SaleView } from '@floodgate/client';
+import type { Refusal, ReservationItem, SaleSession, SaleView } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { useWords } from '../texts/words.js';
 import { isOwnLogin, ShopLogin, type Logins } from '../login/logins.js';
-import { openForms } from '../recipient/before-paying.js';
 import { laterIn, noChoice, textOf, withinLimit, type Later } from './choice.js';
 import { beginSteps, type TellStep } from './sale-steps.js';
 import { useChoice, type KeptChoice } from './use-choice.js';
+import { useReservationActions, type ReservationAction } from './use-reservation-actions.js';
 import { useTurn } from './use-turn.js';
-
-type ReservationAction = 'pay' | 'cancel';
 
 /** A press on a button of an item or a reservation, by its id, or of all selected items. */
 interface Press {
@@ -42,6 +39,11 @@ export interface Purchase {
   isLoggedIn: boolean;
   /** Whether the buyer has pressed a button that needs a login. */
   needsLogin: boolean;
+  /** Whether that button was "Pay": the login has expired since the reservation. */
+  waitsToPay: boolean;
+  /** Whether the limit of unpaid reservations allows no further one. `UnpaidNotice` finds that out, and says why. */
+  isBarred: boolean;
+  setBarred: (isBarred: boolean) => void;
   /** Whether the shop's page takes the payment. */
   isPaidInShop: boolean;
   /** Why the last press failed, if it was for this item, this reservation or the selection. */
@@ -75,6 +77,8 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
   const { press, setPress, newest, reserve } = useReserving(session, view, kept, options);
   const [early, setEarly] = useStoredState<EarlyPress | null>(`floodgate press ${saleId}`, null);
   const later = laterIn(view);
+  const { act, waitsToPay, forgetPay } = useReservationActions(session, view, options, setPress);
+  const [isBarred, setBarred] = useState(false);
 
   const buy = (of: string, items: readonly ReservationItem[]): void => {
     if (view.busy) return;
@@ -111,9 +115,12 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
     later,
     isAsked,
     isLoggedIn,
-    needsLogin: early !== null && !isLoggedIn,
+    needsLogin: (early !== null || waitsToPay) && !isLoggedIn,
+    waitsToPay,
+    isBarred,
+    setBarred,
     isPaidInShop,
-    refusalOf: (id) => (press?.of === id ? view.refusal : null),
+    refusalOf: (id) => (press?.of === id && !(isBarred && press.action === 'buy') ? view.refusal : null),
     buy,
     choose,
     clear: () => {
@@ -121,31 +128,11 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
       setEarly(null);
     },
     again: () => void (press?.items && buy(press.of, press.items)),
-    act: useActs(session, view, options, setPress),
-    forgetLogin: () => setEarly(null),
-  };
-}
-
-/** Pays for a reservation, or cancels it. */
-function useActs(
-  session: SaleSession,
-  view: SaleView,
-  { tell, isPaidInShop }: Options,
-  setPress: (press: Press) => void,
-): Purchase['act'] {
-  const { language } = useWords();
-  const act = async (reservationId: string, action: ReservationAction): Promise<void> => {
-    const reservation = view.reservations.find(({ id }) => id === reservationId);
-    if (action === 'pay' && isPaidInShop) return reservation && tell('ordered', reservation);
-    setPress({ of: reservationId, action });
-    if (action === 'cancel') return void (await session.cancel(reservationId));
-    const payment = await session.pay(reservationId, { returnUrl: location.href });
-    if (payment.ok) location.assign(inLanguage(payment.value.redirectUrl, language));
-  };
-  return (reservationId, action) => {
-    const go = (): void => void act(reservationId, action);
-    const askFirst = action === 'pay' && openForms.get(reservationId);
-    return askFirst ? askFirst(go) : go();
+    act,
+    forgetLogin: () => {
+      setEarly(null);
+      forgetPay();
+    },
   };
 }
 
@@ -200,7 +187,3 @@ function useReserving(session: SaleSession, view: SaleView, kept: KeptChoice, op
 
 /** Whether the buyer has chosen something else before the number was called. */
 const wasReplaced = (refusal: Refusal): boolean => refusal.code === 'RATE_LIMITED' && refusal.counter !== undefined;
-
-/** The storefront's payment page cannot know the language of an element in a shop's page. A provider's address stays as it is. */
-const inLanguage = (url: string, language: string): string =>
-  /\/\?pay=[\w.~-]+$/.test(url) && language !== buyerLanguage() ? `${url}&lang=${language}` : url;

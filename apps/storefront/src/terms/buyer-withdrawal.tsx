@@ -1,14 +1,13 @@
 import type { BuyerWithdrawal, Client, Order, Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
 import { titleIn, WithdrawalForm } from './withdrawal-form.js';
 import { useWithdrawalTexts } from './withdrawal-texts.js';
 import css from './withdrawal.css?inline';
 
-const styles = new CSSStyleSheet();
-styles.replaceSync(css);
-document.adoptedStyleSheets.push(styles);
+addStyles(css);
 
 type Known = Schemas['BuyerWithdrawals'];
 const countIn = (known: Known | null): number => known?.buyerWithdrawals?.length ?? 0;

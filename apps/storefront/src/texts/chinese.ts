@@ -156,5 +156,6 @@ export const chinese: TextTable = {
   logInEarly: '请在开始前登录，以免耽误时间。',
   logInToSee: '登录后可查看您的订单。',
   logInToReserve: '登录后，我们会立即为您抢购。',
+  logInAgain: '登录已过期，请重新登录后付款。',
   logInToPay: '已抢到商品？登录后查看。',
 };

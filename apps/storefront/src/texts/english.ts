@@ -182,6 +182,7 @@ export const english = {
   logInToSee: 'Log in to see your orders.',
   /** For a buyer who has pressed the button without a login. */
   logInToReserve: 'Log in, and we reserve it for you right away.',
+  logInAgain: 'Your login has expired. Log in again to pay.',
   /** After the end of a sale. */
   logInToPay: 'Have you reserved something here? Log in to see it.',
 };

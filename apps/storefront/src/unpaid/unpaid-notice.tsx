@@ -8,6 +8,8 @@ interface Props {
   saleId: string;
   limit: number;
   view: SaleView;
+  /** Called with whether the buyer can reserve nothing now. */
+  onBarred: (isBarred: boolean) => void;
 }
 
 type Counts = Pick<UnpaidReservations, 'open' | 'abandoned' | 'left'>;
@@ -16,6 +18,11 @@ type Counts = Pick<UnpaidReservations, 'open' | 'abandoned' | 'left'>;
 export function UnpaidNotice(props: Props): JSX.Element | null {
   const t = useUnpaidTexts();
   const counts = useCounts(props);
+  const isBarred = counts !== null && counts.left <= 0;
+  useEffect(() => {
+    props.onBarred(isBarred);
+    return () => props.onBarred(false);
+  }, [isBarred]);
   if (!counts || counts.left > 1 || props.view.phase === 'ended') return null;
   const { open, abandoned, left } = counts;
   const finishFirst = props.view.sale?.payment === 'at-pickup' ? t.collectFirst : t.payFirst;

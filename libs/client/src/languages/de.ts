@@ -47,7 +47,7 @@ export const client = {
     NO_WISHES: 'In dieser Aktion gibt es keine Warteliste. Was wieder frei wird, erscheint auf dieser Seite.',
     LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
       unpaidReservations
-        ? `Sie haben die Höchstzahl unbezahlter Reservierungen in dieser Aktion erreicht (${limit}). Bitte bezahlen Sie eine offene Reservierung, oder wenden Sie sich an den Shop.`
+        ? `Sie haben die Höchstzahl unbezahlter Reservierungen in dieser Aktion erreicht (${limit}). Ist noch eine offen, bezahlen Sie diese bitte. Wenden Sie sich sonst an den Shop.`
         : otherSession
           ? 'Sie haben bereits zu einem anderen Termin gekauft. Pro Person ist nur ein Termin möglich.'
           : {
@@ -343,6 +343,7 @@ export const storefront = {
   logInEarly: 'Melden Sie sich vor dem Start an, damit Sie keine Zeit verlieren.',
   logInToSee: 'Melden Sie sich an, um Ihre Bestellungen zu sehen.',
   logInToReserve: 'Melden Sie sich an, und wir reservieren sofort für Sie.',
+  logInAgain: 'Ihre Anmeldung ist abgelaufen. Melden Sie sich zum Bezahlen erneut an.',
   logInToPay: 'Haben Sie hier etwas reserviert? Melden Sie sich an, um es zu sehen.',
 };
 
@@ -428,6 +429,11 @@ export const loginMails = {
   forConsole: 'Diese Anmeldung gilt für die Konsole, in der Mitarbeitende und Händler Aktionen verwalten.',
 };
 
+export const missingPage = {
+  title: 'Diese Seite gibt es nicht',
+  hint: 'Der Link ist vielleicht unvollständig oder veraltet.',
+};
+
 export const orderCard = {
   total: 'Gesamt',
   refunded: (count: number) => `${count} erstattet`,
@@ -494,6 +500,12 @@ export const recipient = {
   saving: 'Wird gespeichert …',
   saved: 'Gespeichert',
   remember: 'Auf diesem Gerät für weitere Bestellungen merken',
+  keptForSale: 'Sonst speichert dieses Gerät die Angaben nur für diese Aktion.',
+  addAddress: 'Lieferadresse angeben',
+  addContact: 'Kontaktdaten angeben',
+  earlyHint: 'Nutzen Sie die Wartezeit: Danach müssen Sie nur noch bezahlen.',
+  remove: 'Von diesem Gerät löschen',
+  notListed: 'Nicht in der Liste …',
   optional: 'optional',
   choose: 'Bitte wählen …',
   otherCountries: 'Weitere Länder und Regionen',

@@ -30,7 +30,7 @@ export const english: TextTable = {
     NO_WISHES: 'In this sale, units that come back are sold to the people on this page.',
     LIMIT_REACHED: ({ limit, scope, otherSession, unpaidReservations, productLimit }) =>
       unpaidReservations
-        ? `You have reached this sale's limit of unpaid reservations (${limit}). Pay for an open one, or contact the shop.`
+        ? `You have reached this sale's limit of unpaid reservations (${limit}). If one is still open, pay for it. Otherwise, contact the shop.`
         : otherSession
           ? 'You have bought in another session. Each customer can buy in one of them.'
           : {

@@ -73,11 +73,14 @@ export class LoginStore {
     return () => void this.subscribers.delete(callback);
   }
 
-  /** Forgets a buyer's login that was ended elsewhere, so that the page offers a new one. The console asks staff in a dialog. */
+  /** Forgets a buyer's login that has expired or was ended elsewhere, so that the page offers a new one. The console asks staff in a dialog. */
   private async send(url: string, init: RequestInit): Promise<Response> {
     const response = await fetchEarly(url, init);
     const isRefused = response.status === 401 && this.area === '';
-    if (isRefused && new Headers(init.headers).get('authorization') === `Bearer ${this.current?.token}`) this.set(null);
+    if (!isRefused) return response;
+    const login = this.current;
+    const hasExpired = login === null && localStorage.getItem(this.key) !== null;
+    if (hasExpired || new Headers(init.headers).get('authorization') === `Bearer ${login?.token}`) this.set(null);
     return response;
   }
 

@@ -142,7 +142,7 @@ function mainButton(
     if (wishing.waiting?.items.some(({ itemId }) => itemId === id)) return { text: t.onList };
     return wishing.busyWith === id ? { text: t.wishing } : { text: t.wish, press: () => wishing.wish(id) };
   }
-  if (left === 0) return { text: t.limitReached };
+  if (left === 0 || purchase.isBarred) return { text: t.limitReached };
   if (busy === 'reserving' && purchase.press?.of === id) return { text: t.buying, reserves: true };
   if (later) {
     const text = t.reserveLater[later];

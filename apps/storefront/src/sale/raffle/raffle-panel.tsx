@@ -4,6 +4,7 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Logins } from '../../login/logins.js';
 import { addStyles } from '../../look/styles.js';
+import { GetReady } from '../../recipient/get-ready.js';
 import { WithReminder } from '../../remind/with-reminder.js';
 import { useWords } from '../../texts/words.js';
 import { Dock } from '../dock.js';
@@ -66,7 +67,10 @@ export function RafflePanel(props: Props): JSX.Element {
         <RaffleStatus {...{ sale, stage, phase, client }} hasEntry={!!entry} hasNoBeacon={hasNoBeacon(raffle)} />
         <WithReminder {...{ logins, sale, phase, account }}>
           {account === null && (
-            <SaleLogin {...{ logins, phase, reason }} purchase={{ needsLogin, forgetLogin, later: null }} />
+            <SaleLogin
+              {...{ logins, phase, reason }}
+              purchase={purchase.waitsToPay ? purchase : { needsLogin, forgetLogin, later: null, waitsToPay: false }}
+            />
           )}
         </WithReminder>
         <EntryCard key={account} {...{ sale, view, raffle, stage, entering, client }} />
@@ -86,6 +90,11 @@ export function RafflePanel(props: Props): JSX.Element {
             stock: (item) => <Chances {...{ item, raffle, stage, entry }} />,
             buy: (item) => takesEntries(stage) && <EnterRow {...{ item, sale, stage, entering }} />,
           }}
+        />
+        <GetReady
+          {...{ sale, client, account }}
+          isWaiting={entry?.state === 'ENTERED' || entry?.state === 'WAITING'}
+          isCommitted
         />
         <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
       </section>

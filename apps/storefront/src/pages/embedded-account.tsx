@@ -1,0 +1,35 @@
+import { useLater } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { ShopLogin, type Logins } from '../login/logins.js';
+import { useAccount } from '../sale/sale-login.js';
+import { useWords } from '../texts/words.js';
+
+const noChange = (): void => {};
+
+/**
+ * The way to the orders and to the logout, below a sale in a shop's own page. A link to the storefront would not do: the buyer is logged in
+ * only on the shop's host.
+ */
+export function EmbeddedAccount({ logins, saleId }: { logins: Logins; saleId: string }): JSX.Element {
+  const { t } = useWords();
+  const [isOpen, setOpen] = useState(false);
+  const account = useAccount(logins, noChange, isOpen);
+  const orders = useLater(isOpen, () => import('./embedded-orders.js'));
+  return (
+    <>
+      <div class="row" style={{ justifyContent: 'space-between', marginTop: '0.8rem' }}>
+        <button class="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {t.myOrders}
+        </button>
+        {/* A shop ends its own logins. */}
+        {account && !(logins instanceof ShopLogin) && (
+          <button class="link" title={logins.current?.name} onClick={() => logins.set(null)}>
+            {t.logOut}
+          </button>
+        )}
+      </div>
+      {isOpen && orders && account !== undefined && <orders.EmbeddedOrders {...{ logins, saleId, account }} />}
+    </>
+  );
+}

@@ -1,0 +1,157 @@
+import {
+  getOrder,
+  listMyOrders,
+  listMyRaffleEntries,
+  refusalText,
+  type Client,
+  type Order,
+  type Refusal,
+  type Schemas,
+} from '@floodgate/client';
+import { useLater } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import { useCallback, useEffect, useState, type Dispatch, type StateUpdater } from 'preact/hooks';
+import { addStyles } from '../look/styles.js';
+import { whileVisible } from '../look/while-visible.js';
+import { lookAtOrdersMs } from '../sale/use-order-facts.js';
+import { useWords } from '../texts/words.js';
+import { useCardTexts } from './order-card-texts.js';
+import { OrderCard } from './order-card.js';
+import css from './order-list.css?inline';
+import { useSalesOf, type SaleDescription } from './order-sales.js';
+import { linkTo } from './route.js';
+
+addStyles(css);
+
+interface OrdersProps {
+  client: Client;
+  /** The list has only this order. */
+  orderId?: string | undefined;
+  /** The merchant in whose own page the list stands. It has only the orders of this merchant, and no links to the storefront. */
+  embeddedBy?: string;
+  onSales?: (sales: SaleDescription[]) => void;
+}
+
+/** The buyer's orders, newest first, and below them the entries in raffles. */
+export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): JSX.Element {
+  const { t, language } = useWords();
+  const { otherAccount } = useCardTexts();
+  const [orders, setOrders] = useState<Order[] | null>(null);
+  const [cursor, setCursor] = useState<string | null>(null);
+  const [refusal, setRefusal] = useState<Refusal | null>(null);
+  const load = useCallback(
+    async (from: string | null): Promise<void> => {
+      const answer = await loadOrders(client, orderId, from);
+      setRefusal(answer.ok ? null : answer);
+      if (!answer.ok) return;
+      setOrders((known) => [...(from === null ? [] : (known ?? [])), ...answer.value.items]);
+      setCursor(answer.value.nextCursor);
+    },
+    [client, orderId],
+  );
+  useEffect(() => void load(null), [load]);
+  const renewAll = useCallback(() => void renew(client, orderId, setOrders), [client, orderId]);
+  useEffect(() => whileVisible(renewAll, lookAtOrdersMs), [renewAll]);
+  const [entries, setEntries] = useEntries(client, !orderId && !embeddedBy && orders !== null);
+  const sales = useSalesOf(client, orders && [...orders, ...(entries?.items ?? [])]);
+  const raffles = useLater(!!entries?.items[0], () => import('./my-entries.js'));
+  const isEmpty = orders?.length === 0;
+  useEffect(() => void ((isEmpty || sales.size > 0) && onSales?.([...sales.values()])), [sales, isEmpty]);
+  const shown = orders?.filter(({ saleId }) => !embeddedBy || sales.get(saleId)?.merchantId === embeddedBy);
+  const hasNone = embeddedBy
+    ? shown?.length === 0 && !cursor && orders?.every(({ saleId }) => sales.has(saleId))
+    : isEmpty && entries?.items.length === 0;
+  if (orderId && refusal?.code === 'NOT_FOUND')
+    return (
+      <p class="notice" role="alert">
+        {otherAccount}
+      </p>
+    );
+  return (
+    <>
+      {refusal && (
+        <p class="notice fault" role="alert">
+          {refusalText(refusal, language)}{' '}
+          <button class="link" onClick={() => void load(null)}>
+            {t.retry}
+          </button>
+        </p>
+      )}
+      {!orders && !refusal && (
+        <p class="empty" role="status">
+          {t.loading}
+        </p>
+      )}
+      {hasNone && <NoOrders hasLink={!embeddedBy} />}
+      <ul class="orders">
+        {shown?.map((order) => (
+          <OrderCard
+            key={order.id}
+            order={order}
+            sale={sales.get(order.saleId)}
+            client={client}
+            isEmbedded={!!embeddedBy}
+            onChanged={renewAll}
+          />
+        ))}
+      </ul>
+      {cursor && (
+        <button class="more" onClick={() => void load(cursor)}>
+          {t.more}
+        </button>
+      )}
+      {raffles && entries && <raffles.MyEntries client={client} page={entries} sales={sales} onMore={setEntries} />}
+    </>
+  );
+}
+
+function NoOrders({ hasLink }: { hasLink: boolean }): JSX.Element {
+  const { t } = useWords();
+  return (
+    <div class="empty card">
+      <h2>{t.noOrders}</h2>
+      <p>{t.noOrdersHint}</p>
+      {hasLink && (
+        <a class="button" href={linkTo.sales}>
+          {t.sales}
+        </a>
+      )}
+    </div>
+  );
+}
+
+/** The first page of the buyer's raffle entries. They stand below the orders, so they are loaded after them. Empty after a refusal. */
+function useEntries(client: Client, isNeeded: boolean) {
+  const state = useState<Schemas['RaffleEntryPage']>();
+  useEffect(() => {
+    if (isNeeded)
+      void listMyRaffleEntries(client).then((answer) =>
+        state[1](answer.ok ? answer.value : { items: [], nextCursor: null }),
+      );
+  }, [client, isNeeded]);
+  return state;
+}
+
+/** One page of the buyer's orders, or a page with the one that is named. */
+async function loadOrders(
+  client: Client,
+  orderId: string | undefined,
+  cursor: string | null,
+): ReturnType<typeof listMyOrders> {
+  if (!orderId) return listMyOrders(client, cursor);
+  const response = await getOrder(client, orderId);
+  return response.ok ? { ...response, value: { items: [response.value], nextCursor: null } } : response;
+}
+
+/** Loads the newest orders again. The older ones stay as they are. */
+async function renew(
+  client: Client,
+  orderId: string | undefined,
+  setOrders: Dispatch<StateUpdater<Order[] | null>>,
+): Promise<void> {
+  const answer = await loadOrders(client, orderId, null);
+  if (!answer.ok) return;
+  const { items } = answer.value;
+  const isNew = new Set(items.map(({ id }) => id));
+  setOrders((known) => [...items, ...(known ?? []).filter(({ id }) => !isNew.has(id))]);
+}

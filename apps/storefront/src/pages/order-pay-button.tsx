@@ -1,0 +1,45 @@
+import { formatMoney, pay, refusalText, type Client, type Order, type Refusal } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import { openProvider } from '../pay/open-provider.js';
+import { payAfterRecipient, useHeldPress } from '../recipient/before-paying.js';
+import { useWords } from '../texts/words.js';
+
+interface Props {
+  order: Order;
+  client: Client;
+  /** It is not known yet whether the order lacks an address. */
+  isWaiting: boolean;
+  onRefused: () => void;
+}
+
+/** Leads from an order to the payment provider with one press. */
+export function PayButton({ order, client, isWaiting, onRefused }: Props): JSX.Element {
+  const { t, language } = useWords();
+  const [isBusy, setBusy] = useState(false);
+  const [refusal, setRefusal] = useState<Refusal | null>(null);
+  useHeldPress(order.id, isWaiting);
+  const start = async (): Promise<void> => {
+    setBusy(true);
+    const payment = await openProvider((request) => pay(client, order.id, request), language);
+    setBusy(false);
+    setRefusal(payment.ok ? null : payment);
+    if (!payment.ok) onRefused();
+  };
+  return (
+    <>
+      <button
+        class="primary pay"
+        aria-disabled={isBusy}
+        onClick={() => isBusy || payAfterRecipient(order.id, () => void start())}
+      >
+        {isBusy ? t.paying : (order.terms ? t.orderAndPay : t.pay)(formatMoney(order.amount, language))}
+      </button>
+      {refusal && (
+        <p class="fault" role="alert">
+          {refusalText(refusal, language)}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,74 @@
+import {
+  formatDuration,
+  formatMoney,
+  type MyReservation,
+  type Sale,
+  type SaleView,
+  type ServerClock,
+} from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useCountdown } from '../look/countdown.js';
+import { ChargeLines } from '../money/money-lines.js';
+import { useCardTexts } from '../pages/order-card-texts.js';
+import { useTabTitle } from '../sale/call-buyer.js';
+import { reservationTax } from '../sale/incl-tax.js';
+import type { Purchase } from '../sale/use-purchase.js';
+import { TermsLinks } from '../terms/terms-links.js';
+import { useWords } from '../texts/words.js';
+import { fitsPayBar, payLabel } from './pay-button.js';
+
+interface Props {
+  sale: Sale;
+  clock: ServerClock;
+  view: SaleView;
+  purchase: Purchase;
+  toPay: MyReservation;
+}
+
+/** The time to pay and the button, at the bottom of a phone's screen. */
+export function PayBar({ sale, clock, view, purchase, toPay }: Props): JSX.Element {
+  const words = useWords();
+  const { t, time, language } = words;
+  const leftMs = useCountdown(clock, toPay.payBy ? Date.parse(toPay.payBy) : null);
+  const isPaying = view.busy === 'paying';
+  const hasButton = fitsPayBar(sale, toPay);
+  const hasBill = hasButton && !!sale.shop?.termsUrl && !purchase.isPaidInShop;
+  useTabTitle(toPay.payBy && t.payBy(time(toPay.payBy)));
+  return (
+    <div class={`dock-row pay-row ${hasBill ? 'with-bill' : ''}`}>
+      <span>
+        <b aria-hidden="true">{leftMs === null ? '' : formatDuration(leftMs, language)}</b>
+        <small>{t.payIn}</small>
+      </span>
+      {hasBill ? <Bill sale={sale} toPay={toPay} /> : !purchase.isPaidInShop && reservationTax(sale, toPay)}
+      {hasButton && (
+        <button class="primary" aria-disabled={isPaying} onClick={() => isPaying || purchase.act(toPay.id, 'pay')}>
+          {isPaying ? t.paying : payLabel(sale, toPay, purchase.isPaidInShop, words)}
+        </button>
+      )}
+      {hasButton && <TermsLinks shop={sale.shop} />}
+    </div>
+  );
+}
+
+/** German law wants the goods, the charges and the total directly before a button that orders (§ 312j BGB). */
+function Bill({ sale, toPay }: Pick<Props, 'sale' | 'toPay'>): JSX.Element {
+  const { language } = useWords();
+  const { total } = useCardTexts();
+  return (
+    <ul class="bill">
+      {toPay.items.map(({ itemId, quantity }) => (
+        <li key={itemId} dir="auto">
+          {quantity} × {sale.items.find(({ id }) => id === itemId)?.title ?? itemId}
+        </li>
+      ))}
+      <ChargeLines of={toPay} />
+      <li>
+        <span>
+          {total} {reservationTax(sale, toPay)}
+        </span>
+        <strong>{toPay.amount && formatMoney(toPay.amount, language)}</strong>
+      </li>
+    </ul>
+  );
+}

@@ -1,0 +1,20 @@
+import type { Client, Sale } from '@floodgate/client';
+import { useLater } from '@floodgate/pages';
+import type { JSX } from 'preact';
+
+export interface GetReadyProps {
+  sale: Sale;
+  client: Client;
+  account: string | null | undefined;
+  /** The buyer waits for the opening, the turn or the draw. */
+  isWaiting: boolean;
+  /** The buyer has asked for items, or has entered. Then the form is open without a press. */
+  isCommitted: boolean;
+}
+
+/** Lets a buyer who waits give the address, so that the time to pay is not needed for it. */
+export function GetReady({ sale, client, account, isWaiting, isCommitted }: GetReadyProps): JSX.Element | null {
+  const isOffered = isWaiting && !!account && (sale.recipient ?? 'none') !== 'none';
+  const card = useLater(isOffered, () => import('./early-recipient.js'));
+  return isOffered && card ? <card.EarlyRecipient key={account} {...{ sale, client, account, isCommitted }} /> : null;
+}

@@ -1,0 +1,59 @@
+import type { SaleSession, SaleView } from '@floodgate/client';
+import { useStoredState } from '@floodgate/pages';
+import { useEffect } from 'preact/hooks';
+import { isOwnLogin, ShopLogin, type Logins } from '../login/logins.js';
+import { useWords } from '../texts/words.js';
+import type { TellStep } from './sale-steps.js';
+
+export type ReservationAction = 'pay' | 'cancel';
+
+interface Options {
+  saleId: string;
+  logins: Logins;
+  tell: TellStep;
+  isPaidInShop: boolean;
+}
+
+interface ReservationActions {
+  act: (reservationId: string, action: ReservationAction) => void;
+  waitsToPay: boolean;
+  forgetPay: () => void;
+}
+
+/** Pays for a reservation, or cancels it. If the login has expired, the payment continues after the next login in this tab. */
+export function useReservationActions(
+  session: SaleSession,
+  view: SaleView,
+  { saleId, logins, tell, isPaidInShop }: Options,
+  setPress: (press: { of: string; action: ReservationAction }) => void,
+): ReservationActions {
+  const { language } = useWords();
+  const [waitingId, setWaitingId] = useStoredState<string | null>(`floodgate pay ${saleId}`, null);
+  const act = async (reservationId: string, action: ReservationAction): Promise<void> => {
+    const reservation = view.reservations.find(({ id }) => id === reservationId);
+    if (action === 'pay' && isPaidInShop) return reservation && tell('ordered', reservation);
+    // The card of the reservation has loaded this already.
+    const { payAfterRecipient, openProvider } = await import('../pay/open-provider.js');
+    const pay = async (): Promise<void> => {
+      const payment = await openProvider((request) => session.pay(reservationId, request), language);
+      if (payment.ok || logins.isLoggedIn) return;
+      setWaitingId(reservationId);
+      if (logins instanceof ShopLogin) logins.ask();
+    };
+    setPress({ of: reservationId, action });
+    if (action === 'cancel') await session.cancel(reservationId);
+    else payAfterRecipient(reservationId, () => void pay());
+  };
+  // Only the account that has reserved gets this reservation from the platform.
+  const waiting = logins.isLoggedIn ? view.reservations.find(({ id }) => id === waitingId) : undefined;
+  useEffect(() => {
+    if (!waiting) return;
+    setWaitingId(null);
+    if (waiting.id === view.toPay?.id && isOwnLogin(logins)) void act(waiting.id, 'pay');
+  }, [waiting?.id]);
+  return {
+    act: (reservationId, action) => void act(reservationId, action),
+    waitsToPay: waitingId !== null,
+    forgetPay: () => setWaitingId(null),
+  };
+}
