@@ -25,10 +25,10 @@ const copyAssets = {
     }
     for (const file of globSync(`${root}/src/**/*.worker.ts`)) {
       const source = readFileSync(file, 'utf8');
-      if (source.includes('node:worker_threads'))
+      if (/ from '(?:node:worker_threads|sharp)'/.test(source))
         writeFileSync(
           path.join(dir, `${path.basename(file, '.ts')}.js`),
-          stripTypeScriptTypes(source).replaceAll(/(?<= from ')[^'.][^']*/g, placeOf),
+          stripTypeScriptTypes(source).replaceAll(/(?<= from ')[^'.][^']*/g, placeOfWorkersImport),
         );
     }
   },
@@ -40,6 +40,9 @@ function placeOf(id) {
   if (!packages.includes(id)) throw new Error(`${app} imports ${id}: add it to rolldown.packages.config.mjs`);
   return `../packages/${fileOf(id)}`;
 }
+
+/** sharp is native, and cannot be bundled. Only the process that decodes pictures may import it, from node_modules. */
+const placeOfWorkersImport = (id) => (id === 'sharp' && app === 'promotion' ? id : placeOf(id));
 
 export default {
   input: existsSync(`${root}/src/main.ts`) ? `${root}/src/main.ts` : undefined,

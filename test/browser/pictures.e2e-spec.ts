@@ -5,6 +5,7 @@ import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { Api } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
+import { uploadPicture } from '../support/picture-upload.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { serveShopPage } from '../support/shop-page.js';
 
@@ -18,12 +19,8 @@ it("an uploaded picture is shown in the storefront, and in a shop's page on anot
   const { gatewayUrl, jwtSecret } = platform.run;
   const api = new Api(platform.run);
   const merchantId = crypto.randomUUID();
-  const uploaded = await fetch(new URL('/v1/admin/pictures', gatewayUrl), {
-    method: 'POST',
-    headers: { authorization: `Bearer ${api.as(merchantId, 'merchant')}` },
-    body: readFileSync(path.join(repositoryRoot(), 'docs/pictures/storefront-phone.webp')),
-  });
-  const { url } = (await uploaded.json()) as { url: string };
+  const file = readFileSync(path.join(repositoryRoot(), 'docs/pictures/storefront-phone.webp'));
+  const url = await uploadPicture(api, merchantId, file);
   const item = { title: 'Lamp', imageUrl: url };
   const sale = await api.armedSale([item], { merchantId });
 
@@ -37,6 +34,7 @@ it("an uploaded picture is shown in the storefront, and in a shop's page on anot
       const picture = page.locator(`img[src$="${url}"]`).first();
       await picture.waitFor();
       await eventually(async () => expect(await picture.evaluate((img) => img.naturalWidth)).toBeGreaterThan(0));
+      expect(await picture.evaluate((img) => img.currentSrc)).toMatch(/\/\d+\.webp$/);
     }
   } finally {
     await browser.close();

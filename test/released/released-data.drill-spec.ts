@@ -169,6 +169,13 @@ describe.each(releases)(
         expect(found).toEqual(recordedLines);
       });
 
+    for (const url of new Set(recording.postgres.match(/\/pictures\/\w{64}\.png/g)))
+      it('serves its uploaded picture at the same address, and in sizes', async () => {
+        const typeAt = async (place: string) =>
+          (await fetch(new URL(place, api.run.gatewayUrl))).headers.get('content-type');
+        expect([await typeAt(url), await typeAt(`${url}/800.webp`)]).toEqual(['image/png', 'image/webp']);
+      });
+
     it('continues to sell in the open sale', async () => {
       const buyer = api.buyer();
       // After a start, a sale answers 503 until its lanes are loaded into Redis again.

@@ -1,7 +1,7 @@
 import { expect } from '@jest/globals';
 import type pg from 'pg';
 import { expectStatus, type Api } from './api.js';
-import { newJpeg } from './picture.cases.js';
+import { uploadPicture } from './picture-upload.js';
 
 /** The data that the operations share. Each may use what earlier ones have created. */
 export interface Stage {
@@ -14,6 +14,7 @@ export interface Stage {
   rejectedId: string;
   voucherId: string;
   rehearsalId?: string;
+  pictureUrl?: string;
   /** An activity, and one of its sessions. */
   activity?: { id: string; saleId: string };
   /** A paid order with its codes. */
@@ -132,17 +133,19 @@ export const draftOperations: Record<string, AdminOperation> = {
   },
   uploadPicture: {
     role: 'merchant',
-    act: async ({ api }) => {
-      const headers = { authorization: `Bearer ${api.as('m-test', 'merchant')}` };
-      const answer = await fetch(new URL('/v1/admin/pictures', api.run.gatewayUrl), {
-        method: 'POST',
-        headers,
-        body: newJpeg(),
-      });
-      expect(answer.status).toBe(200);
+    act: async (stage) => {
+      stage.pictureUrl = await uploadPicture(stage.api, 'm-test');
       return 'm-test';
     },
-    entry: { action: 'upload-picture', after: some({ bytes: 100 }) },
+    entry: { action: 'upload-picture', after: some({ bytes: expect.any(Number) }) },
+  },
+  removePicture: {
+    role: 'operator',
+    act: async ({ api, pictureUrl }) => {
+      expectStatus(204, await api.admin('operator', 'DELETE', pictureUrl!));
+      return 'm-test';
+    },
+    entry: { action: 'remove-picture', before: some({ url: expect.stringMatching(/^\/pictures\//) }) },
   },
   saveShop: {
     role: 'merchant',

@@ -3,10 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from '@jest/globals';
 import { pictureBytesMax } from '@floodgate/contracts';
+import { newJpeg } from './picture-upload.js';
 import type { RecordsStage } from './records.cases.js';
-
-/** A file that begins like a JPEG, and is like no other. */
-export const newJpeg = (bytes = 100): Buffer => Buffer.alloc(bytes, `\xff\xd8\xff${randomUUID()}`, 'latin1');
 
 /** The commands for pictures. The cases build on each other. */
 export function pictureCases(
@@ -29,7 +27,7 @@ export function pictureCases(
       expect(await listed()).toContain('0 MB of 5000 MB used');
       const { out } = await ended(0, `pictures upload ${folder}/large.jpg`);
       const served = await fetch(new URL(/\/pictures\/\w{64}\.jpg/.exec(out)![0], api.run.gatewayUrl));
-      expect(large.equals(await served.bytes())).toBe(true);
+      expect([served.status, served.headers.get('content-type')]).toEqual([200, 'image/jpeg']);
     },
     // Also lists what `sale create` has uploaded.
     'pictures list': async () => {
@@ -43,7 +41,15 @@ export function pictureCases(
       write('small.jpg', './photos/large.jpg', '/images/star.webp');
       const { imageUrls } = JSON.parse((await ended(0, `sale create ${file} --json`)).out);
       expect(imageUrls).toEqual([expect.stringMatching(/^\/pictures\//), expect.any(String), '/images/star.webp']);
-      expect(await listed()).toMatch(new RegExp(`${imageUrls[0]} +0.01 MB.*\n${imageUrls[1]} +5 MB.*\n5.01 MB of`));
+      expect(await listed()).toMatch(new RegExp(`${imageUrls[0]} +0.01 MB.*\n${imageUrls[1]} +0.01 MB.*\n0.01 MB of`));
+    },
+    'pictures remove': async () => {
+      const url = /\/pictures\/\w{64}\.jpg/.exec(await listed())![0];
+      const address = new URL(`${url}/share.jpg`, stage().api.run.gatewayUrl).href;
+      expect((await ended(2, 'pictures remove shoe.jpg --yes')).err).toContain('is no uploaded picture');
+      await ended(0, `pictures remove ${address} --yes`);
+      expect(await listed()).not.toContain(url);
+      expect((await fetch(address)).status).toBe(404);
     },
   };
 }

@@ -118,8 +118,9 @@ import { SaleListController } from './sale/sale-list.controller.js';
 import { SaleSearch } from './sale/sale-search.js';
 import { SalePartsController } from './sale/sale-parts.controller.js';
 import { PageFiles } from './pages/page-files.js';
-import { PictureUploadController } from './pictures/picture-upload.controller.js';
+import { PictureController } from './pictures/picture.controller.js';
 import { Pictures } from './pictures/pictures.js';
+import { UploadAdmission } from './pictures/upload-admission.js';
 import { OrderNotices } from './status/order-notices.js';
 import { OrderProgress } from './status/order-progress.js';
 import { OrderWatchers } from './status/order-watchers.js';
@@ -156,7 +157,7 @@ const controllers = [
   PartnerController,
   SaleAdminController,
   ActivityController,
-  PictureUploadController,
+  PictureController,
   RehearsalController,
   ForwardingController,
   StockController,
@@ -236,6 +237,7 @@ const providers = [
   IssueEntryToken,
   PageFiles,
   Pictures,
+  UploadAdmission,
   LookPace,
   Newcomers,
   ReservationRoute,

@@ -59,6 +59,10 @@ import { PersonRule1777000077101 } from './migrations/1777000077101-person-rule.
 import { EndedLogin1777000077401 } from './migrations/1777000077401-ended-login.migration.js';
 import { Staff1777000077600 } from './migrations/1777000077600-staff.migration.js';
 import { TermsText1778000078401 } from './migrations/1778000078401-terms-text.migration.js';
+import { PictureSize1780000080501 } from './migrations/1780000080501-picture-size.migration.js';
+import { PictureDecoder } from './picture/decode/picture-decoder.js';
+import { OldPicturesJob } from './picture/old-pictures.job.js';
+import { PictureSizeStore } from './picture/picture-size.store.js';
 import { PictureController } from './picture/picture.controller.js';
 import { PictureStore } from './picture/picture.store.js';
 import { UnusedPicturesJob } from './picture/unused-pictures.job.js';
@@ -145,6 +149,7 @@ const migrations = [
   Staff1777000077600,
   TermsText1778000078401,
   DrawTerms1779000079102,
+  PictureSize1780000080501,
 ];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {
@@ -215,6 +220,9 @@ export class AppModule {
         SwitchStore,
         ShopStore,
         PictureStore,
+        PictureSizeStore,
+        PictureDecoder,
+        OldPicturesJob,
         UnusedPicturesJob,
         ApiKeyStore,
         StaffListStore,

@@ -1163,16 +1163,21 @@ export interface components {
             url: string;
             /** @description Such as `image/jpeg`. */
             type: string;
+            /** @description The size of the file at `url`. */
             bytes: number;
             uploadedAt: components["schemas"]["Timestamp"];
         };
         PicturePage: {
             items: components["schemas"]["Picture"][];
             nextCursor: components["schemas"]["NextCursor"];
-            /** @description The size of all pictures of the merchant. */
+            /** @description The size of all pictures of the merchant, in all their sizes. */
             usedBytes: number;
             /** @description The most that they may have. */
             bytesMax: number;
+            /** @description The number of the merchant's pictures. */
+            count: number;
+            /** @description The highest number that is allowed. */
+            countMax: number;
         };
         /** @description Set by the platform. Requests may contain it; it is ignored. */
         SetByPlatform: unknown;

@@ -25,7 +25,7 @@ export * from './person.js';
 export * from './personal-data.js';
 export * from './picture-file.js';
 export * from './pictures.js';
-export { pictureFindsMax } from './requests/picture.requests.js';
+export { pictureFindsMax, type PicturePart } from './requests/picture.requests.js';
 export * from './merkle-tree.js';
 export * from './raffle.js';
 export * from './raffle-proof.js';

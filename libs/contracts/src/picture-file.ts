@@ -6,10 +6,13 @@ export const pictureBytesMax = 5 * megabyte;
 /** How long an uploaded picture stays after its upload, and after its last use. */
 export const unusedPictureDays = 7;
 
-/** The name of an uploaded picture: the SHA-256 of its bytes, and the extension by which some CDNs decide to cache it. */
+/** The name of an uploaded picture: the SHA-256 of the uploaded file, and the extension by which some CDNs decide to cache it. */
 export const pictureNamePattern = String.raw`[0-9a-f]{64}\.(?:jpg|png|webp|avif)`;
 const wholeName = new RegExp(`^${pictureNamePattern}$`);
 export const isPictureName = (text: string): boolean => wholeName.test(text);
+const nameInAddress = new RegExp(`(?:^|/pictures/)(${pictureNamePattern})(?:[/?#]|$)`);
+/** The name of an uploaded picture, from its path, its whole address, the address of one of its sizes, or the name alone. */
+export const pictureNameIn = (text: string): string | null => nameInAddress.exec(text.trim())?.[1] ?? null;
 /** Where the gateways serve an uploaded picture. */
 export const picturePath = (name: string): string => `/pictures/${name}`;
 

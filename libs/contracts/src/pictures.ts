@@ -4,17 +4,31 @@ export function isShownPicture(url: string): boolean {
   return URL.canParse(url, own) && new URL(url, own).protocol === 'https:';
 }
 
+/** The most pixels that are decoded. The largest photos of phones have 108 million. */
+export const picturePixelsMax = 110_000_000;
+/** The most pixels that are kept, such as 750 × 16,000. */
+export const keptPicturePixelsMax = 12_000_000;
+
 /** The widths in which the gateways serve every uploaded picture, as WebP. A narrower picture is not enlarged. */
 export const pictureWidths = [160, 400, 800, 1_200, 1_600] as const;
 
 /** The sizes for programs that may not know WebP: chat apps, mail programs, and the icon of a browser's tab. */
-export const plainPictureSizes = ['share.jpg', 'small.jpg', 'small.png'] as const;
+const plainPictureSizes = ['share.jpg', 'small.jpg', 'small.png'] as const;
 
 /** A picture that is more than so many times as high as wide is read by scrolling, such as a product's details. */
 export const longPictureRatio = 2.5;
 
 /** A size of an uploaded picture. It is the last part of its address: `/pictures/NAME/800.webp`. */
 export type PictureSize = `${(typeof pictureWidths)[number]}.webp` | (typeof plainPictureSizes)[number];
+
+/** `full` is what the picture's own address serves. */
+export type ServedPictureSize = PictureSize | 'full';
+
+export const pictureSizes = (): PictureSize[] => [
+  ...pictureWidths.map((width) => `${width}.webp` as const),
+  ...plainPictureSizes,
+];
+export const isPictureSize = (text: string): text is PictureSize => pictureSizes().some((size) => size === text);
 
 /** Whether the address is that of a picture which was uploaded to this gateway. Only those have sizes. */
 export const isUploadedPicture = ({ origin, pathname }: URL, gateway: URL): boolean =>

@@ -199,7 +199,14 @@ export const switches = {
     max: 1_000_000,
     default: 5_000,
     meaning:
-      'Total size of the uploaded pictures of one merchant. 0: no new pictures. Stored ones stay if it is lowered.',
+      'Total size of the uploaded pictures of one merchant, in all their sizes. 0: no new pictures. Stored ones stay if it is lowered.',
+  },
+  'pictures.count-per-merchant': {
+    type: 'integer',
+    min: 0,
+    max: 1_000_000,
+    default: 10_000,
+    meaning: 'Number of the uploaded pictures of one merchant. Stored ones stay if it is lowered.',
   },
   'support.changes-per-day': {
     type: 'integer',

@@ -2,6 +2,8 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
 const inPromotion = (name: string) => ({ path: 'apps/promotion/src/picture/picture.int-spec.ts', name });
 const inGateway = (name: string) => ({ path: 'apps/gateway/src/pictures/pictures.spec.ts', name });
+const inDecoder = (name: string) => ({ path: 'apps/promotion/src/picture/decode/decode-picture.spec.ts', name });
+const worker = 'apps/promotion/src/picture/decode/decoder.worker.ts';
 
 /** Mutants of uploaded pictures. */
 export const pictureMutants: readonly Mutant[] = [
@@ -65,8 +67,8 @@ export const pictureMutants: readonly Mutant[] = [
     name: 'unknown-pictures-flood',
     guard: 'unknown names cause few questions to promotion',
     file: 'apps/gateway/src/pictures/pictures.ts',
-    find: 'await this.finds.ask(name)',
-    replace: '(await this.find([name]))[0]!',
+    find: 'await this.finds.ask(file.name)',
+    replace: '(await this.find([file.name]))[0]!',
     test: inGateway('is served among many unknown names'),
   },
   {
@@ -80,9 +82,81 @@ export const pictureMutants: readonly Mutant[] = [
   {
     name: 'picture-uploads-pile-up',
     guard: 'only a limited number of uploads waits for promotion',
-    file: 'apps/gateway/src/pictures/picture-upload.controller.ts',
-    find: 'this.uploads.waitingCount >= waitingMax',
+    file: 'apps/gateway/src/pictures/upload-admission.ts',
+    find: '!hasRoom(this.waiting, waiting, upload)',
     replace: 'false',
     test: inGateway('is refused while too many others wait'),
+  },
+  {
+    name: 'unfinished-uploads-are-read',
+    guard: 'a gateway reads only a few uploads at a time',
+    file: 'apps/gateway/src/pictures/upload-admission.ts',
+    find: 'if (!hasRoom(this.reading, reading, upload)) continue;',
+    replace: '',
+    test: inGateway('stays unread while two others'),
+  },
+  {
+    name: 'removed-picture-stays-in-memory',
+    guard: 'a removed picture leaves the memory of every gateway',
+    file: 'apps/gateway/src/pictures/pictures.ts',
+    find: 'known && ageMs < checkAfterMs',
+    replace: 'known',
+    test: inGateway('is offline within a minute'),
+  },
+  {
+    name: 'picture-of-another-removed',
+    guard: 'a merchant removes only the own pictures',
+    file: 'apps/promotion/src/picture/picture.controller.ts',
+    find: 'isOperator ? null : merchantOf(actor)',
+    replace: 'null',
+    test: inPromotion("takes only the merchant's own copy"),
+  },
+  {
+    name: 'pictures-of-any-number',
+    guard: 'a merchant has a limited number of pictures',
+    file: 'apps/promotion/src/picture/picture.store.ts',
+    find: 'count >= countMax',
+    replace: 'false',
+    test: inPromotion('is refused above the number of pictures'),
+  },
+  {
+    name: 'old-picture-shows-its-place',
+    guard: 'an old picture with metadata is not served if it cannot be cleaned',
+    file: 'apps/promotion/src/picture/old-pictures.job.ts',
+    find: 'isHidden ? Buffer.alloc(0) : null',
+    replace: 'null',
+    test: inPromotion('is served unchanged if it cannot be decoded'),
+  },
+  {
+    name: 'picture-keeps-its-place',
+    guard: 'no file of a picture has its metadata',
+    file: worker,
+    find: 'full: await fullSize(pixels, header)',
+    replace: 'full: file',
+    test: inDecoder('is upright, has no metadata'),
+  },
+  {
+    name: 'damaged-picture-accepted',
+    guard: 'a damaged picture is refused',
+    file: worker,
+    find: "task.isStrict ? 'warning' : 'none'",
+    replace: "'none'",
+    test: inDecoder('a picture that is cut off'),
+  },
+  {
+    name: 'picture-of-any-pixels',
+    guard: 'a picture with too many pixels is refused by its header',
+    file: worker,
+    find: 'width * height * frames > task.pixelsMax',
+    replace: 'false',
+    test: inDecoder('by its header'),
+  },
+  {
+    name: 'decoder-without-limits',
+    guard: 'the decoder has limits of memory and CPU time',
+    file: worker,
+    find: 'if (!isOver) return;',
+    replace: 'return;',
+    test: inDecoder('a picture that needs too much'),
   },
 ];

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { expect } from '@jest/globals';
 import { expectStatus, type Api, type Buyer } from '../../support/api.js';
 import { eventually } from '../../support/eventually.js';
+import { uploadPicture } from '../../support/picture-upload.js';
 
 interface Sale {
   id: string;
@@ -30,6 +31,7 @@ export class Belongings {
   activityId!: string;
   exportId!: string;
   keyId!: string;
+  pictureName!: string;
   orders!: Record<'paid' | 'voucher' | 'toCancel' | 'toPay', string>;
 
   /** @param serverUrl of the merchant's server, which gets the webhook's events */
@@ -58,7 +60,7 @@ export class Belongings {
     await this.approveRaffle();
     const saleIds = [(await this.newDraft()).id];
     this.activityId = (await this.ask(201, 'POST', '/activities', { title: this.mark, saleIds })).id;
-    await Promise.all([this.saveWebhook(), this.savePartner()]);
+    await Promise.all([this.saveWebhook(), this.savePartner(), this.uploadPicture()]);
     this.keyId = (await this.ask(201, 'POST', '/keys', { name: this.mark, rights: ['ship'] })).id;
     this.exportId = (await this.ask(202, 'POST', '/order-exports', { format: 'csv' })).id;
     await eventually(async () =>
@@ -77,6 +79,7 @@ export class Belongings {
       '/order-exports',
       '/partners',
       '/keys',
+      '/pictures',
     ];
     const sales = await this.ask(200, 'GET', '/sales?brief=true');
     const webhooks = await this.ask(200, 'GET', '/webhooks');
@@ -105,6 +108,10 @@ export class Belongings {
 
   async savePartner(): Promise<void> {
     await this.ask(200, 'PUT', `/partners/${this.name}`, { skuIds: [this.mark] });
+  }
+
+  async uploadPicture(): Promise<void> {
+    this.pictureName = (await uploadPicture(this.api, this.merchantId)).slice('/pictures/'.length);
   }
 
   private async openSale(): Promise<void> {

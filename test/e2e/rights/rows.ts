@@ -109,6 +109,10 @@ const written: Record<string, Row> = {
   approveProposal: sale(() => ({ proposedAt: inHours(-1) })),
   rejectProposal: sale(),
   deleteSale: draft(undefined, { restore: async (theirs) => (theirs.draft = await theirs.newDraft()) }),
+  removePicture: {
+    aim: ({ pictureName }) => ({ path: { name: pictureName } }),
+    restore: (theirs) => theirs.uploadPicture(),
+  },
   submitSale: draft(),
   submitActivity: activity(),
   recallSale: draft(),

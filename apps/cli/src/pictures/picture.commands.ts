@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { megabytesText, unusedPictureDays } from '@floodgate/contracts';
+import { megabytesText, pictureNameIn, picturePixelsMax, unusedPictureDays, type Schema } from '@floodgate/contracts';
 import { command, type Command } from '../command/command.js';
 import { limitOption } from '../command/options.js';
 import { usageFailure } from '../failure.js';
@@ -19,7 +19,7 @@ export const pictureCommands: readonly Command[] = [
     name: 'pictures upload',
     about: 'upload pictures, and print the paths for sales and logos',
     details: [
-      `JPEG, PNG, WebP or AVIF, at most 5 MB each. The same file again is stored once. A picture that nothing uses is removed after ${unusedPictureDays} days.`,
+      `JPEG, PNG, WebP or AVIF, at most 5 MB and ${picturePixelsMax / 1e6} megapixels each. The platform turns them upright, removes their metadata and makes smaller sizes. The same file again is stored once. A picture that nothing uses is removed after ${unusedPictureDays} days.`,
     ],
     role,
     parameters: [{ name: 'file', about: 'a picture, or a folder with only pictures' }],
@@ -61,7 +61,31 @@ export const pictureCommands: readonly Command[] = [
       return { value: { ...listed, ...total }, lines: [...rows, ...more, totalLine(total)] };
     },
   }),
+  command({
+    name: 'pictures remove',
+    about: 'take a picture offline, with all its sizes',
+    details: [
+      'It is offline within a minute, also if a sale or a shop names it. Browsers and a CDN keep their copies.',
+      'If another merchant has uploaded the same file, it stays online. An operator removes it for all merchants.',
+    ],
+    role: 'merchant (own pictures), operator',
+    parameters: [{ name: 'picture', about: 'its path or its whole address' }],
+    options: [merchantOption],
+    confirm: ([picture = '']) => `Remove ${nameOf(picture)}? Sales and orders that name it then show no picture.`,
+    async run({ gateway, args: [picture], options }) {
+      const name = nameOf(picture);
+      await (await asMerchant(gateway, options.merchant)).call('removePicture', { path: { name } });
+      return { value: { name, removed: true }, lines: [`${name} is removed`] };
+    },
+  }),
 ];
+
+function nameOf(picture: string): string {
+  const name = pictureNameIn(picture);
+  if (name === null)
+    throw usageFailure(`${picture} is no uploaded picture: "floodgate pictures list" shows their paths`);
+  return name;
+}
 
 async function asMerchant(gateway: Gateway, merchantId: string | undefined): Promise<Gateway> {
   if (merchantId === undefined) return gateway;
@@ -80,15 +104,12 @@ function filesOf(given: string): string[] {
   return files.toSorted();
 }
 
-interface Total {
-  usedBytes: number;
-  bytesMax: number;
-}
+type Total = Omit<Schema<'PicturePage'>, 'items' | 'nextCursor'>;
 
 async function totalOf(gateway: Gateway): Promise<Total> {
-  const { usedBytes, bytesMax } = await gateway.call('listPictures', { query: { limit: 1 } });
-  return { usedBytes, bytesMax };
+  const { usedBytes, bytesMax, count, countMax } = await gateway.call('listPictures', { query: { limit: 1 } });
+  return { usedBytes, bytesMax, count, countMax };
 }
 
-const totalLine = ({ usedBytes, bytesMax }: Total): string =>
-  `${megabytesText(usedBytes)} of ${megabytesText(bytesMax)} used`;
+const totalLine = ({ usedBytes, bytesMax, count, countMax }: Total): string =>
+  `${megabytesText(usedBytes)} of ${megabytesText(bytesMax)} used, ${count} of ${countMax} pictures`;

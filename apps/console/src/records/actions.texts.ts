@@ -50,6 +50,7 @@ const actions: Readonly<Record<string, readonly [english: string, chinese: strin
   resume: ['Resumed a sale', '恢复活动'],
   'log-in': ['Logged in by email', '通过邮箱登录'],
   'log-out': ['Logged out', '退出登录'],
+  'remove-picture': ['Removed a picture', '删除图片'],
   'remove-staff-member': ['Removed an address from the staff list', '从员工名单中移除邮箱'],
   'revoke-key': ['Revoked an API key', '吊销 API 密钥'],
   'save-staff-member': ['Set the roles of an address', '设置邮箱的岗位'],

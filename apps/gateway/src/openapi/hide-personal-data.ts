@@ -44,6 +44,7 @@ const freeTexts: ReadonlySet<string> = new Set(['reason', 'detail', 'path', 'pro
 const actionsAboutStaff: ReadonlySet<unknown> = new Set([
   'save-shop',
   'upload-picture',
+  'remove-picture',
   'send-test-mail',
   'save-staff-member',
   'remove-staff-member',

@@ -16,10 +16,16 @@ describe('the OpenAPI document and the routes', () => {
   afterAll(() => gateway.close());
 
   it('agree: each route is an operation, or a page listed in x-outside', () => {
-    const outside = ['GET /docs', 'GET /docs/scalar.js', 'GET /openapi.json', 'GET /pictures/:name'];
+    const outside = [
+      'GET /docs',
+      'GET /docs/scalar.js',
+      'GET /openapi.json',
+      'GET /pictures/:name',
+      'GET /pictures/:name/:size',
+    ];
     const served = [...operations.values()].map(({ method, url }) => `${method} ${url}`);
     expect(registered).toEqual([...served, ...outside].sort());
-    expect(outside.every((route) => route.slice('GET '.length).replace(/:\w+$/, '*') in document['x-outside'])).toBe(
+    expect(outside.every((route) => route.slice('GET '.length).replace(/:.+/, '*') in document['x-outside'])).toBe(
       true,
     );
   });

@@ -80,6 +80,12 @@ describe('a preview', () => {
     expect(previewOf({ imageUrls: ['https://cdn.example/a.webp'] })['image']).toBe('https://cdn.example/a.webp');
   });
 
+  it('shows an uploaded picture as a small JPEG', () => {
+    const url = `/pictures/${'a'.repeat(64)}.avif`;
+    const page = withPreview(html, aSale({ imageUrls: [url] }), 'https://shop.example');
+    expect(propertiesOf(page)['image']).toBe(`https://shop.example${url}/share.jpg`);
+  });
+
   it('describes a sale without a description by its products', () => {
     const shoe = { ...aSale().items[0]!, product: 'Runner', description: 'Light' };
     const socks = { ...aSale().items[0]!, title: 'Socks' };

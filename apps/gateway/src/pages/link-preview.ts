@@ -1,4 +1,4 @@
-import { isRehearsal, type SaleDocument } from '@floodgate/contracts';
+import { isRehearsal, wholePictureUrl, type SaleDocument } from '@floodgate/contracts';
 import { offerOf } from '../sale/public-sale.js';
 
 /** Chat apps and search engines show no more of a description. */
@@ -20,7 +20,7 @@ export function withPreview(html: string, sale: SaleDocument, publicUrl: string 
     description,
     site_name: sale.shop?.name,
     url: URL.parse(`/sale/${sale.saleId}`, publicUrl)?.href,
-    image: imageUrl === null ? undefined : URL.parse(imageUrl, publicUrl)?.href,
+    image: imageUrl === null ? undefined : wholePictureUrl(imageUrl, 'share.jpg', publicUrl),
   };
   const tags = [
     `<title>${escaped([sale.title, sale.shop?.name].filter(Boolean).join(' · '))}</title>`,

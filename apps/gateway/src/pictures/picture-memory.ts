@@ -2,6 +2,8 @@
 export interface Picture {
   readonly type: string;
   readonly content: Buffer;
+  /** When promotion was last asked whether the picture exists, by `performance.now()`. */
+  checkedAtMs: number;
 }
 
 /** What an entry needs beside its content, so that very many tiny pictures are limited too. */
@@ -21,14 +23,18 @@ export class PictureMemory {
     return picture;
   }
 
-  /** @param name of a picture that is not in this memory */
   add(name: string, picture: Picture): void {
+    this.delete(name);
     this.pictures.set(name, picture);
     this.bytes += picture.content.length + entryBytes;
-    for (const [oldest, { content }] of this.pictures) {
+    for (const oldest of this.pictures.keys()) {
       if (this.bytes <= this.bytesMax) return;
-      this.pictures.delete(oldest);
-      this.bytes -= content.length + entryBytes;
+      this.delete(oldest);
     }
+  }
+
+  delete(name: string): void {
+    const picture = this.pictures.get(name);
+    if (picture && this.pictures.delete(name)) this.bytes -= picture.content.length + entryBytes;
   }
 }

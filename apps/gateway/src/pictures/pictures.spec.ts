@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { accept, megabyte, pictureBytesMax, picturePath } from '@floodgate/contracts';
+import { PassThrough } from 'node:stream';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, jest } from '@jest/globals';
+import { accept, megabyte, pictureBytesMax, picturePath, type PicturePart } from '@floodgate/contracts';
 import { eventually } from '@floodgate/platform/testing';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
@@ -16,17 +17,20 @@ beforeAll(async () => {
 beforeEach(() => {
   client.asked.length = 0;
   client.on('find-pictures', ({ names }) => ({
-    pictures: names.filter((name) => stored.has(name)).map((name) => ({ name, bytes: stored.get(name)!.length })),
+    pictures: names.filter((name) => stored.has(name)).map((name) => ({ name, bytes: 1, hasSizes: true })),
   }));
-  client.on('read-picture', ({ name, offset }) =>
-    accept(stored.get(name)!.toString('base64', offset, offset + megabyte)),
-  );
+  client.on('read-picture-size', ({ name, offset }) => accept(partOf(stored.get(name)!, offset)));
 });
+afterEach(() => void jest.restoreAllMocks());
 afterAll(() => gateway.close());
 
 const jpeg = (mark: string, bytes = 100): Buffer => Buffer.alloc(bytes, `\xff\xd8\xff${mark}`, 'latin1');
 const nameOf = (file: Buffer): string => `${createHash('sha256').update(file).digest('hex')}.jpg`;
 const get = (file: Buffer, headers = {}) => gateway.app.inject({ url: picturePath(nameOf(file)), headers });
+const partOf = (file: Buffer, offset: number): PicturePart => ({
+  content: file.toString('base64', offset, offset + megabyte),
+  bytes: file.length,
+});
 function store(file: Buffer): Buffer {
   stored.set(nameOf(file), file);
   return file;
@@ -45,14 +49,51 @@ describe('an uploaded picture', () => {
       'access-control-allow-origin': '*',
     });
     expect(headers).not.toHaveProperty('vary');
-    expect((await get(file, { 'if-none-match': headers.etag })).statusCode).toBe(304);
+  });
+
+  it('is not read for a cache that has it, unless its copy may have metadata', async () => {
+    const file = store(jpeg('cached'));
+    const etag = `"${nameOf(file)}/full"`;
+    expect(await get(file, { 'if-none-match': `W/${etag}` })).toMatchObject({ statusCode: 304, headers: { etag } });
+    expect(client.count('find-pictures') + client.count('read-picture-size')).toBe(0);
+    const released = { 'if-none-match': `"${nameOf(file)}"` };
+    expect(await get(file, released)).toMatchObject({ statusCode: 200, headers: { etag } });
+  });
+
+  it('is served in the sizes that exist, with the type of their content', async () => {
+    const url = picturePath(nameOf(store(jpeg('sizes'))));
+    client.on('read-picture-size', () => accept(partOf(Buffer.from('RIFF....WEBPVP8 '), 0)));
+    expect((await gateway.app.inject(`${url}/800.webp`)).headers['content-type']).toBe('image/webp');
+    for (const size of ['801.webp', 'full']) expect((await gateway.app.inject(`${url}/${size}`)).statusCode).toBe(404);
+    expect(client.bodies('read-picture-size')).toMatchObject([{ size: '800.webp' }]);
+  });
+
+  it('is offline at once at the gateway that removes it', async () => {
+    const file = store(jpeg('removed here'));
+    await get(file);
+    stored.delete(nameOf(file));
+    client.on('remove-picture', () => accept(null));
+    const removal = { method: 'DELETE', url: `/v1/admin/pictures/${nameOf(file)}` } as const;
+    expect((await gateway.app.inject({ ...removal, headers: bearer('me', 'merchant') })).statusCode).toBe(204);
+    expect((await get(file)).statusCode).toBe(404);
+  });
+
+  it('is offline within a minute at the other gateways, but stays while promotion is away', async () => {
+    const [removed, kept] = [store(jpeg('removed elsewhere')), store(jpeg('kept'))];
+    await Promise.all([get(removed), get(kept)]);
+    stored.delete(nameOf(removed));
+    const now = performance.now.bind(performance);
+    jest.spyOn(performance, 'now').mockImplementation(() => now() + 55_000);
+    expect((await get(removed)).statusCode).toBe(404);
+    client.fail('find-pictures', 'TIMEOUT');
+    expect((await get(kept)).statusCode).toBe(200);
   });
 
   it('is loaded once for many simultaneous requests, and then comes from memory', async () => {
     const file = store(jpeg('crowd'));
     const answers = [...(await Promise.all(Array.from({ length: 50 }, () => get(file)))), await get(file)];
     expect(answers.filter(({ statusCode }) => statusCode !== 200)).toEqual([]);
-    expect([client.count('find-pictures'), client.count('read-picture')]).toEqual([1, 1]);
+    expect([client.count('find-pictures'), client.count('read-picture-size')]).toEqual([1, 1]);
   });
 
   it('leaves a full memory if it was not asked for the longest', async () => {
@@ -67,16 +108,16 @@ describe('an uploaded picture', () => {
     expect((await get(store(jpeg('among')))).statusCode).toBe(200);
     expect(new Set((await Promise.all(unknown)).map(({ statusCode }) => statusCode))).toEqual(new Set([404]));
     expect(client.count('find-pictures')).toBeLessThan(30);
-    expect(client.count('read-picture')).toBe(1);
+    expect(client.count('read-picture-size')).toBe(1);
   });
 
   it('is served at once after a 404 or an outage, which no cache may keep', async () => {
     const file = jpeg('later');
     expect(await get(file)).toMatchObject({ statusCode: 404, headers: { 'cache-control': 'no-store' } });
     store(file);
-    client.fail('read-picture', 'TIMEOUT');
+    client.fail('read-picture-size', 'TIMEOUT');
     expect(await get(file)).toMatchObject({ statusCode: 503, headers: { 'cache-control': 'no-store' } });
-    client.on('read-picture', () => accept(file.toString('base64')));
+    client.on('read-picture-size', () => accept(partOf(file, 0)));
     expect((await get(file)).statusCode).toBe(200);
   });
 
@@ -119,8 +160,21 @@ describe('an upload', () => {
     let code: unknown;
     void Promise.race(uploads).then(({ json }) => (code = json.code));
     await eventually(() => expect(code).toBe('OVERLOADED'));
-    expect(client.count('store-picture')).toBe(2);
+    await eventually(() => expect(client.count('store-picture')).toBe(2));
     promotion.resolve();
     expect((await Promise.all(uploads)).filter(({ status }) => status === 200)).toHaveLength(34);
+  });
+
+  it('stays unread while two others of its merchant are unfinished, and delays no other merchant', async () => {
+    client.on('store-picture', () => accept(view));
+    const bodies = [new PassThrough(), new PassThrough(), new PassThrough()];
+    const headers = { ...bearer('slow', 'merchant'), 'content-type': 'image/jpeg' };
+    const slow = bodies.map((body) => gateway.app.inject({ method: 'POST', url: '/v1/admin/pictures', headers, body }));
+    for (const body of bodies) body.write(jpeg('slow'));
+    const unread = (): number => bodies.filter(({ readableLength }) => readableLength > 0).length;
+    expect((await upload(jpeg('other'))).status).toBe(200);
+    await eventually(() => expect(unread()).toBe(1));
+    for (const body of bodies) body.end();
+    expect((await Promise.all(slow)).map(({ statusCode }) => statusCode)).toEqual([200, 200, 200]);
   });
 });

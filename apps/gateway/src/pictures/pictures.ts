@@ -1,12 +1,15 @@
 import { Inject, Injectable } from '@nestjs/common';
 import {
   accept,
-  isPictureName,
   megabyte,
+  pictureBytesMax,
   pictureFindsMax,
   pictureFormatOf,
+  pictureSizes,
   refuse,
   type Outcome,
+  type Refusal,
+  type ServedPictureSize,
 } from '@floodgate/contracts';
 import { Batcher } from '@floodgate/platform';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
@@ -19,10 +22,20 @@ const findPaceMs = 100;
 const readsMax = 4;
 /** The names that may wait for promotion. With more, they would wait for longer than a page does. */
 const missesMax = 10_000;
+/**
+ * After this time, a request for a picture in memory also asks whether it was removed. After twice this time, the request waits for the
+ * answer. So a removed picture is offline within a minute, and the crowd that asks for another one never waits.
+ */
+const checkAfterMs = 25_000;
 
 interface Found {
   name: string;
-  bytes: number;
+  hasSizes?: boolean | undefined;
+}
+
+interface PictureFile {
+  name: string;
+  size: ServedPictureSize;
 }
 
 /** Has the uploaded pictures: in memory, or else from promotion. */
@@ -38,10 +51,9 @@ export class Pictures {
     paceMs: () => findPaceMs,
   });
   /** Only pictures that exist come here, so unknown names do not hold them up. */
-  private readonly reads = new Batcher((found: Found[]) => Promise.all(found.map((one) => this.read(one))), {
-    sizeMax: 1,
-    batchesInFlightMax: readsMax,
-  });
+  private readonly reads = this.reader(readsMax);
+  /** A picture of an earlier release is resized when it is first read. That must not hold up the others. */
+  private readonly slowReads = this.reader(1);
 
   constructor(
     @Inject(gatewayConfigToken) config: GatewayConfig,
@@ -51,22 +63,47 @@ export class Pictures {
   }
 
   /** Refuses with `NOT_FOUND`, `OVERLOADED` or `UNAVAILABLE`. Refusals are not remembered: the picture may be uploaded in a moment. */
-  async get(name: string): Promise<Outcome<Picture>> {
-    const known = this.memory.get(name);
-    if (known) return accept(known);
-    if (!isPictureName(name)) return notFound();
-    const begun = this.loading.get(name);
+  async get(name: string, size: ServedPictureSize): Promise<Outcome<Picture>> {
+    const key = `${name}/${size}`;
+    const known = this.memory.get(key);
+    const ageMs = known ? performance.now() - known.checkedAtMs : Infinity;
+    if (known && ageMs < checkAfterMs) return accept(known);
+    const load = this.sharedLoad(key, () => (known ? this.check(name, known) : this.load(key, { name, size })));
+    if (!known || ageMs >= 2 * checkAfterMs) return load;
+    load.catch(() => undefined); // The next request tries again.
+    return accept(known);
+  }
+
+  /** Drops all sizes of a picture from this gateway's memory. */
+  forget(name: string): void {
+    for (const size of ['full', ...pictureSizes()]) this.memory.delete(`${name}/${size}`);
+  }
+
+  private async sharedLoad(key: string, start: () => Promise<Outcome<Picture>>): Promise<Outcome<Picture>> {
+    const begun = this.loading.get(key);
     if (begun) return begun;
     if (this.loading.size >= missesMax) return refuse('OVERLOADED', 'Too many pictures are being loaded.');
-    const load = this.load(name).finally(() => this.loading.delete(name));
-    this.loading.set(name, load);
+    const load = start().finally(() => this.loading.delete(key));
+    this.loading.set(key, load);
     return load;
   }
 
-  private async load(name: string): Promise<Outcome<Picture>> {
+  /** While promotion does not answer, the picture stays. */
+  private async check(name: string, known: Picture): Promise<Outcome<Picture>> {
     const found = await this.finds.ask(name);
-    const picture = found.ok ? await this.reads.ask(found.value) : found;
-    if (picture.ok) this.memory.add(name, picture.value);
+    if (!found.ok && found.code === 'NOT_FOUND') {
+      this.forget(name);
+      return found;
+    }
+    known.checkedAtMs = performance.now();
+    return accept(known);
+  }
+
+  private async load(key: string, file: PictureFile): Promise<Outcome<Picture>> {
+    const found = await this.finds.ask(file.name);
+    if (!found.ok) return found;
+    const picture = await (found.value.hasSizes ? this.reads : this.slowReads).ask(file);
+    if (picture.ok) this.memory.add(key, picture.value);
     return picture;
   }
 
@@ -74,19 +111,25 @@ export class Pictures {
     const answer = await this.services.ask('find-pictures', { names });
     if (isRefusal(answer)) return names.map(() => answer);
     const existing = new Map(answer.pictures.map((one) => [one.name, accept(one)]));
-    return names.map((name) => existing.get(name) ?? notFound());
+    return names.map((name) => existing.get(name) ?? noSuchPicture());
   }
 
-  private async read({ name, bytes }: Found): Promise<Outcome<Picture>> {
-    const content = Buffer.alloc(bytes);
-    for (let offset = 0; offset < bytes;) {
-      const part = await this.services.ask('read-picture', { name, offset });
+  private reader(batchesInFlightMax: number): Batcher<PictureFile, Outcome<Picture>> {
+    return new Batcher((files) => Promise.all(files.map((one) => this.read(one))), { sizeMax: 1, batchesInFlightMax });
+  }
+
+  private async read(file: PictureFile): Promise<Outcome<Picture>> {
+    let content: Buffer | undefined;
+    for (let offset = 0; !content || offset < content.length;) {
+      const part = await this.services.ask('read-picture-size', { ...file, offset });
       if (!part.ok) return part;
-      offset += content.write(part.value, offset, 'base64');
+      content ??= Buffer.alloc(part.value.bytes);
+      if (content.length !== part.value.bytes) return refuse('UNAVAILABLE', 'The picture was stored anew meanwhile.');
+      offset += content.write(part.value.content, offset, 'base64');
     }
-    const format = pictureFormatOf(content);
-    return format.ok ? accept({ type: format.value.type, content }) : notFound();
+    const format = pictureFormatOf(content.subarray(0, pictureBytesMax));
+    return format.ok ? accept({ type: format.value.type, content, checkedAtMs: performance.now() }) : noSuchPicture();
   }
 }
 
-const notFound = () => refuse('NOT_FOUND', 'There is no such picture.');
+export const noSuchPicture = (): Refusal => refuse('NOT_FOUND', 'There is no such picture.');

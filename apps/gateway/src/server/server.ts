@@ -17,6 +17,7 @@ import { RushListener } from './rush.listener.js';
 import { PageFiles } from '../pages/page-files.js';
 import { servePictures } from '../pictures/picture.route.js';
 import { Pictures } from '../pictures/pictures.js';
+import { UploadAdmission } from '../pictures/upload-admission.js';
 import { routedUrl } from '../http/callback-url.js';
 import { StaffHosts } from '../identity/console-host.js';
 import { BrowserHeaders, fixedHeaderLines, fixedHeaders } from '../http/server-headers.js';
@@ -62,6 +63,7 @@ const anyFile = 'application/octet-stream';
 export function configureServer(app: NestFastifyApplication): void {
   const server = app.getHttpAdapter().getInstance();
   const admission = app.get(Admission);
+  const uploads = app.get(UploadAdmission);
   const routes = app.get(ServedRoutes);
   const report = app.get(RefusalReport);
   server.decorateRequest('actor', null as never);
@@ -80,6 +82,7 @@ export function configureServer(app: NestFastifyApplication): void {
   server.addHook('onRoute', (route) => {
     admission.apply(route);
     allowSlowBodies(route);
+    uploads.apply(route);
     report.apply(route);
     routes.add(route);
   });

@@ -1,4 +1,5 @@
 import { orderNumber } from '@floodgate/client';
+import { wholePictureUrl, type PictureSize } from '@floodgate/contracts';
 import type { Letter } from '../tell-buyer/letter.js';
 import { buttonColours, palettes, textOn } from './colours.js';
 import type { Frame, Link, MailFacts, Section } from './frame.js';
@@ -51,7 +52,7 @@ ${footer(letter, frame)}
 
 /** The logo keeps the background that it was made for, also in dark mode. Without pictures, the name stands in its place. */
 function header({ name }: Frame, facts: MailFacts): Markup {
-  const logo = pictureUrl(facts.shop?.logoUrl, facts);
+  const logo = pictureUrl(facts.shop?.logoUrl, 'small.png', facts);
   const type = 'font-size:18px;font-weight:700';
   if (logo === null)
     return markup`${name && markup`<div class="muted" dir="auto" style="${muted};padding-bottom:16px;${type}">${name}</div>`}`;
@@ -74,13 +75,13 @@ ${button && markup`<p style="margin:20px 0 0"><a class="button" href="${button.l
 
 /** What the mail is about: the bill of an order or the picture of a sale, and the details. */
 function contents({ bill, goods, details }: Letter, facts: MailFacts): Markup {
-  const picture = pictureUrl(facts.imageUrl ?? undefined, facts);
+  const picture = pictureUrl(facts.imageUrl ?? undefined, 'share.jpg', facts);
   const listed = bill ?? { items: goods.map((text) => ({ text })), sums: [], notes: [] };
   const rows = details.map(
     ([name, value]) =>
       markup`<tr><td class="muted" style="${muted};padding:2px 12px 2px 0;white-space:nowrap;vertical-align:top">${name}</td><td style="padding:2px 0;font-size:14px;line-height:1.45;text-align:right"><bdi>${value}</bdi></td></tr>`,
   );
-  const about = markup`${billHtml(listed, (url) => pictureUrl(url, facts))}
+  const about = markup`${billHtml(listed, (url) => pictureUrl(url, 'small.jpg', facts))}
 ${picture && markup`<img src="${picture}" alt="" width="320" style="display:block;width:auto;height:auto;max-width:100%;max-height:320px;margin-top:6px;border:0;border-radius:8px">`}`;
   return markup`${listed.items.length + listed.sums.length > 0 && block(bill?.title, about)}
 ${rows.length > 0 && block(undefined, markup`<table ${layoutTable}>${rows}</table>`)}`;
@@ -115,7 +116,7 @@ ${termsText && block(termsText.title, markup`<div dir="auto">${text}</div>`)}
 }
 
 /** The address from which a mail loads a picture. Null if it has none, or is an SVG, which Gmail and Outlook do not show. */
-function pictureUrl(url: string | undefined, { publicUrl }: MailFacts): string | null {
-  const whole = url === undefined ? null : URL.parse(url, publicUrl ?? undefined);
-  return whole && /^https?:$/.test(whole.protocol) && !/\.svg$/i.test(whole.pathname) ? whole.href : null;
+function pictureUrl(url: string | undefined, size: PictureSize, { publicUrl }: MailFacts): string | null {
+  const whole = url === undefined ? null : wholePictureUrl(url, size, publicUrl ?? undefined);
+  return whole !== null && /^https?:/.test(whole) && !/\.svg$/i.test(new URL(whole).pathname) ? whole : null;
 }

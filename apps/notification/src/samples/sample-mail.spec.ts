@@ -138,6 +138,15 @@ it('a mail loads no picture whose address it cannot complete, and no SVG', () =>
   expect(mailOf('login-code', { shop: { ...pottery, logoUrl: '/logo.svg' } }).html).not.toContain('<img');
 });
 
+it('a mail loads uploaded pictures as small files that every mail program shows', () => {
+  const url = `/pictures/${'a'.repeat(64)}.avif`;
+  const items = potterySale.items.map((item) => ({ ...item, imageUrl: url }));
+  const request = { shop: { ...pottery, logoUrl: url }, sale: { ...potterySale, imageUrls: [url], items } };
+  const html = sampleKinds.map((kind) => mailOf(kind, request).html).join('');
+  const sizes = [...html.matchAll(/\.avif([^"]*)"/g)].map(([, size]) => size);
+  expect(new Set(sizes)).toEqual(new Set(['/small.png', '/small.jpg', '/share.jpg']));
+});
+
 it('a merchant without a profile and without a sale has mails too', () => {
   for (const kind of sampleKinds)
     expect(mailOf(kind, { shop: null, sale: null })).toMatchObject({ senderName: null, replyTo: null });

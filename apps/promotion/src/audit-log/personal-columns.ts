@@ -69,6 +69,7 @@ export const accountColumns: Declaration = {
   api_key: { plain: 'id name rights hash ending', staff: 'merchant_id created_by' },
   audience_code: { plain: 'sale_id code plain' },
   picture: { plain: 'name type content', staff: 'merchant_id' },
+  picture_size: { plain: 'name size content', staff: 'merchant_id' },
   refusal_report: { plain: 'report_id' },
   sale_words: { plain: 'sale_id words' },
   shop: { plain: 'profile', staff: 'merchant_id' },

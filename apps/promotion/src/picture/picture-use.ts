@@ -20,7 +20,7 @@ export interface PictureUse {
   isPath: boolean;
 }
 
-const address = new RegExp(`/pictures/(${pictureNamePattern})(?:[?#]|$)`);
+const address = new RegExp(`/pictures/(${pictureNamePattern})(?:[/?#]|$)`);
 
 function useIn(url: string | null | undefined, path: string): PictureUse[] {
   const found = address.exec(url ?? '');
@@ -77,7 +77,7 @@ export async function refuseMissingPictures(tx: Queries, change: UseChange): Pro
     [namesOf(added), change.merchantId],
   );
   const missing = without(added, stored);
-  const message = 'is no picture of this shop: it was never uploaded, or was removed as unused. Upload it';
+  const message = 'is no picture of this shop: it was never uploaded, or was removed. Upload it';
   return missing.length > 0 ? invalid(missing.map(({ path }) => ({ path, message }))) : null;
 }
 

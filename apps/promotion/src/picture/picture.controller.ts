@@ -1,7 +1,9 @@
+import { hash } from 'node:crypto';
 import { Controller } from '@nestjs/common';
 import {
   accept,
   hasRight,
+  isPictureName,
   merchantOf,
   pictureFormatOf,
   refuse,
@@ -10,19 +12,41 @@ import {
   type Ask,
 } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
+import { PictureDecoder } from './decode/picture-decoder.js';
+import { OldPicturesJob } from './old-pictures.job.js';
+import { PictureSizeStore } from './picture-size.store.js';
 import { PictureStore } from './picture.store.js';
 
-/** Lets merchants upload pictures, and gateways read them. */
+/** Lets merchants upload and remove pictures, and gateways read them. */
 @Controller()
 export class PictureController {
-  constructor(private readonly pictures: PictureStore) {}
+  constructor(
+    private readonly pictures: PictureStore,
+    private readonly sizes: PictureSizeStore,
+    private readonly decoder: PictureDecoder,
+    private readonly oldPictures: OldPicturesJob,
+  ) {}
 
   @Answers('store-picture')
   async store({ actor, content }: Ask<'store-picture'>): Promise<Answer<'store-picture'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const file = Buffer.from(content, 'base64');
     const format = pictureFormatOf(file);
-    return format.ok ? this.pictures.add(actor, file, format.value) : format;
+    if (!format.ok) return format;
+    const name = `${hash('sha256', file, 'hex')}.${format.value.extension}`;
+    const early = await this.pictures.earlyOutcome(merchantOf(actor), name);
+    if (early) return early;
+    const files = await this.decoder.decode(file, true);
+    return files.ok ? this.pictures.add(actor, { name, type: format.value.type }, files.value) : files;
+  }
+
+  @Answers('remove-picture')
+  async remove({ actor, name }: Ask<'remove-picture'>): Promise<Answer<'remove-picture'>> {
+    const isOperator = hasRight(actor, 'operate');
+    if (!isOperator && !hasRight(actor, 'sell')) return notAMerchant();
+    const merchantId = isOperator ? null : merchantOf(actor);
+    const isRemoved = isPictureName(name) && (await this.pictures.remove(actor.accountId, name, merchantId));
+    return isRemoved ? accept(null) : notFound();
   }
 
   @Answers('list-pictures')
@@ -37,11 +61,23 @@ export class PictureController {
     return { pictures: await this.pictures.find(names) };
   }
 
+  @Answers('read-picture-size')
+  async readSize({ name, size, offset }: Ask<'read-picture-size'>): Promise<Answer<'read-picture-size'>> {
+    let part = await this.sizes.readPart(name, size, offset);
+    if (!part) {
+      const refusal = await this.oldPictures.resize(name);
+      if (refusal) return refusal;
+      part = await this.sizes.readPart(name, size, offset);
+    }
+    return part?.content ? accept(part) : notFound();
+  }
+
   @Answers('read-picture')
   async read({ name, offset }: Ask<'read-picture'>): Promise<Answer<'read-picture'>> {
     const part = await this.pictures.readPart(name, offset);
-    return part?.length ? accept(part.toString('base64')) : refuse('NOT_FOUND', 'There is no such picture.');
+    return part?.length ? accept(part.toString('base64')) : notFound();
   }
 }
 
+const notFound = () => refuse('NOT_FOUND', 'There is no such picture.');
 const notAMerchant = () => refuse('FORBIDDEN', 'Pictures belong to merchants.');

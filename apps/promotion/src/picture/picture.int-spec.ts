@@ -1,10 +1,13 @@
-import { randomUUID } from 'node:crypto';
+import { hash, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
-import { megabyte, pictureBytesMax, type Actor, type Outcome } from '@floodgate/contracts';
+import sharp from 'sharp';
+import { megabyte, pictureBytesMax, type Actor, type Outcome, type ServedPictureSize } from '@floodgate/contracts';
 import { Database } from '@floodgate/platform';
 import { fromNow, merchant, minuteMs, operator, PromotionFixture } from '../support/promotion.fixture.js';
 import { saleInput } from '../support/sale.samples.js';
+import { OldPicturesJob } from './old-pictures.job.js';
 import { refuseMissingPictures, usesOfShop } from './picture-use.js';
+import { PictureStore } from './picture.store.js';
 import { UnusedPicturesJob } from './unused-pictures.job.js';
 
 let promotion: PromotionFixture;
@@ -13,16 +16,33 @@ beforeAll(async () => {
   promotion = await PromotionFixture.start();
   database = promotion.service.app.get(Database);
 });
-beforeEach(() => setTotal(100));
+beforeEach(() => Promise.all([setTotal(100), setCount(10_000)]));
 afterAll(() => promotion?.service.stop());
 
 const setTotal = (value: number) =>
   promotion.client.ask('set-switch', { actor: operator, name: 'pictures.megabytes-per-merchant', value });
+const setCount = (value: number) =>
+  promotion.client.ask('set-switch', { actor: operator, name: 'pictures.count-per-merchant', value });
 const newMerchant = (): Actor => ({ accountId: randomUUID(), roles: ['merchant'] });
 const newJpeg = (bytes = 100): Buffer => Buffer.alloc(bytes, `\xff\xd8\xff${randomUUID()}`, 'latin1');
-const store = (file: Buffer, actor = merchant) =>
-  promotion.client.ask('store-picture', { actor, content: file.toString('base64') }, { timeoutMs: 20_000 });
+const jpegName = (file: Buffer): string => `${hash('sha256', file, 'hex')}.jpg`;
+const patience = { timeoutMs: 20_000 };
+const send = (file: Buffer, actor = merchant) =>
+  promotion.client.ask('store-picture', { actor, content: file.toString('base64') }, patience);
+/** As `send`, without the decoder, which starts a process for each picture. */
+const store = (full: Buffer, actor = merchant) =>
+  promotion.service.app.get(PictureStore).add(actor, { name: jpegName(full), type: 'image/jpeg' }, { full, sizes: {} });
 const upload = async (actor = merchant, file = newJpeg()): Promise<string> => valueOf(await store(file, actor)).url;
+const remove = (actor: Actor, url: string) => promotion.client.ask('remove-picture', { actor, name: nameOf(url) });
+const read = (name: string, size: ServedPictureSize, offset = 0) =>
+  promotion.client.ask('read-picture-size', { name, size, offset }, patience);
+const fileOf = async (name: string, size: ServedPictureSize): Promise<Buffer> =>
+  Buffer.from(valueOf(await read(name, size)).content, 'base64');
+const photoWith = (note: string): Promise<Buffer> =>
+  sharp({ create: { width: 500, height: 300, channels: 3, background: 'teal' } })
+    .withExif({ IFD0: { ImageDescription: note } })
+    .jpeg()
+    .toBuffer();
 const list = async (actor: Actor, limit = 100, cursor: string | null = null) =>
   valueOf(await promotion.client.ask('list-pictures', { actor, limit, cursor }));
 const nameOf = (url: string): string => url.slice('/pictures/'.length);
@@ -39,15 +59,23 @@ function valueOf<T>(outcome: Outcome<T>): T {
 }
 
 describe('an upload', () => {
-  it('of the largest size passes the broker, and is read back in parts', async () => {
-    const file = newJpeg(pictureBytesMax);
+  it('of the largest size passes the broker, and is served in sizes that count for the total', async () => {
+    const actor = newMerchant();
+    const { url, bytes } = valueOf(await send(Buffer.concat([await photoWith('large')], pictureBytesMax), actor));
+    const measure = async (size: ServedPictureSize) => sharp(await fileOf(nameOf(url), size)).metadata();
+    expect(await measure('full')).toMatchObject({ format: 'jpeg', width: 500, size: bytes });
+    expect(await measure('400.webp')).toMatchObject({ format: 'webp', width: 400 });
+    expect(await measure('1600.webp')).toMatchObject({ format: 'webp', width: 500 });
+    expect((await list(actor)).usedBytes).toBeGreaterThan(bytes);
+  });
+
+  it('is read back in parts, also by a gateway of the previous release', async () => {
+    const file = newJpeg(megabyte);
     const name = nameOf(await upload(newMerchant(), file));
-    let read = Buffer.alloc(0);
-    while (read.length < file.length) {
-      const part = valueOf(await promotion.client.ask('read-picture', { name, offset: read.length }));
-      read = Buffer.concat([read, Buffer.from(part, 'base64')]);
-    }
-    expect(read.equals(file)).toBe(true);
+    const offset = megabyte - 300;
+    const content = file.toString('base64', offset);
+    expect(valueOf(await read(name, 'full', offset))).toEqual({ content, bytes: megabyte });
+    expect(valueOf(await promotion.client.ask('read-picture', { name, offset }))).toBe(content);
   });
 
   it('of the same file counts once for each merchant, who sees only their own pictures', async () => {
@@ -72,11 +100,73 @@ describe('an upload', () => {
     expect((await store(files[answers.findIndex(({ ok }) => ok)]!, actor)).ok).toBe(true);
   });
 
-  it('is refused if it is no picture, or not from a merchant', async () => {
+  it('is refused above the number of pictures, until one is removed', async () => {
+    await setCount(1);
     const actor = newMerchant();
-    expect(await store(Buffer.from('GIF89a'), actor)).toMatchObject({ code: 'UNSUPPORTED_MEDIA_TYPE' });
-    expect(await store(newJpeg(), operator)).toMatchObject({ code: 'FORBIDDEN' });
+    const url = await upload(actor);
+    const refusal = { code: 'LIMIT_REACHED', detail: expect.stringContaining('1 of at most 1 pictures') };
+    expect(await send(newJpeg(), actor)).toMatchObject(refusal);
+    valueOf(await remove(actor, url));
+    expect((await store(newJpeg(), actor)).ok).toBe(true);
+  });
+
+  it('is refused if it is no picture, damaged, or not from a merchant', async () => {
+    const actor = newMerchant();
+    expect(await send(Buffer.from('GIF89a'), actor)).toMatchObject({ code: 'UNSUPPORTED_MEDIA_TYPE' });
+    const damaged = { code: 'UNSUPPORTED_MEDIA_TYPE', detail: expect.stringContaining('damaged') };
+    expect(await send(newJpeg(3), actor)).toMatchObject(damaged);
+    expect(await send(newJpeg(), operator)).toMatchObject({ code: 'FORBIDDEN' });
     expect((await list(actor)).items).toEqual([]);
+  });
+});
+
+describe('a removal', () => {
+  it("by a merchant takes only the merchant's own copy, and one by an operator takes all", async () => {
+    const [one, other, third, file] = [newMerchant(), newMerchant(), newMerchant(), newJpeg()];
+    const url = await upload(one, file);
+    await Promise.all([upload(other, file), upload(third, file)]);
+    expect(await remove(newMerchant(), url)).toMatchObject({ code: 'NOT_FOUND' });
+    valueOf(await remove(one, url));
+    expect([(await list(one)).count, (await list(other)).count, await exists(url)]).toEqual([0, 1, true]);
+    valueOf(await remove(operator, url));
+    expect(await exists(url)).toBe(false);
+    expect(await read(nameOf(url), '800.webp')).toMatchObject({ code: 'NOT_FOUND' });
+  });
+
+  it('leaves a sale that names the picture free to be changed and copied', async () => {
+    const url = await upload();
+    const { id: saleId } = await promotion.draft({ items: itemsWith({ imageUrl: url }) });
+    valueOf(await remove(merchant, url));
+    expect((await update(saleId, { title: 'Another' })).ok).toBe(true);
+    expect((await promotion.client.ask('copy-sale', { actor: merchant, saleId, ...later() })).ok).toBe(true);
+  });
+});
+
+describe('a picture that an earlier release has stored as it was uploaded', () => {
+  async function storeAsReleased(file: Buffer): Promise<string> {
+    await database.query(
+      "INSERT INTO picture (name, merchant_id, type, bytes, content) VALUES ($1, 'early', 'image/jpeg', $2, $3)",
+      [jpegName(file), file.length, file],
+    );
+    return jpegName(file);
+  }
+
+  it('keeps its address, loses its metadata and gets its sizes when it is first read', async () => {
+    const name = await storeAsReleased(await photoWith('taken at home'));
+    const full = await fileOf(name, 'full');
+    expect([full.includes('taken at home'), (await sharp(full).metadata()).width]).toEqual([false, 500]);
+    expect(await sharp(await fileOf(name, '160.webp')).metadata()).toMatchObject({ width: 160 });
+  });
+
+  it('is served unchanged if it cannot be decoded, unless it has metadata', async () => {
+    const file = newJpeg();
+    const plain = await storeAsReleased(file);
+    const marked = await storeAsReleased(Buffer.concat([file, Buffer.from('Exif')]));
+    await promotion.service.app.get(OldPicturesJob).run(new AbortController().signal);
+    const { pictures } = await promotion.client.ask('find-pictures', { names: [plain, marked] });
+    expect(pictures).toMatchObject([{ hasSizes: true }, { hasSizes: true }]);
+    expect(await fileOf(plain, '800.webp')).toEqual(file);
+    expect(await read(marked, 'full')).toMatchObject({ code: 'NOT_FOUND' });
   });
 });
 

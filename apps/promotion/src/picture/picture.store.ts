@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import {
   accept,
@@ -7,19 +6,16 @@ import {
   merchantOf,
   picturePath,
   refuse,
-  unusedPictureDays,
   type Actor,
   type Outcome,
-  type PictureFormat,
   type Refusal,
   type Schema,
 } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { SwitchStore } from '../switches/switch.store.js';
-
-/** Gateways read a picture in parts of this size, so that many gateways that start together need little memory here. */
-const partBytes = 524_288;
+import type { PictureFiles } from './decode/picture-decoder.js';
+import { bytesOf, partBytes, PictureSizeStore } from './picture-size.store.js';
 
 const shown = 'name, number, type, bytes, uploaded_at AS "uploadedAt"';
 interface Row {
@@ -29,7 +25,12 @@ interface Row {
   bytes: number;
   uploadedAt: Date;
 }
-type Total = Pick<Schema<'PicturePage'>, 'usedBytes' | 'bytesMax'>;
+type Total = Pick<Schema<'PicturePage'>, 'usedBytes' | 'bytesMax' | 'count' | 'countMax'>;
+
+export interface NewPicture {
+  name: string;
+  type: string;
+}
 
 /** Stores uploaded pictures. Two merchants with the same picture have a row each, so that neither depends on the other. */
 @Injectable()
@@ -38,30 +39,56 @@ export class PictureStore {
     private readonly database: Database,
     private readonly switches: SwitchStore,
     private readonly auditLog: AuditLogStore,
+    private readonly sizes: PictureSizeStore,
   ) {}
 
+  /**
+   * The outcome of an upload that needs no decoding: the merchant has the picture already, or has no room for any.
+   * @returns null if the file must be decoded
+   */
+  earlyOutcome(merchantId: string, name: string): Promise<Outcome<Schema<'Picture'>> | null> {
+    return this.database.transaction((tx) => this.knownOrFull(tx, merchantId, name, 1));
+  }
+
   /** Stores a picture, unless the merchant has it already. Refuses with `LIMIT_REACHED`. */
-  add(actor: Actor, content: Buffer, { type, extension }: PictureFormat): Promise<Outcome<Schema<'Picture'>>> {
+  add(actor: Actor, { name, type }: NewPicture, { full, sizes }: PictureFiles): Promise<Outcome<Schema<'Picture'>>> {
     const merchantId = merchantOf(actor);
-    const name = `${createHash('sha256').update(content).digest('hex')}.${extension}`;
-    const bytes = content.length;
+    const bytes = full.length;
     return this.database.transaction(async (tx) => {
       // Simultaneous uploads must see each other in the total.
       await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`pictures of ${merchantId}`]);
-      const [known] = await tx.query<Row>(
-        `UPDATE picture SET used_at = clock_timestamp() WHERE name = $1 AND merchant_id = $2 RETURNING ${shown}`,
-        [name, merchantId],
-      );
-      if (known) return accept(viewOf(known));
-      const total = await this.totalOf(tx, merchantId);
-      if (total.usedBytes + bytes > total.bytesMax) return overTotal(total, bytes);
+      const early = await this.knownOrFull(tx, merchantId, name, bytes + bytesOf(sizes));
+      if (early) return early;
       const [added] = await tx.query<Row>(
         `INSERT INTO picture (name, merchant_id, type, bytes, content) VALUES ($1, $2, $3, $4, $5) RETURNING ${shown}`,
-        [name, merchantId, type, bytes, content],
+        [name, merchantId, type, bytes, full],
       );
+      await this.sizes.add(tx, name, { ...sizes, full: null }, merchantId);
       const entry = { accountId: actor.accountId, action: 'upload-picture', subject: merchantId };
       await this.auditLog.add(tx, { ...entry, after: { url: picturePath(name), bytes } });
       return accept(viewOf(added!));
+    });
+  }
+
+  /**
+   * Removes a picture with all its sizes, also if a sale or a shop names it.
+   * @param merchantId null: the picture of every merchant who has it
+   * @returns whether there was one
+   */
+  remove(accountId: string, name: string, merchantId: string | null): Promise<boolean> {
+    return this.database.transaction(async (tx) => {
+      const owners = await tx.query<{ subject: string }>(
+        'DELETE FROM picture WHERE name = $1 AND merchant_id = coalesce($2, merchant_id) RETURNING merchant_id AS subject',
+        [name, merchantId],
+      );
+      for (const { subject } of owners)
+        await this.auditLog.add(tx, {
+          accountId,
+          action: 'remove-picture',
+          subject,
+          before: { url: picturePath(name) },
+        });
+      return owners.length > 0;
     });
   }
 
@@ -82,26 +109,49 @@ export class PictureStore {
   }
 
   /** Those of these pictures that any merchant has. */
-  find(names: readonly string[]): Promise<{ name: string; bytes: number }[]> {
-    return this.database.query('SELECT DISTINCT name, bytes FROM picture WHERE name = ANY ($1)', [names]);
+  find(names: readonly string[]): Promise<{ name: string; bytes: number; hasSizes: boolean }[]> {
+    return this.database.query(
+      `SELECT DISTINCT ON (name) name, bytes, sizes_bytes IS NOT NULL AS "hasSizes" FROM picture WHERE name = ANY ($1)
+       ORDER BY name, sizes_bytes IS NULL, merchant_id`,
+      [names],
+    );
   }
 
-  /** Null if there is no such picture. */
+  /** A part of the row that {@link find} has chosen. Null if there is no such picture. */
   async readPart(name: string, offset: number): Promise<Buffer | null> {
     const [row] = await this.database.query<{ part: Buffer }>(
-      `SELECT substring(content FROM $2::integer FOR ${partBytes}) AS part FROM picture WHERE name = $1 LIMIT 1`,
+      `SELECT substring(content FROM $2::integer FOR ${partBytes}) AS part FROM picture WHERE name = $1
+       ORDER BY sizes_bytes IS NULL, merchant_id LIMIT 1`,
       [name, offset + 1],
     );
     return row?.part ?? null;
   }
 
+  private async knownOrFull(
+    tx: Transaction,
+    merchantId: string,
+    name: string,
+    bytes: number,
+  ): Promise<Outcome<Schema<'Picture'>> | null> {
+    const [known] = await tx.query<Row>(
+      `UPDATE picture SET used_at = clock_timestamp() WHERE name = $1 AND merchant_id = $2 RETURNING ${shown}`,
+      [name, merchantId],
+    );
+    return known ? accept(viewOf(known)) : refuseOverTotal(await this.totalOf(tx, merchantId), bytes);
+  }
+
   private async totalOf(tx: Transaction, merchantId: string): Promise<Total> {
-    const [sum] = await tx.query<{ usedBytes: number }>(
-      'SELECT coalesce(sum(bytes), 0)::float8 AS "usedBytes" FROM picture WHERE merchant_id = $1',
+    const [used] = await tx.query<Pick<Total, 'usedBytes' | 'count'>>(
+      `SELECT coalesce(sum(bytes + coalesce(sizes_bytes, 0)), 0)::float8 AS "usedBytes", count(*)::integer AS count
+       FROM picture WHERE merchant_id = $1`,
       [merchantId],
     );
     const values = await this.switches.valuesIn(tx);
-    return { usedBytes: sum!.usedBytes, bytesMax: values['pictures.megabytes-per-merchant'] * megabyte };
+    return {
+      ...used!,
+      bytesMax: values['pictures.megabytes-per-merchant'] * megabyte,
+      countMax: values['pictures.count-per-merchant'],
+    };
   }
 }
 
@@ -112,9 +162,12 @@ const viewOf = ({ name, type, bytes, uploadedAt }: Row): Schema<'Picture'> => ({
   uploadedAt: uploadedAt.toISOString(),
 });
 
-const overTotal = ({ usedBytes, bytesMax }: Total, bytes: number): Refusal =>
-  refuse(
-    'LIMIT_REACHED',
-    `This shop's pictures use ${megabytesText(usedBytes)} of ${megabytesText(bytesMax)}, and this one has ${megabytesText(bytes)}. ` +
-      `Unused pictures are removed after ${unusedPictureDays} days. An operator can raise the switch pictures.megabytes-per-merchant.`,
-  );
+function refuseOverTotal({ usedBytes, bytesMax, count, countMax }: Total, bytes: number): Refusal | null {
+  const full = (reason: string, switchName: string): Refusal =>
+    refuse('LIMIT_REACHED', `${reason} Remove some pictures, or ask an operator to raise the switch ${switchName}.`);
+  if (count >= countMax)
+    return full(`This shop has ${count} of at most ${countMax} pictures.`, 'pictures.count-per-merchant');
+  if (usedBytes + bytes <= bytesMax) return null;
+  const used = `${megabytesText(usedBytes)} of ${megabytesText(bytesMax)}`;
+  return full(`This shop's pictures use ${used}, and this one does not fit.`, 'pictures.megabytes-per-merchant');
+}

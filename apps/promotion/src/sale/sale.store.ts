@@ -64,7 +64,10 @@ export class SaleStore {
       if (earlier && !earlier.ok) return earlier;
       const made = earlier && (await lockSale(tx.with(this.rows), earlier.value));
       if (made) return accept({ sale: made, isNew: false });
-      const refusal = await refuseMissingPictures(tx, saleUseChange(sale.merchantId, null, sale));
+      // An ended sale cannot be changed, so its copy may name a picture that was removed.
+      const refusal = sale.copiedFrom
+        ? null
+        : await refuseMissingPictures(tx, saleUseChange(sale.merchantId, null, sale));
       if (refusal) return refusal;
       await this.add(tx, sale, request);
       return accept({ sale, isNew: true });

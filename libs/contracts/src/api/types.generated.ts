@@ -1160,16 +1160,21 @@ export interface Schemas {
         url: string;
         /** @description Such as `image/jpeg`. */
         type: string;
+        /** @description The size of the file at `url`. */
         bytes: number;
         uploadedAt: Schemas["Timestamp"];
     };
     PicturePage: {
         items: Schemas["Picture"][];
         nextCursor: Schemas["NextCursor"];
-        /** @description The size of all pictures of the merchant. */
+        /** @description The size of all pictures of the merchant, in all their sizes. */
         usedBytes: number;
         /** @description The most that they may have. */
         bytesMax: number;
+        /** @description The number of the merchant's pictures. */
+        count: number;
+        /** @description The highest number that is allowed. */
+        countMax: number;
     };
     /** @description Set by the platform. Requests may contain it; it is ignored. */
     SetByPlatform: unknown;
@@ -4141,6 +4146,13 @@ export interface Operations {
         answer: Schemas["Picture"];
         /** @constant */
         answerName: "Picture";
+    };
+    removePicture: {
+        input: {
+            path: {
+                name: string;
+            };
+        };
     };
     listAdminSales: {
         input: {

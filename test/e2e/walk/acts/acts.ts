@@ -74,7 +74,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     'logInWithLink',
   ],
   'it changes only texts or pictures, or where messages go': [
-    ...['uploadPicture', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
+    ...['uploadPicture', 'removePicture', 'setMessageSettings', 'saveChannel', 'removeChannel', 'testChannel'],
     ...['setReminder', 'deleteReminder', 'stopReminder'],
     ...['sendMailAgain', 'sendTestMail'],
     ...['saveWebhook', 'removeWebhook', 'testWebhook', 'changeWebhookSecret', 'sendEventsAgain'],

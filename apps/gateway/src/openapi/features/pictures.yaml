@@ -20,14 +20,19 @@ paths:
       operationId: uploadPicture
       summary: Upload a picture for a sale, an item or the shop's logo
       description: |-
-        The body is the file: JPEG, PNG, WebP or AVIF, of at most 5 MB (5,242,880 bytes). Its first bytes decide, not the
+        The body is the file: JPEG, PNG, WebP or AVIF, of at most 5 MB (5,242,880 bytes) and 110 megapixels. Its first bytes decide, not the
         `Content-Type`. Export HEIC as JPEG, and GIF or SVG as PNG. The same file again gets the same answer, and counts once.
 
-        Everybody who knows the `url` gets the file unchanged, also with the place at which a photo was taken. A sale or a profile
-        that names a `url` which its merchant has not uploaded is refused.
+        Everybody who knows the `url` gets the picture in its format: upright, without metadata, at most 1,600 pixels wide, and with at
+        most 12 megapixels. Add `/160.webp`, `/400.webp`, `/800.webp`, `/1200.webp` or `/1600.webp` for a width, and `/share.jpg` for a
+        preview. A sale or a profile that names a `url` which its merchant has not uploaded is refused.
 
-        The switch `pictures.megabytes-per-merchant` limits the total. A picture is removed when no sale, draft, proposed change or
-        profile of its merchant has named it for 7 days. Ended sales keep their pictures, and replaced ones stay while orders may show them.
+        A damaged file gets 415. A picture gets 413 if it has too many pixels, is too long to stay readable, or needs more than 400 MB
+        or 20 s of CPU time. While 34 uploads of the merchant are under way at a gateway, the next gets 503.
+
+        The switches `pictures.megabytes-per-merchant` and `pictures.count-per-merchant` limit the total. A picture is removed when no
+        sale, draft, proposed change or profile of its merchant has named it for 7 days. Ended sales keep their pictures, and replaced
+        ones stay while orders may show them.
       x-roles: [merchant]
       x-rights: [manage-sales]
       requestBody:
@@ -40,10 +45,33 @@ paths:
           content: { application/json: { schema: { $ref: '#/components/schemas/Picture' } } }
         '409': { $ref: '#/components/responses/PicturesFull' }
 
+  /v1/admin/pictures/{name}:
+    delete:
+      operationId: removePicture
+      summary: Remove a picture with all its sizes
+      description: |-
+        All gateways stop serving it within a minute, also if a sale or a profile names it: pages then show a plain tile. Browsers and
+        a CDN keep their copies. If another merchant has uploaded the same file, it stays online. An operator removes it for all.
+      x-roles: [merchant, operator]
+      x-rights: [manage-sales]
+      parameters: [{ $ref: '#/components/parameters/PictureName' }]
+      responses:
+        '204':
+          description: The picture is removed.
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
 components:
+  parameters:
+    PictureName:
+      name: name
+      in: path
+      required: true
+      description: The last part of the picture's `url`.
+      schema: { type: string, maxLength: 100 }
+
   responses:
     PicturesFull:
-      description: With this picture, the merchant's pictures would exceed their total.
+      description: With this picture, the merchant's pictures would exceed their total size or number.
       x-codes: [LIMIT_REACHED]
       content:
         application/problem+json:
@@ -63,13 +91,15 @@ components:
             description: "A path on the gateway's host, for `imageUrl`, `logoUrl` and lists of pictures.",
           }
         type: { type: string, description: 'Such as `image/jpeg`.' }
-        bytes: { type: integer }
+        bytes: { type: integer, description: The size of the file at `url`. }
         uploadedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
     PicturePage:
       type: object
-      required: [items, nextCursor, usedBytes, bytesMax]
+      required: [items, nextCursor, usedBytes, bytesMax, count, countMax]
       properties:
         items: { type: array, items: { $ref: '#/components/schemas/Picture' } }
         nextCursor: { $ref: 'common.yaml#/components/schemas/NextCursor' }
-        usedBytes: { type: integer, description: The size of all pictures of the merchant. }
+        usedBytes: { type: integer, description: 'The size of all pictures of the merchant, in all their sizes.' }
         bytesMax: { type: integer, description: The most that they may have. }
+        count: { type: integer, description: The number of the merchant's pictures. }
+        countMax: { type: integer, description: The highest number that is allowed. }

@@ -3,33 +3,45 @@ import { pictureFormatOf, refuse, type Actor } from '@floodgate/contracts';
 import { Batcher } from '@floodgate/platform';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { Services } from '../services.js';
+import { Pictures } from './pictures.js';
+import { reading } from './upload-admission.js';
 
 /** Each upload is a message of up to 7 MB, which promotion has in memory several times. So a gateway sends only a few at once. */
 const sendingMax = 2;
-const waitingMax = 32;
 
 interface Upload {
   actor: Actor;
   file: Buffer;
 }
 
-/** Passes uploaded pictures on to promotion. */
+/** Passes uploads and removals on to promotion. A gateway never decodes a picture. */
 @Controller()
-export class PictureUploadController {
+export class PictureController {
   private readonly uploads = new Batcher((uploads: Upload[]) => Promise.all(uploads.map((one) => this.store(one))), {
     sizeMax: 1,
     batchesInFlightMax: sendingMax,
   });
 
-  constructor(private readonly services: Services) {}
+  constructor(
+    private readonly services: Services,
+    private readonly pictures: Pictures,
+  ) {}
 
   @Operation('uploadPicture', { raw: true })
   async uploadPicture({ actor, request }: Call<'uploadPicture'>): Promise<Answer> {
     const file = Buffer.isBuffer(request.body) ? request.body : Buffer.alloc(0);
     const format = pictureFormatOf(file);
     if (!format.ok) return format;
-    if (this.uploads.waitingCount >= waitingMax) return refuse('OVERLOADED', 'Too many uploads are under way.');
+    // UploadAdmission no longer counts the files of callers who have disconnected, but they still wait here.
+    if (this.uploads.waitingCount >= reading.all) return refuse('OVERLOADED', 'Too many uploads are under way.');
     return this.uploads.ask({ actor, file });
+  }
+
+  @Operation('removePicture')
+  async removePicture({ actor, path: { name } }: Call<'removePicture'>): Promise<Answer> {
+    const answer = await this.services.ask('remove-picture', { actor, name });
+    if (answer.ok) this.pictures.forget(name);
+    return answer;
   }
 
   private store({ actor, file }: Upload): Promise<Answer> {
