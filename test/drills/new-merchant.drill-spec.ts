@@ -120,7 +120,7 @@ describe('promise: a new merchant gets from an empty platform to the result of a
     const [{ imageUrl, moreImageUrls }] = (await asMerchant(`/sales/${saleId}`)).items;
     expect(await measurePicture(page, imageUrl)).toMatchObject({ width: 1_600, height: 1_200 });
     const turned = await measurePicture(page, moreImageUrls[0]);
-    expect(turned).toMatchObject({ width: 1_200, height: 1_600 });
+    expect(turned).toMatchObject({ width: 1_600, height: 2_133 });
     expect(turned.text).not.toMatch(new RegExp(`Exif|${secretNote}`));
   });
 

@@ -68,6 +68,8 @@ function serveFile(route: Route, pathname: string): Promise<void> {
     const headers = { 'content-type': types['.html']!, 'content-security-policy': mailFramePolicy() };
     return route.fulfill({ headers, body: '<!doctype html>' });
   }
+  if (/^\/pictures\/\w{64}\./.test(pathname))
+    return route.fulfill({ path: path.join(repositoryRoot(), 'apps/storefront/public/pictures/shoe-ember-side.svg') });
   const isPreview = pathname.startsWith('/console/preview/');
   const name = pathname.replace(/^\/console\/(?:preview\/)?/, '') || (isPreview ? 'preview.html' : 'index.html');
   const file = path.join(files, isPreview ? 'storefront' : 'console', name);

@@ -8,7 +8,6 @@ const shown = (where: string): string => `the page shows the same from another o
 
 /** Operations for staff that the console does not offer, with the reason. */
 const elsewhere: Record<string, string> = {
-  listPictures: 'the command line lists pictures (docs/build/storefront.md)',
   startRehearsal: 'virtual buyers need a machine: the page shows the command for it',
   endRehearsal: 'virtual buyers need a machine: the page shows the command for it',
   checkPaymentProvider: 'operators run it after they have changed settings: the checks before a sale show the command',

@@ -4,6 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import { Fault } from '../parts/fault.js';
 import { Field } from '../parts/field.js';
 import { usePictureTexts } from './pictures.texts.js';
+import { Thumbnail } from './thumbnail.js';
 import { useUpload, type PictureList, type UploadFault } from './use-upload.js';
 
 interface Props extends PictureList {
@@ -71,7 +72,7 @@ function Tiles({ urls, onChange }: PictureList): JSX.Element[] {
     const others = urls.filter((one) => one !== url);
     return (
       <div key={url} class="picture-tile">
-        <img src={url} alt={t.picture(at + 1)} loading="lazy" />
+        <Thumbnail url={url} alt={t.picture(at + 1)} />
         <button type="button" aria-label={t.remove(at + 1)} title={t.remove(at + 1)} onClick={() => onChange(others)}>
           ×
         </button>
@@ -93,8 +94,14 @@ function Tiles({ urls, onChange }: PictureList): JSX.Element[] {
 
 function NotAdded({ fileName, reason, countMax }: UploadFault & { countMax: number }): JSX.Element {
   const t = usePictureTexts();
-  const words = { unreadable: t.unreadable, 'too-many': t.tooMany(countMax) };
-  const text = typeof reason === 'string' ? words[reason] : reason.code === 'LIMIT_REACHED' ? t.full : null;
+  const words: Record<string, string> = {
+    unreadable: t.unreadable,
+    'too-many': t.tooMany(countMax),
+    LIMIT_REACHED: t.full,
+    PAYLOAD_TOO_LARGE: t.tooLarge,
+    UNSUPPORTED_MEDIA_TYPE: t.damaged,
+  };
+  const text = words[typeof reason === 'string' ? reason : reason.code] ?? null;
   return (
     <>
       <small class="fault" role="alert">

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Output } from '../frame/api.js';
 import { client } from '../frame/login.js';
 import { Shared, useShared } from '../parts/shared.js';
-import { shrink } from './shrink.js';
+import { uploadable } from './uploadable.js';
 
 const uploads = new Shared(0);
 const patienceMs = 90_000;
@@ -24,7 +24,7 @@ export interface PictureList {
   onChange: (urls: string[]) => void;
 }
 
-/** Makes files smaller, uploads them one after the other, and adds each to the list as it is by then. */
+/** Uploads files one after the other, and adds each to the list as it is by then. */
 export function useUpload(list: PictureList) {
   const newest = useRef<PictureList | null>(list);
   newest.current = list;
@@ -42,7 +42,7 @@ export function useUpload(list: PictureList) {
   };
   const upload = async (file: File): Promise<UploadFault['reason'] | null> => {
     if (isFull()) return 'too-many';
-    const body = await shrink(file);
+    const body = await uploadable(file);
     if (!body) return 'unreadable';
     const { method, url } = requestOf('uploadPicture', {});
     const answer = await client.request<Output<'uploadPicture'>>(url, { method, body, timeoutMs: patienceMs });

@@ -2,6 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { Facts, type FactRow } from '../parts/facts.js';
 import { Time } from '../parts/values.js';
+import { smallSizeOf } from '../pictures/thumbnail.js';
 import './outlook.css';
 import { useOutlookTexts } from './outlook.texts.js';
 import { fieldNames, isIn } from './terms/sale-form.js';
@@ -56,7 +57,15 @@ export function Pictures({ urls }: { urls: readonly string[] }): JSX.Element | n
   return (
     <div class="sale-pictures">
       {urls.map((url, at) => (
-        <img key={`${at} ${url}`} src={url} alt={t.picture(at + 1)} loading="lazy" width="112" height="112" />
+        <img
+          key={`${at} ${url}`}
+          srcset={smallSizeOf(url)}
+          src={url}
+          alt={t.picture(at + 1)}
+          loading="lazy"
+          width="112"
+          height="112"
+        />
       ))}
     </div>
   );

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks';
 import { List } from '../parts/list.js';
 import { More } from '../parts/more.js';
 import { Amount } from '../parts/values.js';
+import { smallSizeOf } from '../pictures/thumbnail.js';
 import { productLimitOf } from '../spreadsheet/products/check.js';
 import { taxRateText } from '../spreadsheet/tax-rate.js';
 import { AddCodes } from './add-codes.js';
@@ -54,7 +55,16 @@ export function SaleItems({ sale, mayAddCodes, shortages }: Props): JSX.Element 
             title: t.products,
             show: (item) => (
               <span class="item">
-                {item.imageUrl && <img src={item.imageUrl} alt="" loading="lazy" width="40" height="40" />}
+                {item.imageUrl && (
+                  <img
+                    srcset={smallSizeOf(item.imageUrl)}
+                    src={item.imageUrl}
+                    alt=""
+                    loading="lazy"
+                    width="40"
+                    height="40"
+                  />
+                )}
                 <span>
                   {item.title}
                   <small>{item.skuId}</small>

@@ -1,5 +1,7 @@
 import type { JSX } from 'preact';
 import type { PageProps } from '../frame/page.js';
+import { usePictureTexts } from '../pictures/pictures.texts.js';
+import { RemovePictureByLink } from '../pictures/remove-picture.js';
 import { Sections, type Section } from '../sections/sections.js';
 import { StaffList } from '../staff/staff-list.js';
 import { useStaffTexts } from '../staff/staff.texts.js';
@@ -16,6 +18,7 @@ import './settings.css';
 export default function SettingsPage(props: PageProps): JSX.Element {
   const t = useSettingsTexts();
   const staff = useStaffTexts();
+  const pictures = usePictureTexts();
   const rows: readonly Section[] = [
     { path: 'switches', title: t.switches, about: t.switchesAbout, show: Switches },
     { path: 'staff', title: staff.title, about: staff.about, show: StaffList },
@@ -23,6 +26,7 @@ export default function SettingsPage(props: PageProps): JSX.Element {
     { path: 'blocks', title: t.blocks, about: t.blocksAbout, show: BlockList },
     { path: 'inventory', title: t.inventory, about: t.inventoryAbout, show: Inventory },
     { path: 'channels', title: t.channels, about: t.channelsAbout, show: Channels },
+    { path: 'pictures', title: pictures.removal, about: pictures.removalAbout, show: RemovePictureByLink },
     { path: 'rehearsal', title: t.rehearsal, about: t.rehearsalAbout, show: Rehearsal },
   ];
   return <Sections title={t.title} rows={rows} {...props} />;

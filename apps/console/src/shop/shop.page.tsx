@@ -11,6 +11,8 @@ import { useFirstFault } from '../parts/first-fault.js';
 import { Form } from '../parts/form.js';
 import { say } from '../parts/notice.js';
 import { PictureField } from '../pictures/picture-field.js';
+import { PictureLibrary } from '../pictures/picture-library.js';
+import { usePictureTexts } from '../pictures/pictures.texts.js';
 import { useIsUploading } from '../pictures/use-upload.js';
 import { Countries } from '../sales/terms/shipping-fields.js';
 import { colourNames, formOfShop, isColour, linkNames, shopFaults, shopOf } from './shop-form.js';
@@ -18,9 +20,14 @@ import type { ShopForm, TextName } from './shop-form.js';
 import { useShopTexts } from './shop.texts.js';
 import { useShop } from './use-shop.js';
 
+export default function ShopPage({ me, place }: PageProps): JSX.Element {
+  return place.parts[0] === 'pictures' ? <PictureLibrary place={place} /> : <Profile me={me} place={place} />;
+}
+
 /** How the shop appears to its buyers. What was typed survives a reload. */
-export default function ShopPage({ me }: PageProps): JSX.Element {
+function Profile({ me, place }: PageProps): JSX.Element {
   const t = useShopTexts();
+  const pictures = usePictureTexts();
   const { value, fault, reload } = useShop(me);
   const saving = useAction();
   const isUploading = useIsUploading();
@@ -42,7 +49,12 @@ export default function ShopPage({ me }: PageProps): JSX.Element {
   };
   return (
     <>
-      <h1>{t.title}</h1>
+      <div class="head">
+        <h1>{t.title}</h1>
+        <a class="button" href={place.link(['pictures'])}>
+          {pictures.library}
+        </a>
+      </div>
       <Fault fault={fault} onRetry={reload} />
       {value && (
         <Form class="shop-form" noValidate onSend={save}>
