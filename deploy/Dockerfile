@@ -27,7 +27,9 @@ RUN node_modules/.bin/rolldown -c rolldown.packages.config.mjs
 COPY libs libs
 COPY apps apps
 ARG APP
-RUN APP=${APP} node_modules/.bin/rolldown -c rolldown.config.mjs && mkdir -p data dist/storefront dist/console
+RUN APP=${APP} node_modules/.bin/rolldown -c rolldown.config.mjs && mkdir -p data native dist/storefront dist/console
+# Promotion decodes pictures with sharp, which has binaries and cannot be bundled.
+RUN if [ ${APP} = promotion ]; then cd node_modules && cp -R @img detect-libc semver sharp ../native/; fi
 # The gateway serves the pages.
 RUN if [ ${APP} = gateway ]; then node_modules/.bin/vite build apps/storefront && node_modules/.bin/vite build apps/console; fi
 
@@ -37,6 +39,7 @@ WORKDIR /app
 ENV NODE_ENV=production
 COPY --from=build /app/apps/${APP}/package.json /app/dist/${APP}/ ./
 COPY --from=build /app/dist/packages/ /packages/
+COPY --from=build /app/native/ /node_modules/
 COPY --from=build /app/dist/storefront/ /storefront/
 COPY --from=build /app/dist/console/ /console/
 COPY deploy/health.mjs ./

@@ -60,6 +60,8 @@ services:
     <<: *app
     image: floodgate/promotion:dev
     build: { context: .., dockerfile: deploy/Dockerfile, args: { APP: promotion } }
+    # Room for the process that decodes a picture.
+    mem_limit: 1g
     secrets: [AMQP_URL, DATABASE_URL]
     environment:
       { <<: *with-broker, AMQP_URL_FILE: /run/secrets/AMQP_URL, DATABASE_URL_FILE: /run/secrets/DATABASE_URL }

@@ -7,13 +7,16 @@ const always = ['README.md', 'LICENSE'];
 const onlyInClones = ['dependencies', 'devDependencies', 'overrides', 'scripts', 'workspaces'];
 
 /**
- * Copies the built platform into dist/npm, and returns this folder. Its package.json names no dependencies but Node itself: all others are
- * in dist/packages. So npm installs only one package, and does not warn that some of them need a newer Node than the command does.
+ * Copies the built platform into dist/npm, and returns this folder. Its package.json names only what has binaries for each machine: Node
+ * itself, and sharp. All other packages are in dist/packages. So npm does not warn that some of them need a newer Node than the command.
  */
 export function stagePackage(root) {
   const folder = path.join(root, 'dist', 'npm');
   const own = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
-  const manifest = Object.fromEntries(Object.entries(own).filter(([name]) => !onlyInClones.includes(name)));
+  const manifest = {
+    ...Object.fromEntries(Object.entries(own).filter(([name]) => !onlyInClones.includes(name))),
+    dependencies: { sharp: own.dependencies.sharp },
+  };
   rmSync(folder, { recursive: true, force: true });
   for (const file of [...manifest.files.filter((name) => !name.startsWith('!')), ...always])
     cpSync(path.join(root, file), path.join(folder, file), { recursive: true });

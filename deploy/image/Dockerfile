@@ -5,7 +5,7 @@
 # It takes the same secrets as deploy/Dockerfile, which builds one image for each service.
 ARG NODE=node:24.24.0-bookworm-slim
 
-# The result is only JavaScript. So the build runs once, on the builder's own processor, for all platforms.
+# Nothing is compiled for a processor. So the build runs once, on the builder's own processor, for all platforms.
 FROM --platform=${BUILDPLATFORM} ${NODE} AS manifests
 WORKDIR /app
 COPY apps apps
@@ -30,6 +30,14 @@ COPY apps apps
 RUN for app in gateway promotion seckill order fulfilment notification sandbox-payment cli; do APP=$app node_modules/.bin/rolldown -c rolldown.config.mjs || exit; done
 RUN node_modules/.bin/vite build apps/storefront && node_modules/.bin/vite build apps/console
 
+# Promotion decodes pictures with sharp, which cannot be bundled. npm takes its binaries for the image's processor.
+FROM --platform=${BUILDPLATFORM} ${NODE} AS native
+ARG TARGETARCH
+WORKDIR /app
+COPY --from=manifests /app ./
+RUN --mount=type=secret,id=npmrc,target=/root/.npmrc --mount=type=secret,id=ca,target=/run/secrets/ca.pem \
+  if [ -f /run/secrets/ca.pem ]; then export NODE_EXTRA_CA_CERTS=/run/secrets/ca.pem; fi; npm ci --workspace apps/promotion --cpu $(echo ${TARGETARCH} | sed s/amd64/x64/) --omit=dev --ignore-scripts --no-audit --no-fund --cache /tmp/npm && rm -rf /tmp/npm node_modules/@floodgate
+
 FROM ${NODE}
 ARG VERSION
 ARG REVISION
@@ -45,6 +53,7 @@ ENV NODE_ENV=production
 ENV PATH=/app/bin:${PATH}
 COPY --from=build /app/package.json /app/sbom.cdx.json ./
 COPY --from=build /app/dist/ dist/
+COPY --from=native /app/node_modules/ node_modules/
 COPY tools/verify.mjs tools/
 COPY LICENSE NOTICE deploy/health.mjs deploy/image/check-urls.mjs ./
 COPY --chmod=755 deploy/image/floodgate.sh bin/floodgate

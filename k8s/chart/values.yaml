@@ -145,7 +145,8 @@ services:
     replicas: 2
     resources:
       requests: { cpu: 250m, memory: 512Mi }
-      limits: { memory: 512Mi }
+      # The process that decodes an uploaded picture needs up to 400 MB more, for some seconds.
+      limits: { memory: 1Gi }
   seckill:
     replicas: 2
     maxReplicas: 8

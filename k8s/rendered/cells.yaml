@@ -1,4 +1,4 @@
-# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered 0459f65cc6e7867c5c381561855b5d8ff117dea5e09fdd19935e392ce9be5e68, Kustomize v5.5.0
+# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 6e499bdafe11cb9f3a4e3d7bd3e0ee9d065f30c12f36abdba322771751a66a28, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -1007,7 +1007,7 @@ spec:
           timeoutSeconds: 2
         resources:
           limits:
-            memory: 512Mi
+            memory: 1Gi
           requests:
             cpu: 250m
             memory: 512Mi
@@ -1856,7 +1856,7 @@ spec:
           timeoutSeconds: 2
         resources:
           limits:
-            memory: 512Mi
+            memory: 1Gi
           requests:
             cpu: 250m
             memory: 512Mi

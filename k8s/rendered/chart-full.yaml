@@ -1,4 +1,4 @@
-# sources 8556fc1a365ef308799910ae6b8f8effd4e4beefdfc2c13c18d45554d5648f48, rendered ca3d6549b899f8906e6f1d9fb15c8eeea128b84fb3fc95c4a7f9d93d050ad700
+# sources d1a1127d234196ca5f58d0f9920a4b4d9c700f22b5fac9f09b153bc08424b0d6, rendered 1f8ab7c16adf7c2c938ff494c885404404a5fde4c0e871ee37fadaf001c8fddc
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -1810,7 +1810,7 @@ spec:
                 seconds: 5
           resources:
             limits:
-              memory: 512Mi
+              memory: 1Gi
             requests:
               cpu: 250m
               memory: 512Mi

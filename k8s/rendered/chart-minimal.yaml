@@ -1,4 +1,4 @@
-# sources 8556fc1a365ef308799910ae6b8f8effd4e4beefdfc2c13c18d45554d5648f48, rendered 0a5e3b4be609132ea1ca0e02e5f7ff545121dd8828a70224fe1947426a81ce88
+# sources d1a1127d234196ca5f58d0f9920a4b4d9c700f22b5fac9f09b153bc08424b0d6, rendered 02c4c1b32b90d3efba43d5506a3d95b82059652956f580c3c1ad7b89fdae37b1
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -1728,7 +1728,7 @@ spec:
                 seconds: 5
           resources:
             limits:
-              memory: 512Mi
+              memory: 1Gi
             requests:
               cpu: 250m
               memory: 512Mi

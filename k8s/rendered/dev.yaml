@@ -1,4 +1,4 @@
-# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered a41aee18570fdb5e7f6b65caf296b8810a400dbad4a4599ee1f42cc636193f30, Kustomize v5.5.0
+# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 25ea545d667c7d0c505ca13c57aff3518fc7c47008a27eefa6374df3989b63e1, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -850,7 +850,7 @@ spec:
           timeoutSeconds: 2
         resources:
           limits:
-            memory: 512Mi
+            memory: 1Gi
           requests:
             cpu: 50m
             memory: 256Mi

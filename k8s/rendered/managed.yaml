@@ -1,4 +1,4 @@
-# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered f96fbd7edb2b6f21518aa8b44991f60ed24ef68083259f4ca8600bfcc7d5f8ff, Kustomize v5.5.0
+# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 220d48dcc14c953746f00a77b03099823e1a5e03c7aed90e80689d265fd1abe9, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -984,7 +984,7 @@ spec:
           timeoutSeconds: 2
         resources:
           limits:
-            memory: 512Mi
+            memory: 1Gi
           requests:
             cpu: 250m
             memory: 512Mi

@@ -1,4 +1,4 @@
-# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered 3052993c0e25342a6d34f479c1e9e0544f0e9443336e505706cd7959f497700c, Kustomize v5.5.0
+# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 0b4fbc5f18dc5accdf1137d855393cf7735b080bcab34e4cf0cdd8b86f058e91, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -4898,7 +4898,7 @@ spec:
           timeoutSeconds: 2
         resources:
           limits:
-            memory: 512Mi
+            memory: 1Gi
           requests:
             cpu: 250m
             memory: 512Mi

@@ -1,4 +1,4 @@
-# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered 7818d9db86b88b09f84784b69ac66f07b86899d683f32ea4be29930f7dabbc80, Kustomize v5.5.0
+# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 403eb03cead3b65ea8387841f32d72fc2a2c6629c4fc7987dc4c37d845900c3b, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -1103,7 +1103,7 @@ spec:
           timeoutSeconds: 2
         resources:
           limits:
-            memory: 512Mi
+            memory: 1Gi
           requests:
             cpu: 250m
             memory: 512Mi

@@ -1,4 +1,4 @@
-# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered 5327dfb9b5ada6dd11c8a9b6382dd12bf3ec9a39b343395ab4400fbf758bd210, Kustomize v5.5.0
+# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 557bbb08b6cca71b5d6de99c9e196724eb9d53967de582a10843695b068b7e4f, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -832,7 +832,7 @@ spec:
           timeoutSeconds: 2
         resources:
           limits:
-            memory: 512Mi
+            memory: 1Gi
           requests:
             cpu: 250m
             memory: 512Mi

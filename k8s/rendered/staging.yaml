@@ -1,4 +1,4 @@
-# sources 93d5969fcda9eaa6a5b0f38326f45928ea2366798d26a337856e937694ec4068, rendered 29953267ca9ecc929499951b52b3df348b5a69633be17a4ef513b4be870488f1, Kustomize v5.5.0
+# sources 76d21bd84172e5a301cd2c37b00601bc7018298cb73861a7126de863381f99b4, rendered 59f25949b7417da3707d3bfd52b3ed0893e299f3f2e62dc9416dae2ef40cf321, Kustomize v5.5.0
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -1103,7 +1103,7 @@ spec:
           timeoutSeconds: 2
         resources:
           limits:
-            memory: 512Mi
+            memory: 1Gi
           requests:
             cpu: 250m
             memory: 512Mi

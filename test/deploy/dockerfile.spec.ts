@@ -10,6 +10,7 @@ const { isIgnored } = await load(path.join(root, 'deploy/follow.mjs'));
 
 const text = readFileSync(path.join(root, 'deploy/Dockerfile'), 'utf8');
 const manifest = JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8'));
+const sharp = JSON.parse(readFileSync(path.join(root, 'node_modules/sharp/package.json'), 'utf8'));
 /** The first folder of each workspace. */
 const workspaces = [...new Set((manifest.workspaces as string[]).map((pattern) => pattern.split('/')[0]!))];
 
@@ -49,7 +50,8 @@ const rules: Record<string, (globals: Record<string, string>, stages: Stage[]) =
       /^find \. -type f ! -name package\.json -delete$/,
       /^if \[ -f (\/run\/secrets\/ca\.pem) \]; then export NODE_EXTRA_CA_CERTS=\1; fi; npm ci --omit=dev --ignore-scripts [-\w ]+ --cache \/tmp\/npm && rm -rf \/tmp\/npm node_modules\/node-linux-\*$/,
       /^node_modules\/\.bin\/rolldown -c rolldown\.packages\.config\.mjs$/,
-      /^APP=\$\{APP\} node_modules\/\.bin\/rolldown -c rolldown\.config\.mjs && mkdir -p data dist\/storefront dist\/console$/,
+      /^APP=\$\{APP\} node_modules\/\.bin\/rolldown -c rolldown\.config\.mjs && mkdir -p data native dist\/storefront dist\/console$/,
+      /^if \[ \$\{APP\} = promotion \]; then cd node_modules && cp -R [-@\w ]+ \.\.\/native\/; fi$/,
       /^if \[ \$\{APP\} = gateway \]; then node_modules\/\.bin\/vite build apps\/storefront && node_modules\/\.bin\/vite build apps\/console; fi$/,
     ];
     return commands
@@ -59,8 +61,15 @@ const rules: Record<string, (globals: Record<string, string>, stages: Stage[]) =
   'contains only the packages that programs use, which the build bundles': (_globals, stages) =>
     stages
       .at(-1)!
-      .steps.filter(({ word, args }) => word === 'COPY' && args.some((arg) => arg.includes('node_modules')))
+      .steps.filter(
+        ({ word, args }) => word === 'COPY' && args.slice(0, -1).some((arg) => arg.includes('node_modules')),
+      )
       .map((step) => step.text),
+  'gives promotion sharp, and each package that sharp needs': (_globals, stages) => {
+    const commands = stages.flatMap(({ steps }) => steps.map((step) => step.text)).join('\n');
+    const folders = /cp -R (.+) \.\.\/native/.exec(commands)?.[1]!.split(' ') ?? [];
+    return ['sharp', ...Object.keys(sharp.dependencies)].filter((name) => !folders.includes(name.split('/')[0]!));
+  },
   'copies every workspace before it installs packages': (_globals, stages) =>
     workspaces.filter(
       (name) => !stages[0]!.steps.some(({ word, args }) => word === 'COPY' && args[0] === name && args[1] === name),
@@ -106,6 +115,7 @@ const mistakes: [string, string, string, string][] = [
     'COPY --from=build /app/dist/packages/ /packages/',
     'COPY --from=packages /app/node_modules node_modules',
   ],
+  ['sharp alone', 'gives promotion sharp, and each package that sharp needs', 'semver sharp', 'sharp'],
   ...workspaces.map((name): [string, string, string, string] => [
     `not ${name}`,
     'copies every workspace before it installs packages',

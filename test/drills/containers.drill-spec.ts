@@ -14,6 +14,7 @@ import { productionTests } from './production/sale.js';
 import { Api, expectStatus } from '../support/api.js';
 import { Containers } from '../support/containers.js';
 import { eventually } from '../support/eventually.js';
+import { uploadPicture } from '../support/picture-upload.js';
 
 const root = repositoryRoot();
 const load = (name: string): Promise<any> => import(name);
@@ -115,9 +116,9 @@ describe('promise: the platform sells from its container images', () => {
       const [, ...check] = services[app]!.healthcheck!.test;
       await eventually(() => containers.run('podman', ['exec', app, ...check]));
     }
-    await sellOneUnit(
-      new Api({ gatewayUrl: `http://127.0.0.1:${ports['gateway']}`, jwtSecret: secrets['JWT_SECRET']! }),
-    );
+    const api = new Api({ gatewayUrl: `http://127.0.0.1:${ports['gateway']}`, jwtSecret: secrets['JWT_SECRET']! });
+    await sellOneUnit(api);
+    await uploadPicture(api, 'm-test');
     await Promise.all(apps.map((app) => containers.run('podman', ['stop', '--time', '30', app])));
     const codes = await containers.run('podman', ['inspect', '--format', '{{.State.ExitCode}}', ...apps]);
     expect(codes.split('\n')).toEqual(apps.map(() => '0'));

@@ -18,6 +18,7 @@ import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 
 import { repositoryRoot } from '../../tools/local-platform/src/config.js';
 import { machineCertificates } from '../support/machine-certificates.js';
+import { newJpeg } from '../support/picture-upload.js';
 
 const run = promisify(execFile);
 const parent = mkdtempSync(path.join(tmpdir(), 'floodgate-package-'));
@@ -73,9 +74,10 @@ afterAll(async () => {
 }, 120_000);
 
 describe('promise: the npm package runs the platform in an empty folder', () => {
-  it('is smaller than seven megabytes, and needs no package but Node', () => {
+  it('is smaller than seven megabytes, and needs no package but Node and sharp', () => {
     expect(statSync(file).size).toBeLessThan(7 * megabyte);
-    expect(installed.stdout).toContain('added 2 packages');
+    const packages = readdirSync(path.join(project, 'node_modules')).filter((name) => !name.startsWith('.'));
+    expect(packages).toEqual(['@img', 'detect-libc', 'floodgate', `node-linux-${process.arch}`, 'semver', 'sharp']);
     expect(installed.stderr).not.toMatch(/warn/i); // For example about the version of Node.
   });
 
@@ -91,10 +93,12 @@ describe('promise: the npm package runs the platform in an empty folder', () => 
     400_000,
   );
 
-  it('keeps the data in the home folder, where npm ci does not delete it', async () => {
+  it('takes a picture, and keeps the data in the home folder, where npm ci does not delete it', async () => {
     expect((await floodgate('up', '--detach')).exit).toBe(0);
     const listed = await floodgate('sale', 'list', '--json'); // The command finds the running platform without an address.
     expect([listed.exit, JSON.parse(listed.output)]).toEqual([0, { items: [], more: false }]);
+    writeFileSync(path.join(project, 'shoe.jpg'), newJpeg());
+    expect(await floodgate('pictures', 'upload', 'shoe.jpg')).toMatchObject({ exit: 0 });
     expect((await floodgate('down')).exit).toBe(0);
     await npm(['ci', '--no-audit', '--no-fund']);
     const data = path.join(home, '.local', 'share', 'floodgate');

@@ -71,7 +71,8 @@ spec:
           resources:
             # No limit of processor time: throttling at the opening second is the outage that the limit was to prevent.
             requests: { cpu: 250m, memory: 512Mi }
-            limits: { memory: 512Mi }
+            # The process that decodes an uploaded picture needs up to 400 MB more, for some seconds.
+            limits: { memory: 1Gi }
           volumeMounts:
             - { name: secrets, mountPath: /run/secrets/floodgate, readOnly: true }
       volumes:

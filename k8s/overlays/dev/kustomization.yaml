@@ -22,6 +22,10 @@ patches:
       - { op: replace, path: /spec/replicas, value: 1 }
       - { op: replace, path: /spec/template/spec/containers/0/resources, value: { requests: { cpu: 50m, memory: 256Mi }, limits: { memory: 512Mi } } }
       - { op: replace, path: /spec/template/spec/containers/0/env/0, value: { name: NODE_ENV, value: development } }
+  # Room for the process that decodes a picture.
+  - target: { kind: Deployment, name: promotion }
+    patch: |
+      - { op: replace, path: /spec/template/spec/containers/0/resources/limits/memory, value: 1Gi }
   - target: { kind: Deployment, name: gateway }
     patch: |
       - { op: add, path: /spec/template/spec/containers/0/env/-, value: { name: DEV_LOGIN, value: 'true' } }
