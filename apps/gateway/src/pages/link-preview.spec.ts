@@ -55,6 +55,12 @@ describe('the address of a sale', () => {
     expect(brotliDecompressSync(changed.rawPayload).toString()).toContain('<title>New</title>');
   });
 
+  it.each(['/', '/?utm_source=letter', '.'])('may end with %s', async (tail) => {
+    gateway.catalogue.approved(aSale({ saleId: 'lamps', title: 'Lamps' }));
+    const { statusCode, body } = await get(`/sale/lamps${tail}`);
+    expect([statusCode, propertiesOf(body)['title']]).toEqual([200, 'Lamps']);
+  });
+
   it("keeps a merchant's text as text", async () => {
     const { body } = await shared(aSale({ saleId: 'marks', title: '"></title><b>$& $`' }));
     const text = '&quot;&gt;&lt;/title&gt;&lt;b&gt;$&amp; $`';

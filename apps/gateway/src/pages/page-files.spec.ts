@@ -124,6 +124,23 @@ describe('the files of storefront and console', () => {
     );
   });
 
+  it('include the storefront at an unknown address, but only for a browser that opens a page', async () => {
+    const browser = { accept: 'text/html,*/*;q=0.8' };
+    const home = await get('/');
+    const { statusCode, body, headers } = await get('/shoes/red', {
+      ...browser,
+      'if-none-match': `${home.headers.etag}`,
+    });
+    expect([statusCode, body, headers['cache-control']]).toEqual([404, home.body, 'no-store']);
+    expect(headers['content-security-policy']).toBe(home.headers['content-security-policy']);
+    const others = await Promise.all([
+      get('/shoes/red'),
+      gateway.app.inject({ method: 'POST', url: '/shoes/red', headers: browser }),
+      ...['/v1/shoes', '/assets/old.js', '/console/shoes'].map((url) => get(url, browser)),
+    ]);
+    for (const response of others) expect(response.json()).toMatchObject({ status: 404, code: 'NOT_FOUND' });
+  });
+
   it.each(['/secret.txt', '/assets/', '/assets/sale-0000.js', '/index.html', '/..%2fpackage.json'])(
     'do not include %s',
     async (url) => {

@@ -26,6 +26,9 @@ const types: Record<string, string> = {
 const cacheForever = 'public, max-age=31536000, immutable';
 const cacheShortly = 'public, max-age=30, stale-while-revalidate=3600, stale-if-error=86400';
 
+/** The API, files and the console never answer with the storefront. */
+const notPages = /^\/(?:v1|assets|pictures|console)(?:[/?]|$)/;
+
 interface StoredFile {
   headers: Record<string, string>;
   /** The file's content by coding, such as `br`; `identity` always exists. */
@@ -38,6 +41,9 @@ interface StoredFile {
  */
 @Injectable()
 export class PageFiles {
+  /** The storefront, which then says that it has no such page. Undefined: it is not built. */
+  private missingPage: StoredFile | undefined;
+
   constructor(
     @Inject(gatewayConfigToken) private readonly config: GatewayConfig,
     private readonly catalogue: SaleCatalogue,
@@ -63,6 +69,15 @@ export class PageFiles {
     if (isBuilt(STOREFRONT_DIR, previewFile)) servePreview(server, STOREFRONT_DIR);
   }
 
+  /** Shows a page to a browser that opens an unknown address. False: the request needs a problem document instead. */
+  sendMissing(request: FastifyRequest, reply: FastifyReply): boolean {
+    const isPage = ['GET', 'HEAD'].includes(request.method) && !notPages.test(request.url);
+    if (!this.missingPage || !isPage || !request.headers.accept?.includes('text/html')) return false;
+    reply.code(404);
+    send(this.missingPage, request, reply);
+    return true;
+  }
+
   private serveStorefront(server: FastifyInstance): void {
     // The page has several paths here, so its files need absolute ones. The meta element tells its scripts of this.
     const html = htmlIn(this.config.STOREFRONT_DIR)
@@ -79,9 +94,12 @@ export class PageFiles {
       return page;
     };
     server.get('/', { config: { outside: '/' } }, (request, reply) => send(plain, request, reply));
-    server.get<{ Params: { saleId: string } }>('/sale/:saleId', { config: { outside: '/sale/*' } }, (request, reply) =>
-      send(pageFor(this.catalogue.get(request.params.saleId)), request, reply),
-    );
+    // Newsletters add a slash to a link, and chats take the full stop of the sentence into it.
+    for (const url of ['/sale/:saleId', '/sale/:saleId/'])
+      server.get<{ Params: { saleId: string } }>(url, { config: { outside: '/sale/*' } }, (request, reply) =>
+        send(pageFor(this.catalogue.get(/^[\w~-]*/.exec(request.params.saleId)![0])), request, reply),
+      );
+    this.missingPage = { ...plain, headers: { ...plain.headers, 'cache-control': 'no-store' } };
   }
 }
 
@@ -196,7 +214,7 @@ function send({ headers, bodies }: StoredFile, request: FastifyRequest, reply: F
   const accepted = codingsOf(request.headers['accept-encoding']);
   const [coding, { body, etag }] = [...bodies].find(([name]) => name === 'identity' || accepted.has(name))!;
   reply.headers({ ...headers, etag });
-  if (request.headers['if-none-match']?.replaceAll('W/', '').includes(etag)) {
+  if (reply.statusCode === 200 && request.headers['if-none-match']?.replaceAll('W/', '').includes(etag)) {
     reply.code(304).send();
     return;
   }

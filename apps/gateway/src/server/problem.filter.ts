@@ -4,6 +4,7 @@ import { partOf, workFor } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { ServedRoutes } from '../openapi/served-routes.js';
 import { sendProblem } from '../http/problem.js';
+import type { PageFiles } from '../pages/page-files.js';
 
 /**
  * Turns exceptions into problem documents. Refusals are not thrown, so an exception is a malformed request or a bug.
@@ -12,7 +13,10 @@ import { sendProblem } from '../http/problem.js';
 export class ProblemFilter implements ExceptionFilter {
   private readonly logger = new Logger('Problem');
 
-  constructor(private readonly routes: ServedRoutes) {}
+  constructor(
+    private readonly routes: ServedRoutes,
+    private readonly pages: PageFiles,
+  ) {}
 
   catch(exception: unknown, host: ArgumentsHost): void {
     const request = host.switchToHttp().getRequest<FastifyRequest>();
@@ -23,6 +27,7 @@ export class ProblemFilter implements ExceptionFilter {
       this.log(exception, request);
       return;
     }
+    if (request.is404 && this.pages.sendMissing(request, reply)) return;
     // Keeps the connection open while the client still sends a too large body: otherwise it would see a reset instead
     // of the answer. The rest is read and dropped, until the request's time-out.
     if (statusOf(exception) === 413 && request.headers['content-length'] !== undefined)

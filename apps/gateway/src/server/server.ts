@@ -89,7 +89,7 @@ export function configureServer(app: NestFastifyApplication): void {
   app.get(PageFiles).serve(server);
   servePictures(server, app.get(Pictures));
   acceptJsonOnly(app, server);
-  app.useGlobalFilters(new ProblemFilter(routes));
+  app.useGlobalFilters(new ProblemFilter(routes, app.get(PageFiles)));
   app.get(RushListener).listen(app.getHttpServer());
 }
 
