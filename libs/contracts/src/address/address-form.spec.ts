@@ -1,6 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { faultsOf, recipientOf, rowsOf, type Field, type Typed } from './address-form.js';
 import { addressFormatOf, countryCodes } from './countries.js';
+import { postalCodeOf } from './postal-code.js';
 
 const rows = (typed: Typed, language = 'en') => rowsOf('address', typed, language);
 const faultOf = (field: Field, text: string, country = 'DE') =>
@@ -26,6 +27,8 @@ it.each<[Field, string]>([
   ['phone', '123'],
   ['postalCode', '1067'],
   ['postalCode', '010670'],
+  ['postalCode', 'F-75001'],
+  ['postalCode', 'D-'],
 ])('catches the %s %s', (field, text) => {
   expect(faultOf(field, text)).toBe('invalid');
 });
@@ -38,10 +41,40 @@ it.each<[Field, string, string]>([
   ['phone', '１３８ 0013 8000', 'DE'],
   ['phone', '\u202A+44 7700 900123\u202C', 'DE'],
   ['phone', '٠٤٠ ٧٦٥٤٣٢١', 'DE'],
-  ['postalCode', 'ls1 4ap', 'GB'],
-  ['postalCode', 'CH-3011', 'CH'],
 ])('accepts the %s %s', (field, text, country) => {
   expect(faultOf(field, text, country)).toBeUndefined();
+});
+
+it.each([
+  ['PL', '00950', '00-950'],
+  ['PT', '1100 148', '1100-148'],
+  ['LV', '1050', 'LV-1050'],
+  ['AT', 'A-6020', '6020'],
+  ['DE', 'd 10115', '10115'],
+  ['CH', 'CH-3011', '3011'],
+  ['NL', 'NL-1012ab', '1012 AB'],
+  ['GB', 'sw1a1aa', 'SW1A 1AA'],
+  ['GB', 'm11ae', 'M1 1AE'],
+  ['CZ', '11000', '110 00'],
+  ['JP', '〒１５４－００２３', '154-0023'],
+  ['US', '950141234', '95014-1234'],
+  ['MT', 'VLT 1117', 'VLT 1117'],
+  ['IE', 'd02x285', 'D02 X285'],
+  ['SV', '1101', 'CP 1101'],
+])('in %s, takes the postal code %s, and sends %s', (country, postalCode, sent) => {
+  const typed = { country, postalCode };
+  expect(faultOf('postalCode', postalCode, country)).toBeUndefined();
+  expect(recipientOf(rows(typed), typed, []).postalCode).toBe(sent);
+});
+
+it('in every country, leaves the example of a postal code as it is, and finds it without its separators', () => {
+  const changed = countryCodes.filter((country) => {
+    const { postalExample = '1' } = addressFormatOf(country);
+    return [postalExample, postalExample.replaceAll(/[ -]/g, '')].some(
+      (text) => postalCodeOf(text, country) !== postalExample,
+    );
+  });
+  expect(changed).toEqual([]);
 });
 
 it('in every country, accepts the example of a postal code, and sends all that the API needs', () => {

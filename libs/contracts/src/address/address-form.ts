@@ -1,8 +1,8 @@
 import { isMailAddress } from '../mail-address.js';
 import type { Recipient, RecipientKind } from '../recipient.js';
-import type { AddressFormat } from './address-format.js';
 import { isLatin } from './address-lines.js';
 import { addressFormatOf, isCountry } from './countries.js';
+import { postalCodeOf } from './postal-code.js';
 
 /** A state or province. `latin`: its name in Latin letters, if the country has others. */
 export interface Region {
@@ -62,13 +62,12 @@ function paired(rows: Row[]): Row[] {
 /** Chinese keyboards also write digits and signs in full width. */
 const plain = (text: string): string => text.normalize('NFKC').trim();
 
-const checks: Partial<Record<Field, (text: string, format: AddressFormat) => boolean>> = {
+const checks: Partial<Record<Field, (text: string, country: string | undefined) => boolean>> = {
   country: isCountry,
   mail: (text) => isMailAddress(text, { allowsRareName: true }),
   // The shortest numbers have five digits. An extension may follow, in any language.
   phone: (text) => /^[+(]*(?:\p{Nd}[ ()/.\p{Pd}]*){5,17}(?:\P{Nd}{1,15}\p{Nd}{1,6}\)?)?$/u.test(text),
-  postalCode: (text, { postalPattern = '.*', postalPrefix = '' }) =>
-    new RegExp(`^(?:${postalPrefix})?(?:${postalPattern})$`, 'i').test(text),
+  postalCode: (text, country) => postalCodeOf(text, country) !== null,
 };
 
 export function faultsOf(rows: readonly Row[], typed: Typed): Faults {
@@ -76,7 +75,7 @@ export function faultsOf(rows: readonly Row[], typed: Typed): Faults {
   for (const { field, isOptional } of rows) {
     const text = textOf(field, typed);
     if (!text && !isOptional) faults[field] = 'missing';
-    if (text && checks[field]?.(text, addressFormatOf(typed.country)) === false) faults[field] = 'invalid';
+    if (text && checks[field]?.(text, typed.country) === false) faults[field] = 'invalid';
   }
   return faults;
 }
@@ -100,6 +99,8 @@ export function recipientOf(rows: readonly Row[], typed: Typed, regions: readonl
     if (text && field === 'lines') recipient.lines = text.split('\n').flatMap((line) => line.trim() || []);
     else if (text && field !== 'lines') recipient[field] = text;
   }
+  if (recipient.postalCode)
+    recipient.postalCode = postalCodeOf(recipient.postalCode, recipient.country) ?? recipient.postalCode;
   const { city, hasRegionCodes } = addressFormatOf(recipient.country);
   if (city) recipient.city = city;
   const region = regionIn(regions, recipient.region);
