@@ -149,7 +149,7 @@ describe('the pages of the storefront', () => {
     const page = await open(scenes['refunded']!());
     await eventually(async () =>
       expect(await page.locator('.reservation .refund').textContent()).toMatch(
-        /^£19\.99 refunded on \d+ \w+ \d+\. It arrives by \d+ \w+ \d+\.$/,
+        /^£19\.99 refunded on \d+ \w+ \d+\. The money reaches you by \d+ \w+ \d+\.$/,
       ),
     );
   });

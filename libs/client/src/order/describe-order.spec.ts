@@ -63,6 +63,18 @@ it.each<[string, Partial<OrderFacts>, OrderStatus, unknown[]]>([
   expect(describeOrder({ state: 'PAID', reason: null, ...facts }, 'en')).toMatchObject({ status, details });
 });
 
+it.each([
+  ['UPS', '1Z 999 AA1', 'https://www.ups.com/track?tracknum=1Z999AA1'],
+  ['Post.ch', '99.34.12', 'https://service.post.ch/ekp-web/ui/entry/search/99.34.12'],
+  ['顺丰速运', 'SF12', 'https://www.kuaidi100.com/chaxun?com=shunfeng&nu=SF12'],
+  ['Upstairs Couriers', 'A1', undefined],
+  ['UPS', 'A1&next=https://other.example', undefined],
+])('links the parcel %s %s to %s', (carrier, trackingNumber, url) => {
+  const parcels = [{ state: 'shipped', carrier, trackingNumber }] as const;
+  const { details, links } = describeOrder({ state: 'PAID', reason: null, parcels }, 'en');
+  expect(links).toEqual(url ? [{ text: details[0], url }] : []);
+});
+
 it('numbers orders as the platform does', () => {
   const characters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
   const ids = Array.from(characters, (_, at) => `S1.${characters.slice(0, at + 1)}`);

@@ -5,10 +5,13 @@ import { isWithdrawnFrom, type OrderFacts, type OrderStatus } from './order-stat
 import { orderTexts } from './order-texts.js';
 import { orderTitle, type OrderTitle } from './order-title.js';
 import { refundText, reservationTexts } from './reservation-texts.js';
+import { trackingUrl } from './tracking-url.js';
 
 export interface OrderDescription extends OrderTitle {
   /** Sentences for below the title. They can contain texts of the merchant. */
   details: string[];
+  /** The details that lead somewhere: each parcel of a known carrier has its tracking page. */
+  links: { text: string; url: string }[];
   /** How much money goes back, and when it arrives. Null: none. */
   refund: string | null;
 }
@@ -37,6 +40,11 @@ export function describeOrder(
     status,
     title,
     details: [...new Set(details)].filter((text) => typeof text === 'string'),
+    links: (facts.parcels ?? []).flatMap((parcel) => {
+      const text = trackingText(parcel, status, language);
+      const url = trackingUrl(parcel.carrier, parcel.trackingNumber);
+      return text && url && details.includes(text) ? [{ text, url }] : [];
+    }),
     refund: facts.refund ? refundText(facts.refund, language) : null,
   };
 }
@@ -71,10 +79,7 @@ function detailsOf(
     case 'packed':
     case 'shipped':
     case 'delivered':
-      return parcels.map(({ state: step, carrier, trackingNumber }) => {
-        const tracking = [carrier, trackingNumber].filter(Boolean).join(' ');
-        return tracking !== '' && t.tracking(tracking, step === status ? null : t.parcels[step]);
-      });
+      return parcels.map((parcel) => trackingText(parcel, status, language));
     case 'paid':
     case 'partly-refunded':
     case 'codes-ready':
@@ -86,4 +91,14 @@ function detailsOf(
     default:
       return [hints[status] ?? t.hints[status]];
   }
+}
+
+function trackingText(
+  { state, carrier, trackingNumber }: NonNullable<OrderFacts['parcels']>[number],
+  status: OrderStatus,
+  language: BuyerLanguage,
+): string | null {
+  const t = orderTexts(language);
+  const tracking = [carrier, trackingNumber].filter(Boolean).join(' ');
+  return tracking === '' ? null : t.tracking(tracking, state === status ? null : t.parcels[state]);
 }

@@ -39,7 +39,7 @@ export const reservationTexts = textTable<'reservation', ReservationTexts>('rese
     refund: (amount, madeAt, arrivesBy) =>
       madeAt === null
         ? `You get ${amount} back. The refund is under way.`
-        : `${amount} refunded on ${madeAt}. It arrives by ${arrivesBy}.`,
+        : `${amount} refunded on ${madeAt}. The money reaches you by ${arrivesBy}.`,
   },
   'zh-CN': {
     hints: {

@@ -19,7 +19,7 @@ const symbols: Partial<Record<string, Record<string, string>>> = {
   'zh-CN': { CNY: '¥', EUR: '€', GBP: '£', JPY: 'JP¥', USD: 'US$' },
 };
 
-/** `{ amount: 1999, currency: 'EUR' }` as `€19.99`. */
+/** `{ amount: 1999, currency: 'EUR' }` as `€19.99`. Swiss buyers read `CHF 1’249.50`, German ones `1.249,50 CHF`. */
 export function formatMoney({ amount, currency }: Money, language: string): string {
   const digits = currencyDecimals(currency);
   const symbol = symbols[language]?.[currency];
@@ -27,7 +27,7 @@ export function formatMoney({ amount, currency }: Money, language: string): stri
     const [whole = '', part] = (amount / 10 ** digits).toFixed(digits).split('.');
     return `${symbol}${formatCount(Number(whole))}${part ? `.${part}` : ''}`;
   }
-  return new Intl.NumberFormat(language, {
+  return new Intl.NumberFormat(regionOf(language), {
     style: 'currency',
     currency,
     minimumFractionDigits: digits,
@@ -37,7 +37,7 @@ export function formatMoney({ amount, currency }: Money, language: string): stri
 
 /** `12345` as `12,345`, or as `12.345` in German. */
 export const formatCount = (count: number, language = 'en'): string =>
-  symbols[language] ? String(count).replace(/\B(?=(\d{3})+$)/g, ',') : count.toLocaleString(language);
+  symbols[language] ? String(count).replace(/\B(?=(\d{3})+$)/g, ',') : count.toLocaleString(regionOf(language));
 
 /** Other languages abbreviate the word, because its form can depend on the sentence. */
 function dayText(days: number, language: string): string {

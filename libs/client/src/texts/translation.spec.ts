@@ -1,4 +1,4 @@
-import { expect, it } from '@jest/globals';
+import { expect, it, jest } from '@jest/globals';
 import { buyerLanguage, loadLanguage } from './buyer-language.js';
 import { refusalText } from './built-in.js';
 import { formatCount, formatDuration, formatMoney } from './format.js';
@@ -46,4 +46,11 @@ it('German has its own numbers, prices and plurals', async () => {
   expect(formatCount(12_345, 'de')).toBe('12.345');
   expect(formatMoney({ amount: 123_456, currency: 'EUR' }, 'de')).toBe('1.234,56\u00A0€');
   expect(formatDuration(172_800_000, 'de')).toMatch(/^2\sTg\. 0:00:00$/);
+});
+
+it("numbers have the format of the buyer's region", () => {
+  const languages = jest.spyOn(globalThis.navigator, 'languages', 'get').mockReturnValue(['de-CH', 'de']);
+  const texts = [formatMoney({ amount: 124_950, currency: 'CHF' }, 'de'), formatCount(12_345, 'de')];
+  languages.mockRestore();
+  expect(texts.join(' · ')).toMatch(/^CHF\s1['’]249\.50 · 12['’]345$/);
 });
