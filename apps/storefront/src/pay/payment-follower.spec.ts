@@ -1,6 +1,6 @@
-import { describe, expect, it } from '@jest/globals';
+import { describe, expect, it, jest } from '@jest/globals';
 import type { Refusal, Result } from '@floodgate/client';
-import { PaymentFollower, type Page } from './payment-follower.js';
+import { PaymentFollower, type Page, type PageRequest } from './payment-follower.js';
 
 const code = { kind: 'code', text: 'weixin://wxpay/bizpayurl?pr=1' } as const;
 const lost: Refusal = { ok: false, code: 'NO_ANSWER', detail: 'no answer', status: 0 };
@@ -45,6 +45,26 @@ async function opened() {
 }
 
 describe('the payment page', () => {
+  it("renews WeChat's QR code before its two hours are over, and once", async () => {
+    const sent: PageRequest[] = [];
+    const send = async (_id: string, request: PageRequest): Promise<Result<Page>> => {
+      const way = request.provider ? { ...code, text: `code ${sent.length}` } : null;
+      sent.push(request);
+      return { ok: true, value: { ...withCode, way } };
+    };
+    const follower = new PaymentFollower('wechat-pay', send, () => {});
+    const now = jest.spyOn(Date, 'now').mockReturnValue(0);
+    await follower.choose('wechat-pay');
+    const shown: unknown[] = [];
+    for (const minutes of [60, 119, 120]) {
+      now.mockReturnValue(minutes * 60_000);
+      await follower.look();
+      shown.push(follower.shown.page?.way?.text);
+    }
+    now.mockRestore();
+    expect(shown).toEqual(['code 0', 'code 2', 'code 2']);
+  });
+
   it.each([
     ['open', open],
     ['over', over],

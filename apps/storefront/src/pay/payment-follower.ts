@@ -3,6 +3,9 @@ import type { Refusal, Result, Schemas } from '@floodgate/client';
 export type Page = Schemas['PaymentPage'];
 export type PageRequest = Omit<Schemas['PaymentPageRequest'], 'device'>;
 
+/** A QR code of WeChat Pay lasts two hours, and the time to pay can be longer. The same request then gives a new code. */
+const codeRenewedAfterMs = 100 * 60_000;
+
 /** What the payment page shows. */
 export interface Shown {
   page: Page | null;
@@ -22,6 +25,8 @@ export class PaymentFollower {
   private awaited: 'look' | 'choice' | null = null;
   /** Why the last choice has failed. The buyer can read it until the next choice. */
   private refusedChoice: Refusal | null = null;
+  /** When the way to pay arrived. By the device's date, which also advances while it sleeps. */
+  private wayAtMs = 0;
 
   constructor(
     private paymentId: string,
@@ -31,7 +36,11 @@ export class PaymentFollower {
 
   /** Reads the state of the payment, unless an answer is awaited: a look must not overtake a choice. */
   async look(): Promise<void> {
-    if (this.awaited === null && !this.isPaid) await this.ask('look', {});
+    if (this.awaited !== null || this.isPaid) return;
+    const { page } = this.shown;
+    const hasOldCode = page?.way?.kind === 'code' && Date.now() - this.wayAtMs >= codeRenewedAfterMs;
+    // If this choice fails, the buyer sees the providers again, and no code that cannot be paid.
+    await (hasOldCode ? this.choose(page.provider) : this.ask('look', {}));
   }
 
   /** Returns how the buyer pays at this provider. Null: not at all, or the answer came too late. */
@@ -67,9 +76,10 @@ export class PaymentFollower {
   private accept(page: Page): void {
     const { page: before, busy } = this.shown;
     const isOpen = page.state === 'open';
-    // Only the answer to a choice has a way. It stays valid for as long as its payment is open.
+    // Only the answer to a choice has a way. It is kept for as long as its payment is open.
     const kept = isOpen && before?.paymentId === page.paymentId ? before.way : null;
     this.paymentId = page.paymentId;
+    if (page.way) this.wayAtMs = Date.now();
     this.set({
       page: { ...page, way: page.way ?? kept },
       refusal: isOpen ? this.refusedChoice : null,
