@@ -88,6 +88,7 @@ import { RequestLimits } from './limits/request-limits.js';
 import { OpenApiController } from './openapi/openapi.controller.js';
 import { ServedRoutes } from './openapi/served-routes.js';
 import { OrderController } from './order/order.controller.js';
+import { PaymentProvidersController } from './order/payment-providers.controller.js';
 import { PaymentCallbackController } from './order/payment-callback.controller.js';
 import { PaymentPageController } from './order/payment-page.controller.js';
 import { RecipientController } from './order/recipient.controller.js';
@@ -151,6 +152,7 @@ const controllers = [
   LogoutController,
   StatusController,
   OrderController,
+  PaymentProvidersController,
   RecipientController,
   PaymentCallbackController,
   PaymentPageController,

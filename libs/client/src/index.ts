@@ -17,6 +17,7 @@ export {
   listMyOrders,
   listMyRaffleEntries,
   listMyReservations,
+  listPaymentProviders,
   pay,
 } from './orders.js';
 export { declareBuyerWithdrawal } from './buyer-withdrawal.js';

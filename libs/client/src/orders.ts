@@ -18,6 +18,13 @@ export const listMyOrders = (client: Client, cursor?: string | null): Promise<Re
 export const listMyReservations = (client: Client, saleId: string): Promise<Result<Page<Reservation>>> =>
   client.request(`/v1/sales/${encodeURIComponent(saleId)}/reservations`);
 
+/** The providers at which buyers of a sale can pay. It needs no login. */
+export const listPaymentProviders = (
+  client: Client,
+  saleId: string,
+): Promise<Result<Schemas['SalePaymentProviders']>> =>
+  client.request(`/v1/sales/${encodeURIComponent(saleId)}/payment-providers`, { anonymous: true });
+
 /**
  * Starts the payment of an order. Send the buyer to `redirectUrl`. Each click has its own idempotency key, so that a new payment can
  * replace a failed one; retries after a lost answer use the same key.

@@ -18,6 +18,10 @@ export interface PaymentOrder {
    * merchant's text, so each provider cuts and cleans it by its own rules. Absent: the provider names the order.
    */
   description?: string;
+  /** The language of the buyer's page, such as `de`. Like `mail`, it is the same in every call about one payment. */
+  language?: string;
+  /** The buyer's mail address, for a provider that {@link PaymentProvider.asksForMail}. */
+  mail?: string;
 }
 
 export type ProviderFinding = View.ProviderFindingView;
@@ -126,6 +130,9 @@ export interface AmountRange {
 export abstract class PaymentProvider {
   /** The name in the public API. */
   abstract readonly name: string;
+
+  /** Whether the provider's page asks for a mail address. Only such a provider gets that of the buyer's login. */
+  readonly asksForMail: boolean = false;
 
   /** Identifies the settings with which the provider is called: a check counts only for them. Null: it needs no check, like the sandbox. */
   credentialsHash: string | null = null;

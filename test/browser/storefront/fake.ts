@@ -70,6 +70,7 @@ function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
   if (name === 'reservations') return scene.reservations.find((one) => one.id === id) ?? { code: 'NOT_FOUND' };
   if (id === undefined) return { items: scene.sales, nextCursor: null };
   if (part === 'description') return scene.sale;
+  if (part === 'payment-providers') return { providers: ['stripe', 'alipay'] };
   if (part === 'stock') return scene.stock;
   if (part === 'line') return scene.line;
   if (part === 'audience') return scene.enterCode?.(route.request().postDataJSON().code);

@@ -13,7 +13,7 @@ const sentForMs = 86_400_000;
 
 /**
  * The mail addresses in the tokens of buyers. Only those of buyers with an order, a reminder or an entry in a raffle leave
- * this process: the notification service gets them for its mails.
+ * this process: the notification service gets them for its mails, and the order service for a provider's page.
  */
 @Injectable()
 export class MailAddresses implements OnApplicationBootstrap {

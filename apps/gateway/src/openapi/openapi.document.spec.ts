@@ -68,6 +68,7 @@ describe('the OpenAPI document and the routes', () => {
       'getStopPage',
       'getTime',
       'issueForPartner',
+      'listPaymentProviders',
       'listSales',
       'logInStaffWithCode',
       'logInStaffWithLink',

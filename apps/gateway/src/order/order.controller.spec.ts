@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from '@jest/globals';
 import type { Answer } from '@floodgate/contracts';
+import { MailAddresses } from '../identity/mail-addresses.js';
 import { callOperation, type Given } from '../testing/contract.js';
 import { aSale, bearer, startGateway, type Gateway } from '../testing/gateway.fixture.js';
 import { FakeClient } from '../testing/fake.client.js';
@@ -96,6 +97,13 @@ describe('a payment', () => {
       ]);
     },
   );
+
+  it("gets the page's language, and the mail address of the login", async () => {
+    client.on('start-payment', () => started(201, false));
+    gateway.app.get(MailAddresses).see('ann', 'ann@buyers.example');
+    await call('startPayment', { body: { language: 'de-CH' }, headers: bearer('ann', 'buyer') });
+    expect(client.bodies('start-payment')).toMatchObject([{ language: 'de-CH', mail: 'ann@buyers.example' }]);
+  });
 
   it('in another state gets 409 with the state, after errors of the request', async () => {
     client.on('start-payment', () => ({

@@ -2,6 +2,7 @@ import { Controller } from '@nestjs/common';
 import { accept, refuse, saleOfReservation, type Answer as AnswerOf, type Refusal } from '@floodgate/contracts';
 import { SaleCatalogue } from '../board/sale-catalogue.js';
 import type { Fault } from '../http/fault.js';
+import { MailAddresses } from '../identity/mail-addresses.js';
 import { Operation, withReplayHeader, type Answer, type Call } from '../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../services.js';
 import { Parcels } from '../status/parcels.js';
@@ -24,6 +25,7 @@ export class OrderController {
     private readonly reader: ReservationReader,
     private readonly parcels: Parcels,
     private readonly catalogue: SaleCatalogue,
+    private readonly addresses: MailAddresses,
   ) {}
 
   @Operation('getOrder')
@@ -48,6 +50,8 @@ export class OrderController {
       key: headers['idempotency-key'] ?? '',
       provider: body.provider ?? '',
       returnUrl: body.returnUrl ?? null,
+      language: body.language,
+      mail: this.addresses.of(actor.accountId) ?? undefined,
     });
     if (!started.ok) return started.code === 'NOT_FOUND' ? this.notPayableYet(rid, actor.accountId) : started;
     const { status, payment, replayed } = started.value;

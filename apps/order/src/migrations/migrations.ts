@@ -9,6 +9,7 @@ import { AddLetterGroups1770000047101 } from './add-letter-groups.migration.js';
 import { AddLatePayments1765000001001 } from './add-late-payments.migration.js';
 import { AddMissingUnits1766600018002 } from './add-missing-units.migration.js';
 import { AddMoves1771000058101 } from './add-moves.migration.js';
+import { AddPayers1780000080101 } from './add-payers.migration.js';
 import { AddPaymentDescriptions1772000060401 } from './add-payment-descriptions.migration.js';
 import { AddPaymentPauses1770000047251 } from './add-payment-pauses.migration.js';
 import { AddRefundedUnits1776000076401 } from './add-refunded-units.migration.js';
@@ -157,4 +158,5 @@ export const migrations = [
   AddProductLimits1777000077201,
   AddRaffleProofs1779000079101,
   AddEntryStanding1779000079201,
+  AddPayers1780000080101,
 ];

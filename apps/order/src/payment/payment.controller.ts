@@ -30,6 +30,12 @@ export class PaymentController {
     return this.startPayment.start(ask);
   }
 
+  @Answers('list-payment-providers')
+  listProviders({ currency }: Ask<'list-payment-providers'>): Answer<'list-payment-providers'> {
+    const { choices } = this.providers;
+    return { providers: choices.filter((provider) => this.providers.of({ provider }).amounts(currency) !== null) };
+  }
+
   /** Answers after the commit, so that the provider repeats a notice that a crash may have lost. */
   @Answers('payment-notice')
   async notice(ask: Ask<'payment-notice'>): Promise<Answer<'payment-notice'>> {

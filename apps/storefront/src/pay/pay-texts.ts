@@ -21,7 +21,6 @@ interface PayTexts {
   orders: string;
   unfinished: string;
   outside: string;
-  names: Record<string, [name: string, hint: string]>;
 }
 
 /** The words of the payment page. They are not in the table of the pages, because those load without this page. */
@@ -52,13 +51,6 @@ export const payTexts = textTable<'pay', PayTexts>('pay', {
     orders: 'My orders',
     unfinished: 'The payment was not completed. You can try again.',
     outside: 'Alipay does not open inside WeChat. Press ··· at the top right, and open this page in your browser.',
-    names: {
-      alipay: ['Alipay', 'Balance, card or Huabei'],
-      'wechat-pay': ['WeChat Pay', 'Balance or bank card'],
-      stripe: ['Card', 'Visa, Mastercard'],
-      sandbox: ['Test payment', 'No money is taken'],
-      'sandbox-2': ['Second test payment', 'No money is taken'],
-    },
   },
   'zh-CN': {
     title: '收银台',
@@ -80,12 +72,5 @@ export const payTexts = textTable<'pay', PayTexts>('pay', {
     orders: '我的订单',
     unfinished: '您尚未完成支付，可重新支付。',
     outside: '微信内无法打开支付宝。请点击右上角“···”，选择在浏览器中打开本页。',
-    names: {
-      alipay: ['支付宝', '余额、银行卡或花呗'],
-      'wechat-pay': ['微信支付', '零钱或银行卡'],
-      stripe: ['信用卡', 'Visa、万事达卡等'],
-      sandbox: ['测试支付', '不会扣款'],
-      'sandbox-2': ['第二个测试支付', '不会扣款'],
-    },
   },
 });

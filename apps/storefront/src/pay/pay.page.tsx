@@ -21,6 +21,7 @@ import { useWords } from '../texts/words.js';
 import { Mark } from './marks.js';
 import { payTexts } from './pay-texts.js';
 import type { Page } from './payment-follower.js';
+import { useProviderTexts } from './provider-texts.js';
 import { usePayment, type Payment } from './use-payment.js';
 import css from './pay.css?inline';
 
@@ -189,6 +190,7 @@ function Ways({
   hasTerms: boolean;
 }): JSX.Element | null {
   const { language, t: words } = useWords();
+  const { names } = useProviderTexts();
   const { busy, choose } = payment;
   const isScanning = page.way?.kind === 'code';
   const shown = page.providers.filter((provider) => !isScanning || provider !== page.provider);
@@ -197,7 +199,7 @@ function Ways({
     <section class="card">
       <h2>{isScanning ? t.other : t.choose}</h2>
       {shown.map((provider) => {
-        const [name, about] = t.names[provider] ?? [provider, ''];
+        const [name, about] = names[provider] ?? [provider, ''];
         return (
           <button key={provider} class="way" aria-disabled={busy !== null} onClick={() => busy ?? choose(provider)}>
             <Mark provider={provider} />

@@ -622,6 +622,11 @@ export const pay = {
   unfinished: 'Die Zahlung wurde nicht abgeschlossen. Sie können es erneut versuchen.',
   outside:
     'Alipay lässt sich in WeChat nicht öffnen. Tippen Sie oben rechts auf ···, und öffnen Sie die Seite im Browser.',
+};
+
+export const providers = {
+  means: (names: string) => `Zahlungsarten: ${names}`,
+  atPickup: 'Sie bezahlen bei der Abholung.',
   names: {
     alipay: ['Alipay', 'Guthaben, Karte oder Huabei'],
     'wechat-pay': ['WeChat Pay', 'Guthaben oder Bankkarte'],

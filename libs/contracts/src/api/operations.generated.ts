@@ -53,6 +53,7 @@ export const operationRoutes = {
   getRecipient: "GET /v1/orders/{id}/recipient",
   setRecipient: "PUT /v1/orders/{id}/recipient",
   checkPayment: "GET /v1/orders/{id}/payment",
+  listPaymentProviders: "GET /v1/sales/{saleId}/payment-providers",
   startPayment: "POST /v1/orders/{id}/payments",
   cancelOrder: "POST /v1/orders/{id}/cancel",
   receivePaymentCallback: "POST /v1/payments/callbacks/{provider}",

@@ -824,11 +824,17 @@ export interface Schemas {
         id: Schemas["Id"];
         state: Schemas["ReservationState"];
     };
+    SalePaymentProviders: {
+        /** @description Those that take the sale's currency, the default one first. Empty if the sale is paid at the pickup. */
+        providers: string[];
+    };
     PaymentRequest: {
         /** @description Absent: the live payment, or the first configured provider. */
         provider?: string;
         /** @description A web page, or an address of a phone app whose scheme the operator allows (`myshop://paid`). A placeholder of the provider, such as `{CHECKOUT_SESSION_ID}`, is passed on unchanged. */
         returnUrl?: string;
+        /** @description The language of the buyer's page, such as `de` or `zh-CN`. Stripe's page uses it if it is English, German or Chinese, and otherwise follows the browser. */
+        language?: string;
     };
     PaymentProgress: {
         /**
@@ -4002,6 +4008,16 @@ export interface Operations {
         answer: Schemas["PaymentProgress"];
         /** @constant */
         answerName: "PaymentProgress";
+    };
+    listPaymentProviders: {
+        input: {
+            path: {
+                saleId: Schemas["Id"];
+            };
+        };
+        answer: Schemas["SalePaymentProviders"];
+        /** @constant */
+        answerName: "SalePaymentProviders";
     };
     startPayment: {
         input: {

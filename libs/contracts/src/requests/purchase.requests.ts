@@ -62,7 +62,12 @@ export const purchaseRequests = {
     key: z.string(),
     provider: z.string(),
     returnUrl: z.string().nullable(),
+    language: z.string().optional(),
+    /** The address of the buyer's login. */
+    mail: z.string().optional(),
   }).outcome<{ status: 200 | 201; replayed: boolean; payment: View.PaymentView }>(),
+  /** The payment providers that buyers can choose for this currency. */
+  'list-payment-providers': toOrder({ currency: z.string() }).checkedAnswer({ providers: z.array(z.string()) }),
   /** Asks the payment provider, for a buyer who returns before the provider's notice. */
   'check-payment': toOrder({ rid, accountId }).outcome<{ state: View.PaymentProgress }>(),
   /**

@@ -11,7 +11,7 @@ import type { SessionRecord, StripeSessions } from './stripe-sessions.js';
 import { toStripe } from './stripe.amounts.js';
 import { answerTimeoutMs, asked, listed, StripeFault, StripeRefusal, type StripeClients } from './stripe.clients.js';
 import { idsIn, type OurIds } from './stripe.events.js';
-import { textsOf } from './stripe.texts.js';
+import { payerOf, shippingName, textsOf } from './stripe.texts.js';
 
 export type Session = Stripe.Checkout.Session;
 
@@ -145,6 +145,7 @@ export class CheckoutSessions {
       mode: 'payment',
       allowed_payment_method_types: [...immediateMethods],
       client_reference_id: paymentId,
+      ...payerOf(payment),
       metadata: { ...ids },
       payment_intent_data: { metadata: { ...ids }, ...ofIntent },
       success_url: url,
@@ -176,13 +177,13 @@ export class CheckoutSessions {
 }
 
 /** The items and the shipping fee as two lines. Null: there is no fee, or Stripe cannot state both parts exactly. */
-function linesWithShipping({ amount: { amount, currency }, shipping }: PaymentOrder, name: string) {
+function linesWithShipping({ amount: { amount, currency }, shipping, language }: PaymentOrder, name: string) {
   if (!shipping) return null;
   const [items, fee] = [toStripe({ amount: amount - shipping, currency }), toStripe({ amount: shipping, currency })];
   return items && fee
     ? [
         { ...items, name },
-        { ...fee, name: 'Shipping' },
+        { ...fee, name: shippingName(language) },
       ]
     : null;
 }

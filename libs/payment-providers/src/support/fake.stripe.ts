@@ -234,6 +234,8 @@ export class FakeStripe extends StripeHttp {
       amount_total: amount,
       client_reference_id: params['client_reference_id'] ?? null,
       currency: price.currency,
+      customer_email: params['customer_email'] ?? null,
+      locale: params['locale'] ?? null,
       metadata: params['metadata'] ?? {},
       allowed_payment_method_types: Object.values(params['allowed_payment_method_types'] ?? {}),
       mode: 'payment',

@@ -65,6 +65,20 @@ paths:
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
         '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
 
+  /v1/sales/{saleId}/payment-providers:
+    get:
+      operationId: listPaymentProviders
+      summary: How buyers can pay in a sale
+      description: For a page that names the means of payment before the buyer orders. Caches may keep the answer for a minute.
+      security: []
+      x-roles: []
+      parameters: [{ $ref: 'common.yaml#/components/parameters/SaleId' }]
+      responses:
+        '200':
+          description: The providers.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SalePaymentProviders' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/SaleNotFound' }
+
   /v1/orders/{id}/payments:
     post:
       operationId: startPayment
@@ -320,6 +334,14 @@ components:
       properties:
         id: { $ref: 'common.yaml#/components/schemas/Id' }
         state: { $ref: 'common.yaml#/components/schemas/ReservationState' }
+    SalePaymentProviders:
+      type: object
+      required: [providers]
+      properties:
+        providers:
+          type: array
+          items: { type: string }
+          description: Those that take the sale's currency, the default one first. Empty if the sale is paid at the pickup.
     PaymentRequest:
       type: object
       properties:
@@ -328,6 +350,11 @@ components:
         returnUrl:
           type: string
           description: 'A web page, or an address of a phone app whose scheme the operator allows (`myshop://paid`). A placeholder of the provider, such as `{CHECKOUT_SESSION_ID}`, is passed on unchanged.'
+        language:
+          type: string
+          maxLength: 35
+          pattern: '^[A-Za-z]{2,3}(-[A-Za-z0-9]{2,8})*$'
+          description: "The language of the buyer's page, such as `de` or `zh-CN`. Stripe's page uses it if it is English, German or Chinese, and otherwise follows the browser."
       additionalProperties: false
     PaymentProgress:
       type: object

@@ -33,6 +33,10 @@ export interface PaymentRow {
   startKey: string | null;
   /** Shop and goods. It never changes. Null: an earlier release opened the payment, or the shop took the money itself. */
   description: string | null;
+  /** The language of the page on which the buyer began to pay. It never changes. Null: unknown. */
+  language: string | null;
+  /** The address of the buyer's login, if the provider's page asks for one. Only an erasure changes it. */
+  mail: string | null;
 }
 
 /** A payment that is not stored yet. */
@@ -67,7 +71,8 @@ export interface PaymentStanding {
 }
 
 export const paymentColumns = `p.payment_id AS "paymentId", p.sale_id AS "saleId", p.rid, p.provider, p.amount::float8 AS amount, p.currency, p.state,
-  p.redirect_url AS "redirectUrl", p.return_url AS "returnUrl", p.expires_at AS "expiresAt", p.pays, p.opened_for AS "openedFor", p.start_key AS "startKey", p.description, p.shipping::float8 AS shipping`;
+  p.redirect_url AS "redirectUrl", p.return_url AS "returnUrl", p.expires_at AS "expiresAt", p.pays, p.opened_for AS "openedFor", p.start_key AS "startKey", p.description, p.shipping::float8 AS shipping,
+  p.language, p.mail`;
 export const isLive = ({ state }: PaymentRow): boolean =>
   (livePaymentStates as readonly PaymentState[]).includes(state);
 
@@ -82,6 +87,8 @@ export const paymentOrderOf = (row: PaymentRow): PaymentOrder => ({
   expiresAtMs: row.expiresAt.getTime(),
   ...(row.description ? { description: row.description } : {}),
   ...(row.shipping ? { shipping: row.shipping } : {}),
+  ...(row.language ? { language: row.language } : {}),
+  ...(row.mail ? { mail: row.mail } : {}),
 });
 
 /**
@@ -136,17 +143,19 @@ export class PaymentStore {
     if (rows.length === 0) return [];
     const written = await tx.query<Pick<PaymentRow, 'paymentId' | 'description'>>({
       name: 'payment-insert',
-      text: `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key, shipping, description)
+      text: `INSERT INTO payment (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key, shipping,
+          language, mail, description)
         SELECT n.*, ${descriptionSql}
         FROM unnest(${hiddenLengthSql('$1::text[]')}, $2::text[], $3::text[], $4::text[], $5::bigint[], $6::text[], $7::text[], $8::timestamptz[],
-            $9::text[], $10::text[], $11::text[], $12::bigint[])
-          AS n (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key, shipping)
+            $9::text[], $10::text[], $11::text[], $12::bigint[], $13::text[], $14::text[])
+          AS n (payment_id, sale_id, rid, provider, amount, currency, return_url, expires_at, state, redirect_url, start_key, shipping, language, mail)
         WHERE clock_timestamp() < n.expires_at RETURNING payment_id AS "paymentId", description`,
       values: [
         ...columnsOf(rows, 'paymentId', 'saleId', 'rid', 'provider', 'amount', 'currency', 'returnUrl'),
         texts(rows.map((row) => row.expiresAt.toISOString())),
         ...columnsOf(rows, 'state', 'redirectUrl', 'startKey'),
         texts(rows.map(({ shipping }) => (shipping === null ? null : String(shipping)))),
+        ...columnsOf(rows, 'language', 'mail'),
       ],
     });
     const byId = new Map(rows.map((row) => [row.paymentId, row]));

@@ -67,6 +67,7 @@ export class PaymentPage {
       key: randomUUID(),
       provider: ask.provider ?? '',
       returnUrl: payment.returnUrl,
+      language: payment.language ?? undefined,
     });
     if (!started.ok) return started;
     const next = await this.payments.find(started.value.payment.paymentId);

@@ -71,6 +71,24 @@ describe('a checkout session', () => {
     expect(shown.map((line) => `${line.name} ${line.amount}`)).toEqual(lines);
   });
 
+  it("has the buyer's language and mail address, also if it is created at a later attempt without them", async () => {
+    const placed = await harness.at.order();
+    stripe.trouble = 'fail';
+    await harness.at.startPayment(placed, { provider: 'stripe', language: 'de-CH', mail: 'ann@shop.example' });
+    stripe.trouble = 'none';
+    const { paymentId } = await harness.started(placed);
+    expect(stripe.sessionOf(paymentId)).toMatchObject({ locale: 'de', customer_email: 'ann@shop.example' });
+  });
+
+  it.each([
+    ['zh-CN', 'ann+shoes@shop.example', { locale: 'zh', customer_email: 'ann+shoes@shop.example' }, '运费'],
+    ['fr', '王@例子.中国', { locale: null, customer_email: null }, 'Shipping'],
+  ])('gets of the language %s and the address %s only what Stripe takes', async (language, mail, payer, fee) => {
+    const payment = paymentOrder({ amount: { amount: 2_390, currency: 'EUR' }, shipping: 390, language, mail });
+    await harness.provider.open(payment);
+    expect(stripe.sessionOf(payment.paymentId)).toMatchObject({ ...payer, lines: [{}, { name: fee }] });
+  });
+
   it('names the order if it has no description, and is found by a retry that has one', async () => {
     const payment = paymentOrder();
     stripe.trouble = 'lose';

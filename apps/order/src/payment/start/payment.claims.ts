@@ -196,5 +196,7 @@ function newPayment({ ask, provider }: PaymentStart, order: OrderRow): NewPaymen
     pays: false,
     openedFor: null,
     startKey: redirectUrl === null ? null : ask.key,
+    language: ask.language ?? null,
+    mail: provider.asksForMail ? (ask.mail ?? null) : null,
   };
 }

@@ -110,8 +110,8 @@ const purchases: Declaration = {
 
 const money: Declaration = {
   payment: {
-    plain: 'payment_id sale_id rid provider currency state opened_for wallet description',
-    rules: [{ rows: ofPayments, set: { redirect_url: 'NULL', return_url: 'NULL', start_key: 'NULL' } }],
+    plain: 'payment_id sale_id rid provider currency state opened_for wallet description language',
+    rules: [{ rows: ofPayments, set: { redirect_url: 'NULL', return_url: 'NULL', start_key: 'NULL', mail: 'NULL' } }],
   },
   outside_money: {
     plain: 'payment_id order_id currency paid refunds',

@@ -1,0 +1,22 @@
+import { listPaymentProviders, type Client, type Sale } from '@floodgate/client';
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { useProviderTexts } from './provider-texts.js';
+
+/** The means of payment of a sale in one sentence. Nothing while they are unknown, or if all items are free. */
+export function ProviderNames({ sale, client }: { sale: Sale; client: Client }): JSX.Element | null {
+  const t = useProviderTexts();
+  const [providers, setProviders] = useState<string[]>([]);
+  const isPickup = sale.payment === 'at-pickup';
+  const isFree = sale.items.every(({ price }) => price.amount === 0) && !sale.shipping?.fee.amount;
+  useEffect(() => {
+    if (isPickup || isFree) return;
+    void listPaymentProviders(client, sale.id).then(
+      (response) => response.ok && setProviders(response.value.providers),
+    );
+  }, [client, sale.id, isPickup, isFree]);
+  if (isFree || (!isPickup && providers.length === 0)) return null;
+  return (
+    <small>{isPickup ? t.atPickup : t.means(providers.map((name) => t.names[name]?.[0] ?? name).join(' · '))}</small>
+  );
+}

@@ -1,0 +1,33 @@
+import { buyerTextsOf } from '@floodgate/pages';
+
+interface ProviderTexts {
+  means: (names: string) => string;
+  atPickup: string;
+  names: Record<string, [name: string, hint: string]>;
+}
+
+const english: ProviderTexts = {
+  means: (names) => `Ways to pay: ${names}`,
+  atPickup: 'You pay when you collect your order.',
+  names: {
+    alipay: ['Alipay', 'Balance, card or Huabei'],
+    'wechat-pay': ['WeChat Pay', 'Balance or bank card'],
+    stripe: ['Card', 'Visa, Mastercard'],
+    sandbox: ['Test payment', 'No money is taken'],
+    'sandbox-2': ['Second test payment', 'No money is taken'],
+  },
+};
+
+const chinese: ProviderTexts = {
+  means: (names) => `支付方式：${names}`,
+  atPickup: '取货时付款。',
+  names: {
+    alipay: ['支付宝', '余额、银行卡或花呗'],
+    'wechat-pay': ['微信支付', '零钱或银行卡'],
+    stripe: ['信用卡', 'Visa、万事达卡等'],
+    sandbox: ['测试支付', '不会扣款'],
+    'sandbox-2': ['第二个测试支付', '不会扣款'],
+  },
+};
+
+export const useProviderTexts = buyerTextsOf('providers', { en: english, 'zh-CN': chinese });
