@@ -160,9 +160,9 @@ export const raffleKindMutants: readonly Mutant[] = [
   {
     name: 'raffle-entries-hidden',
     guard: 'a buyer with an entry does not read "No orders yet"',
-    file: 'apps/storefront/src/pages/orders.page.tsx',
-    find: ' && entries?.items.length === 0 &&',
-    replace: ' &&',
+    file: 'apps/storefront/src/pages/order-list.tsx',
+    find: 'isEmpty && entries?.items.length === 0',
+    replace: 'isEmpty',
     test: { path: 'test/browser/storefront/raffle-entries.int-spec.ts', name: 'finds the entry among the orders' },
   },
   {

@@ -3,6 +3,7 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 const path = 'apps/fulfilment/src/recipient/recipient.int-spec.ts';
 const requests = 'apps/fulfilment/src/recipient/request-addresses.int-spec.ts';
 const gateway = 'apps/gateway/src/order/recipient.controller.spec.ts';
+const ready = 'test/browser/storefront/ready.int-spec.ts';
 const form = 'libs/contracts/src/address/address-form.spec.ts';
 
 /** Mutants of the code that asks for names and addresses, checks them, and keeps them no longer than it may. */
@@ -66,9 +67,41 @@ export const recipientMutants: readonly Mutant[] = [
   {
     name: 'pays-without-being-asked',
     guard: 'a buyer without an address is asked before paying',
-    file: 'apps/storefront/src/sale/use-purchase.ts',
-    find: 'askFirst ? askFirst(go) : go()',
-    replace: 'go()',
+    file: 'apps/storefront/src/recipient/before-paying.ts',
+    find: 'askFirst ? askFirst(pay) : pay()',
+    replace: 'pay()',
     test: { path: 'test/browser/storefront/address.int-spec.ts', name: 'asks a buyer without an address' },
+  },
+  {
+    name: 'next-account-sees-address',
+    guard: 'an address that a device keeps is shown only to the account that typed it',
+    file: 'apps/storefront/src/recipient/kept-recipient.ts',
+    find: 'own?.account === account && own.typed',
+    replace: 'own?.typed',
+    test: { path: ready, name: 'no other account sees it' },
+  },
+  {
+    name: 'unfinished-address-is-sent',
+    guard: 'an order does not take an address that its buyer was still typing',
+    file: 'apps/storefront/src/recipient/recipient-form.tsx',
+    find: ' && !isUnfinished',
+    replace: '',
+    test: { path: ready, name: 'is not given to an order while it is unfinished' },
+  },
+  {
+    name: 'stripe-gets-any-mail-address',
+    guard: 'a rare mail address does not keep its buyer from paying at Stripe',
+    file: 'libs/payment-providers/src/stripe/stripe.texts.ts',
+    find: ' && plainMail.test(mail)',
+    replace: '',
+    test: { path: 'apps/order/src/payment/provider/stripe.provider.int-spec.ts', name: 'only what Stripe takes' },
+  },
+  {
+    name: 'tracking-number-extends-link',
+    guard: "a tracking number cannot add parameters to the carrier's address",
+    file: 'libs/client/src/order/tracking-url.ts',
+    find: '.test(number) ?',
+    replace: ' ?',
+    test: { path: 'libs/client/src/order/describe-order.spec.ts', name: 'links the parcel' },
   },
 ];

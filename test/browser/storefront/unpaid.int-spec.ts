@@ -51,9 +51,8 @@ describe('a sale that limits unpaid reservations', () => {
     expect(await layoutFaults(page, 'wish-removed')).toEqual([]);
   });
 
-  it('explains the refusal, also in the page of a shop', async () => {
+  it('tells a barred buyer why, and has no button to buy, also in the page of a shop', async () => {
     const made = afterLapses(3);
-    made.reserve = () => ({ code: 'LIMIT_REACHED', limit: 3, scope: 'sale', unpaidReservations: true });
     const shopPage = `<!doctype html><html lang="en"><title>Shop</title><meta name="viewport" content="width=device-width">
       <script type="module" src="${gatewayUrl}/floodgate-sale.js"></script>
       <main><h1>Shop</h1><floodgate-sale sale="S1" token-url="/token"></floodgate-sale></main>`;
@@ -61,8 +60,7 @@ describe('a sale that limits unpaid reservations', () => {
     await page.route('**/token', (route) => route.fulfill({ json: { token: tokenOf('Ann') } }));
     await page.goto(shopUrl);
     await page.getByText('because 3 of your reservations were not paid').waitFor();
-    await page.getByRole('button', { name: 'Buy Stoneware mug' }).click();
-    await page.getByText("this sale's limit of unpaid reservations (3)").waitFor();
+    await page.getByRole('button', { name: /^Buy/ }).first().waitFor({ state: 'detached' });
     expect(await layoutFaults(page, 'unpaid-refused')).toEqual([]);
   });
 });

@@ -1,13 +1,13 @@
 import { buyerLanguage, type Payment, type Result, type Schemas } from '@floodgate/client';
 
-export { payAfterRecipient } from '../recipient/before-paying.js';
+export { payWhenShown } from '../recipient/before-paying.js';
 
 /** Starts a payment, and sends the buyer to its provider, who sends the buyer back to this page. */
 export async function openProvider(
   start: (request: Schemas['PaymentRequest']) => Promise<Result<Payment>>,
   language: string,
 ): Promise<Result<Payment>> {
-  const payment = await start({ returnUrl: location.href });
+  const payment = await start({ returnUrl: location.href, language });
   if (payment.ok) location.assign(inLanguage(payment.value.redirectUrl, language));
   return payment;
 }

@@ -38,3 +38,23 @@ export function useHeldPress(orderId: string, isLoading: boolean): void {
   useCheckBeforePaying(orderId, isLoading ? hold : null);
   useEffect(() => void (isLoading || release((pay) => payAfterRecipient(orderId, pay))), [isLoading]);
 }
+
+/** The orders whose cards are shown. A page with two elements has an order twice. */
+const shown: string[] = [];
+const pressesBeforeCard = new Map<string, () => void>();
+
+/** A payment that continues after a login can be earlier than the order's card, which asks for the address. */
+export function payWhenShown(orderId: string, pay: () => void): void {
+  if (shown.includes(orderId)) payAfterRecipient(orderId, pay);
+  else pressesBeforeCard.set(orderId, pay);
+}
+
+export function useShownOrder(orderId: string): void {
+  useEffect(() => {
+    shown.push(orderId);
+    const pay = pressesBeforeCard.get(orderId);
+    pressesBeforeCard.delete(orderId);
+    if (pay) payAfterRecipient(orderId, pay);
+    return () => void shown.splice(shown.indexOf(orderId), 1);
+  }, [orderId]);
+}

@@ -19,7 +19,7 @@ import { hasMoneyLines, useMoneyLines } from '../money/use-money-lines.js';
 // oxlint-disable-next-line import/no-unassigned-import -- The press on "Pay" imports this, and must not wait for the network.
 import '../pay/open-provider.js';
 import { fitsPayBar, payLabel } from '../pay/pay-button.js';
-import { useHeldPress } from '../recipient/before-paying.js';
+import { useHeldPress, useShownOrder } from '../recipient/before-paying.js';
 import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
 import { reservationTax } from './incl-tax.js';
@@ -55,6 +55,7 @@ export function ReservationCard(props: Props): JSX.Element {
   const asked = status === 'ended' || status === 'refunded' ? undefined : sale.recipient;
   const recipient = useLater(!!asked, () => import('../recipient/recipient-card.js'));
   useHeldPress(reservation.id, !!asked && !recipient);
+  useShownOrder(reservation.id);
   const pickup = useLater(status === 'to-collect', () => import('../pickup/pickup-card.js'));
   const hasCodes =
     state === 'FULFILLED' && status !== 'refunded' && !!facts.lines?.some(({ kind }) => kind === 'voucher');

@@ -1,6 +1,6 @@
 import type { SaleSession, SaleView } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { isOwnLogin, ShopLogin, type Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
 import type { TellStep } from './sale-steps.js';
@@ -33,7 +33,7 @@ export function useReservationActions(
     const reservation = view.reservations.find(({ id }) => id === reservationId);
     if (action === 'pay' && isPaidInShop) return reservation && tell('ordered', reservation);
     // The card of the reservation has loaded this already.
-    const { payAfterRecipient, openProvider } = await import('../pay/open-provider.js');
+    const { payWhenShown, openProvider } = await import('../pay/open-provider.js');
     const pay = async (): Promise<void> => {
       const payment = await openProvider((request) => session.pay(reservationId, request), language);
       if (payment.ok || logins.isLoggedIn) return;
@@ -42,7 +42,7 @@ export function useReservationActions(
     };
     setPress({ of: reservationId, action });
     if (action === 'cancel') await session.cancel(reservationId);
-    else payAfterRecipient(reservationId, () => void pay());
+    else payWhenShown(reservationId, () => void pay());
   };
   // Only the account that has reserved gets this reservation from the platform.
   const waiting = logins.isLoggedIn ? view.reservations.find(({ id }) => id === waitingId) : undefined;
@@ -51,9 +51,23 @@ export function useReservationActions(
     setWaitingId(null);
     if (waiting.id === view.toPay?.id && isOwnLogin(logins)) void act(waiting.id, 'pay');
   }, [waiting?.id]);
+  const [asksForLogin, setAsksForLogin] = useExpiry(logins, view);
   return {
     act: (reservationId, action) => void act(reservationId, action),
-    waitsToPay: waitingId !== null,
-    forgetPay: () => setWaitingId(null),
+    waitsToPay: waitingId !== null || asksForLogin,
+    forgetPay: () => {
+      setWaitingId(null);
+      setAsksForLogin(false);
+    },
   };
+}
+
+/** Whether the login has expired while the time to pay runs. A guest's page has no reservations, so it must say where they are. */
+function useExpiry(logins: Logins, { toPay }: SaleView): [boolean, (asks: boolean) => void] {
+  const state = useState(false);
+  const hasToPay = useRef(false);
+  if (logins.isLoggedIn) hasToPay.current = !!toPay;
+  const hasExpired = !(logins instanceof ShopLogin) && logins.hasExpired;
+  useEffect(() => state[1](hasExpired && hasToPay.current), [hasExpired]);
+  return state;
 }

@@ -11,6 +11,7 @@ export class LoginStore {
   private readonly subscribers = new Set<() => void>();
   private offer: Promise<Result<LoginOffer>> | undefined;
   private renewing: Promise<void> | undefined;
+  private wasRefused = false;
   /** A client that sends requests to the gateway with this login. */
   readonly client: Client;
 
@@ -32,16 +33,17 @@ export class LoginStore {
   }
 
   get current(): Login | null {
-    try {
-      const login = JSON.parse(localStorage.getItem(this.key) ?? 'null') as Login | null;
-      return login && login.expiresAtMs > this.client.clock.now() ? login : null;
-    } catch {
-      return null;
-    }
+    const login = this.stored;
+    return login && login.expiresAtMs > this.client.clock.now() ? login : null;
   }
 
   get isLoggedIn(): boolean {
     return this.current !== null;
+  }
+
+  /** Whether the login has ended without a logout in this browser. */
+  get hasExpired(): boolean {
+    return !this.isLoggedIn && (this.wasRefused || this.stored !== null);
   }
 
   /** How people log in here. A failed request is repeated by the next call. */
@@ -59,7 +61,8 @@ export class LoginStore {
     if (offer.ok) await startLogin(this, offer.value, mustAsk);
   };
 
-  set(login: Login | null): void {
+  set(login: Login | null, wasRefused = false): void {
+    this.wasRefused = wasRefused;
     const isAnother = login !== null && login.name !== this.current?.name;
     if (login) localStorage.setItem(this.key, JSON.stringify(login));
     else localStorage.removeItem(this.key);
@@ -78,10 +81,17 @@ export class LoginStore {
     const response = await fetchEarly(url, init);
     const isRefused = response.status === 401 && this.area === '';
     if (!isRefused) return response;
-    const login = this.current;
-    const hasExpired = login === null && localStorage.getItem(this.key) !== null;
-    if (hasExpired || new Headers(init.headers).get('authorization') === `Bearer ${login?.token}`) this.set(null);
+    const isOwn = new Headers(init.headers).get('authorization') === `Bearer ${this.current?.token}`;
+    if (isOwn || (this.hasExpired && !this.wasRefused)) this.set(null, true);
     return response;
+  }
+
+  private get stored(): Login | null {
+    try {
+      return JSON.parse(localStorage.getItem(this.key) ?? 'null') as Login | null;
+    } catch {
+      return null;
+    }
   }
 
   private get expiresSoon(): boolean {
