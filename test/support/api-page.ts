@@ -36,7 +36,7 @@ const features: Readonly<Record<string, RegExp>> = {
   Reserving: /^\/v1\/reservations|^\/v1\/sales\/.*\/(line|audience|challenge|entry-token|reservations)$/,
   Waitlist: /\/wishes$/,
   Reminders: /\/reminder/,
-  'Orders and payments': /^\/v1\/(orders|payments)|\/sales\/.*\/payment-providers$/,
+  'Orders and payments': /^\/v1\/(orders|payments)/,
   Accounts: /^\/v1\/(login|me|dev)/,
   Sales: /^\/v1\/admin\/(sales|shop|pictures)/,
   Activities: /^\/v1\/admin\/activities/,

@@ -9,7 +9,7 @@ const client = new FakeClient().on('list-payment-providers', ({ currency }) => (
 const sales = [
   aSale({ saleId: 'yuan', currency: 'CNY' }),
   aSale({ saleId: 'euros', currency: 'EUR' }),
-  aSale({ saleId: 'pickup', currency: 'GBP', payment: 'at-pickup' }),
+  aSale({ saleId: 'pickup', currency: 'GBP', collectByMs: Date.now() + 3_600_000 }),
 ];
 let gateway: Gateway;
 beforeAll(async () => {

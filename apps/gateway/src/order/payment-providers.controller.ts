@@ -28,7 +28,7 @@ export class PaymentProvidersController {
   async listPaymentProviders({ path }: Call<'listPaymentProviders'>): Promise<Answer> {
     const sale = await this.catalogue.find(path.saleId);
     if (isRefusal(sale)) return sale;
-    const response = sale.payment === 'at-pickup' ? { providers: [] } : await this.providersFor(sale.currency);
+    const response = sale.collectByMs === undefined ? await this.providersFor(sale.currency) : { providers: [] };
     return isRefusal(response) ? response : { ...accept(response), headers: { 'cache-control': 'public, max-age=60' } };
   }
 
