@@ -42,6 +42,7 @@ const changes: Partial<Record<TermName, (sale: SaleInput, below: Below) => objec
   title: (_, below) => ({ title: text(below) }),
   description: (_, below) => ({ description: text(below) }),
   imageUrls: (_, below) => ({ imageUrls: [picture(below)] }),
+  sizeGuideUrl: (_, below) => ({ sizeGuideUrl: `https://shop.example/sizes/${below(1_000)}` }),
   closesAtMs: (_, below) => ({ closesAt: new Date(Date.now() + (10 + below(20)) * minuteMs).toISOString() }),
   paymentWindowSeconds: (_, below) => ({ paymentWindowSeconds: 600 + below(600) }),
   'items.title': ofItems((_, below) => ({ title: text(below) })),

@@ -83,7 +83,7 @@ describe('promise: a new merchant gets from an empty platform to the result of a
     await page.getByLabel('Shop name').fill('Ember Shoes');
     await page.locator('input[type=file]').setInputFiles(files.logo);
     await page.getByAltText('Picture 1').waitFor();
-    await page.getByLabel('Button colour', { exact: true }).fill('#0a7d4f');
+    await page.getByLabel('Brand colour', { exact: true }).fill('#0a7d4f');
     await page.getByLabel('Privacy policy').fill('ember.example/privacy');
     await look('2-shop');
     await press(page, 'Save');

@@ -61,6 +61,7 @@ export interface components {
             oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
             description?: string;
             imageUrls?: string[];
+            sizeGuideUrl?: string;
             shop?: components["schemas"]["Shop"];
             state: components["schemas"]["SaleState"];
             /** @description When the sale ended, which may be before `closesAt`. Null before. */
@@ -94,6 +95,7 @@ export interface components {
             oneSessionPerBuyer?: components["schemas"]["OneSessionPerBuyer"];
             description?: string;
             imageUrls?: string[];
+            sizeGuideUrl?: string;
             shop?: components["schemas"]["Shop"];
             merchantId: components["schemas"]["Account"];
             mode: components["schemas"]["SaleMode"];
@@ -1119,9 +1121,26 @@ export interface components {
             /** @description For receipts, such as a VAT ID. */
             taxNumber?: string | null;
             logoUrl?: components["schemas"]["PictureInput"] | null;
-            /** @description Such as `#0a7d4f`. */
+            /** @description A square picture for the browser's tab. Absent: the first letter of `name`, on `accentColor`. */
+            faviconUrl?: components["schemas"]["PictureInput"] | null;
+            /** @description Such as `#0a7d4f`. Pages darken or lighten it where text needs more contrast. */
             accentColor?: string | null;
             backgroundColor?: string | null;
+            /**
+             * @description A kind of font that the buyer's device has. Absent: `system`.
+             * @enum {string|null}
+             */
+            font?: "system" | "serif" | "geometric" | "mono" | null;
+            /**
+             * @description Of buttons, fields and cards. Absent: `round`.
+             * @enum {string|null}
+             */
+            corners?: "round" | "soft" | "square" | null;
+            /**
+             * @description What pages call an item's `listPrice`: list price, recommended retail price, or lowest price of the last 30 days. Absent: `list-price`.
+             * @enum {string|null}
+             */
+            listPriceLabel?: "list-price" | "rrp" | "lowest-30-days" | null;
             /** @description Pages begin with `https://`. */
             imprintUrl?: string | null;
             returnsUrl?: string | null;
@@ -1151,8 +1170,12 @@ export interface components {
             address?: string[];
             taxNumber?: string;
             logoUrl?: string;
+            faviconUrl?: string;
             accentColor?: string;
             backgroundColor?: string;
+            font?: string;
+            corners?: string;
+            listPriceLabel?: string;
             imprintUrl?: string;
             returnsUrl?: string;
             privacyUrl?: string;
@@ -1253,6 +1276,8 @@ export interface components {
             title: string;
             description?: string | null;
             imageUrls?: components["schemas"]["PictureInput"][] | null;
+            /** @description A page that begins with `https://`. It is linked beside the sizes. */
+            sizeGuideUrl?: string | null;
             /** @description Must be the caller's `sub`, or the merchant that the token names. */
             merchantId: components["schemas"]["Account"];
             mode: components["schemas"]["SaleMode"];
@@ -1305,6 +1330,8 @@ export interface components {
             title?: string;
             description?: string | null;
             imageUrls?: components["schemas"]["PictureInput"][] | null;
+            /** @description A page that begins with `https://`. It is linked beside the sizes. */
+            sizeGuideUrl?: string | null;
             merchantId?: components["schemas"]["Account"];
             mode?: components["schemas"]["SaleMode"];
             opensAt?: components["schemas"]["TimestampInput"];
@@ -1412,6 +1439,7 @@ export interface components {
             activityTitle?: string;
             description?: string;
             imageUrls?: string[];
+            sizeGuideUrl?: string;
             merchantId: components["schemas"]["Account"];
             mode: components["schemas"]["SaleMode"];
             opensAt: components["schemas"]["Timestamp"];
@@ -1513,6 +1541,7 @@ export interface components {
             activityTitle?: string;
             description?: string;
             imageUrls?: string[];
+            sizeGuideUrl?: string;
             merchantId: components["schemas"]["Account"];
             mode: components["schemas"]["SaleMode"];
             opensAt: components["schemas"]["Timestamp"];

@@ -1,5 +1,12 @@
 import { z } from 'zod';
 
+/** The choices of a shop's look. The first of each is the default. */
+export const shopChoices = {
+  font: ['system', 'serif', 'geometric', 'mono'],
+  corners: ['round', 'soft', 'square'],
+  listPriceLabel: ['list-price', 'rrp', 'lowest-30-days'],
+} as const;
+
 /** How a merchant presents itself on the pages of its sales. Everything but the name is optional. */
 const shopSchema = z.object({
   name: z.string(),
@@ -8,9 +15,14 @@ const shopSchema = z.object({
   address: z.array(z.string()).optional(),
   taxNumber: z.string().optional(),
   logoUrl: z.string().optional(),
+  faviconUrl: z.string().optional(),
   /** Colours are `#rrggbb`. */
   accentColor: z.string().optional(),
   backgroundColor: z.string().optional(),
+  /** Words of `shopChoices`. Any text is read, so that a later release can add words. */
+  font: z.string().optional(),
+  corners: z.string().optional(),
+  listPriceLabel: z.string().optional(),
   imprintUrl: z.string().optional(),
   returnsUrl: z.string().optional(),
   privacyUrl: z.string().optional(),

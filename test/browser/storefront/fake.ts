@@ -59,7 +59,7 @@ async function answer(route: Route, scene: Scene, pathname: string): Promise<voi
 function bodyOf(route: Route, scene: Scene, place: string): object | undefined {
   const [name, id, part] = place.split('/');
   if (name === 'time') return { now: new Date().toISOString() };
-  if (name === 'login') return { kind: 'name' } satisfies Schemas['LoginOffer'];
+  if (name === 'login') return scene.login ?? { kind: 'name' };
   if (name === 'dev') return { token: tokenOf('Ann'), expiresAt: new Date(Date.now() + 3.6e6).toISOString() };
   if (name === 'orders' && part === 'payment') return { state: scene.payment ?? 'none' };
   if (name === 'orders' && part === 'recipient') return recipientAnswer(route, scene, id!);

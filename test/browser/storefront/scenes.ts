@@ -4,6 +4,8 @@ import type { Reservation, ReservationItem, SaleItem, SaleLine, SaleSummary, Sch
 export interface Scene {
   /** Who is logged in. */
   account: string | null;
+  /** How buyers log in. Default: by a name. */
+  login?: Schemas['LoginOffer'];
   sale: Schemas['SaleDescription'];
   stock: Schemas['SaleStock'];
   sales: SaleSummary[];

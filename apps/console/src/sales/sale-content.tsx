@@ -14,7 +14,8 @@ type Sale = Schemas['Sale'];
 /** What buyers read and see, and the settings that the main facts leave out. They are unfolded while the sale waits for approval. */
 export function SaleContent({ sale }: { sale: Sale }): JSX.Element {
   const t = useOutlookTexts();
-  const { description, imageUrls = [] } = sale;
+  const { fields } = useTermTexts();
+  const { description, imageUrls = [], sizeGuideUrl } = sale;
   const isOpen = sale.state === 'SUBMITTED';
   return (
     <div class="card sale-content">
@@ -24,6 +25,11 @@ export function SaleContent({ sale }: { sale: Sale }): JSX.Element {
           {description ?? t.noDescription}
         </p>
         <Pictures urls={imageUrls} />
+        {sizeGuideUrl && (
+          <p class="written">
+            <b>{fields.sizeGuideUrl}</b> {sizeGuideUrl}
+          </p>
+        )}
       </details>
       <details open={isOpen}>
         <summary>{t.allSettings}</summary>

@@ -7,6 +7,10 @@ it('a profile that is saved unchanged keeps all its fields', () => {
     ...{ logoUrl: '/pictures/a.jpg', accentColor: '#0a7d4f', backgroundColor: '#ffffff', countries: ['DE'] },
     ...{ imprintUrl: 'https://e.example/i', returnsUrl: 'https://e.example/r', privacyUrl: 'https://e.example/p' },
     ...{ termsUrl: 'https://e.example/t', termsVersion: '2026-11' },
+    faviconUrl: '/pictures/b.png',
+    font: 'serif',
+    corners: 'square',
+    listPriceLabel: 'rrp',
     termsText: '§ 1\n\nYou may withdraw.',
     replyTo: 'help@e.example',
   };

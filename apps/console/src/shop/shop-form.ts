@@ -3,14 +3,17 @@ import { parseTypedMailAddress } from '@floodgate/contracts/address';
 
 export const linkNames = ['imprintUrl', 'privacyUrl', 'returnsUrl', 'termsUrl'] as const;
 export const colourNames = ['accentColor', 'backgroundColor'] as const;
+export const pictureNames = ['logoUrl', 'faviconUrl'] as const;
+export const choiceNames = ['font', 'corners', 'listPriceLabel'] as const;
 const textNames = [
   'name',
-  'logoUrl',
   'legalName',
   'taxNumber',
   'termsVersion',
   'termsText',
   'replyTo',
+  ...pictureNames,
+  ...choiceNames,
   ...colourNames,
   ...linkNames,
 ] as const;

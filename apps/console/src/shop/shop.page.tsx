@@ -1,4 +1,5 @@
 import './shop.css';
+import type { Schemas } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -6,7 +7,7 @@ import type { PageProps } from '../frame/page.js';
 import { addressOf } from '../frame/place.js';
 import { useAction } from '../parts/action.js';
 import { Fault } from '../parts/fault.js';
-import { Field, Input } from '../parts/field.js';
+import { Field, Input, Select } from '../parts/field.js';
 import { useFirstFault } from '../parts/first-fault.js';
 import { Form } from '../parts/form.js';
 import { say } from '../parts/notice.js';
@@ -15,7 +16,16 @@ import { PictureLibrary } from '../pictures/picture-library.js';
 import { usePictureTexts } from '../pictures/pictures.texts.js';
 import { useIsUploading } from '../pictures/use-upload.js';
 import { Countries } from '../sales/terms/shipping-fields.js';
-import { colourNames, formOfShop, isColour, linkNames, shopFaults, shopOf } from './shop-form.js';
+import {
+  choiceNames,
+  colourNames,
+  formOfShop,
+  isColour,
+  linkNames,
+  pictureNames,
+  shopFaults,
+  shopOf,
+} from './shop-form.js';
 import type { ShopForm, TextName } from './shop-form.js';
 import { useShopTexts } from './shop.texts.js';
 import { useShop } from './use-shop.js';
@@ -39,7 +49,8 @@ function Profile({ me, place }: PageProps): JSX.Element {
   const faults = shopFaults(shopOf(form));
   const save = async (): Promise<void> => {
     if (Object.keys(faults).length > 0) return setTries(tries + 1);
-    const answer = await saving.run('saveShop', { body: shopOf(form) });
+    // The form offers only the words that the API takes.
+    const answer = await saving.run('saveShop', { body: shopOf(form) as Schemas['ShopInput'] });
     if (!answer.ok) return;
     setSaved(formOfShop(answer.value));
     setTyped(null);
@@ -98,12 +109,7 @@ function Sections({ form, faults, onChange }: SectionsProps): JSX.Element {
       <section class="card">
         <h2>{t.look}</h2>
         <Input {...text('name')} maxLength={100} required />
-        <PictureField
-          {...t.fields.logoUrl}
-          urls={form.logoUrl ? [form.logoUrl] : []}
-          countMax={1}
-          onChange={([url = '']) => set('logoUrl', url)}
-        />
+        <Pictures form={form} set={set} />
         <div class="colours">
           {colourNames.map((name) => (
             <div key={name}>
@@ -117,6 +123,7 @@ function Sections({ form, faults, onChange }: SectionsProps): JSX.Element {
             </div>
           ))}
         </div>
+        <Choices form={form} set={set} />
       </section>
       <section class="card">
         <h2>{t.legal}</h2>
@@ -148,5 +155,45 @@ function Sections({ form, faults, onChange }: SectionsProps): JSX.Element {
         />
       </section>
     </>
+  );
+}
+
+interface FieldsProps {
+  form: ShopForm;
+  set: (name: TextName, text: string) => void;
+}
+
+function Pictures({ form, set }: FieldsProps): JSX.Element {
+  const t = useShopTexts();
+  return (
+    <div class="pair">
+      {pictureNames.map((name) => (
+        <PictureField
+          key={name}
+          {...t.fields[name]}
+          urls={form[name] ? [form[name]] : []}
+          countMax={1}
+          onChange={([url = '']) => set(name, url)}
+        />
+      ))}
+    </div>
+  );
+}
+
+function Choices({ form, set }: FieldsProps): JSX.Element {
+  const t = useShopTexts();
+  return (
+    <div class="pair">
+      {choiceNames.map((name) => (
+        <Select
+          key={name}
+          {...t.fields[name]}
+          name={name}
+          options={Object.entries<string>(t.choices[name])}
+          value={form[name]}
+          onChoose={(word) => set(name, word)}
+        />
+      ))}
+    </div>
   );
 }

@@ -1,5 +1,6 @@
+import { contrast } from '@floodgate/contracts';
 import { expect, it } from '@jest/globals';
-import { buttonColours, contrast, palettes } from './colours.js';
+import { buttonColours, palettes } from './colours.js';
 
 const steps = ['00', '33', '66', '77', '99', 'cc', 'ff'];
 const colours = steps.flatMap((red) => steps.flatMap((green) => steps.map((blue) => `#${red}${green}${blue}`)));

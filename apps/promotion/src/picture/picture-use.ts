@@ -27,7 +27,10 @@ function useIn(url: string | null | undefined, path: string): PictureUse[] {
   return found ? [{ path, name: found[1]!, isPath: found.index === 0 }] : [];
 }
 
-export const usesOfShop = (shop: Shop | null | undefined): PictureUse[] => useIn(shop?.logoUrl, '/logoUrl');
+export const usesOfShop = (shop: Shop | null | undefined): PictureUse[] => [
+  ...useIn(shop?.logoUrl, '/logoUrl'),
+  ...useIn(shop?.faviconUrl, '/faviconUrl'),
+];
 
 /** The uploaded pictures of a sale, of its proposed change, and of its orders. */
 export function usesOfSale(sale: Sale): PictureUse[] {

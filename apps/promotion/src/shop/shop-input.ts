@@ -4,8 +4,10 @@ import {
   countryCodes,
   countryFault,
   isCountry,
+  pageSchema,
   parseTypedMailAddress,
   pictureSchema,
+  shopChoices,
   termsTextLengthMax,
   textSchema,
   type Outcome,
@@ -15,10 +17,6 @@ import { z } from 'zod';
 import { faultsOf, invalid } from '../sale/draft/sale-input.js';
 
 const color = z.string().regex(/^#[0-9a-f]{6}$/i, 'must be a colour such as #0a7d4f');
-const page = textSchema(2_048).refine(
-  (url) => URL.canParse(url) && new URL(url).protocol === 'https:',
-  'must begin with https://',
-);
 const countries = z
   .array(z.string().refine(isCountry, countryFault))
   .max(countryCodes.length)
@@ -37,12 +35,16 @@ const shopInputSchema = z.strictObject({
   address: z.array(textSchema(200)).min(1).max(6).nullish(),
   taxNumber: textSchema(50).nullish(),
   logoUrl: pictureSchema.nullish(),
+  faviconUrl: pictureSchema.nullish(),
   accentColor: color.nullish(),
   backgroundColor: color.nullish(),
-  imprintUrl: page.nullish(),
-  returnsUrl: page.nullish(),
-  privacyUrl: page.nullish(),
-  termsUrl: page.nullish(),
+  font: z.enum(shopChoices.font).nullish(),
+  corners: z.enum(shopChoices.corners).nullish(),
+  listPriceLabel: z.enum(shopChoices.listPriceLabel).nullish(),
+  imprintUrl: pageSchema.nullish(),
+  returnsUrl: pageSchema.nullish(),
+  privacyUrl: pageSchema.nullish(),
+  termsUrl: pageSchema.nullish(),
   termsVersion: textSchema(100)
     .refine((text) => !/\p{Cc}/u.test(text), 'must be one line of text')
     .nullish(),

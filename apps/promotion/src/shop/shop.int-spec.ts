@@ -16,7 +16,11 @@ afterAll(() => promotion?.service.stop());
 const shop = {
   name: 'Lantern',
   logoUrl: '/logo.svg',
+  faviconUrl: '/icon.svg',
   accentColor: '#0A7d4f',
+  font: 'serif',
+  corners: 'square',
+  listPriceLabel: 'rrp',
   imprintUrl: 'https://lantern.example/imprint',
   countries: ['GB', 'XK'],
 };
@@ -45,6 +49,8 @@ it.each([
   ['a link that runs a script', { imprintUrl: 'javascript:alert(1)' }, '/imprintUrl'],
   ['a logo that no browser shows', { logoUrl: 'http://lantern.example/logo.png' }, '/logoUrl'],
   ['a colour with more style in it', { accentColor: '#fff;display:none' }, '/accentColor'],
+  ['an unknown font', { font: 'Comic Sans' }, '/font'],
+  ['an icon that was never uploaded', { faviconUrl: `/pictures/${'a'.repeat(64)}.png` }, '/faviconUrl'],
   ['a code that is no country', { countries: ['DE', 'EU'] }, '/countries/1'],
   ['terms that run a script', { termsUrl: 'javascript:alert(1)' }, '/termsUrl'],
   ['a version without terms', { termsVersion: '2026-11' }, '/termsUrl'],

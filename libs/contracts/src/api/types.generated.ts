@@ -58,6 +58,7 @@ export interface Schemas {
         oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
         description?: string;
         imageUrls?: string[];
+        sizeGuideUrl?: string;
         shop?: Schemas["Shop"];
         state: Schemas["SaleState"];
         /** @description When the sale ended, which may be before `closesAt`. Null before. */
@@ -91,6 +92,7 @@ export interface Schemas {
         oneSessionPerBuyer?: Schemas["OneSessionPerBuyer"];
         description?: string;
         imageUrls?: string[];
+        sizeGuideUrl?: string;
         shop?: Schemas["Shop"];
         merchantId: Schemas["Account"];
         mode: Schemas["SaleMode"];
@@ -1116,9 +1118,26 @@ export interface Schemas {
         /** @description For receipts, such as a VAT ID. */
         taxNumber?: string | null;
         logoUrl?: Schemas["PictureInput"] | null;
-        /** @description Such as `#0a7d4f`. */
+        /** @description A square picture for the browser's tab. Absent: the first letter of `name`, on `accentColor`. */
+        faviconUrl?: Schemas["PictureInput"] | null;
+        /** @description Such as `#0a7d4f`. Pages darken or lighten it where text needs more contrast. */
         accentColor?: string | null;
         backgroundColor?: string | null;
+        /**
+         * @description A kind of font that the buyer's device has. Absent: `system`.
+         * @enum {string|null}
+         */
+        font?: "system" | "serif" | "geometric" | "mono" | null;
+        /**
+         * @description Of buttons, fields and cards. Absent: `round`.
+         * @enum {string|null}
+         */
+        corners?: "round" | "soft" | "square" | null;
+        /**
+         * @description What pages call an item's `listPrice`: list price, recommended retail price, or lowest price of the last 30 days. Absent: `list-price`.
+         * @enum {string|null}
+         */
+        listPriceLabel?: "list-price" | "rrp" | "lowest-30-days" | null;
         /** @description Pages begin with `https://`. */
         imprintUrl?: string | null;
         returnsUrl?: string | null;
@@ -1148,8 +1167,12 @@ export interface Schemas {
         address?: string[];
         taxNumber?: string;
         logoUrl?: string;
+        faviconUrl?: string;
         accentColor?: string;
         backgroundColor?: string;
+        font?: string;
+        corners?: string;
+        listPriceLabel?: string;
         imprintUrl?: string;
         returnsUrl?: string;
         privacyUrl?: string;
@@ -1250,6 +1273,8 @@ export interface Schemas {
         title: string;
         description?: string | null;
         imageUrls?: Schemas["PictureInput"][] | null;
+        /** @description A page that begins with `https://`. It is linked beside the sizes. */
+        sizeGuideUrl?: string | null;
         /** @description Must be the caller's `sub`, or the merchant that the token names. */
         merchantId: Schemas["Account"];
         mode: Schemas["SaleMode"];
@@ -1302,6 +1327,8 @@ export interface Schemas {
         title?: string;
         description?: string | null;
         imageUrls?: Schemas["PictureInput"][] | null;
+        /** @description A page that begins with `https://`. It is linked beside the sizes. */
+        sizeGuideUrl?: string | null;
         merchantId?: Schemas["Account"];
         mode?: Schemas["SaleMode"];
         opensAt?: Schemas["TimestampInput"];
@@ -1409,6 +1436,7 @@ export interface Schemas {
         activityTitle?: string;
         description?: string;
         imageUrls?: string[];
+        sizeGuideUrl?: string;
         merchantId: Schemas["Account"];
         mode: Schemas["SaleMode"];
         opensAt: Schemas["Timestamp"];
@@ -1510,6 +1538,7 @@ export interface Schemas {
         activityTitle?: string;
         description?: string;
         imageUrls?: string[];
+        sizeGuideUrl?: string;
         merchantId: Schemas["Account"];
         mode: Schemas["SaleMode"];
         opensAt: Schemas["Timestamp"];

@@ -28,6 +28,7 @@ export const saleTerms = {
   title: saleTerm(kind.text(500), always, kept, 'list'),
   description: saleTerm(kind.optionalText(5_000), always, kept, 'page'),
   imageUrls: saleTerm(kind.pictures(10), always, kept, 'page'),
+  sizeGuideUrl: saleTerm(kind.optionalPage, always, kept, 'page'),
   closesAtMs: saleTerm(kind.time, always, renewed, 'list'),
   /**
    * Null if everybody may buy. After the approval it can only grow. `accounts` is only a copy of the merchant's request: the tables

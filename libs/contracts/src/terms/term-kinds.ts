@@ -59,6 +59,13 @@ export const options = readAs(
 );
 
 export const urlSchema = textSchema(2_048);
+/** The address of a web page that buyers open. */
+export const pageSchema = urlSchema.refine(
+  (url) => URL.canParse(url) && new URL(url).protocol === 'https:',
+  'must begin with https://',
+);
+export const optionalPage = readAs(pageSchema.nullish(), z.string().optional(), (given) => given ?? undefined);
+
 /** A picture in a field that released versions did not have. They accept any text as `imageUrl`, so that one is only warned about. */
 export const pictureSchema = urlSchema.refine(
   isShownPicture,

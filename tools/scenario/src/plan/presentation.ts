@@ -31,5 +31,14 @@ function pictureOf(title: string): string {
   return `/pictures/${name}.svg`;
 }
 
-/** The demo's shop. */
-export const shop = { name: 'Hearth & Home', accentColor: '#1f6a55' };
+/** The demo's shop. Tests of the storefront's look and size use it, too. */
+export const shop = {
+  name: 'Hearth & Home',
+  accentColor: '#1f6a55',
+  corners: 'soft',
+  listPriceLabel: 'rrp',
+  imprintUrl: 'https://hearth.example/imprint',
+  privacyUrl: 'https://hearth.example/privacy',
+  returnsUrl: 'https://hearth.example/returns',
+  termsUrl: 'https://hearth.example/terms',
+} as const;

@@ -21,11 +21,13 @@ export function shoeSale(
         { name: 'Size', value: size },
       ],
       description: 'A light running shoe with a knitted upper and a sole that grips on wet paths. Fits true to size.',
+      deliveryNote: 'Ships within 3 days. Free returns for 30 days.',
       imageUrl: picture('side'),
       moreImageUrls: [picture('top'), picture('sole')],
       kind: 'goods' as const,
       price: { amount: 7_900, currency },
       listPrice: { amount: 12_900, currency },
+      taxRate: 19,
       quota,
     }));
   });
@@ -39,6 +41,12 @@ export function shoeSale(
     limits: { perAccount: 2 },
     challenge: 'none',
     recipient: 'address',
+    sizeGuideUrl: 'https://hearth.example/size-guide',
+    shipping: {
+      fee: { amount: 490, currency },
+      freeFrom: { amount: 15_000, currency },
+      countries: ['DE', 'AT', 'GB', 'US', 'CN'],
+    },
     items,
   };
 }

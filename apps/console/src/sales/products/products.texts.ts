@@ -12,7 +12,8 @@ export const useProductTexts = textsOf({
     description: 'Product description',
     price: (currency: string | null) => (currency ? `Price (${currency})` : 'Price'),
     oldPrice: 'Old price',
-    oldPriceHint: 'Shown crossed out.',
+    oldPriceHint:
+      'Shown crossed out, with the label that you choose under Shop. In the EU, a price reduction must refer to your lowest price of the last 30 days.',
     units: 'Units',
     limit: 'Product limit',
     limitHint: 'Per buyer.',
@@ -59,7 +60,7 @@ export const useProductTexts = textsOf({
     description: '商品描述',
     price: (currency) => (currency ? `售价（${currency}）` : '售价'),
     oldPrice: '原价',
-    oldPriceHint: '显示为划线价。',
+    oldPriceHint: '显示为划线价，名称可在“店铺”中选择。在欧盟，降价必须以您近 30 天的最低价为基准。',
     units: '数量',
     limit: '商品限购',
     limitHint: '按每位买家计算。',

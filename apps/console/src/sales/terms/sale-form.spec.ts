@@ -45,6 +45,7 @@ describe('the form of a sale', () => {
       },
       { shipping: 'no-number' },
     ],
+    [{ sizeGuideUrl: 'javascript:alert(1)' }, { sizeGuideUrl: 'no-address' }],
     [{ pictures: 'a.jpg' }, { pictures: 'no-address' }],
     [{ ...raffle, paymentMinutes: '', perAccount: 'two' }, {}],
     [{ ...raffle, entriesCloseAt: '' }, { entriesCloseAt: 'missing' }],

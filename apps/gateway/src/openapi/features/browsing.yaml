@@ -252,6 +252,7 @@ components:
         oneSessionPerBuyer: { $ref: 'activities.yaml#/components/schemas/OneSessionPerBuyer' }
         description: { type: string }
         imageUrls: { type: array, items: { type: string } }
+        sizeGuideUrl: { type: string }
         shop: { $ref: 'shop.yaml#/components/schemas/Shop' }
         state: { $ref: 'common.yaml#/components/schemas/SaleState' }
         endedAt:
@@ -289,6 +290,7 @@ components:
         oneSessionPerBuyer: { $ref: 'activities.yaml#/components/schemas/OneSessionPerBuyer' }
         description: { type: string }
         imageUrls: { type: array, items: { type: string } }
+        sizeGuideUrl: { type: string }
         shop: { $ref: 'shop.yaml#/components/schemas/Shop' }
         merchantId: { $ref: 'common.yaml#/components/schemas/Account' }
         mode: { $ref: 'sales.yaml#/components/schemas/SaleMode' }

@@ -269,6 +269,8 @@ components:
         description: { type: [string, 'null'] }
         imageUrls:
           { type: [array, 'null'], maxItems: 10, items: { $ref: 'common.yaml#/components/schemas/PictureInput' } }
+        sizeGuideUrl:
+          { type: [string, 'null'], description: 'A page that begins with `https://`. It is linked beside the sizes.' }
         merchantId:
           $ref: 'common.yaml#/components/schemas/Account'
           description: "Must be the caller's `sub`, or the merchant that the token names."
@@ -331,6 +333,8 @@ components:
         description: { type: [string, 'null'] }
         imageUrls:
           { type: [array, 'null'], maxItems: 10, items: { $ref: 'common.yaml#/components/schemas/PictureInput' } }
+        sizeGuideUrl:
+          { type: [string, 'null'], description: 'A page that begins with `https://`. It is linked beside the sizes.' }
         merchantId: { $ref: 'common.yaml#/components/schemas/Account' }
         mode: { $ref: '#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/TimestampInput' }
@@ -503,6 +507,7 @@ components:
         activityTitle: { type: string }
         description: { type: string }
         imageUrls: { type: array, items: { type: string } }
+        sizeGuideUrl: { type: string }
         merchantId: { $ref: 'common.yaml#/components/schemas/Account' }
         mode: { $ref: '#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
@@ -628,6 +633,7 @@ components:
         activityTitle: { type: string }
         description: { type: string }
         imageUrls: { type: array, items: { type: string } }
+        sizeGuideUrl: { type: string }
         merchantId: { $ref: 'common.yaml#/components/schemas/Account' }
         mode: { $ref: '#/components/schemas/SaleMode' }
         opensAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }

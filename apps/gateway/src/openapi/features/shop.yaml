@@ -44,8 +44,25 @@ components:
           description: The lines of the seller's postal address, for receipts. They are public.
         taxNumber: { type: [string, 'null'], maxLength: 50, description: 'For receipts, such as a VAT ID.' }
         logoUrl: { oneOf: [{ $ref: 'common.yaml#/components/schemas/PictureInput' }, { type: 'null' }] }
-        accentColor: { type: [string, 'null'], description: 'Such as `#0a7d4f`.' }
+        faviconUrl:
+          oneOf: [{ $ref: 'common.yaml#/components/schemas/PictureInput' }, { type: 'null' }]
+          description: "A square picture for the browser's tab. Absent: the first letter of `name`, on `accentColor`."
+        accentColor:
+          type: [string, 'null']
+          description: 'Such as `#0a7d4f`. Pages darken or lighten it where text needs more contrast.'
         backgroundColor: { type: [string, 'null'] }
+        font:
+          type: [string, 'null']
+          enum: [system, serif, geometric, mono, null]
+          description: "A kind of font that the buyer's device has. Absent: `system`."
+        corners:
+          type: [string, 'null']
+          enum: [round, soft, square, null]
+          description: 'Of buttons, fields and cards. Absent: `round`.'
+        listPriceLabel:
+          type: [string, 'null']
+          enum: [list-price, rrp, lowest-30-days, null]
+          description: "What pages call an item's `listPrice`: list price, recommended retail price, or lowest price of the last 30 days. Absent: `list-price`."
         imprintUrl: { type: [string, 'null'], description: Pages begin with `https://`. }
         returnsUrl: { type: [string, 'null'] }
         privacyUrl: { type: [string, 'null'] }
@@ -90,8 +107,12 @@ components:
         address: { type: array, items: { type: string } }
         taxNumber: { type: string }
         logoUrl: { type: string }
+        faviconUrl: { type: string }
         accentColor: { type: string }
         backgroundColor: { type: string }
+        font: { type: string }
+        corners: { type: string }
+        listPriceLabel: { type: string }
         imprintUrl: { type: string }
         returnsUrl: { type: string }
         privacyUrl: { type: string }

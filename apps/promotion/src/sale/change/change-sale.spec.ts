@@ -40,6 +40,7 @@ const price = { amount: 150, currency: 'GBP' };
 /** Changes as a merchant sends them, for the terms that `sampleInputs` cannot change. */
 const patches = {
   imageUrls: { imageUrls: ['/other.webp'] },
+  sizeGuideUrl: { sizeGuideUrl: 'https://shop.example/sizes' },
   closesAtMs: { closesAt: iso(closesAtMs + minuteMs) },
   audience: { audience: { accounts: ['ann', 'bob'] } },
   opensAtMs: { opensAt: iso(opensAtMs + minuteMs) },
