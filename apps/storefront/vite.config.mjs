@@ -12,6 +12,18 @@ const plainImports = {
   renderChunk: (code) => ({ code: code.replaceAll(/,\s*__VITE_PRELOAD__\w*,\s*import\.meta\.url\)/g, ')'), map: null }),
 };
 
+/** The folders whose modules the first view of a sale needs, except those that load `later`. */
+const firstView =
+  /preact|libs.client.src|libs.pages.src|storefront.src.(sale|texts|login|look|shipping|pages.(route|use-shop-page))/;
+const later = [
+  /libs.client.src.(entry.puzzle|session.blocked|order.(?!order-number)|languages.(?!list))/,
+  /libs.client.src.(texts.(state-texts|english|chinese|built-in)|recipient|receipt|logout|mail-login|reminders|raffle|buyer-withdrawal)/,
+  /libs.pages.src.(login.(openid|mail-login|use-mail-login|login-(form|sheet|texts))|look.login-sheet)/,
+  /storefront.src.sale.(choice-bar|line-card|chime|call-buyer|codes|code-form|wish-card|raffle|product.zoom|login-dialog)/,
+  /storefront.src.sale.(reservation-|order-|use-order-facts|incl-tax)/,
+  /storefront.src.(texts.(english|chinese)|look.(calendar|page.css|sale.(waiting-line|choice|reservation)))/,
+];
+
 export default defineConfig(({ mode }) =>
   mergeConfig(pagesConfig('storefront', mode), {
     plugins: [languages, regions, plainImports, preview],
@@ -30,7 +42,7 @@ export default defineConfig(({ mode }) =>
             groups: [
               {
                 name: 'sale-element',
-                test: /preact|libs.client.src(?!.entry.puzzle|.session.blocked|.order.(describe|money-rows|order-texts|reservation-texts)|.texts.(state-texts|english|chinese|built-in)|.languages.(?!list)|.recipient|.receipt|.logout|.mail-login|.reminders|.raffle|.buyer-withdrawal)|libs.pages.src(?!.login.(openid|mail-login|use-mail-login))|storefront.src.(sale(?!.(choice-bar|line-card|chime|codes|order-details|code-form|wish-card|raffle|product.zoom))|texts(?!.(english|chinese))|login|look.(?!calendar|page.css|sale.(waiting-line|choice))|pages.route)/,
+                test: (id) => firstView.test(id) && !later.some((pattern) => pattern.test(id)),
               },
             ],
           },

@@ -11,7 +11,7 @@ import { buttonOf, logIn, shows } from '../support/storefront.js';
 const texts = {
   joining: 'Many people are joining the line at the moment.',
   paused: 'The line stands still for a moment.',
-  chosen: 'At your turn, this page reserves for you: 1 × Lamp.',
+  chosen: 'We reserve this for you at your turn.',
   toPay: 'Reserved for you. Please pay in time.',
 };
 

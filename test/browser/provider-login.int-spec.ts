@@ -72,6 +72,7 @@ describe('the login at an OpenID Connect provider', () => {
     gateway.catalogue.approved(sale);
     await page.goto(`${url}/sale/${sale.saleId}`);
     await buttonOf(page, 'Log in').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Log in' }).click();
     await buttonOf(page, 'Log out Ann').click();
     expect(page.url()).toBe(`${url}/sale/${sale.saleId}`);
 

@@ -16,7 +16,11 @@ export const looks = [
   { locale: 'en-GB', colorScheme: 'dark', viewport: desktop },
 ] as const;
 export const german = { locale: 'de-DE', colorScheme: 'light', viewport: phone } as const;
-export type Look = (typeof looks)[number] | typeof german;
+export interface Look {
+  readonly locale: string;
+  readonly colorScheme: 'light' | 'dark';
+  readonly viewport: { readonly width: number; readonly height: number };
+}
 
 /** A gateway that exists only in the test, and what it has left in the browser's storage. */
 export interface FakeGateway {

@@ -2,15 +2,36 @@ import { randomUUID } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import type { Browser, Page, Request } from 'playwright-core';
+import { shop as realShop } from '../../tools/scenario/src/plan/presentation.js';
+import { shoeSale } from '../../tools/scenario/src/plan/shoe-sale.js';
 import { Api, expectStatus } from '../support/api.js';
 import { startBrowser } from '../support/browser.js';
 import { eventually } from '../support/eventually.js';
+import { photo } from '../support/photos.js';
+import { takePicture } from '../support/picture.js';
 import { sharedPlatform, type Platform } from '../support/platform.js';
 import { serveShopPage, watchGateway } from '../support/shop-page.js';
-import { listOnly, logIn } from '../support/storefront.js';
+import { buttonOf, listOnly, logIn } from '../support/storefront.js';
 
 const firstViewBytesMax = 50_000;
+const withPicturesBytesMax = 200_000;
+const phone = { viewport: { width: 390, height: 664 }, deviceScaleFactor: 3 };
+/** "Slow 4G" of Lighthouse. */
+const slowNetwork = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
+/** The sum of all shifts since the page began to load. */
+const layoutShift = `(() => {
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: 'layout-shift', buffered: true });
+  return observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
+})()`;
 const toPay = 'Reserved for you. Please pay in time.';
+
+interface Loaded {
+  paths: string[];
+  /** Without pictures. */
+  bytes: number;
+  pictureBytes: number;
+}
 
 describe('promise: the pages are small, and fit into any shop', () => {
   let platform: Platform;
@@ -38,53 +59,81 @@ describe('promise: the pages are small, and fit into any shop', () => {
     return responseHeadersSize + (body ? gzipSync(body).length : responseBodySize);
   }
 
-  /** Opens a page, and counts the bytes that it loads without images, and the requests for lists of sales. */
-  async function measure(page: Page, place: string): Promise<{ hosts: string[]; bytes: number; lists: number }> {
-    const sizes: Promise<number>[] = [];
-    const hosts = new Set<string>();
-    const counted = new Set<string>();
-    let lists = 0;
+  /** Opens a page, and counts what it loads until it is complete. */
+  async function measure(page: Page, place: string, untilComplete: () => Promise<unknown>): Promise<Loaded> {
+    // On a slow machine the page polls before it is complete. Only the first of these answers belongs to the first view.
+    const requests = new Map<string, Request>();
+    const paths: string[] = [];
     const note = (request: Request): void => {
-      const { origin, pathname } = new URL(request.url());
-      hosts.add(origin);
-      if (pathname === '/v1/sales') lists++;
-      // On a slow machine the page polls before it is complete. Only the first of these answers belongs to the first view.
-      if (request.resourceType() !== 'image' && !counted.has(request.url())) sizes.push(compressedSize(request));
-      counted.add(request.url());
+      if (!request.url().startsWith('http')) return;
+      paths.push(request.url().replace(platform.run.gatewayUrl, '').split('?')[0]!);
+      if (!requests.has(request.url())) requests.set(request.url(), request);
     };
-    page.on('requestfinished', note);
+    page.on('request', note);
     await page.goto(`${platform.run.gatewayUrl}/${place}`);
-    await page.locator('main h1').waitFor();
-    await page.locator('main :is(li.card, .login, .empty.card)').first().waitFor();
-    // The page continues to poll, and these answers must not count.
-    page.off('requestfinished', note);
-    return { hosts: [...hosts], bytes: (await Promise.all(sizes)).reduce((sum, size) => sum + size, 0), lists };
+    await untilComplete();
+    page.off('request', note);
+    const sum = async (isPicture: boolean): Promise<number> => {
+      const some = [...requests.values()].filter((one) => (one.resourceType() === 'image') === isPicture);
+      return (await Promise.all(some.map(compressedSize))).reduce((bytes, size) => bytes + size, 0);
+    };
+    expect(paths.filter((path) => !path.startsWith('/'))).toEqual([]);
+    return { paths, bytes: await sum(false), pictureBytes: await sum(true) };
   }
 
-  it('the first view of every page loads at most 50 KB, only from the gateway', async () => {
+  /** The demo's shop and shoe before the opening, with photos of 12 megapixels. @returns the sale's id */
+  async function realShopSale(merchantId: string): Promise<string> {
+    const token = api.as(merchantId, 'merchant');
+    const urls: string[] = [];
+    for (const [seed, colour] of ['#d9531e', '#d9531e', '#2263a8'].entries()) {
+      const request = {
+        method: 'POST',
+        headers: { authorization: `Bearer ${token}` },
+        body: await photo({ colour, seed }),
+      };
+      const uploaded = await fetch(new URL('/v1/admin/pictures', platform.run.gatewayUrl), request);
+      urls.push(((await uploaded.json()) as { url: string }).url);
+    }
+    expectStatus(200, await api.call('PUT', '/v1/admin/shop', { token, body: realShop }));
+    const opensAtMs = Date.now() + 20 * 60_000;
+    const { items, ...terms } = shoeSale({ merchantId, currency: 'GBP' }, opensAtMs, opensAtMs + 60_000);
+    const [ember, top, ocean] = urls as [string, string, string];
+    const withPhotos = items.map((item) => {
+      const isEmber = item.options![0]!.value === 'Ember';
+      return { ...item, imageUrl: isEmber ? ember : ocean, moreImageUrls: [top, isEmber ? ocean : ember] };
+    });
+    return (await api.armedSale([], { ...terms, items: withPhotos })).id;
+  }
+
+  it("a real shop's first view loads at most 50 KB, and 200 KB with its photos, and does not move on a slow network", async () => {
     const merchantId = randomUUID();
-    const sale = await api.armedSale(
-      [
-        { title: 'Lamp', quota: 5 },
-        { title: 'Star', quota: 1 },
-      ],
-      { merchantId },
-    );
-    const buyer = api.buyer();
-    await buyer.reserve(sale.id, [{ itemId: sale.items[1]!.id, quantity: 1 }]);
+    const saleId = await realShopSale(merchantId);
     await withBrowser({}, async (browser) => {
-      for (const place of ['#/', `sale/${sale.id}`, '#/orders']) {
-        // The largest case: a login, and the texts of a second language.
-        const context = await logIn(browser, buyer, {
-          device: { locale: 'zh-CN', viewport: { width: 390, height: 844 } },
-        });
+      // The largest case: a guest who is offered a reminder, and the larger of the two built-in languages.
+      const page = await browser.newPage({ ...phone, locale: 'zh-CN' });
+      await page.route('**/reminder-offer', async (route) =>
+        route.fulfill({ response: await route.fetch(), json: { available: true } }),
+      );
+      await (await page.context().newCDPSession(page)).send('Network.emulateNetworkConditions', slowNetwork);
+      const { bytes, pictureBytes } = await measure(page, `sale/${saleId}`, async () => {
+        await buttonOf(page, '开售提醒').waitFor();
+        for (const image of await page.locator('img:visible').all()) await image.evaluate((one) => one.decode());
+      });
+      await takePicture(page, 'first-real-platform');
+      expect(bytes).toBeLessThan(firstViewBytesMax);
+      expect(pictureBytes).toBeGreaterThan(10_000);
+      expect(bytes + pictureBytes).toBeLessThan(withPicturesBytesMax);
+      expect(await page.evaluate(layoutShift)).toBeLessThan(0.05);
+
+      for (const place of ['#/', '#/orders']) {
+        const context = await logIn(browser, api.buyer(), { device: { ...phone, locale: 'zh-CN' } });
         await listOnly(context, merchantId);
-        const { hosts, bytes, lists } = await measure(await context.newPage(), place);
+        const other = await context.newPage();
+        const loaded = await measure(other, place, () => other.locator('main :is(li.card, .empty.card)').waitFor());
         // Only index.html requests the list. The script of the page uses this answer.
-        expect(lists).toBe(place === '#/' ? 1 : 0);
-        expect(hosts).toEqual([platform.run.gatewayUrl]);
-        expect(bytes).toBeGreaterThan(10_000);
-        expect(bytes).toBeLessThan(firstViewBytesMax);
+        expect(loaded.paths.filter((path) => path === '/v1/sales')).toHaveLength(place === '#/' ? 1 : 0);
+        expect(loaded.bytes).toBeGreaterThan(10_000);
+        expect(loaded.bytes).toBeLessThan(firstViewBytesMax);
         await context.close();
       }
     });

@@ -50,11 +50,11 @@ describe('promise: buyers see the real state, and never buy twice by mistake', (
     };
     await tabTo(title);
     await page.keyboard.press('Enter');
-    await tabTo('Your name');
+    await tabTo('Buy Lamp');
+    await page.keyboard.press('Enter');
+    await page.getByLabel('Your name').and(page.locator(':focus')).waitFor();
     const name = `keyboard-${sale.id}`;
     await page.keyboard.type(name);
-    await page.keyboard.press('Enter');
-    await tabTo('Buy Lamp');
     await page.keyboard.press('Enter');
     await shows(page, words.toPay);
     // The focus has moved to the reservation, so that its button is next.

@@ -50,6 +50,7 @@ describe('promise: buyers log in by mail, at a gateway in production that has no
     try {
       const page = await browser.newPage({ locale: 'en-GB', viewport: { width: 390, height: 844 } });
       await page.goto(`${platform.run.gatewayUrl}/sale/${sale.id}`);
+      await buttonOf(page, 'Log in').click();
       await page.getByLabel('Email address').fill('Ann@Shop.example');
       await page.keyboard.press('Enter');
       const code = await codeFor(email);

@@ -179,11 +179,11 @@ describe('promise: a new merchant gets from an empty platform to the result of a
       const shop = await (await browser.newContext({ locale: 'en-GB' })).newPage();
       await eventually(async () => expectStatus(200, await stage.api.call('GET', `/v1/sales/${saleId}/stock`)));
       await shop.goto(link);
-      await shop.getByLabel('Your name').fill(name, patience);
-      await shop.keyboard.press('Enter');
-      await shop.locator('.option label', { hasText: size }).click();
+      await shop.locator('.option label', { hasText: size }).click(patience);
       await takePicture(shop, 'new-merchant-8-storefront');
       await press(shop, /^Buy/);
+      await shop.getByLabel('Your name').fill(name, patience);
+      await shop.keyboard.press('Enter');
       await press(shop, 'Pay €89.90');
       await shop.waitForURL((url) => url.origin !== new URL(link).origin, patience);
       await press(shop, /^Pay/);

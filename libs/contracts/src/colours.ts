@@ -18,6 +18,12 @@ export function withContrast(colour: string, background: string, text: string, c
   return mixes.find((mix) => contrast(mix, background) >= contrastMin) ?? text;
 }
 
+/** The brightest colour with the same hue and saturation. Black stays black. */
+export function brightest(colour: string): string {
+  const channels = channelsOf(colour);
+  return colourOf(channels.map((channel) => (255 * channel) / Math.max(1, ...channels)));
+}
+
 function luminance(colour: string): number {
   const [red = 0, green = 0, blue = 0] = channelsOf(colour).map((channel) => {
     const value = channel / 255;
@@ -28,8 +34,10 @@ function luminance(colour: string): number {
 
 function mixed(from: string, to: string, share: number): string {
   const target = channelsOf(to);
-  const channels = channelsOf(from).map((channel, at) => Math.round(channel + (target[at]! - channel) * share));
-  return `#${channels.map((channel) => channel.toString(16).padStart(2, '0')).join('')}`;
+  return colourOf(channelsOf(from).map((channel, at) => channel + (target[at]! - channel) * share));
 }
+
+const colourOf = (channels: readonly number[]): string =>
+  `#${channels.map((channel) => Math.round(channel).toString(16).padStart(2, '0')).join('')}`;
 
 const channelsOf = (colour: string): number[] => [1, 3, 5].map((at) => Number.parseInt(colour.slice(at, at + 2), 16));

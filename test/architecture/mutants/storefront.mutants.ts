@@ -2,6 +2,7 @@ import type { Mutant } from '../../../tools/commands/src/mutants/mutant.js';
 
 const products = 'apps/storefront/src/sale/product/products.ts';
 const path = 'apps/storefront/src/sale/product/products.spec.ts';
+const firstScreen = 'test/browser/storefront/first-screen.int-spec.ts';
 
 /** What the storefront says about a product. */
 export const storefrontMutants: readonly Mutant[] = [
@@ -28,5 +29,29 @@ export const storefrontMutants: readonly Mutant[] = [
     find: 'product !== undefined && ',
     replace: '',
     test: { path, name: 'only a sale of one product is a product page' },
+  },
+  {
+    name: 'size-picked-beforehand',
+    guard: 'no size is picked until the buyer picks one',
+    file: 'apps/storefront/src/sale/product/use-variant.ts',
+    find: 'name === swatchOption || ',
+    replace: 'name !== undefined || ',
+    test: { path: firstScreen, name: 'has no size until the buyer picks one' },
+  },
+  {
+    name: 'second-size-added',
+    guard: 'another size replaces the one that a waiting buyer has asked for',
+    file: 'apps/storefront/src/sale/choice.ts',
+    find: '!item || !ofSameProduct(item, sale)(one)',
+    replace: '!item || one.itemId !== itemId',
+    test: { path: firstScreen, name: 'replaces the size that a buyer has asked for' },
+  },
+  {
+    name: 'shop-colour-unreadable',
+    guard: "a shop's colour has enough contrast as text",
+    file: 'apps/storefront/src/look/shop-look.ts',
+    find: 'text: visible(accentColor, textContrastMin)',
+    replace: 'text: accentColor',
+    test: { path: 'apps/storefront/src/look/shop-look.spec.ts', name: 'can be read as text and on a button' },
   },
 ];

@@ -67,7 +67,8 @@ async function settled(): Promise<void> {
   const first = looks();
   await eventually(() => expect(looks()).toBeGreaterThan(first + 2), { timeoutMs: 15_000 });
 }
-async function logIn(page: Page): Promise<void> {
+async function logIn(page: Page, place = '.login-offer'): Promise<void> {
+  await page.locator(place).getByRole('button', { name: 'Log in' }).click();
   await page.getByLabel('Your name').fill('Ann');
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Log out' }).waitFor();
@@ -90,7 +91,8 @@ describe('a choice from before the opening', () => {
     await Promise.all([first, second].map((page) => page.reload().then(() => shows(page, 'Your place'))));
     made.line = { ...line!, counter: 1_283 };
     await opening(made, first, second);
-    await shows(first, 'At your turn, this page reserves for you: 1 × Stoneware mug');
+    await shows(first, 'Open now');
+    await shows(first, '1 × Stoneware mug');
     expect(await layoutFaults(first, 'choice-in-line')).toEqual([]);
     expect(presses()).toBe(0);
     made.line.counter = 1_290;
@@ -120,8 +122,7 @@ describe('a choice from before the opening', () => {
     await tick(page, mug);
     await shows(page, 'Log in, and we reserve this for you at your turn.');
     expect(await layoutFaults(page, 'choice-guest')).toEqual([]);
-    await page.locator('.choice').getByRole('button', { name: 'Log in' }).click();
-    await logIn(page);
+    await logIn(page, '.choice');
     await opening(made, page);
     await shows(page, reserved);
     expect([presses(), itemsIn(made)]).toEqual([1, [mug.items]]);
@@ -239,9 +240,10 @@ describe('a size of a shoe', () => {
     await start(made);
     const page = await open();
     const ask = page.getByRole('button', { name: 'Reserve at my turn: ' });
+    await page.getByRole('radio', { name: '40', exact: true }).check();
     await ask.click();
     await shows(page, promise);
-    const title = await page.locator('.choice small').textContent();
+    const title = await page.locator('.chosen bdi').textContent();
     const { id } = made.sale.items.find((item) => item.title === title)!;
     made.stock.items.find((item) => item.id === id)!.remaining = 0;
     await shows(page, `${title} is sold out.`);

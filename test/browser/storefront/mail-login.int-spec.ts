@@ -96,12 +96,14 @@ describe('the login by mail', () => {
   it('is offered before the opening, and still waits for the code in a new tab', async () => {
     const page = await tabs.open(withMailLogin(scenes['before']!(), 'openid-connect'), '/#/sale/S1', looks[2]);
     await shows(page, '请在开始前登录');
+    await buttonOf(page, '登录').click();
     await page.getByLabel('邮箱地址').fill(email);
     expect(await layoutFaults(page, 'mail-login-before')).toEqual([]);
     await page.keyboard.press('Enter');
     await shows(page, `验证码已发送至 ${email}`);
     await page.evaluate(() => sessionStorage.clear());
     await page.reload();
+    await buttonOf(page, '登录').click();
     await shows(page, `验证码已发送至 ${email}`);
     expect(await layoutFaults(page, 'mail-login-code')).toEqual([]);
     await buttonOf(page, '更换邮箱').click();

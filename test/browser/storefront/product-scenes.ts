@@ -1,4 +1,5 @@
 import type { Schemas } from '@floodgate/client';
+import { realShop } from './real-shop.js';
 import { scene, scenes, type Scene } from './scenes.js';
 
 type Stocked = Schemas['DescribedItem'] & { remaining: number };
@@ -58,7 +59,7 @@ function selling(made: Scene, items: Stocked[]): Scene {
   return made;
 }
 
-/** A sale of only the shoe. */
+/** A sale of only the shoe, with sizes that are sold out or not made. Tests of the look use `realShop`. */
 export function shoeSale(made = scene()): Scene {
   Object.assign(made.sale, { title: 'The first drop', description: 'Our first shoe: 600 pairs, made once.' });
   made.sale.limits = { perAccount: 2 };
@@ -69,12 +70,13 @@ export function shoeSale(made = scene()): Scene {
 export const manyProducts = (made = scene(), count = 40): Scene =>
   selling(made, gifts(count - 1).toSpliced(2, 0, ...shoe()));
 
-const states = ['before', 'waiting', 'open', 'logged-out', 'sold-out', 'sold-out-with-list', 'paused', 'ended'];
+const otherStates = ['sold-out', 'sold-out-with-list', 'paused', 'ended'];
 
-/** Both sales in every state, by name. An open sale is partly sold out. */
-export const productScenes: Record<string, () => Scene> = Object.fromEntries(
-  states.flatMap((state) => [
-    [`shoe-${state}`, () => shoeSale(scenes[state]!())],
-    [`forty-${state}`, () => manyProducts(scenes[state]!())],
+/** The real shop and a sale of many products in every state, by name. first-screen.int-spec.ts has the real shop in the usual states. */
+export const productScenes: Record<string, () => Scene> = Object.fromEntries([
+  ...['open', ...otherStates].map((state) => [`shoe-${state}`, () => realShop(scenes[state]!())]),
+  ...['before', 'waiting', 'open', 'logged-out', ...otherStates].map((state) => [
+    `forty-${state}`,
+    () => manyProducts(scenes[state]!()),
   ]),
-);
+]);

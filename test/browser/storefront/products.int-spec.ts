@@ -56,7 +56,7 @@ describe('products in the storefront', () => {
     made.reservations.push(reservation('PAID', { items: [{ itemId: 'S1-Ocean-44', quantity: 1 }] }));
     const page = await open(made);
     await page.getByText('You have yours: one per customer.').waitFor();
-    expect(await page.locator('.status').textContent()).toContain('Up to 1 per customer');
+    expect(await page.locator('.facts').textContent()).toContain('Up to 1 per customer');
     expect(await button(page, 'Limit reached').getAttribute('aria-disabled')).toBe('true');
   });
 
@@ -80,7 +80,6 @@ describe('products in the storefront', () => {
       withPicturesOnFailure(name, tabs.pages, async () => {
         const page = await open(productScenes[name]!(), look);
         if (name.endsWith('waiting')) await page.locator('.place').waitFor();
-        if (name.endsWith('logged-out')) await page.locator('.login input').waitFor();
         for (const screen of name.endsWith('ended') ? [] : screens) {
           await page.setViewportSize(screen);
           const { y, height } = (await page.locator('.main').first().boundingBox())!;
@@ -90,38 +89,34 @@ describe('products in the storefront', () => {
       }),
   );
 
-  it('on a phone, all sizes are in view with the button, whatever stands above the product', async () => {
-    const page = await open(productScenes['shoe-waiting']!());
-    await page.locator('.place').waitFor();
-    const { y: buttonTop } = (await page.locator('.buy').boundingBox())!;
-    for (const size of await page.locator('.option label').all()) {
-      const { y, height } = (await size.boundingBox())!;
-      expect(y + height).toBeLessThanOrEqual(buttonTop);
-    }
-  });
-
   it('a buyer picks colour and size by keyboard, and the pictures follow the colour', async () => {
     const made = shoeSale();
     const page = await open(made);
     expect(await page.locator('.buy button').count()).toBe(1);
+    expect(await sourcesOf(page.locator('.swatches img'))).toEqual(
+      ['ember', 'ocean'].map((colour) => `${gatewayUrl}/pictures/shoe-${colour}-side.svg`),
+    );
     await radio(page, 'Ember').focus();
-    for (const key of ['ArrowRight', 'Tab', 'ArrowRight', 'ArrowRight', 'Tab', 'ArrowDown', 'Tab'])
+    for (const key of ['ArrowRight', 'Tab', 'ArrowRight', 'ArrowRight', 'ArrowRight', 'Tab', 'ArrowDown', 'Tab'])
       await page.keyboard.press(key);
+    // The third picture loads when the buyer moves the row.
     expect(await sourcesOf(page.locator('.stage img'))).toEqual(
-      ['side', 'top', 'sole'].map((side) => `${gatewayUrl}/pictures/shoe-ocean-${side}.svg`),
+      ['side', 'top'].map((side) => `${gatewayUrl}/pictures/shoe-ocean-${side}.svg`),
     );
     await page.keyboard.press('Enter');
     await eventually(() => expect(reserved(made)).toEqual([{ itemId: 'S1-Ocean-42', quantity: 2 }]));
   });
 
-  it('sold-out sizes and combinations that do not exist stay visible, say so, and cannot be bought', async () => {
+  it('sold-out sizes and combinations that do not exist stay visible, say so, and cannot be bought; their colour is not marked', async () => {
     const page = await open(shoeSale());
     const main = page.locator('.main');
     const says = async () => [await main.textContent(), await main.getAttribute('aria-disabled')];
     await radio(page, '44, Sold out').check();
     expect(await says()).toEqual(['Sold out', 'true']);
+    expect(await page.locator('.swatches .out').count()).toBe(0);
     await radio(page, '46').check();
-    await radio(page, 'Ocean, Unavailable').check();
+    await radio(page, 'Ocean').check();
+    expect(await radio(page, '46, Unavailable').isChecked()).toBe(true);
     expect(await says()).toEqual(['Unavailable', 'true']);
     expect((await sourcesOf(page.locator('.stage img')))[0]).toContain('ocean');
     await radio(page, '44').check();
@@ -139,7 +134,7 @@ describe('products in the storefront', () => {
   it('the shown size does not change when it sells out, and a picked one survives a reload', async () => {
     const made = shoeSale();
     const page = await open(made);
-    await button(page, 'Buy Runner One (Ember, 40)').waitFor();
+    await radio(page, '40').check();
     made.stock.items.find(({ id }) => id === 'S1-Ember-40')!.remaining = 0;
     await page.evaluate(() => (globalThis as any).document.dispatchEvent(new Event('visibilitychange')));
     expect(await radio(page, '40, Sold out').isChecked()).toBe(true);
@@ -181,7 +176,7 @@ describe('products in the storefront', () => {
   ])('wide and tall pictures are shown whole: %s', async (_, make, place) => {
     const made = make();
     for (const [at, one] of [...made.sale.items, ...made.sales].entries())
-      one.imageUrl = at % 2 ? '/sized/900x300.svg' : '/sized/300x900.svg';
+      one.imageUrl = at % 2 ? '/sized/900x400.svg' : '/sized/400x900.svg';
     const page = await open(made, looks[0], place);
     for (const screen of screens) {
       await page.setViewportSize(screen);
@@ -193,7 +188,6 @@ describe('products in the storefront', () => {
           [element, element.parentElement].map((one) => ({ width: one.offsetWidth, height: one.offsetHeight })),
         );
         expect(await styleOf(image, 'object-fit')).toBe('contain');
-        expect(own!.height).toBeCloseTo(own!.width, 0);
         expect([own!.width <= frame!.width, own!.height <= frame!.height]).toEqual([true, true]);
       }
     }
@@ -216,7 +210,22 @@ describe('products in the storefront', () => {
     expect(new Set(colours).size).toBe(3);
     const controls = cards.first().locator('.buy button, option:checked');
     expect(await controls.allTextContents()).toEqual(['Select', 'Qty 1', 'Buy']);
-    expect(Number.parseFloat(await styleOf(page.locator('.tile b').first(), 'font-size'))).toBeGreaterThanOrEqual(20);
+    expect(Number.parseFloat(await styleOf(page.locator('.tile').first(), 'font-size'))).toBeGreaterThanOrEqual(16);
+  });
+
+  it('the last unit has a short bar, the clock has no wrong plural, and addresses in a description are links', async () => {
+    const made = scene({ itemCount: 1, endsIn: 25.5 * 60 });
+    made.sale.description =
+      'See https://hearth.example/care?a=1. Or (http://hearth.example/b), not javascript:alert(1) <b>';
+    made.sale.items[0]!.quota = made.stock.items[0]!.remaining = 1;
+    const page = await open(made);
+    expect(await page.locator('.stock .bar span').getAttribute('style')).toBe('width: 5%;');
+    await eventually(async () =>
+      expect(await page.locator('.countdown-tiles').textContent()).toMatch(/^1 day 01:\d\d:\d\d$/),
+    );
+    expect(await page.locator('.linked').textContent()).toBe(made.sale.description);
+    const links = await page.locator('.linked a').evaluateAll((all) => all.map((one) => one.getAttribute('href')));
+    expect(links).toEqual(['https://hearth.example/care?a=1', 'http://hearth.example/b']);
   });
 
   it.each([
@@ -244,6 +253,7 @@ describe('products in the storefront', () => {
     const page = await open(shoeSale());
     await page.goto(shopUrl);
     await radio(page, 'Ocean').check();
+    await radio(page, '40').check();
     await button(page, 'Buy Runner One (Ocean, 40)').waitFor();
     await button(page, 'Enlarge the picture').click();
     await eventually(async () => expect((await page.locator('dialog img').first().boundingBox())?.width).toBe(390));

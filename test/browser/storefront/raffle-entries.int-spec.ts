@@ -19,7 +19,7 @@ describe('an entrant', () => {
     expect(await page.locator('.buy button').textContent()).toMatch(
       /^Enter, with obligation to pay if I win If I win, I collect it by .+ and pay £[\d.]+\. Pickup only: Stride, 12 Market/,
     );
-    expect(await page.locator('.status .notice').allTextContents()).toEqual([
+    expect(await page.locator('.below > .notice').allTextContents()).toEqual([
       expect.stringMatching(/^Pickup only\. If you win, the item is ordered/),
       expect.stringContaining('cannot be proven'),
     ]);

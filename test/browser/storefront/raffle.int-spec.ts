@@ -26,7 +26,7 @@ describe("a raffle's page", () => {
   it('takes an entry after the login, changes it, saves its receipt, and takes it back', async () => {
     const made = Object.assign(raffleScene('OPEN', null), { account: null });
     const page = await open(made);
-    await page.getByLabel('42').check();
+    await page.getByLabel('42', { exact: true }).check();
     await press(page, 'Enter raffle');
     await page.getByRole('dialog').getByLabel('Your name').fill('Ann');
     await page.keyboard.press('Enter');
@@ -44,6 +44,10 @@ describe("a raffle's page", () => {
     made.refusal = { code: 'LIMIT_REACHED', scope: 'ip', limit: 3 };
     await press(page, 'Enter raffle');
     await says(page, 'limit of 3 entries', '.buy');
+    made.refusal = { code: 'NOT_ELIGIBLE' };
+    await press(page, 'Enter raffle');
+    await says(page, 'Members only', '.buy');
+    expect(await page.getByText('invitation').count()).toBe(0);
     expect(made.entry).toBeNull();
     expect(made.asked.filter((path) => /entry-token|\/line|cryptography/.test(path))).toEqual([]);
   });

@@ -19,7 +19,7 @@ describe('"Remind me"', () => {
   it('continues after the login, survives a reload, and can be taken back', async () => {
     const made = upcoming({ account: null, reminder: 'none' });
     const page = await open(made);
-    await page.getByText('Get an email before').waitFor();
+    await page.getByRole('button', { name: 'Remind me' }).waitFor();
     expect(await layoutFaults(page, 'remind-guest')).toEqual([]);
     await press(page, 'Remind me');
     await page.getByRole('dialog').getByLabel('Your name').fill('Ann');
@@ -29,7 +29,7 @@ describe('"Remind me"', () => {
     await again.getByText('We will email you before the sale opens.').waitFor();
     expect(await layoutFaults(again, 'remind-waiting')).toEqual([]);
     await press(again, 'Cancel reminder');
-    await again.getByText('Get an email before').waitFor();
+    await again.getByRole('button', { name: 'Remind me' }).waitFor();
     expect(made.reminder).toBe('none');
   });
 

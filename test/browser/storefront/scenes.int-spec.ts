@@ -91,7 +91,12 @@ describe('the pages of the storefront', () => {
     const page = await open(made);
     await page.getByLabel('Quantity of Stoneware mug').selectOption('2');
     for (const item of ['Stoneware mug', 'Iron lantern']) await button(page, `Select ${item}`).click();
-    await page.getByText('3 items selected').waitFor();
+    await eventually(async () =>
+      expect(await page.locator('.chosen span').allTextContents()).toEqual([
+        '2 × Stoneware mug, forest',
+        '1 × Iron lantern, tall',
+      ]),
+    );
     await button(page, 'Reserve all').click();
     await page.locator('.dock').getByRole('button', { name: 'Pay £' }).waitFor();
     expect(made.reservations.map(({ items }) => items)).toEqual([
@@ -249,6 +254,7 @@ describe('the pages of the storefront', () => {
   it('a buyer without an invitation can enter a code, and the press continues', async () => {
     const made = scene();
     const { reserve } = made;
+    made.sale.acceptsCodes = true;
     made.reserve = () => ({ code: 'NOT_ELIGIBLE' });
     made.enterCode = (code) => {
       if (code !== 'SPRING') return { code: 'NOT_ELIGIBLE' };
@@ -257,6 +263,7 @@ describe('the pages of the storefront', () => {
     };
     const page = await open(made);
     await button(page, 'Buy Stoneware mug').click();
+    await page.getByText('An invitation code lets you in.').waitFor();
     const field = page.getByLabel('Do you have an invitation code?');
     for (const code of ['WINTER', 'SPRING']) {
       await field.fill(code);
@@ -265,6 +272,20 @@ describe('the pages of the storefront', () => {
     }
     await page.getByText('Reserved for you. Please pay in time.').waitFor();
     expect(made.reservations).toHaveLength(1);
+  });
+
+  it('a sale for listed accounts says "Members only", and asks for no code', async () => {
+    const page = await open(scene({}, { reserve: () => ({ code: 'NOT_ELIGIBLE' }) }));
+    await button(page, 'Buy Stoneware mug').click();
+    expect(await page.getByRole('alert').textContent()).toMatch(/^Members only\./);
+    expect(await page.getByText('invitation').count()).toBe(0);
+  });
+
+  it('a buyer whose page cannot load the card of a reservation is told so', async () => {
+    const page = await open(scene());
+    await page.route('**/reservation-cards-*', (route) => route.abort());
+    await button(page, 'Buy Stoneware mug').click();
+    expect(await page.getByRole('alert').textContent()).toContain('You have a reservation');
   });
 
   it("pictures come from https or the gateway's host; for others the page shows a letter, as for items without one", async () => {

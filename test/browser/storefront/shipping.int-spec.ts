@@ -30,10 +30,10 @@ describe('a sale with shipping', () => {
       '£3.90 per order · Free shipping from £40.00 · Ships only to Ireland and United Kingdom',
     );
     await page.getByRole('button', { name: 'Select Stoneware mug' }).click();
-    await textOf(page, '.choice [role=status]', '£16.40 Stoneware mug, forestincl. £3.90 shipping');
+    await textOf(page, '.sum', '£16.40  incl. £3.90 shipping');
     expect(await layoutFaults(page, 'shipping-basket')).toEqual([]);
     await page.getByRole('button', { name: 'Select Iron lantern' }).click();
-    await textOf(page, '.choice [role=status]', '£46.50 2 items selectedFree shipping');
+    await textOf(page, '.sum', '£46.50  Free shipping');
   });
 
   it('offers only its countries, and stops the payment of a buyer whose last address is elsewhere', async () => {

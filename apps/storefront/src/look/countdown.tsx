@@ -1,5 +1,5 @@
 import { formatDuration, type ServerClock } from '@floodgate/client';
-import type { JSX } from 'preact';
+import { Fragment, type JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
 
@@ -20,26 +20,23 @@ interface Props {
   time: string;
 }
 
-/** Days, hours, minutes and seconds as tiles. Screen readers read only the label and the time of the event, not every second. */
+/** The days in words, and hours, minutes and seconds as tiles. Screen readers read only the label and the time of the event, not every second. */
 export function Countdown({ clock, label, time }: Props): JSX.Element {
-  const { t } = useWords();
+  const { language } = useWords();
   const leftMs = useCountdown(clock, Date.parse(time));
-  const seconds = Math.ceil((leftMs ?? 0) / 1_000);
-  const parts: [number, string][] = [
-    [Math.floor(seconds / 86_400), t.days],
-    [Math.floor(seconds / 3_600) % 24, t.hours],
-    [Math.floor(seconds / 60) % 60, t.minutes],
-    [seconds % 60, t.seconds],
-  ];
+  const [, days, hours = '0', minutes, seconds] = /^(.+ )?(?:(\d+):)?(\d+):(\d+)$/.exec(
+    formatDuration(leftMs ?? 0, language),
+  )!;
   return (
     <div class="countdown">
       <span class="countdown-label">{label}</span>
       <span class="countdown-tiles" role="timer" aria-hidden="true">
-        {parts.slice(parts.findIndex(([value], index) => value > 0 || index === 2)).map(([value, unit]) => (
-          <span class="tile" key={unit}>
-            <b>{leftMs === null ? '––' : String(value).padStart(2, '0')}</b>
-            <small>{unit}</small>
-          </span>
+        {days}
+        {[hours, minutes!, seconds!].map((value, at) => (
+          <Fragment key={at}>
+            {at > 0 && ':'}
+            <b class="tile">{leftMs === null ? '––' : value.padStart(2, '0')}</b>
+          </Fragment>
         ))}
       </span>
     </div>

@@ -12,20 +12,33 @@ export type Shop = Schemas['Shop'];
 /** A logo that is so much wider than high is the shop's name in letters. */
 const nameRatioMin = 1.8;
 
+interface BrandProps {
+  shop: Shop | undefined;
+  base: string;
+  isHere: boolean;
+  /** Whether the shop is not known yet. Its buyers must not see another name first. */
+  isLoading: boolean;
+}
+
 /** The shop's logo and name, as the link to its sales. */
-export function Brand({ shop, base, isHere }: { shop: Shop | undefined; base: string; isHere: boolean }): JSX.Element {
+export function Brand({ shop, base, isHere, isLoading }: BrandProps): JSX.Element {
   const { t } = useWords();
   const [isName, setIsName] = useState(false);
   // A shop that sets its own background has chosen a logo for it.
   const plate = shop?.backgroundColor ? '' : 'plate';
   return (
-    <a class={`brand ${plate}`} href={linkTo.sales} aria-current={isHere ? 'page' : undefined}>
+    <a
+      class={`brand ${plate} ${isLoading ? 'unknown-shop' : ''}`}
+      href={linkTo.sales}
+      aria-current={isHere ? 'page' : undefined}
+    >
       {shop?.logoUrl ? (
         <Picture
           url={shop.logoUrl}
           title={shop.name}
           base={base}
           isFirst
+          sizes="144px"
           onLoad={({ width, height }) => setIsName(width >= nameRatioMin * height)}
         />
       ) : (

@@ -1,8 +1,7 @@
 import { LanguageContext, useLater, type LoginStore } from '@floodgate/pages';
 import { h, type JSX, type RefObject } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 import { useMailLanguage } from '../login/mail-language.js';
-import { showColours } from '../look/shop-colours.js';
 import { useAccount } from '../sale/sale-login.js';
 import type { SaleSteps } from '../sale/sale-steps.js';
 import { usePageLanguage } from '../texts/page-language.js';
@@ -10,6 +9,7 @@ import { useWords } from '../texts/words.js';
 import { linkTo, useRoute } from './route.js';
 import type { ShownActivity } from './sessions.js';
 import { Brand, Footer, type Shop } from './shop-frame.js';
+import { useShopPage } from './use-shop-page.js';
 
 interface StorefrontProps {
   logins: LoginStore;
@@ -47,13 +47,16 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const login = logins.current;
   const place = JSON.stringify(route);
   const main = useFocusOfNewPage(place, t);
-  const [shop, setShop] = useState<Shop>();
+  // Undefined until a page has said whose it is.
+  const [owner, setOwner] = useState<{ shop: Shop | undefined }>();
+  const shop = owner?.shop;
+  const setShop = useCallback((known: Shop | undefined) => setOwner({ shop: known }), []);
   const [activity, setActivity] = useState<ShownActivity | null>(null);
   const sessions = useLater(route.page === 'activity' || activity !== null, () => import('./sessions.js'));
   const list = useLater(route.page === 'sales', () => import('./sale-list.page.js'));
   const orders = useLater(route.page === 'orders', () => import('./orders.page.js'));
   const missing = useLater(route.page === 'missing', () => import('./missing.page.js'));
-  useEffect(() => showColours(document.documentElement, shop, true), [shop]);
+  useShopPage(shop, logins.client.url);
   const title = [route.page === 'orders' ? t.myOrders : t.sales, shop?.name].filter(Boolean).join(' · ');
   // The page of a sale sends its own title as soon as it knows it, and the shop at the same time.
   useEffect(() => {
@@ -72,7 +75,12 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
       </button>
       <header class="top">
         <nav>
-          <Brand shop={shop} base={logins.client.url} isHere={route.page === 'sales'} />
+          <Brand
+            shop={shop}
+            base={logins.client.url}
+            isHere={route.page === 'sales'}
+            isLoading={!owner && route.page === 'sale'}
+          />
           <a href={linkTo.orders} aria-current={route.page === 'orders' ? 'page' : undefined}>
             {t.myOrders}
           </a>
@@ -90,8 +98,12 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
         {route.page === 'activity' && sessions && (
           <sessions.ActivityPage client={logins.client} activityId={route.activityId} />
         )}
-        {route.page === 'sale' && activity && sessions && (
-          <sessions.Sessions key={activity.id} client={logins.client} activity={activity} saleId={route.saleId} />
+        {route.page === 'sale' && activity && (
+          <div class="sessions-place">
+            {sessions && (
+              <sessions.Sessions key={activity.id} client={logins.client} activity={activity} saleId={route.saleId} />
+            )}
+          </div>
         )}
         {route.page === 'sale' &&
           h('floodgate-sale', { sale: route.saleId, lang: language, 'onfloodgate-shown': showSale })}

@@ -12,7 +12,7 @@ import { LanguageContext } from '@floodgate/pages';
 import { render, type ComponentType, type JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useCountdown } from '../look/countdown.js';
-import { showColours } from '../look/shop-colours.js';
+import { useShopPage } from '../pages/use-shop-page.js';
 import { QrCode } from '../pickup/qr-code.js';
 import { TermsLinks } from '../terms/terms-links.js';
 import { usePageLanguage } from '../texts/page-language.js';
@@ -76,7 +76,7 @@ function useShop(client: Client, saleId: string | undefined): Shop | undefined {
       .request<Schemas['SaleDescription']>(`/v1/sales/${saleId}/description`, { anonymous: true })
       .then((answer) => answer.ok && setShop(answer.value.shop));
   }, [client, saleId]);
-  useEffect(() => showColours(document.documentElement, shop, true), [shop]);
+  useShopPage(shop, client.url);
   return shop;
 }
 

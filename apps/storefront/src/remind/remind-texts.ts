@@ -2,7 +2,6 @@ import { buyerTextsOf } from '@floodgate/pages';
 
 export const useRemindTexts = buyerTextsOf('remind', {
   en: {
-    none: 'Get an email before the sale opens.',
     waiting: 'We will email you before the sale opens.',
     sent: 'Reminder sent. We will email you if the time changes.',
     failed: 'We could not deliver the reminder to your email address.',
@@ -13,7 +12,6 @@ export const useRemindTexts = buyerTextsOf('remind', {
     tooLate: 'Reminders are no longer available for this sale.',
   },
   'zh-CN': {
-    none: '开售前通过邮件提醒您。',
     waiting: '我们会在开售前发邮件提醒您。',
     sent: '提醒已发送。如时间有变，我们会再通知您。',
     failed: '提醒邮件无法送达您的邮箱。',

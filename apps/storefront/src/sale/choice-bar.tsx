@@ -1,4 +1,4 @@
-import { formatMoney, refusalText, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
+import { formatMoney, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
 import { chargesOf, priceOf } from '@floodgate/contracts/charges';
 import type { JSX } from 'preact';
 import css from '../look/sale/choice.css?inline';
@@ -7,8 +7,9 @@ import { useMoneyLines } from '../money/use-money-lines.js';
 import { isBinding } from '../terms/binding.js';
 import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
-import { unitsOf } from './choice.js';
 import { InclTax } from './incl-tax.js';
+import { isOneProduct } from './product/products.js';
+import { refusalIn } from './refusal-in.js';
 import { selection, type Purchase } from './use-purchase.js';
 
 addStyles(css);
@@ -19,9 +20,13 @@ interface Props {
   purchase: Purchase;
 }
 
-/** The selected items: their price, what happens to them, and which of them have sold out. */
+/**
+ * The selected items: their price, what happens to them, and which of them have sold out. On a product page it stands below the product's
+ * button, and has none of its own.
+ */
 export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
-  const { t, language } = useWords();
+  const words = useWords();
+  const { t, language } = words;
   const { chosen, later, isAsked, isLoggedIn } = purchase;
   const lines = chosen.flatMap(({ itemId, quantity }) =>
     sale.items.filter(({ id }) => id === itemId).map((item) => ({ item, quantity })),
@@ -36,38 +41,67 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
   const refused = refusal?.code === 'SOLD_OUT' ? sale.items.find(({ id }) => id === refusal.itemId) : undefined;
   const isWaiting = isAsked && isLoggedIn && (later !== null || view.phase === 'paused');
   const binds = isBinding(sale, amount);
-  const only = lines.length === 1 && lines[0]!.quantity === 1 ? lines[0]!.item.title : null;
+  const isPage = isOneProduct(sale.items);
   return (
-    <div class="choice">
+    <div class={`choice ${isPage ? 'card' : ''}`}>
       {short.map(({ item }) => (
         <ShortItem key={item.id} item={item} purchase={purchase} />
       ))}
-      <div class="dock-row">
-        <span role="status">
-          <b>
-            {formatMoney({ amount, currency }, language)} <InclTax items={lines.map(({ item }) => item)} />
-          </b>
-          <small dir="auto">{only ?? t.chosen(unitsOf(chosen))}</small>
-          {money && <money.IncludedCharges charges={charges} currency={currency} />}
-        </span>
-        <button class={isWaiting ? '' : 'link'} onClick={purchase.clear}>
-          {isWaiting ? t.cancel : t.clear}
-        </button>
-        {!isWaiting && (
-          <MainButton view={view} purchase={purchase} isShort={short.length > 0} mustPay={binds && amount > 0} />
-        )}
-        {binds && <TermsNote shop={sale.shop} lead={later && !isWaiting ? t.reserveLater[later] : undefined} />}
-      </div>
       <p class={`promise ${isWaiting ? 'is-on' : ''}`} role="status">
         {isWaiting ? (short.length > 0 ? t.reserveIfBack : t.willReserve) : isAsked && !isLoggedIn && t.logInForTurn}
       </p>
+      <ChosenLines lines={lines} purchase={purchase} />
+      <div class="dock-row">
+        <p class="sum" role="status">
+          <b>{formatMoney({ amount, currency }, language)}</b> <InclTax items={lines.map(({ item }) => item)} />{' '}
+          {money && <money.IncludedCharges charges={charges} currency={currency} />}
+        </p>
+        <button class="link" onClick={purchase.clear}>
+          {isWaiting ? t.cancel : t.clear}
+        </button>
+        {!isWaiting && !isPage && (
+          <MainButton view={view} purchase={purchase} isShort={short.length > 0} mustPay={binds && amount > 0} />
+        )}
+        {binds && !isPage && (
+          <TermsNote shop={sale.shop} lead={later && !isWaiting ? t.reserveLater[later] : undefined} />
+        )}
+      </div>
       {refusal && !(refused && short.length > 0) && (
         <p class="fault" role="alert">
           {refused && <bdi>{refused.title}: </bdi>}
-          {refusalText(refusal, language)}
+          {refusalIn(sale, refusal, words)}
         </p>
       )}
     </div>
+  );
+}
+
+interface LinesProps {
+  lines: readonly { item: SaleItem; quantity: number }[];
+  purchase: Purchase;
+}
+
+function ChosenLines({ lines, purchase }: LinesProps): JSX.Element {
+  const { t } = useWords();
+  return (
+    <ul class="chosen">
+      {lines.map(({ item: { id, title }, quantity }) => (
+        <li key={id}>
+          <span>
+            {quantity} × <bdi>{title}</bdi>
+          </span>
+          {lines.length > 1 && (
+            <button
+              class="link"
+              aria-label={`${t.remove}: ${title}`}
+              onClick={({ currentTarget }) => remove(id, purchase, currentTarget, false)}
+            >
+              ✕
+            </button>
+          )}
+        </li>
+      ))}
+    </ul>
   );
 }
 
@@ -100,17 +134,6 @@ function MainButton({
 function ShortItem({ item, purchase }: { item: SaleItem; purchase: Purchase }): JSX.Element {
   const { t, time } = useWords();
   const { id, title, remaining, nextUnitsAt } = item;
-  const remove = (button: HTMLElement, isForAnother: boolean): void => {
-    const sale = button.closest('.sale');
-    purchase.choose(id, 0);
-    // The button disappears. The focus goes to the rest of the choice, or to what can still be bought.
-    const free = 'button:not([aria-disabled="true"], :disabled)';
-    const places = [`[data-items~="${id}"] :is(input:not(:disabled), ${free})`, `.item ${free}`];
-    if (!isForAnother && purchase.chosen.length > 1) places.unshift('.choice .dock-row button:last-child');
-    const next = places.map((place) => sale?.querySelector<HTMLElement>(place)).find(Boolean);
-    next?.focus({ preventScroll: true });
-    if (isForAnother) next?.scrollIntoView({ block: 'center' });
-  };
   return (
     <div class="short" role="group" aria-label={title}>
       <p class="fault" role="alert">
@@ -119,11 +142,23 @@ function ShortItem({ item, purchase }: { item: SaleItem; purchase: Purchase }): 
       {remaining > 0 ? (
         <button onClick={() => purchase.choose(id, remaining)}>{t.take(remaining)}</button>
       ) : (
-        <button onClick={({ currentTarget }) => remove(currentTarget, true)}>{t.chooseAnother}</button>
+        <button onClick={({ currentTarget }) => remove(id, purchase, currentTarget, true)}>{t.chooseAnother}</button>
       )}
-      <button class="link" onClick={({ currentTarget }) => remove(currentTarget, false)}>
+      <button class="link" onClick={({ currentTarget }) => remove(id, purchase, currentTarget, false)}>
         {t.remove}
       </button>
     </div>
   );
+}
+
+/** Takes an item out of the choice. Its button disappears, so the focus goes to the rest of the choice, or to what can still be bought. */
+function remove(id: string, purchase: Purchase, button: HTMLElement, isForAnother: boolean): void {
+  const sale = button.closest('.sale');
+  purchase.choose(id, 0);
+  const free = 'button:not([aria-disabled="true"], :disabled)';
+  const places = [`[data-items~="${id}"] :is(input:not(:disabled), ${free})`, `.item ${free}`];
+  if (!isForAnother && purchase.chosen.length > 1) places.unshift('.choice .dock-row button:last-of-type');
+  const next = places.map((place) => sale?.querySelector<HTMLElement>(place)).find(Boolean);
+  next?.focus({ preventScroll: true });
+  if (isForAnother) next?.scrollIntoView({ block: 'center' });
 }

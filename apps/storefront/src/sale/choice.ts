@@ -45,6 +45,12 @@ export function withinLimit(
   return kept;
 }
 
+/** Leaves out the variants of this item's product. A buyer who waits and picks another size has changed the choice, and wants no second pair. */
+export function withoutProductOf(itemId: string, items: readonly ReservationItem[], sale: Sale): ReservationItem[] {
+  const item = sale.items.find(({ id }) => id === itemId);
+  return items.filter((one) => !item || !ofSameProduct(item, sale)(one));
+}
+
 /** A filter for the units of this item and of the other variants of its product. */
 export const ofSameProduct =
   ({ id, product }: SaleItem, { items }: Sale) =>

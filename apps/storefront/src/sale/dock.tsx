@@ -1,6 +1,6 @@
 import type { Sale, SaleView, ServerClock } from '@floodgate/client';
 import { useLater } from '@floodgate/pages';
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import type { Purchase } from './use-purchase.js';
 
 interface Props {
@@ -8,19 +8,19 @@ interface Props {
   clock: ServerClock;
   view: SaleView;
   purchase: Purchase;
+  /** The selected items of a list. */
+  children?: ComponentChildren;
 }
 
 /** The bar at the bottom of the screen: the payment, on phones, and the selected items. */
-export function Dock(props: Props): JSX.Element | null {
-  const { toPay, phase } = props.view;
-  const hasChoice = phase !== 'ended' && props.purchase.chosen.length > 0;
-  const bar = useLater(hasChoice, () => import('./choice-bar.js'));
+export function Dock({ children, ...props }: Props): JSX.Element | null {
+  const { toPay } = props.view;
   const pay = useLater(props.view.reservations.length > 0, () => import('../pay/pay-bar.js'));
-  if (!(toPay && pay) && !(hasChoice && bar)) return null;
+  if (!(toPay && pay) && !children) return null;
   return (
     <div class="dock">
       {toPay && pay && <pay.PayBar {...props} toPay={toPay} />}
-      {hasChoice && bar && <bar.ChoiceBar {...props} />}
+      {children}
     </div>
   );
 }

@@ -1,7 +1,6 @@
-import { formatCount, placeText, type Place, type Sale, type SaleSession, type SaleView } from '@floodgate/client';
+import { formatCount, placeText, type Place } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { Picture } from '../look/picture.js';
 import css from '../look/sale/waiting-line.css?inline';
 import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
@@ -12,20 +11,18 @@ addStyles(css);
 
 interface Props {
   place: Place;
-  sale: Sale;
-  view: SaleView;
-  session: Pick<SaleSession, 'stopWanting' | 'recallPlace'>;
-  pictureBase: string;
+  /** Whether the buyer waits for the turn, and has asked for no item. */
+  needsChoice: boolean;
+  onRecall: () => void;
 }
 
 /** The buyer's place in the waiting line, and what happens when the buyer's number is called. */
-export function LineCard(props: Props): JSX.Element {
-  const { place, session, view } = props;
+export function LineCard({ place, needsChoice, onRecall }: Props): JSX.Element {
   const { t, language } = useWords();
   const { state, number, ahead } = place;
   const isAhead = number !== null && ['drawn', 'waiting', 'paused', 'sold-out'].includes(state);
   const isWaiting = isAhead || state === 'joining' || state === 'draw';
-  useTabTitle(state === 'called' ? t.tabCalled : isAhead && ahead > 0 ? t.tabAhead(ahead) : null);
+  useTabTitle(state === 'called' ? `● ${t.yourTurn}` : isAhead && ahead > 0 ? t.tabAhead(ahead) : null);
   useEffect(() => {
     if (state === 'called') chime();
   }, [state]);
@@ -47,41 +44,13 @@ export function LineCard(props: Props): JSX.Element {
       {state === 'joining' && (
         <p class="terms">
           {t.joinedElsewhere}{' '}
-          <button class="link" onClick={session.recallPlace}>
+          <button class="link" onClick={onRecall}>
             {t.recallPlace}
           </button>
         </p>
       )}
-      {state !== 'over' && <Wanted {...props} />}
-      {view.canReserve === 'at-turn' && view.wanted === null && <p class="line-hint">{t.chooseNow}</p>}
+      {needsChoice && <p class="line-hint">{t.chooseNow}</p>}
       {isWaiting && <Sound />}
-    </div>
-  );
-}
-
-/** What will be reserved at the buyer's turn. */
-function Wanted({ sale, view: { wanted }, session, pictureBase }: Props): JSX.Element | null {
-  const { t } = useWords();
-  if (wanted === null) return null;
-  const items = new Map(sale.items.map((item) => [item.id, item]));
-  return (
-    <div class="wanted">
-      {wanted.slice(0, 3).map(({ itemId }) => (
-        <Picture
-          key={itemId}
-          url={items.get(itemId)?.imageUrl}
-          title={items.get(itemId)?.title ?? ''}
-          base={pictureBase}
-        />
-      ))}
-      <p>
-        {t.wanted(
-          wanted.map(({ itemId, quantity }) => `${quantity} × ${items.get(itemId)?.title ?? itemId}`).join(', '),
-        )}{' '}
-        <button class="link" onClick={session.stopWanting}>
-          {t.stopWanting}
-        </button>
-      </p>
     </div>
   );
 }

@@ -2,7 +2,7 @@ import { buyerLanguage, type BuyerLanguage } from '@floodgate/client';
 import { LanguageContext, SaleContext } from '@floodgate/pages';
 import { render, type ComponentType } from 'preact';
 import { loginStoreOf, ShopLogin, tokensFrom, type Logins, type TokenSource } from '../login/logins.js';
-import { showColours } from '../look/shop-colours.js';
+import { showShopLook } from '../look/shop-look.js';
 import { styles } from '../look/styles.js';
 import { loadTexts } from '../texts/load-texts.js';
 import { SalePanel } from './sale-panel.js';
@@ -91,7 +91,7 @@ class FloodgateSale extends HTMLElement {
   };
 
   private readonly tell = <Step extends keyof SaleSteps>(step: Step, detail: SaleSteps[Step]): void => {
-    if (step === 'shown') showColours(this, (detail as SaleSteps['shown']).shop);
+    if (step === 'shown') showShopLook(this, (detail as SaleSteps['shown']).shop);
     this.dispatchEvent(new CustomEvent(`floodgate-${step}`, { detail, bubbles: true, composed: true }));
   };
 }

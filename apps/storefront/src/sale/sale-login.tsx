@@ -1,5 +1,5 @@
-import type { SalePhase } from '@floodgate/client';
-import { LoginForm, LoginSheet } from '@floodgate/pages';
+import type { Sale, SalePhase } from '@floodgate/client';
+import { useLater, useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { ShopLogin, type Logins } from '../login/logins.js';
@@ -8,35 +8,54 @@ import type { Purchase } from './use-purchase.js';
 
 interface Props {
   logins: Logins;
+  sale: Sale;
   phase: SalePhase;
-  acceptsCodes?: boolean;
+  account: string | null | undefined;
   /** Why to log in, if not in order to buy. */
   reason?: string;
   purchase: Pick<Purchase, 'needsLogin' | 'waitsToPay' | 'later' | 'forgetLogin'>;
 }
 
-/** The login in the page; above the page, if the buyer has pressed a button that needs it. */
-export function SaleLogin({ logins, phase, acceptsCodes, purchase, reason: own }: Props): JSX.Element {
+/** Offers a guest the login. It opens above the page when the guest presses this button, or another one that needs it. */
+export function SaleLogin({ logins, sale, phase, account, purchase, reason: own }: Props): JSX.Element | null {
   const { t } = useWords();
-  const usual = acceptsCodes ? t.logInForCode : phase === 'upcoming' ? t.logInEarly : t.logInToBuy;
+  // A phone may load the page again while the buyer reads the code in a mail.
+  const [isOpen, setOpen] = useStoredState(`floodgate logging in ${sale.id}`, false);
+  useEffect(() => {
+    if (account && isOpen) setOpen(false);
+  }, [account]);
+  const isOfShop = logins instanceof ShopLogin;
+  const hasSheet = account === null && (isOpen || purchase.needsLogin);
+  const dialog = useLater(hasSheet && !isOfShop, () => import('./login-dialog.js'));
+  if (account !== null) return null;
+  const usual = sale.acceptsCodes ? t.logInForCode : phase === 'upcoming' ? t.logInEarly : t.logInToBuy;
   const reason = own ?? (phase === 'ended' ? t.logInToPay : usual);
   const pressed = purchase.waitsToPay ? t.logInAgain : (own ?? (purchase.later ? t.logInForTurn : t.logInToReserve));
-  if (logins instanceof ShopLogin) return <ShopLoginCard logins={logins} reason={reason} />;
-  if (purchase.needsLogin) return <LoginSheet logins={logins} reason={pressed} onClose={purchase.forgetLogin} />;
-  return <LoginForm logins={logins} reason={reason} />;
+  const close = (): void => {
+    setOpen(false);
+    purchase.forgetLogin();
+  };
+  return (
+    <div class="login-offer">
+      <p>{reason}</p>
+      <button onClick={isOfShop ? logins.ask : () => setOpen(true)}>{t.logIn}</button>
+      {isOfShop && logins.hasNoWay && <NoLogin />}
+      {!isOfShop && hasSheet && dialog && (
+        <dialog.LoginSheet logins={logins} reason={purchase.needsLogin ? pressed : reason} onClose={close} />
+      )}
+    </div>
+  );
 }
 
-/** Leads to the login of the shop whose page shows the sale. */
-function ShopLoginCard({ logins, reason }: { logins: ShopLogin; reason: string }): JSX.Element {
+/** The shop's page has not told the element where its login is. The button that the buyer has pressed may be far from here. */
+function NoLogin(): JSX.Element {
   const { t } = useWords();
+  const [element, setElement] = useState<HTMLElement | null>(null);
+  useEffect(() => void element?.scrollIntoView({ block: 'nearest' }), [element]);
   return (
-    <div class="login card">
-      <p>{reason}</p>
-      <button class="primary" onClick={logins.ask}>
-        {t.logIn}
-      </button>
-      {logins.hasNoWay && <p role="alert">{t.logInAtShop}</p>}
-    </div>
+    <p ref={setElement} class="fault" role="alert">
+      {t.logInAtShop}
+    </p>
   );
 }
 

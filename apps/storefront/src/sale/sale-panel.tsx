@@ -1,29 +1,14 @@
-import {
-  isRaffle,
-  openSale,
-  refusalText,
-  type Place,
-  type Refusal,
-  type SaleSession,
-  type SaleView,
-} from '@floodgate/client';
+import { isRaffle, openSale, refusalText, type Refusal, type SaleSession, type SaleView } from '@floodgate/client';
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { ShopLogin, type Logins } from '../login/logins.js';
 import { useMailLanguage } from '../login/mail-language.js';
-import { ProductList } from './product/product-list.js';
-import { GetReady } from '../recipient/get-ready.js';
-import { WithReminder } from '../remind/with-reminder.js';
 import { useWords } from '../texts/words.js';
-import { Dock } from './dock.js';
-import { OutdatedNotice } from './outdated-notice.js';
-import { ReservationCard } from './reservation-card.js';
-import { ReservationList } from './reservation-list.js';
-import { SaleLogin, useAccount } from './sale-login.js';
-import { SaleStatus } from './sale-status.js';
+import { RacePanel } from './race-panel.js';
+import { useAccount } from './sale-login.js';
 import { beginSteps, tellStates, type TellStep } from './sale-steps.js';
-import { usePurchase, type Purchase } from './use-purchase.js';
+import { usePurchase } from './use-purchase.js';
 import { useWish } from './use-wish.js';
 
 interface Props {
@@ -34,7 +19,7 @@ interface Props {
   isPaidInShop?: boolean;
 }
 
-/** A whole sale: what the buyer has reserved, the state of the sale, and the items. */
+/** Loads and follows a sale, and shows it as a race or as a raffle. */
 export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props): JSX.Element {
   const { client } = logins;
   const session = useMemo(() => openSale(client, saleId), [client, saleId]);
@@ -47,66 +32,14 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   const wishing = useWish(client, view.sale, { isLoggedIn: logins.isLoggedIn, onServed });
   const showsRaffle = isRaffle(view.sale);
   const raffle = useLater(showsRaffle, () => import('./raffle/raffle-panel.js'));
-  const wish = useLater(!!wishing?.waiting || !!wishing?.wasRemoved, () => import('./wish-card.js'));
-  const card = useLater(view.place !== null, () => import('./line-card.js'));
-  const acceptsCodes = view.sale?.acceptsCodes === true;
-  const mayUseCode = view.needsCode || (acceptsCodes && view.phase !== 'ended' && view.reservations.length === 0);
-  const code = useLater(mayUseCode, () => import('./code-form.js'));
-  const limit = view.sale?.limits.unpaidReservations;
-  const unpaid = useLater(!!limit && !!account, () => import('../unpaid/unpaid-notice.js'));
   useEffect(() => tellStates(view.reservations, tell), [view.reservations]);
-  const { sale, phase, reservations } = view;
+  const { sale, phase } = view;
   useTellShown(sale, tell);
   if (!sale || phase === 'loading' || (showsRaffle && !raffle))
     return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
   if (raffle && showsRaffle)
     return <raffle.RafflePanel {...{ session, view, sale, logins, account, purchase, tell, onServed }} />;
-  const place = shownPlace(view);
-  const line = { stopWanting: purchase.clear, recallPlace: session.recallPlace };
-  return (
-    <>
-      <OutdatedNotice refusal={view.outdated} />
-      <section class="sale">
-        <ReservationList reservations={reservations} nowMs={client.clock.now()}>
-          {(reservation) => <ReservationCard key={reservation.id} {...{ reservation, sale, client, view, purchase }} />}
-        </ReservationList>
-        <SaleStatus
-          sale={sale}
-          view={view}
-          clock={client.clock}
-          pictureBase={client.url}
-          hasPlace={place !== null}
-          isBrief={place !== null || reservations.some(({ state }) => state !== 'RELEASED')}
-        />
-        {unpaid && limit && account && (
-          <unpaid.UnpaidNotice key={account} {...{ client, saleId, limit, view }} onBarred={purchase.setBarred} />
-        )}
-        {place && card && (
-          <card.LineCard
-            {...{ place, sale }}
-            view={withChoice(view, purchase)}
-            session={line}
-            pictureBase={client.url}
-          />
-        )}
-        {wish && wishing && <wish.WaitlistStatus wishing={wishing} sale={sale} />}
-        <WithReminder {...{ logins, sale, phase, account }}>
-          {account === null && <SaleLogin {...{ logins, phase, acceptsCodes, purchase }} />}
-        </WithReminder>
-        {code && mayUseCode && account && (
-          <code.CodeForm
-            key={account}
-            {...{ session, client, saleId, account }}
-            isRefused={view.needsCode}
-            onAdmitted={purchase.again}
-          />
-        )}
-        <ProductList {...{ view, sale, purchase, wishing }} pictureBase={client.url} />
-        <GetReady {...{ sale, client, account }} isWaiting={purchase.later !== null} isCommitted={purchase.isAsked} />
-        <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
-      </section>
-    </>
-  );
+  return <RacePanel {...{ session, view, sale, logins, account, purchase, wishing }} />;
 }
 
 /** Shows a reservation that the platform has made for a wish or a winner. */
@@ -116,30 +49,14 @@ function showServed(reservationId: string, session: SaleSession, tell: TellStep)
   void session.refresh();
 }
 
-/** The line shows the kept choice: it is what the page reserves at the turn. */
-const withChoice = (view: SaleView, { isAsked, later, chosen }: Purchase): SaleView => ({
-  ...view,
-  wanted: isAsked && view.phase !== 'upcoming' && later ? chosen : null,
-});
-
 /** Tells the page around the panel which sale it shows. */
 function useTellShown(sale: SaleView['sale'], tell: TellStep): void {
   const { title, shop, activityId, activityTitle } = sale ?? {};
-  useEffect(() => {
+  // Before the browser paints, so that the sale appears in the shop's colours and font.
+  useLayoutEffect(() => {
     if (title !== undefined) tell('shown', { title, shop, activityId, activityTitle });
   }, [title, JSON.stringify(shop)]);
 }
-
-/**
- * The place in the waiting line, if it still matters to the buyer. It does not after the buyer has reserved at the turn, or has missed the
- * turn and nothing is left.
- */
-const shownPlace = ({ place, phase, reservations }: SaleView): Place | null => {
-  if (!place || phase === 'ended' || (phase === 'paused' && place.state === 'called')) return null;
-  const hasReserved = reservations.some(({ state }) => state !== 'RELEASED');
-  if (place.state === 'late') return phase === 'open' && !hasReserved ? place : null;
-  return hasReserved && (place.state === 'called' || place.state === 'over') ? null : place;
-};
 
 function Loading({ refusal, onRetry }: { refusal: Refusal | null; onRetry: () => void }): JSX.Element {
   const { t, language } = useWords();

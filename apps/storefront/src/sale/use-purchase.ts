@@ -2,7 +2,7 @@ import type { Refusal, ReservationItem, SaleSession, SaleView } from '@floodgate
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isOwnLogin, ShopLogin, type Logins } from '../login/logins.js';
-import { laterIn, noChoice, textOf, withinLimit, type Later } from './choice.js';
+import { laterIn, noChoice, textOf, withinLimit, withoutProductOf, type Later } from './choice.js';
 import { beginSteps, type TellStep } from './sale-steps.js';
 import { useChoice, type KeptChoice } from './use-choice.js';
 import { useReservationActions, type ReservationAction } from './use-reservation-actions.js';
@@ -104,7 +104,11 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
     const others = items.filter((one) => one.itemId !== itemId);
     if (press?.of === selection && !view.busy) setPress(null);
     if (quantity === 0 || !view.sale) return kept.write({ items: others, isAsked: isAsked && others.length > 0 });
-    const chosen = withinLimit([...others, { itemId, quantity }], view.sale, view.reservations);
+    const chosen = withinLimit(
+      [...(later ? withoutProductOf(itemId, others, view.sale) : others), { itemId, quantity }],
+      view.sale,
+      view.reservations,
+    );
     kept.write({ items: chosen, isAsked: later !== null });
   };
   const { items: chosen, isAsked = false } = kept.read();

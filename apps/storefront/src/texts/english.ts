@@ -18,6 +18,7 @@ export const english = {
   more: 'Show more',
   retry: 'Try again',
   outdated: 'This may be out of date:',
+  notLoaded: 'You have a reservation, but this page could not load it.',
 
   /** Links of the shop. */
   imprint: 'Imprint',
@@ -31,6 +32,9 @@ export const english = {
   noSalesHint: 'The next one will appear here by itself.',
   ended: 'Recently ended',
   inclTax: 'incl. VAT',
+  plusShipping: 'plus shipping',
+  /** Before a crossed-out price. The shop chooses one. */
+  listPrices: { 'list-price': 'List price', rrp: 'RRP', 'lowest-30-days': '30-day lowest price' },
   /** Instead of a price of 0. */
   free: 'Free',
   fromPrice: (price: string) => `from ${price}`,
@@ -45,15 +49,10 @@ export const english = {
   endsIn: 'Ends in',
   opensAt: (time: string) => `Opens ${time}`,
   endedAt: (time: string) => `Ended ${time}`,
-  days: 'days',
-  hours: 'hours',
-  minutes: 'min',
-  seconds: 'sec',
   /** A length of time in a sentence. */
   units: { hours: many('hour'), minutes: many('minute'), seconds: many('second') },
 
-  remind: 'Add to my calendar',
-  upcomingHint: 'Select what you want now, and we reserve it for you at your turn. Keep this page open.',
+  remind: 'Add to calendar',
   pausedHint: 'The sale is paused and will continue soon. There is no need to reload the page.',
   endedHint: 'This sale has ended. Thank you for coming.',
   /** For a buyer who still has to pay. */
@@ -82,6 +81,10 @@ export const english = {
   fewLeft: (count: number) => `Only ${count} left`,
   soldOut: 'Sold out',
   details: 'Details',
+  aboutSale: 'About this sale',
+  sizeGuide: 'Size guide',
+  /** The option is the merchant's word, such as "Size". */
+  pickFirst: (option: string) => `${option}: please choose`,
   pictures: (item: string) => `Pictures of ${item}`,
   picture: (number: number) => `Picture ${number}`,
   enlarge: 'Enlarge the picture',
@@ -91,7 +94,6 @@ export const english = {
   pieces: (count: number) => `Qty ${count}`,
   select: 'Select',
   unpaid: (count: number) => `${count} may come back`,
-  insteadOf: (price: string) => `instead of ${price}`,
   quantity: (item: string) => `Quantity of ${item}`,
   buy: 'Buy',
   buyItem: (item: string) => `Buy ${item}`,
@@ -103,13 +105,13 @@ export const english = {
     limit === 1 ? 'You have yours: one per customer.' : `You have your ${limit}: that is the most per customer.`,
 
   repeated: 'This is already reserved for you. To get more, choose another quantity, or pay first.',
+  membersOnly: 'Members only. Your account is not on the list for this sale.',
   code: 'Do you have an invitation code?',
   enterCode: 'Use it',
   codeWrong: 'This code is not valid. Check the spelling, or ask the shop.',
   codeAccepted: 'Your invitation code is accepted.',
 
   choose: (item: string) => `Select ${item}`,
-  chosen: (count: number) => `${count} ${count === 1 ? 'item' : 'items'} selected`,
   reserveAll: 'Reserve all',
   clear: 'Clear',
   reserveOne: 'Reserve',
@@ -140,12 +142,10 @@ export const english = {
   joinedElsewhere: 'Do you have a place from another device?',
   recallPlace: 'Show it here',
   chooseNow: 'Choose an item now, and this page reserves it for you at your turn.',
-  wanted: (items: string) => `At your turn, this page reserves for you: ${items}. Keep it open.`,
-  stopWanting: 'Choose something else',
   sound: 'Play a sound at my turn',
-  /** In the title of the tab. */
+  /** Beside the clock, and in the title of the tab. */
   tabAhead: (count: number) => `${formatCount(count)} ahead of you`,
-  tabCalled: '● It is your turn',
+  yourTurn: 'It is your turn',
 
   yours: 'Your reservations',
   /** Cancelled and lapsed ones. */

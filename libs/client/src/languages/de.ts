@@ -93,7 +93,7 @@ export const client = {
     draw: ({ joined }) =>
       `Sie nehmen an der Verlosung der Plätze in der Warteschlange teil${joined > 1 ? `, mit bisher ${people(joined)}` : ''}. Wann Sie dazugekommen sind, spielt keine Rolle.`,
     drawn: ({ ahead, unitsLeft }) =>
-      `Sie haben einen Platz in der Warteschlange. ${peopleAhead(ahead)}. ${available(unitsLeft)} Ihr Platz bleibt erhalten, wenn Sie die Seite schließen.`,
+      `Sie haben einen Platz in der Warteschlange. ${peopleAhead(ahead)}. ${available(unitsLeft)}`,
     waiting: ({ ahead, unitsLeft, waitMs }) =>
       `${peopleAhead(ahead)}. ${available(unitsLeft)}${waitMs === null ? '' : ` In etwa ${roughly(waitMs, seconds, minutes)} sind Sie an der Reihe.`}`,
     paused: ({ ahead }) => `Die Warteschlange steht kurz still. ${peopleAhead(ahead)}. Ihr Platz bleibt erhalten.`,
@@ -196,6 +196,7 @@ export const storefront = {
   more: 'Mehr anzeigen',
   retry: 'Erneut versuchen',
   outdated: 'Möglicherweise nicht aktuell:',
+  notLoaded: 'Sie haben eine Reservierung, aber diese Seite konnte sie nicht laden.',
 
   imprint: 'Impressum',
   returns: 'Widerruf und Rückgabe',
@@ -208,6 +209,8 @@ export const storefront = {
   noSalesHint: 'Die nächste erscheint hier automatisch.',
   ended: 'Kürzlich beendet',
   inclTax: 'inkl. MwSt.',
+  plusShipping: 'zzgl. Versand',
+  listPrices: { 'list-price': 'Listenpreis', rrp: 'UVP', 'lowest-30-days': '30-Tage-Bestpreis' },
   free: 'Kostenlos',
   fromPrice: (price: string) => `ab ${price}`,
   phases: {
@@ -221,15 +224,9 @@ export const storefront = {
   endsIn: 'Endet in',
   opensAt: (time: string) => `Ab ${time}`,
   endedAt: (time: string) => `Ende: ${time} Uhr`,
-  days: 'Tage',
-  hours: 'Std.',
-  minutes: 'Min.',
-  seconds: 'Sek.',
   units: { hours: counted('Stunde', 'Stunden'), minutes, seconds },
 
-  remind: 'Im Kalender speichern',
-  upcomingHint:
-    'Wählen Sie jetzt aus, und wir reservieren für Sie, sobald Sie an der Reihe sind. Lassen Sie diese Seite geöffnet.',
+  remind: 'In den Kalender',
   pausedHint: 'Die Aktion ist unterbrochen und geht in Kürze weiter. Sie brauchen die Seite nicht neu zu laden.',
   endedHint: 'Diese Aktion ist beendet. Vielen Dank für Ihren Besuch.',
   endedToPay: 'Diese Aktion ist beendet. Ihre Reservierung bleibt bestehen: Sie können sie noch bezahlen.',
@@ -253,6 +250,9 @@ export const storefront = {
   fewLeft: (count: number) => `Nur noch ${count}`,
   soldOut: 'Ausverkauft',
   details: 'Details',
+  aboutSale: 'Über diese Aktion',
+  sizeGuide: 'Größentabelle',
+  pickFirst: (option: string) => `Bitte ${option} wählen`,
   pictures: (item: string) => `Bilder von ${item}`,
   picture: (index: number) => `Bild ${index}`,
   enlarge: 'Bild vergrößern',
@@ -261,12 +261,12 @@ export const storefront = {
   pieces: (count: number) => `${count} Stk.`,
   select: 'Auswählen',
   unpaid: (count: number) => `${number(count)} unbezahlt`,
-  insteadOf: (price: string) => `statt ${price}`,
   quantity: (item: string) => `Menge für ${item}`,
   buy: 'Kaufen',
   buyItem: (item: string) => `${item} kaufen`,
   buying: 'Wird reserviert …',
   notYet: 'Demnächst',
+  membersOnly: 'Nur für Mitglieder. Ihr Konto steht nicht auf der Liste dieser Aktion.',
   limitReached: 'Limit erreicht',
   atLimit: (limit: number) => `Sie haben bereits ${limit} Stück. Mehr gibt es pro Person nicht.`,
 
@@ -277,7 +277,6 @@ export const storefront = {
   codeAccepted: 'Ihr Einladungscode wurde angenommen.',
 
   choose: (item: string) => `${item} auswählen`,
-  chosen: (count: number) => `${count} Artikel ausgewählt`,
   reserveAll: 'Alle reservieren',
   clear: 'Leeren',
   reserveOne: 'Reservieren',
@@ -305,12 +304,9 @@ export const storefront = {
   joinedElsewhere: 'Haben Sie schon einen Platz auf einem anderen Gerät?',
   recallPlace: 'Hier anzeigen',
   chooseNow: 'Wählen Sie jetzt einen Artikel. Wir reservieren ihn, sobald Sie an der Reihe sind.',
-  wanted: (items: string) =>
-    `Sobald Sie an der Reihe sind, reservieren wir für Sie: ${items}. Lassen Sie diese Seite geöffnet.`,
-  stopWanting: 'Auswahl ändern',
   sound: 'Ton bei meinem Aufruf',
   tabAhead: (count: number) => `${number(count)} vor Ihnen`,
-  tabCalled: '● Sie sind an der Reihe',
+  yourTurn: 'Sie sind an der Reihe',
 
   yours: 'Ihre Reservierungen',
   earlier: (count: number) => `Frühere Reservierungen (${count})`,
@@ -791,7 +787,6 @@ export const shopMails = {
 };
 
 export const remind = {
-  none: 'Wir erinnern Sie gern per E-Mail an den Start.',
   waiting: 'Sie erhalten vor dem Start eine E-Mail.',
   sent: 'Erinnerung gesendet. Ändert sich die Zeit, erhalten Sie eine E-Mail.',
   failed: 'Die Erinnerung konnte nicht zugestellt werden.',

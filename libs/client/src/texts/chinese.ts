@@ -66,8 +66,7 @@ export const chinese: TextTable = {
       `目前加入排队的人很多，请不要关闭页面，系统会自动为您分配排队号。${peopleAhead(ahead)}，剩余 ${formatCount(unitsLeft)} 件。`,
     draw: ({ joined }) =>
       `您已参加排队抽签${joined > 1 ? `，目前共有 ${formatCount(joined)} 人` : ''}。加入的先后不影响结果。`,
-    drawn: ({ ahead, unitsLeft }) =>
-      `您已有排队号。${peopleAhead(ahead)}，共有 ${formatCount(unitsLeft)} 件商品。关闭页面后号码仍然保留。`,
+    drawn: ({ ahead, unitsLeft }) => `您已有排队号。${peopleAhead(ahead)}，共有 ${formatCount(unitsLeft)} 件商品。`,
     waiting: ({ ahead, unitsLeft, waitMs }) =>
       `${peopleAhead(ahead)}，剩余 ${formatCount(unitsLeft)} 件。${
         waitMs === null

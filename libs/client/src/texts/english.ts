@@ -72,8 +72,7 @@ export const english: TextTable = {
       `Many people are joining the line at the moment. Keep this page open to get your place. ${peopleAhead(ahead)}. ${units(unitsLeft)} left.`,
     draw: ({ joined }) =>
       `You take part in the draw for places in the line${joined > 1 ? `, with ${formatCount(joined)} people so far` : ''}. When you joined makes no difference.`,
-    drawn: ({ ahead, unitsLeft }) =>
-      `You have a place in the line. ${peopleAhead(ahead)}. ${units(unitsLeft)} left. You keep your place if you close this page.`,
+    drawn: ({ ahead, unitsLeft }) => `You have a place in the line. ${peopleAhead(ahead)}. ${units(unitsLeft)} left.`,
     waiting: ({ ahead, unitsLeft, waitMs }) =>
       `${peopleAhead(ahead)}. ${units(unitsLeft)} left.${waitMs === null ? '' : ` Your turn comes in about ${roughly(waitMs, (count) => `${count} seconds`, minutes)}.`}`,
     paused: ({ ahead }) => `The line stands still for a moment. ${peopleAhead(ahead)}. You keep your place.`,

@@ -1,9 +1,9 @@
-import { formatMoney, refusalText, type Sale, type SaleItem, type SaleView } from '@floodgate/client';
+import type { Sale, SaleItem, SaleView } from '@floodgate/client';
 import type { ComponentChildren, JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { InclTax } from '../incl-tax.js';
 import { allowanceOf } from '../limits.js';
-import type { Purchase } from '../use-purchase.js';
+import { refusalIn } from '../refusal-in.js';
+import { selection, type Purchase } from '../use-purchase.js';
 import type { Wishing } from '../use-wish.js';
 import { isBinding } from '../../terms/binding.js';
 import { TermsNote } from '../../terms/terms-note.js';
@@ -15,22 +15,28 @@ export interface Buying {
   sale: Sale;
   purchase: Purchase;
   wishing: Wishing | null;
-  /** What a raffle shows instead of the stock and the button of an item. */
-  rows?: Record<'stock' | 'buy', (item: SaleItem | undefined) => ComponentChildren>;
+  /** What a raffle shows instead of the stock and the button. */
+  rows?: { stock: (variants: SaleItem[]) => ComponentChildren; buy: (offer: Offer) => ComponentChildren };
 }
 
-interface Props extends Buying {
+/** What the button of a product is for. */
+export interface Offer {
   /** Undefined if the product does not come in the picked combination. */
   item: SaleItem | undefined;
+  /** Set while the buyer has picked no size. A press calls this instead, and `item` only stands for the variants. */
+  askForOption: (() => void) | undefined;
+}
+
+interface Props extends Buying, Offer {
   /** Whether the item can be selected, to be reserved together with other products. */
   hasOthers: boolean;
 }
 
 /** The quantity, the button, and why the last press failed. */
 export function BuyRow(props: Props): JSX.Element {
-  const { item, view, sale, purchase, wishing, hasOthers } = props;
+  const { item, view, sale, purchase, wishing, hasOthers, askForOption } = props;
   const words = useWords();
-  const { t, language } = words;
+  const { t } = words;
   const [wanted, setWanted] = useState(1);
   const { id = '', title = '' } = item ?? {};
   const { left, reached } = item ? allowanceOf(item, sale, view.reservations) : { left: 0, reached: null };
@@ -46,9 +52,8 @@ export function BuyRow(props: Props): JSX.Element {
   const refusal = purchase.refusalOf(id) ?? (wishing?.refusal?.itemId === id ? wishing.refusal.why : null);
   return (
     <div class="row buy">
-      {!hasOthers && item && <Picked item={item} />}
       {main.reserves && hasOthers && !purchase.later && (
-        <button class="choose" aria-label={t.choose(title)} aria-pressed={chosen > 0} onClick={toggle}>
+        <button class="choose" aria-label={t.choose(title)} aria-pressed={chosen > 0} onClick={askForOption ?? toggle}>
           {t.select}
         </button>
       )}
@@ -75,7 +80,7 @@ export function BuyRow(props: Props): JSX.Element {
         aria-disabled={!main.press}
         aria-pressed={main.isOn}
         aria-label={main.name ?? `${main.text}${title && `: ${title}`}`}
-        onClick={main.press}
+        onClick={main.press && (askForOption ?? main.press)}
       >
         {main.text}
       </button>
@@ -86,22 +91,10 @@ export function BuyRow(props: Props): JSX.Element {
       {view.repeated !== null && purchase.press?.of === id && <p role="status">{t.repeated}</p>}
       {refusal && (
         <p class="fault" role="alert">
-          {refusalText(refusal, language)}
+          {refusalIn(sale, refusal, words)}
         </p>
       )}
     </div>
-  );
-}
-
-/** The chosen variant with its price: on a phone, the button is in view before the price is. */
-export function Picked({ item }: { item: SaleItem }): JSX.Element | null {
-  const { language } = useWords();
-  if (!item.options?.[0]) return null;
-  return (
-    <p class="picked" dir="auto">
-      {[...item.options.map(({ value }) => value), formatMoney(item.price, language)].join(' · ')}{' '}
-      <InclTax items={[item]} />
-    </p>
   );
 }
 
@@ -129,7 +122,7 @@ interface MainButton {
 /** What the one button of an item says and does now. */
 function mainButton(
   { id, title, soldOut, nextUnitsAt }: SaleItem,
-  { view: { phase, canReserve, busy }, purchase, wishing }: Buying,
+  { view: { phase, canReserve, busy }, purchase, wishing, hasOthers }: Props,
   { left, chosen, quantity, toggle }: Amount,
   { t, time }: Words,
 ): MainButton {
@@ -143,11 +136,15 @@ function mainButton(
     return wishing.busyWith === id ? { text: t.wishing } : { text: t.wish, press: () => wishing.wish(id) };
   }
   if (left === 0 || purchase.isBarred) return { text: t.limitReached };
-  if (busy === 'reserving' && purchase.press?.of === id) return { text: t.buying, reserves: true };
+  const isPressed = purchase.press?.of === id || (purchase.press?.of === selection && chosen > 0 && !hasOthers);
+  if (busy === 'reserving' && isPressed) return { text: t.buying, reserves: true };
   if (later) {
     const text = t.reserveLater[later];
-    const isOn = chosen > 0;
-    return { text: isOn ? `✓ ${text}` : text, name: `${text}: ${title}`, press: toggle, reserves: true, isOn };
+    // Beside other products, a press only selects, and the bar of the selection has the next step. Otherwise it also opens the login.
+    const isOn = chosen > 0 && (hasOthers || (purchase.isAsked && purchase.isLoggedIn));
+    const ask = (): void => purchase.buy(selection, [{ itemId: id, quantity }]);
+    const press = isOn || hasOthers ? toggle : ask;
+    return { text: isOn ? `✓ ${text}` : text, name: `${text}: ${title}`, press, reserves: true, isOn };
   }
   if (canReserve === null) return { text: phase === 'paused' ? t.phases.paused : t.notYet };
   const press = (): void => purchase.buy(id, [{ itemId: id, quantity }]);

@@ -5,27 +5,30 @@ import { Picture } from '../../look/picture.js';
 import { useWords } from '../../texts/words.js';
 import { Pictures, type PicturesProps } from './pictures.js';
 
-/** The pictures of a product page, with thumbnails, and a larger view. */
+/** The pictures of a product page, with thumbnails or, on a phone, dots, and a larger view. */
 export function Gallery(props: PicturesProps): JSX.Element {
   const { urls, title, base } = props;
   const { t } = useWords();
   const stage = useRef<HTMLDivElement>(null);
   const [current, setCurrent] = useState(0);
-  const [isLarge, setLarge] = useState(false);
-  const zoom = useLater(isLarge, () => import('./zoom.js'));
-  const row = (): Element | null | undefined => stage.current?.firstElementChild;
-  const show = (at: number): void => row()?.scrollTo(at * (stage.current?.clientWidth ?? 0), 0);
+  const [large, setLarge] = useState<number | null>(null);
+  const zoom = useLater(large !== null, () => import('./zoom.js'));
+  const row = (): Element => stage.current!.firstElementChild!;
+  // On a phone, pictures have their own widths. The row snaps to the nearest one.
+  const step = (): number => (row().scrollWidth - row().clientWidth) / (urls.length - 1) || 1;
+  const enlarge = ({ target }: Event): void => {
+    const pressed = [...row().children].indexOf(target as Element);
+    setLarge(urls[0] ? (pressed < 0 ? current : pressed) : null);
+  };
   return (
     <div class="gallery">
       <div
         ref={stage}
         class="stage"
-        onScrollCapture={({ currentTarget }) =>
-          setCurrent(Math.round((row()?.scrollLeft ?? 0) / currentTarget.clientWidth))
-        }
-        onClick={() => setLarge(urls.length > 0)}
+        onScrollCapture={() => setCurrent(Math.round(row().scrollLeft / step()))}
+        onClick={enlarge}
       >
-        <Pictures {...props} />
+        <Pictures {...props} sizes="(min-width: 700px) 45vw, 100vw" />
         {urls[0] && (
           <button class="enlarge" aria-label={t.enlarge}>
             <svg viewBox="0 0 20 20">
@@ -37,13 +40,18 @@ export function Gallery(props: PicturesProps): JSX.Element {
       {urls[1] && (
         <div class="thumbnails">
           {urls.map((url, at) => (
-            <button key={at} aria-label={t.picture(at + 1)} aria-current={at === current} onClick={() => show(at)}>
-              <Picture url={url} title={title} base={base} />
+            <button
+              key={at}
+              aria-label={t.picture(at + 1)}
+              aria-current={at === current}
+              onClick={() => row().scrollTo(at * step(), 0)}
+            >
+              <Picture url={url} title={title} base={base} sizes="80px" />
             </button>
           ))}
         </div>
       )}
-      {isLarge && zoom && <zoom.Zoom {...{ urls, title, base }} first={current} onClose={() => setLarge(false)} />}
+      {large !== null && zoom && <zoom.Zoom {...{ urls, title, base }} first={large} onClose={() => setLarge(null)} />}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { Picture } from '../../look/picture.js';
 import { useWords } from '../../texts/words.js';
 
@@ -8,15 +9,32 @@ export interface PicturesProps {
   /** The gateway's address, for paths on its host. */
   base: string;
   isFirst: boolean;
+  /** How wide the page shows each, as in the HTML attribute. */
+  sizes?: string;
 }
 
+/** Browsers also load lazy pictures that are far to the side, so the others get their address when the buyer moves the row. */
+const loadedAtFirst = 2;
+
 /** Pictures side by side. The browser moves them with a swipe or the arrow keys. */
-export function Pictures({ urls, title, base, isFirst }: PicturesProps): JSX.Element {
+export function Pictures({ urls, title, base, isFirst, sizes = '100vw' }: PicturesProps): JSX.Element {
   const { t } = useWords();
+  const [isMoved, setMoved] = useState(false);
   return (
-    <div class="pictures" tabIndex={urls[1] ? 0 : undefined} role="group" aria-label={t.pictures(title)}>
+    <div
+      class="pictures"
+      tabIndex={urls[1] ? 0 : undefined}
+      role="group"
+      aria-label={t.pictures(title)}
+      onScroll={() => setMoved(true)}
+    >
       {(urls[0] ? urls : [null]).map((url, at) => (
-        <Picture key={at} url={url} title={title} base={base} isFirst={isFirst && at === 0} />
+        <Picture
+          key={at}
+          url={isMoved || at < loadedAtFirst ? url : null}
+          {...{ title, base, sizes }}
+          isFirst={isFirst && at === 0}
+        />
       ))}
     </div>
   );

@@ -1,28 +1,45 @@
-import { formatMoney, type SaleItem } from '@floodgate/client';
+import { formatMoney, type Sale, type SaleItem } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useWords } from '../../texts/words.js';
-import { InclTax } from '../incl-tax.js';
 import { discountOf } from './products.js';
 
 /** If so few units are left, their number is highlighted. */
 const fewUnits = 5;
 /** Below this share of the units, the bar changes from green to amber. */
 const lowShare = 0.5;
+/** The bar of a few units is at most a quarter full, however few there were at first. */
+const fewUnitsScale = 4 * fewUnits;
 
-/** The price, the higher list price, and the discount. */
-export function Price({ item }: { item: SaleItem }): JSX.Element {
+interface Props {
+  item: SaleItem;
+  sale: Sale;
+  /** Whether other variants cost more. */
+  isLowest: boolean;
+}
+
+/** The price, the discount, the higher list price with what the shop calls it, and what the price includes. */
+export function Price({ item, sale: { shop, shipping }, isLowest }: Props): JSX.Element {
   const { t, language } = useWords();
-  const { price, listPrice } = item;
+  const { price, listPrice, taxRate } = item;
   const discount = discountOf(item);
+  const amount = price.amount === 0 ? t.free : formatMoney(price, language);
+  const labels: Partial<Record<string, string>> = t.listPrices;
+  const hasFee =
+    item.kind === 'goods' && !!shipping?.fee.amount && price.amount < (shipping.freeFrom?.amount ?? Infinity);
+  const notes = [price.amount > 0 && taxRate && t.inclTax, hasFee && t.plusShipping].filter(Boolean);
   return (
-    <p class="price">
-      <strong>{price.amount === 0 ? t.free : formatMoney(price, language)}</strong>
-      {listPrice && listPrice.amount > price.amount && (
-        <s aria-label={t.insteadOf(formatMoney(listPrice, language))}>{formatMoney(listPrice, language)}</s>
-      )}
-      {discount > 0 && <b class="discount">{t.discount(discount)}</b>}
-      {price.amount > 0 && <InclTax items={[item]} />}
-    </p>
+    <>
+      <p class="price">
+        <strong>{isLowest ? t.fromPrice(amount) : amount}</strong>
+        {discount > 0 && <b class="discount">{t.discount(discount)}</b>}
+        {listPrice && listPrice.amount > price.amount && (
+          <span>
+            {labels[shop?.listPriceLabel ?? ''] ?? labels['list-price']} <s>{formatMoney(listPrice, language)}</s>
+          </span>
+        )}
+      </p>
+      {notes[0] && <small class="tax">{notes.join(', ')}</small>}
+    </>
   );
 }
 
@@ -30,8 +47,8 @@ export function Price({ item }: { item: SaleItem }): JSX.Element {
 export function Stock({ item }: { item: SaleItem | undefined }): JSX.Element {
   const { t } = useWords();
   const { remaining = 0, quota = 0, unpaid = 0 } = item ?? {};
-  const share = remaining / Math.max(1, quota, remaining);
   const isFew = remaining > 0 && remaining <= fewUnits;
+  const share = remaining / Math.max(isFew ? fewUnitsScale : 1, quota, remaining);
   function text(): string {
     if (!item) return t.unavailable;
     if (remaining === 0) return unpaid > 0 ? t.unpaid(unpaid) : t.soldOut;

@@ -18,7 +18,6 @@ export function ProductList(props: Buying & { pictureBase: string }): JSX.Elemen
   const products = useMemo(() => productsOf(items), [items]);
   const matches = text ? new Set(findItems(items, text)) : null;
   const found = matches ? products.filter((variants) => variants.some((item) => matches.has(item))) : products;
-  const isPage = products.length === 1;
   return (
     <>
       {products.length > pageOfCards / 4 && (
@@ -32,9 +31,9 @@ export function ProductList(props: Buying & { pictureBase: string }): JSX.Elemen
           <span role="status">{t.found(found.length)}</span>
         </div>
       )}
-      <ul class={isPage ? '' : 'items'}>
+      <ul class="items">
         {found.slice(0, shown).map((variants, index) => (
-          <ProductCard key={variants[0].id} {...props} variants={variants} isPage={isPage} isFirst={index < 4} />
+          <ProductCard key={variants[0].id} {...props} variants={variants} isFirst={index < 4} />
         ))}
       </ul>
       {found.length > shown && (

@@ -1,6 +1,6 @@
 import type { SaleItem } from '@floodgate/client';
 import { describe, expect, it } from '@jest/globals';
-import { discountOf, isOneProduct, pictured, productsOf } from './products.js';
+import { discountOf, isOneProduct, pictured, productsOf, swatchOptionOf } from './products.js';
 
 const pounds = (amount: number) => ({ amount, currency: 'GBP' });
 const item = (id: string, more: Partial<SaleItem> = {}): SaleItem => ({
@@ -48,6 +48,17 @@ describe('the products of a sale', () => {
     const variants = [shoe('40', 'red', '/red'), shoe('40', 'blue'), shoe('41', 'blue', '/blue'), shoe('42', 'red')];
     const values = new Map(Object.entries({ Size: '40', Colour: 'blue' }));
     expect(pictured(variants, values)?.imageUrl).toBe('/blue');
+  });
+
+  it.each([
+    ['each colour has a photo', ['/red', '/red', '/blue', null], 'Colour'],
+    ['each variant has a photo', ['/a', '/b', '/c', '/d'], 'Colour'],
+    ['the colours share a photo', ['/all', '/all', '/all', '/all'], undefined],
+    ['a colour has no photo', ['/red', '/red', null, null], undefined],
+    ['only the sizes differ, which must never be picked beforehand', ['/40', '/41', '/40', '/41'], undefined],
+  ])('colours are swatches only with photos of their own: %s', (_, photos, option) => {
+    const variants = photos.map((photo, at) => shoe(at % 2 ? '41' : '40', at < 2 ? 'red' : 'blue', photo));
+    expect(swatchOptionOf(variants)).toBe(option);
   });
 
   it.each([

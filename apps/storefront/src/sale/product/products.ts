@@ -26,9 +26,19 @@ export const nameOf = ({ product, title }: SaleItem): string => product ?? title
 export const valuesOf = ({ options = [] }: SaleItem): Values =>
   new Map(options.map(({ name, value }) => [name, value]));
 
-/** The variant with exactly these values. Undefined if the product does not come in this combination. */
-export const variantWith = (variants: readonly SaleItem[], values: Values): SaleItem | undefined =>
-  variants.find(({ options = [] }) => options.every(({ name, value }) => values.get(name) === value));
+/** The variants that have these values. An option without a value allows any. */
+export const variantsWith = (variants: readonly SaleItem[], values: Values): SaleItem[] =>
+  variants.filter(({ options = [] }) => options.every(({ name, value }) => (values.get(name) ?? value) === value));
+
+/** One item that stands for several variants: it has their lowest price and all their units. It has no id, so it cannot be reserved. */
+export function summaryOf(variants: readonly SaleItem[]): SaleItem | undefined {
+  const inStock = variants.filter(({ soldOut }) => !soldOut);
+  const [cheapest] = (inStock[0] ? inStock : variants).toSorted((a, b) => a.price.amount - b.price.amount);
+  const total = (units: 'quota' | 'remaining' | 'unpaid'): number =>
+    variants.reduce((sum, item) => sum + (item[units] ?? 0), 0);
+  const units = { quota: total('quota'), remaining: total('remaining'), unpaid: total('unpaid') };
+  return cheapest && { ...cheapest, ...units, id: '', title: nameOf(cheapest) };
+}
 
 /** All values of each option, in the merchant's order. */
 export function optionsOf(variants: readonly SaleItem[]): Map<string, Set<string>> {
@@ -36,6 +46,27 @@ export function optionsOf(variants: readonly SaleItem[]): Map<string, Set<string
   for (const { options = [] } of variants)
     for (const { name, value } of options) all.set(name, (all.get(name) ?? new Set<string>()).add(value));
   return all;
+}
+
+const isSize = (name: string): boolean => /size|grö(ß|ss)e|taille|talla|taglia|maat|尺|码/i.test(name);
+
+/** The option that is the size: by its name, or else the last one without swatches. */
+export function sizeOptionOf(variants: readonly SaleItem[]): string | undefined {
+  const names = [...optionsOf(variants).keys()];
+  const swatchOption = swatchOptionOf(variants);
+  return names.find(isSize) ?? names.findLast((name) => name !== swatchOption);
+}
+
+/** The option whose values each have photos of their own, usually the colour. */
+export function swatchOptionOf(variants: readonly SaleItem[]): string | undefined {
+  const withPhoto = variants.filter(({ imageUrl }) => imageUrl);
+  const photos = new Set(withPhoto.map(({ imageUrl }) => imageUrl)).size;
+  const hasOwnPhotos = (name: string, values: Set<string>): boolean => {
+    const pairs = new Set(withPhoto.map((item) => `${item.imageUrl} ${valuesOf(item).get(name)}`));
+    return pairs.size === photos && optionsOf(withPhoto).get(name)?.size === values.size;
+  };
+  const fewestFirst = [...optionsOf(variants)].sort(([, a], [, b]) => a.size - b.size);
+  return fewestFirst.find(([name, values]) => values.size > 1 && !isSize(name) && hasOwnPhotos(name, values))?.[0];
 }
 
 export const picturesOf = ({ imageUrl, moreImageUrls = [] }: SaleItem): string[] =>

@@ -1,28 +1,40 @@
 import type { ReservationItem, SaleItem } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
-import { useState } from 'preact/hooks';
-import { valuesOf, variantWith, type Values, type Variants } from './products.js';
+import { useRef, useState } from 'preact/hooks';
+import { optionsOf, swatchOptionOf, valuesOf, variantsWith, type Values, type Variants } from './products.js';
 
 export interface ShownVariant {
   values: Values;
-  /** Undefined if the product does not come in this combination. */
-  item: SaleItem | undefined;
+  /** The first option for which the buyer has picked no value yet. */
+  missing: string | undefined;
+  /** The variants with these values: at most one if no option is missing, and none if the product does not come in this combination. */
+  matches: SaleItem[];
   show: (values: Values) => void;
 }
 
 /**
- * The variant that a product shows: at first the selected one, or one that is in stock. Only the buyer changes it, so that a press never
- * buys another size than the buyer saw. It survives a reload and a login.
+ * The variant that a product shows. Only the buyer picks a size, so that a press never buys one by chance. The pick survives a reload and
+ * a login.
  */
 export function useVariant(variants: Variants, chosen: readonly ReservationItem[]): ShownVariant {
-  const [firstId] = useState(
-    () =>
-      (
-        variants.find(({ id }) => chosen.some(({ itemId }) => itemId === id)) ??
-        variants.find(({ soldOut }) => !soldOut)
-      )?.id,
-  );
+  const [first] = useState(() => firstValues(variants));
+  // The choice of an account, or its entry in a raffle, is known later than the sale. It stays shown after the buyer has taken it back.
+  const selected = useRef<SaleItem>(undefined);
+  selected.current = variants.find(({ id }) => chosen.some(({ itemId }) => itemId === id)) ?? selected.current;
   const [picked, setPicked] = useStoredState<[string, string][]>(`floodgate variant ${variants[0].id}`, []);
-  const values = new Map([...valuesOf(variants.find(({ id }) => id === firstId) ?? variants[0]), ...picked]);
-  return { values, item: variantWith(variants, values), show: (next) => setPicked([...next]) };
+  const values = new Map([...(selected.current ? valuesOf(selected.current) : first), ...picked]);
+  return {
+    values,
+    missing: [...optionsOf(variants).keys()].find((name) => !values.has(name)),
+    matches: variantsWith(variants, values),
+    show: (next) => setPicked([...next]),
+  };
+}
+
+/** Only the values that a buyer cannot get wrong: the colour that the photos show, and those of options with one value. */
+function firstValues(variants: Variants): Values {
+  const options = optionsOf(variants);
+  const swatchOption = swatchOptionOf(variants);
+  const inStock = valuesOf(variants.find(({ soldOut }) => !soldOut) ?? variants[0]);
+  return new Map([...inStock].filter(([name]) => name === swatchOption || options.get(name)?.size === 1));
 }

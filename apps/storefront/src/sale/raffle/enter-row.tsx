@@ -3,35 +3,42 @@ import type { JSX } from 'preact';
 import { isBinding } from '../../terms/binding.js';
 import { TermsNote } from '../../terms/terms-note.js';
 import { useWords } from '../../texts/words.js';
-import { Picked } from '../product/buy-row.js';
-import { isOneProduct } from '../product/products.js';
+import type { Offer } from '../product/buy-row.js';
 import { RaffleRefusal } from './raffle-refusal.js';
 import { useRaffleTexts } from './raffle-texts.js';
 import { itemOf, type Stage } from './stage.js';
 import type { Entering } from './use-entry.js';
 
-interface Props {
-  /** Undefined if the product does not come in the picked combination. */
-  item: SaleItem | undefined;
+interface ChancesProps {
+  /** The variants with the picked values. None if the product does not come in this combination. */
+  items: readonly SaleItem[];
   stage: Stage;
+  raffle: Raffle | null;
+  entry: Entering['entry'];
 }
 
-/** The units and entries of an item. It has a row in every state, so that the options do not move under the buyer's finger. */
-export function Chances(props: Props & { raffle: Raffle | null; entry: Entering['entry'] }): JSX.Element {
-  const { item, stage, raffle, entry } = props;
+/** The units and entries of a product. It has a row in every state, so that the options do not move under the buyer's finger. */
+export function Chances({ items, stage, raffle, entry }: ChancesProps): JSX.Element {
   const t = useRaffleTexts();
   const { unavailable } = useWords().t;
-  if (!item) return <p class="stock">{unavailable}</p>;
-  const { units = item.quota, entries = 0 } = itemOf(raffle, item.id) ?? {};
+  if (items.length === 0) return <p class="stock">{unavailable}</p>;
+  const units = items.reduce((sum, { id, quota }) => sum + (itemOf(raffle, id)?.units ?? quota), 0);
   // The count may be older than the buyer's own entry.
-  const count = Math.max(entries, entry?.itemId === item.id ? 1 : 0);
+  const entriesOf = (id: string): number => Math.max(itemOf(raffle, id)?.entries ?? 0, entry?.itemId === id ? 1 : 0);
+  const count = items.reduce((sum, { id }) => sum + entriesOf(id), 0);
   return (
     <p class="stock">{[t.units(units), ...(raffle && stage !== 'upcoming' ? [t.entries(count)] : [])].join(' · ')}</p>
   );
 }
 
+interface Props extends Offer {
+  sale: Sale;
+  stage: Stage;
+  entering: Entering;
+}
+
 /** The button that enters the raffle for an item, and why the last press failed. */
-export function EnterRow({ item, stage, sale, entering }: Props & { sale: Sale; entering: Entering }): JSX.Element {
+export function EnterRow({ item, askForOption, stage, sale, entering }: Props): JSX.Element {
   const t = useRaffleTexts();
   const { t: usual, time, language } = useWords();
   const { entry, press, enter } = entering;
@@ -41,7 +48,7 @@ export function EnterRow({ item, stage, sale, entering }: Props & { sale: Sale; 
     if (stage === 'upcoming') return { text: usual.notYet };
     if (own?.isBusy) return { text: t.entering };
     if (entry?.itemId === item.id) return { text: t.isEntered };
-    return { text: entry ? t.change : t.enter, onClick: () => enter(item.id) };
+    return { text: entry ? t.change : t.enter, onClick: askForOption ?? (() => enter(item.id)) };
   }
   const { text, onClick } = button();
   // A winner who pays at the counter presses no other button.
@@ -54,7 +61,6 @@ export function EnterRow({ item, stage, sale, entering }: Props & { sale: Sale; 
     t.collect(formatMoney(item.price, language), time(sale.collectBy), pickupPlaceOf(item, sale));
   return (
     <div class="row buy">
-      {item && isOneProduct(sale.items) && <Picked item={item} />}
       {/* One element in all states, and never `disabled`: it would lose the keyboard's focus. */}
       <button
         key="main"
@@ -72,7 +78,7 @@ export function EnterRow({ item, stage, sale, entering }: Props & { sale: Sale; 
         )}
       </button>
       {binds && <TermsNote shop={sale.shop} />}
-      {own?.refusal && <RaffleRefusal refusal={own.refusal} />}
+      {own?.refusal && <RaffleRefusal sale={sale} refusal={own.refusal} />}
     </div>
   );
 }

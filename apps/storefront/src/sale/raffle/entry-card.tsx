@@ -61,7 +61,7 @@ export function EntryCard(props: Props): JSX.Element | null {
       )}
       {raffle?.drawnAt && !raffle.beacon && <p class="notice no-beacon">{t.noBeacon}</p>}
       {entry && <Actions {...props} entry={entry} />}
-      {refusal && <RaffleRefusal refusal={refusal} />}
+      {refusal && <RaffleRefusal sale={sale} refusal={refusal} />}
       {(raffle?.digest || raffle?.round) && (
         <DrawValues {...{ client, raffle }} pseudonym={entry?.pseudonym} isOpen={stage === 'closed'} />
       )}

@@ -4,21 +4,21 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Logins } from '../../login/logins.js';
 import { addStyles } from '../../look/styles.js';
+import { PaymentMeans } from '../../pay/payment-means.js';
 import { GetReady } from '../../recipient/get-ready.js';
-import { WithReminder } from '../../remind/with-reminder.js';
+import { Reminders } from '../../remind/reminders.js';
 import { useWords } from '../../texts/words.js';
 import { Dock } from '../dock.js';
 import { OutdatedNotice } from '../outdated-notice.js';
-import { ProductList } from '../product/product-list.js';
-import { ReservationCard } from '../reservation-card.js';
-import { ReservationList } from '../reservation-list.js';
+import { OwnReservations } from '../own-reservations.js';
+import { Showcase } from '../product/showcase.js';
 import { SaleLogin } from '../sale-login.js';
 import type { TellStep } from '../sale-steps.js';
 import type { Purchase } from '../use-purchase.js';
 import { Chances, EnterRow } from './enter-row.js';
 import { EntryCard } from './entry-card.js';
 import { hasNoBeacon } from './outcome.js';
-import { RaffleStatus } from './raffle-status.js';
+import { RaffleHints, RaffleStatus, RaffleTerms } from './raffle-status.js';
 import { useRaffleTexts } from './raffle-texts.js';
 import css from './raffle.css?inline';
 import { takesEntries, type Stage } from './stage.js';
@@ -43,13 +43,13 @@ interface Props {
 export function RafflePanel(props: Props): JSX.Element {
   const { view, sale, logins, account, purchase, tell } = props;
   const { client } = logins;
-  const { phase, reservations } = view;
-  const t = useRaffleTexts();
+  const { phase } = view;
   const { loading } = useWords().t;
   const watched = useRaffle(client, sale, phase);
   const entering = useEntry({ saleId: sale.id, logins, account, tell }, watched);
   const { raffle, stage } = watched;
-  const { entry, needsLogin, forgetLogin } = entering;
+  const { entry } = entering;
+  const isWaiting = entry?.state === 'ENTERED' || entry?.state === 'WAITING';
   useWin(entering, props);
   // Items without a free unit still take entries and may still come back.
   const offered = useMemo(() => ({ ...sale, items: sale.items.map((item) => ({ ...item, soldOut: false })) }), [sale]);
@@ -59,46 +59,64 @@ export function RafflePanel(props: Props): JSX.Element {
         {loading}
       </p>
     );
-  const reason = takesEntries(stage) ? t.logIn : t.logInToSee;
+  const card = <EntryCard key={account} {...{ sale, view, raffle, stage, entering, client }} />;
+  // After the closing, an entrant comes for the result.
+  const isCardFirst = !!entry && !takesEntries(stage);
+  const login = <RaffleLogin {...props} {...{ stage, entering }} />;
+  const isLoginFirst = !takesEntries(stage) || sale.acceptsCodes === true;
   return (
     <>
       <OutdatedNotice refusal={view.outdated ?? watched.outdated ?? entering.outdated} />
       <section class="sale raffle" data-stage={stage}>
-        <RaffleStatus {...{ sale, stage, phase, client }} hasEntry={!!entry} hasNoBeacon={hasNoBeacon(raffle)} />
-        <WithReminder {...{ logins, sale, phase, account }}>
-          {account === null && (
-            <SaleLogin
-              {...{ logins, phase, reason }}
-              purchase={purchase.waitsToPay ? purchase : { needsLogin, forgetLogin, later: null, waitsToPay: false }}
-            />
-          )}
-        </WithReminder>
-        <EntryCard key={account} {...{ sale, view, raffle, stage, entering, client }} />
-        <ReservationList reservations={reservations} nowMs={client.clock.now()}>
-          {(reservation) => <ReservationCard key={reservation.id} {...{ reservation, sale, client, view, purchase }} />}
-        </ReservationList>
-        <Invitation {...props} {...{ stage, entering }} />
-        <ProductList
-          // A product starts with the variant of the entry, which is known later than the sale.
-          key={entry === undefined}
+        {isCardFirst && card}
+        <OwnReservations {...{ sale, client, view, purchase }} />
+        <Showcase
           view={view}
           sale={offered}
           purchase={{ ...purchase, chosen: entry ? [{ itemId: entry.itemId, quantity: 1 }] : [] }}
           wishing={null}
           pictureBase={client.url}
           rows={{
-            stock: (item) => <Chances {...{ item, raffle, stage, entry }} />,
-            buy: (item) => takesEntries(stage) && <EnterRow {...{ item, sale, stage, entering }} />,
+            stock: (items) => <Chances {...{ items, raffle, stage, entry }} />,
+            buy: (offer) => takesEntries(stage) && <EnterRow {...offer} {...{ sale, stage, entering }} />,
           }}
-        />
-        <GetReady
-          {...{ sale, client, account }}
-          isWaiting={entry?.state === 'ENTERED' || entry?.state === 'WAITING'}
-          isCommitted
-        />
+          band={<RaffleStatus {...{ sale, stage }} clock={client.clock} />}
+          notes={
+            <>
+              <RaffleHints {...{ sale, stage, phase }} hasEntry={!!entry} hasNoBeacon={hasNoBeacon(raffle)} />
+              {isLoginFirst && login}
+              {!isCardFirst && card}
+              <Invitation {...props} {...{ stage, entering }} />
+              <Reminders {...{ logins, sale, phase, account }} />
+            </>
+          }
+          offers={<GetReady {...{ sale, client, account }} isWaiting={isWaiting} isCommitted />}
+          facts={
+            <>
+              <RaffleTerms {...{ sale, stage }} />
+              {takesEntries(stage) && !purchase.isPaidInShop && <PaymentMeans sale={sale} client={client} />}
+            </>
+          }
+        >
+          {!isLoginFirst && login}
+        </Showcase>
         <Dock sale={sale} clock={client.clock} view={view} purchase={purchase} />
       </section>
     </>
+  );
+}
+
+function RaffleLogin(props: Props & { stage: Stage; entering: Entering }): JSX.Element {
+  const { view, sale, logins, account, purchase, stage, entering } = props;
+  const t = useRaffleTexts();
+  const { needsLogin, forgetLogin } = entering;
+  return (
+    <SaleLogin
+      {...{ logins, sale, account }}
+      phase={view.phase}
+      reason={takesEntries(stage) ? t.logIn : t.logInToSee}
+      purchase={purchase.waitsToPay ? purchase : { needsLogin, forgetLogin, later: null, waitsToPay: false }}
+    />
   );
 }
 
@@ -118,7 +136,7 @@ function Invitation(props: Props & { stage: Stage; entering: Entering }): JSX.El
   const { session, sale, logins, account, stage, entering } = props;
   const { entry, press, enter } = entering;
   const isRefused = press?.refusal?.code === 'NOT_ELIGIBLE';
-  const isOffered = takesEntries(stage) && (isRefused || (sale.acceptsCodes === true && entry === null));
+  const isOffered = takesEntries(stage) && sale.acceptsCodes === true && (isRefused || entry === null);
   const code = useLater(isOffered, () => import('../code-form.js'));
   if (!code || !isOffered || !account) return null;
   return (

@@ -1,0 +1,6 @@
+import css from '@floodgate/pages/login-sheet.css?inline';
+import { addStyles } from '../look/styles.js';
+
+addStyles(css);
+
+export { LoginSheet } from '@floodgate/pages';

@@ -1,0 +1,34 @@
+import type { Client, Sale, SaleView } from '@floodgate/client';
+import { useLater } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import { useWords } from '../texts/words.js';
+import type { Purchase } from './use-purchase.js';
+
+export interface ReservationsProps {
+  sale: Sale;
+  client: Client;
+  view: SaleView;
+  purchase: Purchase;
+}
+
+/** What the buyer holds. Its code loads with the first press or wait, so the first view does not pay for it, and the turn does not wait. */
+export function OwnReservations(props: ReservationsProps): JSX.Element | null {
+  const { view, purchase } = props;
+  const { t } = useWords();
+  const hasAny = view.reservations.length > 0;
+  const isExpected = purchase.press !== null || purchase.chosen.length > 0 || view.place !== null;
+  const cards = useLater(hasAny || isExpected, () =>
+    import('./reservation-cards.js').catch(() => ({ ReservationCards: null })),
+  );
+  if (!cards || !hasAny) return null;
+  if (cards.ReservationCards) return <cards.ReservationCards {...props} />;
+  // Browsers do not ask again for a script that has failed to load.
+  return (
+    <p class="notice" role="alert">
+      {t.notLoaded}{' '}
+      <button class="link" onClick={() => location.reload()}>
+        {t.retry}
+      </button>
+    </p>
+  );
+}

@@ -1,0 +1,84 @@
+import type { JSX } from 'preact';
+import { useRef, useState } from 'preact/hooks';
+import { LinkedText } from '../../look/linked-text.js';
+import { allowanceOf } from '../limits.js';
+import { BuyRow, type Buying } from './buy-row.js';
+import { Options } from './options.js';
+import { Price, Stock } from './price.js';
+import { nameOf, pictured, picturesOf, summaryOf, variantsWith, type Values, type Variants } from './products.js';
+import { useVariant } from './use-variant.js';
+
+export interface ProductProps extends Buying {
+  variants: Variants;
+  pictureBase: string;
+}
+
+/** What a product page and a card in a list both show of a product. */
+export interface ProductParts {
+  title: string;
+  /** Those of the picked colour. */
+  pictureUrls: string[];
+  /** Name, price and stock. */
+  head: JSX.Element;
+  /** Options and button. */
+  picker: JSX.Element;
+  about: JSX.Element[];
+}
+
+/** @param isPage whether it is the only product of the sale */
+export function useProduct({ variants, pictureBase, ...buying }: ProductProps, isPage: boolean): ProductParts {
+  const { view, sale, purchase, rows } = buying;
+  const { values, missing, matches, show } = useVariant(variants, purchase.chosen);
+  const [isAsking, setAsking] = useState(false);
+  const options = useRef<HTMLDivElement>(null);
+  const model = pictured(variants, values);
+  const item = missing ? summaryOf(matches) : matches[0];
+  const priced = item ?? model ?? variants[0];
+  const title = nameOf(priced);
+  const isOver = view.phase === 'ended';
+  const askForOption = (): void => {
+    setAsking(true);
+    options.current?.querySelector<HTMLElement>('.option:not(:has(:checked)) input')?.focus();
+  };
+  const offer = { item, askForOption: missing ? askForOption : undefined };
+  const onPick = (next: Values): void => {
+    show(next);
+    followPick(variants, next, buying);
+  };
+  // Merchants often describe only one of the variants.
+  const description = priced.description ?? variants.find((one) => one.description)?.description;
+  const texts = new Set([isPage && sale.description, description, priced.deliveryNote]);
+  return {
+    title,
+    pictureUrls: model ? picturesOf(model) : isPage ? (sale.imageUrls ?? []) : [],
+    head: (
+      <>
+        <h2 dir="auto">{title}</h2>
+        <Price item={priced} sale={sale} isLowest={matches.some(({ price }) => price.amount > priced.price.amount)} />
+        {rows ? rows.stock(matches) : !isOver && <Stock item={item} />}
+      </>
+    ),
+    picker: (
+      <>
+        <div ref={options} class="options">
+          <Options
+            {...{ variants, values, onPick, pictureBase }}
+            asked={isAsking ? missing : undefined}
+            sizeGuideUrl={sale.sizeGuideUrl}
+          />
+        </div>
+        {rows ? rows.buy(offer) : !isOver && <BuyRow {...buying} {...offer} hasOthers={!isPage} />}
+      </>
+    ),
+    about: [...texts].flatMap((text) => (text ? <LinkedText text={text} /> : [])),
+  };
+}
+
+/** What a buyer has asked for follows the picked size, so that the turn reserves the size that the page shows. */
+function followPick(variants: Variants, values: Values, { view, sale, purchase, rows }: Buying): void {
+  const asked = purchase.chosen.find(({ itemId }) => variants.some(({ id }) => id === itemId));
+  const [next, other] = variantsWith(variants, values);
+  if (rows || !asked || !purchase.isAsked || !purchase.later || !next || other || next.soldOut) return;
+  const { left } = allowanceOf(next, sale, view.reservations);
+  if (left > 0) purchase.choose(next.id, Math.min(asked.quantity, left));
+}

@@ -1,0 +1,129 @@
+import type { Place, Sale, SaleSession, SaleView } from '@floodgate/client';
+import { useLater } from '@floodgate/pages';
+import type { JSX } from 'preact';
+import type { Logins } from '../login/logins.js';
+import { PaymentMeans } from '../pay/payment-means.js';
+import { GetReady } from '../recipient/get-ready.js';
+import { Reminders } from '../remind/reminders.js';
+import { Dock } from './dock.js';
+import { OutdatedNotice } from './outdated-notice.js';
+import { OwnReservations } from './own-reservations.js';
+import { isOneProduct } from './product/products.js';
+import { Showcase } from './product/showcase.js';
+import { SaleLogin } from './sale-login.js';
+import { SaleHint, SaleStatus, SaleTerms } from './sale-status.js';
+import type { Purchase } from './use-purchase.js';
+import type { Wishing } from './use-wish.js';
+
+interface Props {
+  session: SaleSession;
+  view: SaleView;
+  sale: Sale;
+  logins: Logins;
+  account: string | null | undefined;
+  purchase: Purchase;
+  wishing: Wishing | null;
+}
+
+/** A sale in which the first buyers get the units: what the buyer has reserved, the state of the sale, and the items. */
+export function RacePanel(props: Props): JSX.Element {
+  const { view, sale, logins, account, purchase, wishing } = props;
+  const { client } = logins;
+  const { clock } = client;
+  const { phase } = view;
+  const place = shownPlace(view);
+  const isPage = isOneProduct(sale.items);
+  const hasChoice = phase !== 'ended' && purchase.chosen.length > 0;
+  const bar = useLater(hasChoice, () => import('./choice-bar.js'));
+  const choice = hasChoice && bar && <bar.ChoiceBar {...{ sale, view, purchase }} />;
+  const login = <SaleLogin {...{ logins, sale, phase, account, purchase }} />;
+  // Otherwise the button of a product leads to the login.
+  const isLoginFirst = phase === 'ended' || sale.acceptsCodes === true;
+  return (
+    <>
+      <OutdatedNotice refusal={view.outdated} />
+      <section class="sale">
+        <OwnReservations {...{ sale, client, view, purchase }} />
+        <Showcase
+          {...{ view, sale, purchase, wishing }}
+          pictureBase={client.url}
+          band={<SaleStatus {...{ sale, view, clock, place }} />}
+          notes={
+            <>
+              {isPage && choice}
+              <Notes {...props} place={place} />
+              {isLoginFirst && login}
+              {!isPage && <Reminders {...{ logins, sale, phase, account }} />}
+            </>
+          }
+          offers={
+            <>
+              <GetReady
+                {...{ sale, client, account }}
+                isWaiting={purchase.later !== null}
+                isCommitted={purchase.isAsked}
+              />
+              {isPage && <Reminders {...{ logins, sale, phase, account }} />}
+            </>
+          }
+          facts={
+            <>
+              <SaleTerms {...{ sale, view, clock }} />
+              {phase !== 'ended' && !purchase.isPaidInShop && <PaymentMeans sale={sale} client={client} />}
+            </>
+          }
+        >
+          {!isLoginFirst && login}
+        </Showcase>
+        <Dock {...{ sale, clock, view, purchase }}>{!isPage && choice}</Dock>
+      </section>
+    </>
+  );
+}
+
+/** What this buyer must know or do now. Most buyers need none of it, so each part loads when it is needed. */
+function Notes(props: Props & { place: Place | null }): JSX.Element {
+  const { session, view, sale, logins, account, purchase, wishing, place } = props;
+  const { client } = logins;
+  const { id: saleId, acceptsCodes } = sale;
+  const limit = sale.limits.unpaidReservations;
+  const unpaid = useLater(!!limit && !!account, () => import('../unpaid/unpaid-notice.js'));
+  const line = useLater(view.place !== null, () => import('./line-card.js'));
+  const wish = useLater(!!wishing?.waiting || !!wishing?.wasRemoved, () => import('./wish-card.js'));
+  const mayUseCode = !!acceptsCodes && (view.needsCode || (view.phase !== 'ended' && view.reservations.length === 0));
+  const code = useLater(mayUseCode && !!account, () => import('./code-form.js'));
+  const needsChoice = view.canReserve === 'at-turn' && !purchase.isAsked;
+  return (
+    <>
+      {unpaid && limit && account && (
+        <unpaid.UnpaidNotice key={account} {...{ client, saleId, limit, view }} onBarred={purchase.setBarred} />
+      )}
+      {/* The place already says what to expect. */}
+      {place ? (
+        line && <line.LineCard {...{ place, needsChoice }} onRecall={session.recallPlace} />
+      ) : (
+        <SaleHint sale={sale} view={view} />
+      )}
+      {wish && wishing && <wish.WaitlistStatus wishing={wishing} sale={sale} />}
+      {code && mayUseCode && account && (
+        <code.CodeForm
+          key={account}
+          {...{ session, client, saleId, account }}
+          isRefused={view.needsCode}
+          onAdmitted={purchase.again}
+        />
+      )}
+    </>
+  );
+}
+
+/**
+ * The place in the waiting line, if it still matters to the buyer. It does not after the buyer has reserved at the turn, or has missed the
+ * turn and nothing is left.
+ */
+const shownPlace = ({ place, phase, reservations }: SaleView): Place | null => {
+  if (!place || phase === 'ended' || (phase === 'paused' && place.state === 'called')) return null;
+  const hasReserved = reservations.some(({ state }) => state !== 'RELEASED');
+  if (place.state === 'late') return phase === 'open' && !hasReserved ? place : null;
+  return hasReserved && (place.state === 'called' || place.state === 'over') ? null : place;
+};
