@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { request, type ClientRequest } from 'node:http';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from '@jest/globals';
 import { megabyte, pictureBytesMax } from '@floodgate/contracts';
 import { Api } from '../support/api.js';
@@ -39,12 +38,14 @@ describe('promise: uploads cannot fill the memory of a gateway', () => {
   /** The most that the gateway has grown, once it has stopped growing for five seconds. */
   async function growthFrom(before: number): Promise<number> {
     let most = 0;
-    for (let calmMs = 0; calmMs < 5_000; calmMs += 100) {
-      await sleep(100);
+    let grewAtMs = performance.now();
+    const measure = (): void => {
       const grown = gatewayMegabytes() - before;
-      if (grown > most + 1) calmMs = 0;
+      if (grown > most + 1) grewAtMs = performance.now();
       most = Math.max(most, grown);
-    }
+      expect(performance.now() - grewAtMs).toBeGreaterThan(5_000);
+    };
+    await eventually(measure, { timeoutMs: 60_000 });
     return most;
   }
 

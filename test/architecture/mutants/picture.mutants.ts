@@ -67,8 +67,8 @@ export const pictureMutants: readonly Mutant[] = [
     name: 'unknown-pictures-flood',
     guard: 'unknown names cause few questions to promotion',
     file: 'apps/gateway/src/pictures/pictures.ts',
-    find: 'await this.finds.ask(file.name)',
-    replace: '(await this.find([file.name]))[0]!',
+    find: 'await this.finds.ask(name);\n    if (!found.ok) return',
+    replace: '(await this.find([name]))[0]!;\n    if (!found.ok) return',
     test: inGateway('is served among many unknown names'),
   },
   {

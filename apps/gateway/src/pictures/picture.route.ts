@@ -33,6 +33,9 @@ async function send(pictures: Pictures, request: FastifyRequest<Route>, reply: F
   const cached = (): FastifyReply => reply.removeHeader('vary').headers({ ...headers, etag });
   if (request.headers['if-none-match']?.includes(etag)) return void cached().code(304).send();
   const picture = await pictures.get(name, size);
-  if (picture.ok) cached().type(picture.value.type).send(picture.value.content);
-  else sendProblem(reply, picture);
+  if (!picture.ok) return sendProblem(reply, picture);
+  const { type, content, isFinal } = picture.value;
+  if (isFinal) cached();
+  else reply.headers({ ...headers, 'cache-control': 'no-store' });
+  reply.type(type).send(content);
 }

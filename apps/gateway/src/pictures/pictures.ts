@@ -8,6 +8,7 @@ import {
   pictureSizes,
   refuse,
   type Outcome,
+  type PicturePart,
   type Refusal,
   type ServedPictureSize,
 } from '@floodgate/contracts';
@@ -30,11 +31,12 @@ const checkAfterMs = 25_000;
 
 interface Found {
   name: string;
+  bytes: number;
+  /** Absent if an instance of the previous release has answered, during an update. */
   hasSizes?: boolean | undefined;
 }
 
-interface PictureFile {
-  name: string;
+interface PictureFile extends Found {
   size: ServedPictureSize;
 }
 
@@ -68,7 +70,7 @@ export class Pictures {
     const known = this.memory.get(key);
     const ageMs = known ? performance.now() - known.checkedAtMs : Infinity;
     if (known && ageMs < checkAfterMs) return accept(known);
-    const load = this.sharedLoad(key, () => (known ? this.check(name, known) : this.load(key, { name, size })));
+    const load = this.sharedLoad(key, () => (known ? this.check(name, known) : this.load(key, name, size)));
     if (!known || ageMs >= 2 * checkAfterMs) return load;
     load.catch(() => undefined); // The next request tries again.
     return accept(known);
@@ -99,11 +101,12 @@ export class Pictures {
     return accept(known);
   }
 
-  private async load(key: string, file: PictureFile): Promise<Outcome<Picture>> {
-    const found = await this.finds.ask(file.name);
+  private async load(key: string, name: string, size: ServedPictureSize): Promise<Outcome<Picture>> {
+    const found = await this.finds.ask(name);
     if (!found.ok) return found;
-    const picture = await (found.value.hasSizes ? this.reads : this.slowReads).ask(file);
-    if (picture.ok) this.memory.add(key, picture.value);
+    const reads = found.value.hasSizes === false ? this.slowReads : this.reads;
+    const picture = await reads.ask({ ...found.value, size });
+    if (picture.ok && picture.value.isFinal) this.memory.add(key, picture.value);
     return picture;
   }
 
@@ -121,14 +124,23 @@ export class Pictures {
   private async read(file: PictureFile): Promise<Outcome<Picture>> {
     let content: Buffer | undefined;
     for (let offset = 0; !content || offset < content.length;) {
-      const part = await this.services.ask('read-picture-size', { ...file, offset });
+      const part = await this.readPart(file, offset);
       if (!part.ok) return part;
       content ??= Buffer.alloc(part.value.bytes);
       if (content.length !== part.value.bytes) return refuse('UNAVAILABLE', 'The picture was stored anew meanwhile.');
       offset += content.write(part.value.content, offset, 'base64');
     }
     const format = pictureFormatOf(content.subarray(0, pictureBytesMax));
-    return format.ok ? accept({ type: format.value.type, content, checkedAtMs: performance.now() }) : noSuchPicture();
+    if (!format.ok) return noSuchPicture();
+    const isFinal = file.hasSizes !== undefined;
+    return accept({ type: format.value.type, content, isFinal, checkedAtMs: performance.now() });
+  }
+
+  /** The previous release has only the uploaded file, which then stands in for each size. */
+  private async readPart({ name, size, bytes, hasSizes }: PictureFile, offset: number): Promise<Outcome<PicturePart>> {
+    if (hasSizes !== undefined) return this.services.ask('read-picture-size', { name, size, offset });
+    const part = await this.services.ask('read-picture', { name, offset });
+    return part.ok ? accept({ content: part.value, bytes }) : part;
   }
 }
 

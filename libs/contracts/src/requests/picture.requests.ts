@@ -35,6 +35,6 @@ export const pictureRequests = {
   }),
   /** For the gateways: a part of one size of a picture, from `offset` on. Refuses with `NOT_FOUND` or `OVERLOADED`. */
   'read-picture-size': toPromotion({ name, size, offset }).outcome<PicturePart>(),
-  /** For gateways of the previous release, which know no sizes: a part of the file that `find-pictures` has measured. */
+  /** While instances of the previous release run, which know no sizes: a part of the file that `find-pictures` has measured. */
   'read-picture': toPromotion({ name, offset }).outcome<string>(),
 };
