@@ -95,7 +95,8 @@ describe('promise: the pages are small, and fit into any shop', () => {
       urls.push(((await uploaded.json()) as { url: string }).url);
     }
     expectStatus(200, await api.call('PUT', '/v1/admin/shop', { token, body: realShop }));
-    const opensAtMs = Date.now() + 20 * 60_000;
+    // Sales are armed ten minutes before the opening, and reminders are offered until five minutes before it.
+    const opensAtMs = Date.now() + 9.5 * 60_000;
     const { items, ...terms } = shoeSale({ merchantId, currency: 'GBP' }, opensAtMs, opensAtMs + 60_000);
     const [ember, top, ocean] = urls as [string, string, string];
     const withPhotos = items.map((item) => {
