@@ -20,7 +20,7 @@ const later = [
   /libs.client.src.(texts.(state-texts|english|chinese|built-in)|recipient|receipt|logout|mail-login|reminders|raffle|buyer-withdrawal)/,
   /libs.pages.src.(login.(openid|mail-login|use-mail-login|login-(form|sheet|texts))|look.login-sheet)/,
   /storefront.src.sale.(choice-bar|line-card|chime|call-buyer|codes|code-form|wish-card|raffle|product.zoom|login-dialog)/,
-  /storefront.src.sale.(reservation-|order-|use-order-facts|incl-tax)/,
+  /storefront.src.sale.(reservation-|pay-bar|order-|use-order-facts|incl-tax)/,
   /storefront.src.(texts.(english|chinese)|look.(calendar|page.css|sale.(waiting-line|choice|reservation)))/,
 ];
 

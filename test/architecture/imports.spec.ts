@@ -31,6 +31,7 @@ const layers: Record<string, string[][]> = {
   storefront: [
     ['pages', 'preview'],
     ['pay', 'sale'],
+    ['checkout'],
     ['pickup', 'receipt', 'recipient', 'remind', 'terms', 'unpaid'],
     ['look'],
     ['login', 'money', 'shipping'],

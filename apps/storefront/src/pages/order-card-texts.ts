@@ -2,7 +2,6 @@ import { buyerTextsOf } from '@floodgate/pages';
 
 export const useCardTexts = buyerTextsOf('orderCard', {
   en: {
-    total: 'Total',
     refunded: (count: number) => `${count} refunded`,
     yourOrder: 'Your order',
     logInToSeeOne: 'Log in with the account that placed this order.',
@@ -11,7 +10,6 @@ export const useCardTexts = buyerTextsOf('orderCard', {
     allOrders: 'All my orders',
   },
   'zh-CN': {
-    total: '合计',
     refunded: (count) => `已退款 ${count} 件`,
     yourOrder: '您的订单',
     logInToSeeOne: '请使用下单时的账号登录。',

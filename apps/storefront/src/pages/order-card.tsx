@@ -16,6 +16,7 @@ import { whileVisible } from '../look/while-visible.js';
 import { InclTax } from '../sale/incl-tax.js';
 import { OrderState } from '../sale/order-state.js';
 import { lacksRecipient, lookAtOrdersMs } from '../sale/use-order-facts.js';
+import { useTotalTexts } from '../checkout/total-texts.js';
 import { hasMoneyLines, useMoneyLines } from '../money/use-money-lines.js';
 import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
@@ -37,8 +38,7 @@ interface Props {
 /** An order in "My orders": its state, its items, and what the buyer can do. */
 export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props): JSX.Element {
   const { t, time, language } = useWords();
-  const { total } = useCardTexts();
-  const { id, state, reference } = order;
+  const { id, state } = order;
   const payment = usePaymentOf(order, client, onChanged);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
   const notes = order.items.map(({ itemId }) => sale?.items.find((item) => item.id === itemId)?.deliveryNote);
@@ -66,12 +66,7 @@ export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props)
   );
   return (
     <li class={`card ${state.toLowerCase()}`}>
-      <header>
-        <h2>
-          {t.order(orderNumber(id))} {reference && <bdi>({reference})</bdi>}
-        </h2>
-        <p class="when">{time(order.createdAt)}</p>
-      </header>
+      <Header order={order} />
       <OrderState facts={facts} status={status}>
         <h3>{payment === undefined ? t.loading : title}</h3>
       </OrderState>
@@ -89,11 +84,7 @@ export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props)
         />
       )}
       <Items order={order} />
-      <p class="total">
-        <small>{total}</small>
-        <InclTax items={order.items} />
-        <strong>{order.amount.amount === 0 ? t.free : formatMoney(order.amount, language)}</strong>
-      </p>
+      <Total order={order} />
       <Payment order={order} />
       {isToPay && (
         <PayButton order={order} client={client} isWaiting={!sale || (!!asked && !recipient)} onRefused={onChanged} />
@@ -109,6 +100,30 @@ export function OrderCard({ order, sale, client, isEmbedded, onChanged }: Props)
       {withdrawals && <withdrawals.BuyerWithdrawals order={order} client={client} onChanged={onChanged} />}
       {order.terms && <TermsNote shop={{ ...sale?.shop, termsUrl: order.terms.url }} />}
     </li>
+  );
+}
+
+function Header({ order: { id, reference, createdAt } }: { order: Order }): JSX.Element {
+  const { t, time } = useWords();
+  return (
+    <header>
+      <h2>
+        {t.order(orderNumber(id))} {reference && <bdi>({reference})</bdi>}
+      </h2>
+      <p class="when">{time(createdAt)}</p>
+    </header>
+  );
+}
+
+function Total({ order: { items, amount } }: { order: Order }): JSX.Element {
+  const { t, language } = useWords();
+  const { total } = useTotalTexts();
+  return (
+    <p class="total">
+      <small>{total}</small>
+      <InclTax items={items} />
+      <strong>{amount.amount === 0 ? t.free : formatMoney(amount, language)}</strong>
+    </p>
   );
 }
 

@@ -34,7 +34,7 @@ interface OrdersProps {
 
 /** The buyer's orders, newest first, and below them the entries in raffles. */
 export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): JSX.Element {
-  const { t, language } = useWords();
+  const { t } = useWords();
   const { otherAccount } = useCardTexts();
   const [orders, setOrders] = useState<Order[] | null>(null);
   const [cursor, setCursor] = useState<string | null>(null);
@@ -69,14 +69,7 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
     );
   return (
     <>
-      {refusal && (
-        <p class="notice fault" role="alert">
-          {refusalText(refusal, language)}{' '}
-          <button class="link" onClick={() => void load(null)}>
-            {t.retry}
-          </button>
-        </p>
-      )}
+      {refusal && <NotLoaded refusal={refusal} onRetry={() => void load(null)} />}
       {!orders && !refusal && (
         <p class="empty" role="status">
           {t.loading}
@@ -102,6 +95,18 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
       )}
       {raffles && entries && <raffles.MyEntries client={client} page={entries} sales={sales} onMore={setEntries} />}
     </>
+  );
+}
+
+function NotLoaded({ refusal, onRetry }: { refusal: Refusal; onRetry: () => void }): JSX.Element {
+  const { t, language } = useWords();
+  return (
+    <p class="notice fault" role="alert">
+      {refusalText(refusal, language)}{' '}
+      <button class="link" onClick={onRetry}>
+        {t.retry}
+      </button>
+    </p>
   );
 }
 

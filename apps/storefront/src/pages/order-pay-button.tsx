@@ -1,7 +1,7 @@
 import { formatMoney, pay, refusalText, type Client, type Order, type Refusal } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { openProvider } from '../pay/open-provider.js';
+import { openProvider } from '../checkout/open-provider.js';
 import { payAfterRecipient, useHeldPress } from '../recipient/before-paying.js';
 import { useWords } from '../texts/words.js';
 

@@ -11,6 +11,7 @@ import {
 import { LanguageContext } from '@floodgate/pages';
 import { render, type ComponentType, type JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { useProviderTexts } from '../checkout/provider-texts.js';
 import { useCountdown } from '../look/countdown.js';
 import { useShopPage } from '../pages/use-shop-page.js';
 import { QrCode } from '../pickup/qr-code.js';
@@ -21,7 +22,6 @@ import { useWords } from '../texts/words.js';
 import { Mark } from './marks.js';
 import { payTexts } from './pay-texts.js';
 import type { Page } from './payment-follower.js';
-import { useProviderTexts } from './provider-texts.js';
 import { usePayment, type Payment } from './use-payment.js';
 import css from './pay.css?inline';
 

@@ -15,7 +15,7 @@ interface Props {
 /** The bar at the bottom of the screen: the payment, on phones, and the selected items. */
 export function Dock({ children, ...props }: Props): JSX.Element | null {
   const { toPay } = props.view;
-  const pay = useLater(props.view.reservations.length > 0, () => import('../pay/pay-bar.js'));
+  const pay = useLater(props.view.reservations.length > 0, () => import('./pay-bar.js'));
   if (!(toPay && pay) && !children) return null;
   return (
     <div class="dock">

@@ -2,7 +2,7 @@ import type { Place, Sale, SaleSession, SaleView } from '@floodgate/client';
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import type { Logins } from '../login/logins.js';
-import { PaymentMeans } from '../pay/payment-means.js';
+import { PaymentMeans } from '../checkout/payment-means.js';
 import { GetReady } from '../recipient/get-ready.js';
 import { Reminders } from '../remind/reminders.js';
 import { Dock } from './dock.js';

@@ -17,8 +17,8 @@ import { useCountdown } from '../look/countdown.js';
 import { Picture } from '../look/picture.js';
 import { hasMoneyLines, useMoneyLines } from '../money/use-money-lines.js';
 // oxlint-disable-next-line import/no-unassigned-import -- The press on "Pay" imports this, and must not wait for the network.
-import '../pay/open-provider.js';
-import { fitsPayBar, payLabel } from '../pay/pay-button.js';
+import '../checkout/open-provider.js';
+import { fitsPayBar, payLabel } from '../checkout/pay-button.js';
 import { useHeldPress, useShownOrder } from '../recipient/before-paying.js';
 import { TermsNote } from '../terms/terms-note.js';
 import { useWords } from '../texts/words.js';
@@ -42,12 +42,7 @@ export function ReservationCard(props: Props): JSX.Element {
   const isNew = reservation.id === purchase.newest;
   const { state } = reservation;
   const { t, language } = useWords();
-  const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => {
-    if (!isNew) return;
-    heading.current?.focus({ preventScroll: true });
-    heading.current?.scrollIntoView({ block: 'center', behavior: 'smooth' });
-  }, [isNew]);
+  const heading = useHeading(isNew);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
   const facts = { ...useOrderFacts(reservation, sale, client, isNew), lacksRecipient: lacksRecipient(stored) };
   const { status, title } = orderTitle(facts, language);
@@ -106,6 +101,17 @@ export function ReservationCard(props: Props): JSX.Element {
       </div>
     </li>
   );
+}
+
+/** The heading of a new reservation gets the focus, and comes into view. */
+function useHeading(isNew: boolean) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    if (!isNew) return;
+    heading.current?.focus({ preventScroll: true });
+    heading.current?.scrollIntoView({ block: 'center', behavior: 'smooth' });
+  }, [isNew]);
+  return heading;
 }
 
 function Total({ reservation, sale }: Props): JSX.Element | null {

@@ -33,7 +33,7 @@ export function useReservationActions(
     const reservation = view.reservations.find(({ id }) => id === reservationId);
     if (action === 'pay' && isPaidInShop) return reservation && tell('ordered', reservation);
     // The card of the reservation has loaded this already.
-    const { payWhenShown, openProvider } = await import('../pay/open-provider.js');
+    const { payWhenShown, openProvider } = await import('../checkout/open-provider.js');
     const pay = async (): Promise<void> => {
       const payment = await openProvider((request) => session.pay(reservationId, request), language);
       if (payment.ok || logins.isLoggedIn) return;

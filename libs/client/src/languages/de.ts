@@ -430,8 +430,9 @@ export const missingPage = {
   hint: 'Der Link ist vielleicht unvollständig oder veraltet.',
 };
 
+export const total = { total: 'Gesamt' };
+
 export const orderCard = {
-  total: 'Gesamt',
   refunded: (count: number) => `${count} erstattet`,
   yourOrder: 'Ihre Bestellung',
   logInToSeeOne: 'Melden Sie sich mit dem Konto an, mit dem Sie bestellt haben.',

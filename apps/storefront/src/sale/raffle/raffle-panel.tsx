@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Logins } from '../../login/logins.js';
 import { addStyles } from '../../look/styles.js';
-import { PaymentMeans } from '../../pay/payment-means.js';
+import { PaymentMeans } from '../../checkout/payment-means.js';
 import { GetReady } from '../../recipient/get-ready.js';
 import { Reminders } from '../../remind/reminders.js';
 import { useWords } from '../../texts/words.js';

@@ -7,15 +7,15 @@ import {
   type ServerClock,
 } from '@floodgate/client';
 import type { JSX } from 'preact';
+import { fitsPayBar, payLabel } from '../checkout/pay-button.js';
+import { useTotalTexts } from '../checkout/total-texts.js';
 import { useCountdown } from '../look/countdown.js';
 import { ChargeLines } from '../money/money-lines.js';
-import { useCardTexts } from '../pages/order-card-texts.js';
-import { useTabTitle } from '../sale/call-buyer.js';
-import { reservationTax } from '../sale/incl-tax.js';
-import type { Purchase } from '../sale/use-purchase.js';
 import { TermsLinks } from '../terms/terms-links.js';
 import { useWords } from '../texts/words.js';
-import { fitsPayBar, payLabel } from './pay-button.js';
+import { useTabTitle } from './call-buyer.js';
+import { reservationTax } from './incl-tax.js';
+import type { Purchase } from './use-purchase.js';
 
 interface Props {
   sale: Sale;
@@ -54,7 +54,7 @@ export function PayBar({ sale, clock, view, purchase, toPay }: Props): JSX.Eleme
 /** German law wants the goods, the charges and the total directly before a button that orders (§ 312j BGB). */
 function Bill({ sale, toPay }: Pick<Props, 'sale' | 'toPay'>): JSX.Element {
   const { language } = useWords();
-  const { total } = useCardTexts();
+  const { total } = useTotalTexts();
   return (
     <ul class="bill">
       {toPay.items.map(({ itemId, quantity }) => (
