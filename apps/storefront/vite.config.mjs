@@ -13,15 +13,14 @@ const plainImports = {
 };
 
 /** The folders whose modules the first view of a sale needs, except those that load `later`. */
-const firstView =
-  /preact|libs.client.src|libs.pages.src|storefront.src.(sale|texts|login|look|shipping|pages.(route|use-shop-page))/;
+const firstView = /preact|libs.client.src|libs.pages.src|storefront.src.(sale|texts|login|look|shipping|pages.route)/;
 const later = [
   /libs.client.src.(entry.puzzle|session.blocked|order.(?!order-number)|languages.(?!list))/,
   /libs.client.src.(texts.(state-texts|english|chinese|built-in)|recipient|receipt|logout|mail-login|reminders|raffle|buyer-withdrawal)/,
   /libs.pages.src.(login.(openid|mail-login|use-mail-login|login-(form|sheet|texts))|look.login-sheet)/,
-  /storefront.src.sale.(choice-bar|line-card|chime|call-buyer|codes|code-form|wish-card|raffle|product.zoom|login-dialog)/,
+  /storefront.src.sale.(choice-bar|line-card|chime|call-buyer|codes|code-form|wish-card|raffle|product.zoom)/,
   /storefront.src.sale.(reservation-|pay-bar|order-|use-order-facts|incl-tax)/,
-  /storefront.src.(texts.(english|chinese)|look.(calendar|page.css|sale.(waiting-line|choice|reservation)))/,
+  /storefront.src.(texts.(english|chinese)|look.(calendar|login-dialog|page.css|sale.(waiting-line|choice|reservation)))/,
 ];
 
 export default defineConfig(({ mode }) =>

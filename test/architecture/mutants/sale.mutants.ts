@@ -59,7 +59,7 @@ export const saleMutants: readonly Mutant[] = [
   {
     name: 'link-with-a-script',
     guard: "a link in a shop's footer cannot run a script",
-    file: 'apps/promotion/src/shop/shop-input.ts',
+    file: 'libs/contracts/src/terms/term-kinds.ts',
     find: "URL.canParse(url) && new URL(url).protocol === 'https:'",
     replace: 'URL.canParse(url)',
     test: { path: 'apps/promotion/src/shop/shop.int-spec.ts', name: 'a link that runs a script' },

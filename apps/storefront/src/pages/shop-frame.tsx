@@ -1,27 +1,49 @@
 import { buyerLanguages, languageName, type Schemas } from '@floodgate/client';
-import { homeUrl } from '@floodgate/pages';
+import { homeUrl, type LoginStore } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Picture } from '../look/picture.js';
 import { chooseLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
-import { linkTo } from './route.js';
+import { linkTo, type Route } from './route.js';
 
 export type Shop = Schemas['Shop'];
 
 /** A logo that is so much wider than high is the shop's name in letters. */
 const nameRatioMin = 1.8;
 
-interface BrandProps {
+interface HeaderProps {
+  logins: LoginStore;
   shop: Shop | undefined;
-  base: string;
-  isHere: boolean;
+  page: Route['page'];
   /** Whether the shop is not known yet. Its buyers must not see another name first. */
   isLoading: boolean;
 }
 
+/** The shop, the link to the orders, and the logout. */
+export function Header(props: HeaderProps): JSX.Element {
+  const { logins, page } = props;
+  const { t } = useWords();
+  const login = logins.current;
+  return (
+    <header class="top">
+      <nav>
+        <Brand {...props} />
+        <a href={linkTo.orders} aria-current={page === 'orders' ? 'page' : undefined}>
+          {t.myOrders}
+        </a>
+      </nav>
+      {login && (
+        <button class="link" title={login.name} onClick={() => logins.set(null)}>
+          {t.logOut} <span class="who">{login.name}</span>
+        </button>
+      )}
+    </header>
+  );
+}
+
 /** The shop's logo and name, as the link to its sales. */
-export function Brand({ shop, base, isHere, isLoading }: BrandProps): JSX.Element {
+function Brand({ logins, shop, page, isLoading }: HeaderProps): JSX.Element {
   const { t } = useWords();
   const [isName, setIsName] = useState(false);
   // A shop that sets its own background has chosen a logo for it.
@@ -30,13 +52,13 @@ export function Brand({ shop, base, isHere, isLoading }: BrandProps): JSX.Elemen
     <a
       class={`brand ${plate} ${isLoading ? 'unknown-shop' : ''}`}
       href={linkTo.sales}
-      aria-current={isHere ? 'page' : undefined}
+      aria-current={page === 'sales' ? 'page' : undefined}
     >
       {shop?.logoUrl ? (
         <Picture
           url={shop.logoUrl}
           title={shop.name}
-          base={base}
+          base={logins.client.url}
           isFirst
           sizes="144px"
           onLoad={({ width, height }) => setIsName(width >= nameRatioMin * height)}

@@ -2,14 +2,14 @@ import { LanguageContext, useLater, type LoginStore } from '@floodgate/pages';
 import { h, type JSX, type RefObject } from 'preact';
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
 import { useMailLanguage } from '../login/mail-language.js';
+import { useShopPage } from '../look/use-shop-page.js';
 import { useAccount } from '../sale/sale-login.js';
 import type { SaleSteps } from '../sale/sale-steps.js';
 import { usePageLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
-import { linkTo, useRoute } from './route.js';
+import { useRoute } from './route.js';
 import type { ShownActivity } from './sessions.js';
-import { Brand, Footer, type Shop } from './shop-frame.js';
-import { useShopPage } from './use-shop-page.js';
+import { Footer, Header, type Shop } from './shop-frame.js';
 
 interface StorefrontProps {
   logins: LoginStore;
@@ -44,7 +44,6 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const route = useRoute();
   const account = useAccount(logins, noChange, null);
   useMailLanguage(logins.client, account);
-  const login = logins.current;
   const place = JSON.stringify(route);
   const main = useFocusOfNewPage(place, t);
   // Undefined until a page has said whose it is.
@@ -73,24 +72,7 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
       <button class="skip" onClick={() => main.current?.focus()}>
         {t.skip}
       </button>
-      <header class="top">
-        <nav>
-          <Brand
-            shop={shop}
-            base={logins.client.url}
-            isHere={route.page === 'sales'}
-            isLoading={!owner && route.page === 'sale'}
-          />
-          <a href={linkTo.orders} aria-current={route.page === 'orders' ? 'page' : undefined}>
-            {t.myOrders}
-          </a>
-        </nav>
-        {login && (
-          <button class="link" title={login.name} onClick={() => logins.set(null)}>
-            {t.logOut} <span class="who">{login.name}</span>
-          </button>
-        )}
-      </header>
+      <Header {...{ logins, shop }} page={route.page} isLoading={!owner && route.page === 'sale'} />
       <main ref={main} tabIndex={-1}>
         {route.page === 'sales' && list && (
           <list.SaleListPage client={logins.client} merchantId={merchantId} onShop={setShop} />
@@ -111,7 +93,7 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
           <orders.OrdersPage
             orderId={route.orderId}
             logins={logins}
-            isLoggedIn={login !== null}
+            isLoggedIn={logins.isLoggedIn}
             merchantId={merchantId}
             onShop={setShop}
           />

@@ -13,7 +13,7 @@ import { render, type ComponentType, type JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { useProviderTexts } from '../checkout/provider-texts.js';
 import { useCountdown } from '../look/countdown.js';
-import { useShopPage } from '../pages/use-shop-page.js';
+import { useShopPage } from '../look/use-shop-page.js';
 import { QrCode } from '../pickup/qr-code.js';
 import { TermsLinks } from '../terms/terms-links.js';
 import { usePageLanguage } from '../texts/page-language.js';

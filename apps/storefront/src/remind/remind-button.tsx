@@ -18,7 +18,7 @@ export function RemindButton({ logins, saleId, account }: Props): JSX.Element {
   const { language } = useWords();
   const { state, isOn, refusal, needsLogin, toggle, forgetLogin } = useReminder(logins, saleId, account);
   const hasSheet = needsLogin && !(logins instanceof ShopLogin);
-  const dialog = useLater(hasSheet, () => import('../sale/login-dialog.js'));
+  const dialog = useLater(hasSheet, () => import('../look/login-dialog.js'));
   const textOf = (one: Refusal): string => {
     if (one.code !== 'INVALID_TRANSITION') return refusalText(one, language);
     return 'reason' in one && one.reason === 'no-address' ? t.noAddress : t.tooLate;

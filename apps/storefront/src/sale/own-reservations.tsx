@@ -1,15 +1,7 @@
-import type { Client, Sale, SaleView } from '@floodgate/client';
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useWords } from '../texts/words.js';
-import type { Purchase } from './use-purchase.js';
-
-export interface ReservationsProps {
-  sale: Sale;
-  client: Client;
-  view: SaleView;
-  purchase: Purchase;
-}
+import type { ReservationsProps } from './reservation-cards.js';
 
 /** What the buyer holds. Its code loads with the first press or wait, so the first view does not pay for it, and the turn does not wait. */
 export function OwnReservations(props: ReservationsProps): JSX.Element | null {

@@ -1,7 +1,15 @@
+import type { Client, Sale, SaleView } from '@floodgate/client';
 import type { JSX } from 'preact';
-import type { ReservationsProps } from './own-reservations.js';
 import { ReservationCard } from './reservation-card.js';
 import { ReservationList } from './reservation-list.js';
+import type { Purchase } from './use-purchase.js';
+
+export interface ReservationsProps {
+  sale: Sale;
+  client: Client;
+  view: SaleView;
+  purchase: Purchase;
+}
 
 export function ReservationCards(props: ReservationsProps): JSX.Element {
   return (

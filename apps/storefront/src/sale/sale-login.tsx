@@ -26,7 +26,7 @@ export function SaleLogin({ logins, sale, phase, account, purchase, reason: own 
   }, [account]);
   const isOfShop = logins instanceof ShopLogin;
   const hasSheet = account === null && (isOpen || purchase.needsLogin);
-  const dialog = useLater(hasSheet && !isOfShop, () => import('./login-dialog.js'));
+  const dialog = useLater(hasSheet && !isOfShop, () => import('../look/login-dialog.js'));
   if (account !== null) return null;
   const usual = sale.acceptsCodes ? t.logInForCode : phase === 'upcoming' ? t.logInEarly : t.logInToBuy;
   const reason = own ?? (phase === 'ended' ? t.logInToPay : usual);

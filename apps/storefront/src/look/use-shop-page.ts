@@ -2,7 +2,7 @@ import type { Schemas } from '@floodgate/client';
 import { isUploadedPicture, pictureSizeUrl } from '@floodgate/contracts/pictures';
 import { homeUrl } from '@floodgate/pages';
 import { useLayoutEffect } from 'preact/hooks';
-import { coloursOf, schemeOn, showShopLook } from '../look/shop-look.js';
+import { coloursOf, schemeOn, showShopLook } from './shop-look.js';
 
 type Shop = Schemas['Shop'];
 

@@ -1,5 +1,5 @@
 import css from '@floodgate/pages/login-sheet.css?inline';
-import { addStyles } from '../look/styles.js';
+import { addStyles } from './styles.js';
 
 addStyles(css);
 
