@@ -69,10 +69,10 @@ describe('promise: the pages are small, and fit into any shop', () => {
       paths.push(request.url().replace(platform.run.gatewayUrl, '').split('?')[0]!);
       if (!requests.has(request.url())) requests.set(request.url(), request);
     };
-    page.on('request', note);
+    page.on('requestfinished', note);
     await page.goto(`${platform.run.gatewayUrl}/${place}`);
     await untilComplete();
-    page.off('request', note);
+    page.off('requestfinished', note);
     const sum = async (isPicture: boolean): Promise<number> => {
       const some = [...requests.values()].filter((one) => (one.resourceType() === 'image') === isPicture);
       return (await Promise.all(some.map(compressedSize))).reduce((bytes, size) => bytes + size, 0);

@@ -77,7 +77,7 @@ describe("a real shop's first screen on a phone", () => {
     expect(await page.locator('input').count()).toBe(await page.getByRole('radio').count());
     expect(await page.locator('input:checked').getAttribute('aria-label')).toBe('Ember');
     expect(await page.locator('.item-text').innerText()).toMatch(
-      /€79\.00\s+−38%\s+RRP €129\.00\s+incl\. VAT, plus shipping/,
+      /€79\.00\s+−38%\s+RRP €129\.00\s+incl\. VAT · plus shipping/,
     );
     expect(await page.getByRole('link', { name: 'Size guide' }).getAttribute('href')).toBe(made.sale.sizeGuideUrl);
     await page.locator('.main').click();

@@ -3,4 +3,4 @@ import { addStyles } from './styles.js';
 
 addStyles(css);
 
-export { LoginSheet } from '@floodgate/pages';
+export { LoginForm, LoginSheet } from '@floodgate/pages';

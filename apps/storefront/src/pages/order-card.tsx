@@ -12,10 +12,10 @@ import {
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { whileVisible } from '../look/while-visible.js';
+import { lookAtOrdersMs, whileVisible } from '../look/while-visible.js';
 import { InclTax } from '../sale/incl-tax.js';
 import { OrderState } from '../sale/order-state.js';
-import { lacksRecipient, lookAtOrdersMs } from '../sale/use-order-facts.js';
+import { lacksRecipient } from '../sale/use-order-facts.js';
 import { useTotalTexts } from '../checkout/total-texts.js';
 import { hasMoneyLines, useMoneyLines } from '../money/use-money-lines.js';
 import { TermsNote } from '../terms/terms-note.js';

@@ -12,11 +12,9 @@ import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useCallback, useEffect, useState, type Dispatch, type StateUpdater } from 'preact/hooks';
 import { addStyles } from '../look/styles.js';
-import { whileVisible } from '../look/while-visible.js';
-import { lookAtOrdersMs } from '../sale/use-order-facts.js';
+import { lookAtOrdersMs, whileVisible } from '../look/while-visible.js';
 import { useWords } from '../texts/words.js';
 import { useCardTexts } from './order-card-texts.js';
-import { OrderCard } from './order-card.js';
 import css from './order-list.css?inline';
 import { useSalesOf, type SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
@@ -55,6 +53,7 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
   const [entries, setEntries] = useEntries(client, !orderId && !embeddedBy && orders !== null);
   const sales = useSalesOf(client, orders && [...orders, ...(entries?.items ?? [])]);
   const raffles = useLater(!!entries?.items[0], () => import('./my-entries.js'));
+  const card = useLater(!!orderId || !!orders?.[0], () => import('./order-card.js'));
   const isEmpty = orders?.length === 0;
   useEffect(() => void ((isEmpty || sales.size > 0) && onSales?.([...sales.values()])), [sales, isEmpty]);
   const shown = orders?.filter(({ saleId }) => !embeddedBy || sales.get(saleId)?.merchantId === embeddedBy);
@@ -77,16 +76,16 @@ export function Orders({ client, orderId, embeddedBy, onSales }: OrdersProps): J
       )}
       {hasNone && <NoOrders hasLink={!embeddedBy} />}
       <ul class="orders">
-        {shown?.map((order) => (
-          <OrderCard
-            key={order.id}
-            order={order}
-            sale={sales.get(order.saleId)}
-            client={client}
-            isEmbedded={!!embeddedBy}
-            onChanged={renewAll}
-          />
-        ))}
+        {card &&
+          shown?.map((order) => (
+            <card.OrderCard
+              key={order.id}
+              {...{ order, client }}
+              sale={sales.get(order.saleId)}
+              isEmbedded={!!embeddedBy}
+              onChanged={renewAll}
+            />
+          ))}
       </ul>
       {cursor && (
         <button class="more" onClick={() => void load(cursor)}>

@@ -1,4 +1,4 @@
-import { LoginForm, SaleContext, useLater, type LoginStore } from '@floodgate/pages';
+import { SaleContext, useLater, type LoginStore } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
@@ -32,6 +32,7 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: 
   const ownSale = useSalesOf(logins.client, named).get(named?.[0]?.saleId ?? '');
   const listed = useListedShop(logins.client, merchantId, !named && (!isLoggedIn || sales?.length === 0));
   const shop = ownSale?.shop ?? shopOf(sales ?? []) ?? listed;
+  const login = useLater(!isLoggedIn, () => import('../look/login-dialog.js'));
   // It stands below the orders, so it is loaded after them.
   const logout = useLater(isLoggedIn && sales !== null, () => import('./log-out-everywhere.js'));
   useEffect(() => void (shop && onShop(shop)), [shop]);
@@ -47,7 +48,7 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: 
         />
       ) : (
         <SaleContext.Provider value={ownSale?.id ?? null}>
-          <LoginForm logins={logins} reason={orderId ? logInToSeeOne : t.logInToSee} />
+          {login && <login.LoginForm logins={logins} reason={orderId ? logInToSeeOne : t.logInToSee} />}
         </SaleContext.Provider>
       )}
       {isLoggedIn && orderId && (

@@ -1,11 +1,15 @@
 import { listSales, type Client, type Refusal, type Result, type SaleSummary } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { addStyles } from '../look/styles.js';
 import { OutdatedNotice } from '../sale/outdated-notice.js';
 import { useWords } from '../texts/words.js';
 import { isOpen, isOver, SaleLink, withCurrentSessions } from './sale-link.js';
+import css from './sale-list.css?inline';
 import type { Shop } from './shop-frame.js';
 import { useClocked } from './use-clocked.js';
+
+addStyles(css);
 
 /**
  * How often the list is loaded again, so that new sales appear. Up to half of this time is added at random, because many pages are opened

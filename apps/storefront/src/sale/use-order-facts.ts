@@ -8,10 +8,7 @@ import {
   type Sale,
 } from '@floodgate/client';
 import { useEffect, useState } from 'preact/hooks';
-import { whileVisible } from '../look/while-visible.js';
-
-/** The shop can ship an order while the page is open. */
-export const lookAtOrdersMs = 60_000;
+import { lookAtOrdersMs, whileVisible } from '../look/while-visible.js';
 
 /** The titles and pictures that the buyer of a reservation saw. */
 export type SeenItems = readonly { itemId: string; title: string; imageUrl?: string | null | undefined }[];

@@ -38,7 +38,7 @@ export function Price({ item, sale: { shop, shipping }, isLowest }: Props): JSX.
           </span>
         )}
       </p>
-      {notes[0] && <small class="tax">{notes.join(', ')}</small>}
+      {notes[0] && <small class="tax">{notes.join(' · ')}</small>}
     </>
   );
 }
