@@ -126,17 +126,27 @@ describe('promise: the pages are small, and fit into any shop', () => {
       expect(bytes + pictureBytes).toBeLessThan(withPicturesBytesMax);
       expect(await page.evaluate(layoutShift)).toBeLessThan(0.05);
 
-      for (const place of ['#/', '#/orders']) {
-        const context = await logIn(browser, api.buyer(), { device: { ...phone, locale: 'zh-CN' } });
-        await listOnly(context, merchantId);
-        const other = await context.newPage();
-        const loaded = await measure(other, place, () => other.locator('main :is(li.card, .empty.card)').waitFor());
-        // Only index.html requests the list. The script of the page uses this answer.
-        expect(loaded.paths.filter((path) => path === '/v1/sales')).toHaveLength(place === '#/' ? 1 : 0);
-        expect(loaded.bytes).toBeGreaterThan(10_000);
-        expect(loaded.bytes).toBeLessThan(firstViewBytesMax);
-        await context.close();
-      }
+      const context = await logIn(browser, api.buyer(), { device: { ...phone, locale: 'zh-CN' } });
+      await listOnly(context, merchantId);
+      const list = await context.newPage();
+      const loaded = await measure(list, '#/', () => list.locator('main li.card').waitFor());
+      // Only index.html requests the list. The script of the page uses this answer.
+      expect(loaded.paths.filter((path) => path === '/v1/sales')).toHaveLength(1);
+      expect(loaded.bytes).toBeGreaterThan(10_000);
+      expect(loaded.bytes).toBeLessThan(firstViewBytesMax);
+    });
+  });
+
+  it('the orders of a buyer load at most 50 KB', async () => {
+    const sale = await api.armedSale([{ title: 'Star', quota: 1 }]);
+    const buyer = api.buyer();
+    const reserved = await buyer.reserve(sale.id, [{ itemId: sale.items[0]!.id, quantity: 1 }]);
+    await buyer.until(expectStatus(202, reserved).reservationId, ['ORDERED']);
+    await withBrowser({}, async (browser) => {
+      const page = await (await logIn(browser, buyer, { device: { ...phone, locale: 'zh-CN' } })).newPage();
+      const { paths, bytes } = await measure(page, '#/orders', () => page.locator('main li.card').waitFor());
+      expect(paths).not.toContain('/v1/sales');
+      expect(bytes).toBeLessThan(firstViewBytesMax);
     });
   });
 
