@@ -24,7 +24,8 @@ describe('promise: uploads cannot fill the memory of a gateway', () => {
 
   /** Sends all of the file but its last byte. */
   function unfinishedUpload(merchantId: string): ClientRequest {
-    const headers = { authorization: `Bearer ${api.as(merchantId, 'merchant')}`, 'content-length': file.length };
+    const authorization = `Bearer ${api.as(merchantId, 'merchant')}`;
+    const headers = { authorization, 'content-length': file.length, connection: 'keep-alive' };
     const upload = request(new URL('/v1/admin/pictures', api.run.gatewayUrl), {
       method: 'POST',
       agent: false,
@@ -57,6 +58,6 @@ describe('promise: uploads cannot fill the memory of a gateway', () => {
     for (const upload of uploads) upload.destroy();
     process.stdout.write(`500 unfinished uploads added ${Math.round(grown)} MB to the gateway\n`);
     expect(grown).toBeLessThanOrEqual(100);
-    await eventually(() => uploadPicture(api, 'merchant-0'));
+    await eventually(() => uploadPicture(api, 'merchant-0', file));
   });
 });

@@ -1,12 +1,13 @@
+import { Socket } from 'node:net';
 import { Injectable } from '@nestjs/common';
 import { merchantOf, refuse } from '@floodgate/contracts';
 import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import { sendProblem } from '../http/problem.js';
 
 /** The uploads whose bodies are in memory, with up to 5 MB each. A merchant has only a part, so that a slow line delays no other shop. */
-export const reading = { all: 6, perMerchant: 2 };
+export const reading = { all: 4, perMerchant: 2 };
 /** The uploads that wait unread. Each needs only the buffer of its socket. */
-const waiting = { all: 128, perMerchant: 32 };
+const waiting = { all: 64, perMerchant: 32 };
 /** An upload that has not ended by then loses its connection. 5 MB need this long at 240 kbit/s. */
 const readingMsMax = 180_000;
 
@@ -22,11 +23,12 @@ export class UploadAdmission {
   /** In the order of arrival. */
   private readonly waiting = new Set<Upload>();
 
-  /** Adds a hook to the route of uploads. It runs after the caller's role was checked, and before the body is read. */
+  /** Adds hooks to the route of uploads. The decision comes after the caller's role was checked, and before the body is read. */
   apply(route: RouteOptions): void {
     if (route.config?.route?.operation.id !== 'uploadPicture') return;
     const admit = (request: FastifyRequest, reply: FastifyReply, _payload: unknown, done: () => void): void =>
       this.admit(request, reply, done);
+    route.onRequest = [stopReading, ...[route.onRequest ?? []].flat()];
     route.preParsing = [...[route.preParsing ?? []].flat(), admit];
   }
 
@@ -41,6 +43,8 @@ export class UploadAdmission {
       },
     };
     if (!hasRoom(this.reading, reading, upload) && !hasRoom(this.waiting, waiting, upload)) {
+      // Node would read the rest of the body to keep the connection, and free those buffers only much later.
+      reply.header('connection', 'close').raw.once('finish', () => raw.destroy());
       sendProblem(reply, refuse('OVERLOADED', 'Too many uploads are under way.'));
       return;
     }
@@ -61,6 +65,12 @@ export class UploadAdmission {
       upload.read();
     }
   }
+}
+
+/** Node reads ahead of a body that nothing reads yet. It resumes the socket by itself when the body is read. */
+function stopReading({ raw }: FastifyRequest, _reply: FastifyReply, done: () => void): void {
+  if (!raw.complete && raw.socket instanceof Socket) raw.socket.pause();
+  done();
 }
 
 function hasRoom(uploads: ReadonlySet<Upload>, most: typeof reading, { merchantId }: Upload): boolean {
