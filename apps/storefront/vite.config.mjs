@@ -12,20 +12,39 @@ const plainImports = {
   renderChunk: (code) => ({ code: code.replaceAll(/,\s*__VITE_PRELOAD__\w*,\s*import\.meta\.url\)/g, ')'), map: null }),
 };
 
-/** The folders whose modules the first view of a sale needs, except those that load `later`. */
-const firstView = /preact|libs.client.src|libs.pages.src|storefront.src.(sale|texts|login|look|shipping|pages.route)/;
+/** For a module that is loaded later and is part of a group, the bundler writes a file that only renames an export. Its request is saved. */
+const noFacades = {
+  name: 'no-facades',
+  generateBundle(_options, bundle) {
+    const chunks = Object.values(bundle).filter(({ type }) => type === 'chunk');
+    for (const { code, fileName } of chunks) {
+      const [, inner, name, file] = /^export\{([\w$]+) as (\w+)\}from("[^"]+");\s*$/.exec(code) ?? [];
+      if (!file) continue;
+      const direct = `import(${file}).then(module=>({${name}:module.${inner}}))`;
+      for (const chunk of chunks)
+        chunk.code = chunk.code.replaceAll(`import(\`./${fileName.replace('assets/', '')}\`)`, () => direct);
+    }
+  },
+};
+
+/** The folders whose modules all pages need, except those that only a sale needs, and those that load `later`. */
+const common =
+  /preact|libs.client.src|libs.pages.src|storefront.src.(texts|login|look|shipping|sale.outdated|terms.terms-note|pages.(route|storefront|shop-frame))/;
+const ofSale =
+  /libs.client.src.(session.(?!sale-view)|reserve|line.(?!place)|entry|follow|wishes|reminders)|storefront.src.(sale.(?!outdated)|remind|look.linked)/;
 const later = [
-  /libs.client.src.(entry.puzzle|session.blocked|order.(?!order-number)|languages.(?!list))/,
-  /libs.client.src.(texts.(state-texts|english|chinese|built-in)|recipient|receipt|logout|mail-login|reminders|raffle|buyer-withdrawal)/,
+  /libs.client.src.(entry.puzzle|session.blocked|order[/\\]|languages.(?!list))/,
+  /libs.client.src.(texts.(state-texts|english|chinese|built-in)|recipient|receipt|logout|mail-login|raffle|buyer-withdrawal)/,
   /libs.pages.src.(login.(openid|mail-login|use-mail-login|login-(form|sheet|texts))|look.login-sheet)/,
   /storefront.src.sale.(choice-bar|line-card|chime|call-buyer|codes|code-form|wish-card|raffle|product.zoom)/,
   /storefront.src.sale.(reservation-|pay-bar|order-|use-order-facts|incl-tax)/,
-  /storefront.src.(texts.(english|chinese)|look.(calendar|login-dialog|page.css|sale.(waiting-line|choice|reservation)))/,
+  /storefront.src.(texts.(english|chinese)|look.(calendar|login-dialog|sale.(waiting-line|choice|reservation|dock)))/,
 ];
+const isLater = (id) => later.some((pattern) => pattern.test(id));
 
 export default defineConfig(({ mode }) =>
   mergeConfig(pagesConfig('storefront', mode), {
-    plugins: [languages, regions, plainImports, preview],
+    plugins: [languages, regions, plainImports, noFacades, preview],
     build: {
       rolldownOptions: {
         input: { index: 'index.html', 'floodgate-sale': 'src/floodgate-sale.ts', preview: 'src/preview/preview.ts' },
@@ -39,10 +58,8 @@ export default defineConfig(({ mode }) =>
           // Without this, the modules that a later script also needs would get files of their own, which compress worse.
           advancedChunks: {
             groups: [
-              {
-                name: 'sale-element',
-                test: (id) => firstView.test(id) && !later.some((pattern) => pattern.test(id)),
-              },
+              { name: 'common', test: (id) => common.test(id) && !ofSale.test(id) && !isLater(id) },
+              { name: 'sale-element', test: (id) => ofSale.test(id) && !isLater(id) },
             ],
           },
         },

@@ -5,13 +5,13 @@ const languageFile = /libs\/client\/src\/languages\/(?!list\.)([\w-]+)\.ts$/;
 const tables = { en: 'storefront/src/texts/english.ts', zh: 'storefront/src/texts/chinese.ts' };
 
 /**
- * Runs in index.html, and asks for the texts that src/texts/page-language.ts will want, so that they cost no further round trip. The
- * gateway makes a path absolute if it follows `="`.
+ * Runs in index.html, and asks for the texts that src/texts/page-language.ts will want, and for the script of a sale, so that they cost no
+ * further round trip. The gateway makes a path absolute if it follows `="`.
  */
-const preload = (files) => `{const folder="./assets/",files=${JSON.stringify(files)},
+const preload = (files, saleFile) => `{const folder="./assets/",files=${JSON.stringify(files)},
 tag=[new URLSearchParams(location.search).get('lang'),localStorage.getItem('floodgate language'),...navigator.languages,'en']
 .map(tag=>tag?.toLowerCase().split(/[-_]/)[0]).find(tag=>files[tag]);
-for(const one of[tag,tag=='zh'?tag:'en'])document.head.append(Object.assign(document.createElement('link'),{rel:'modulepreload',href:folder+files[one]}))}`;
+for(const file of[files[tag],files[tag=='zh'?tag:'en'],sale&&${JSON.stringify(saleFile)}])file&&document.head.append(Object.assign(document.createElement('link'),{rel:'modulepreload',href:folder+file}))}`;
 
 /** Lets a visitor load the texts of one language, and none of the mails. */
 export const languages = {
@@ -21,7 +21,8 @@ export const languages = {
     languageFile.test(id) ? { code: code.replaceAll(/^export (?=const (mails|\w+Mails)\b)/gm, ''), map: null } : null,
   transformIndexHtml: {
     order: 'post',
-    handler: (html, { bundle }) => (bundle ? html.replace('</script>', `${preload(filesOf(bundle))}</script>`) : html),
+    handler: (html, { bundle }) =>
+      bundle ? html.replace('</script>', `${preload(filesOf(bundle), saleFileOf(bundle))}</script>`) : html,
   },
   // A shop's page preloads nothing, so the element's script brings English and Chinese along.
   generateBundle(_options, bundle) {
@@ -30,6 +31,11 @@ export const languages = {
     element.code = `import"./assets/${en}";import"./assets/${zh}";${element.code}`;
   },
 };
+
+const saleFileOf = (bundle) =>
+  path.basename(
+    Object.values(bundle).find(({ moduleIds }) => moduleIds?.some((id) => id.endsWith('/sale-element.tsx'))).fileName,
+  );
 
 /** The names of the built files, by the language's tag without its region. */
 const filesOf = (bundle) =>

@@ -6,7 +6,6 @@ import { styles } from './look/styles.js';
 import { routeOf } from './pages/route.js';
 import { Footer } from './pages/shop-frame.js';
 import { Storefront } from './pages/storefront.js';
-import { defineSaleElement } from './sale/sale-element.js';
 import { shownLanguage, startLanguage } from './texts/page-language.js';
 
 /** Reads a setting from index.html. The shop writes it there before it serves the files. */
@@ -18,7 +17,7 @@ const logins = loginStoreOf(gateway);
 const pageStyles = new CSSStyleSheet();
 pageStyles.replaceSync(pageCss);
 document.adoptedStyleSheets = [pageStyles, styles];
-// The list loads beside the texts, so that it costs no round trip of its own.
+// The list loads beside the texts, so that it costs no round trip of its own. index.html does the same for a sale.
 if (routeOf(location).page === 'sales') void import('./pages/sale-list.page.js');
 await startLanguage();
 const payment = new URLSearchParams(location.search).get('pay');
@@ -28,6 +27,5 @@ else {
   const app = document.getElementById('app')!;
   // A login without a sale began at the buyer's orders.
   if ((await finishLinkLogin(logins, app, shownLanguage())) && location.pathname === '/') location.replace('#/orders');
-  defineSaleElement(gateway);
-  render(<Storefront logins={logins} merchantId={setting('merchant') || undefined} />, app);
+  render(<Storefront gateway={gateway} logins={logins} merchantId={setting('merchant') || undefined} />, app);
 }

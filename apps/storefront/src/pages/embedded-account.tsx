@@ -2,7 +2,7 @@ import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { ShopLogin, type Logins } from '../login/logins.js';
-import { useAccount } from '../sale/sale-login.js';
+import { useAccount } from '../login/use-account.js';
 import { useWords } from '../texts/words.js';
 
 const noChange = (): void => {};

@@ -18,6 +18,7 @@ import { useCardTexts } from './order-card-texts.js';
 import css from './order-list.css?inline';
 import { useSalesOf, type SaleDescription } from './order-sales.js';
 import { linkTo } from './route.js';
+import { useOrderListTexts } from './order-list-texts.js';
 
 addStyles(css);
 
@@ -111,10 +112,11 @@ function NotLoaded({ refusal, onRetry }: { refusal: Refusal; onRetry: () => void
 
 function NoOrders({ hasLink }: { hasLink: boolean }): JSX.Element {
   const { t } = useWords();
+  const own = useOrderListTexts();
   return (
     <div class="empty card">
-      <h2>{t.noOrders}</h2>
-      <p>{t.noOrdersHint}</p>
+      <h2>{own.noOrders}</h2>
+      <p>{own.noOrdersHint}</p>
       {hasLink && (
         <a class="button" href={linkTo.sales}>
           {t.sales}

@@ -8,6 +8,7 @@ import { isOpen, isOver, SaleLink, withCurrentSessions } from './sale-link.js';
 import css from './sale-list.css?inline';
 import type { Shop } from './shop-frame.js';
 import { useClocked } from './use-clocked.js';
+import { useSaleListTexts } from './sale-list-texts.js';
 
 addStyles(css);
 
@@ -32,6 +33,7 @@ interface Props {
 /** All sales: the next opening first and large, then the open ones, later openings, and the last ended ones. */
 export function SaleListPage({ client, merchantId, onShop }: Props): JSX.Element {
   const { t } = useWords();
+  const own = useSaleListTexts();
   const { sales: listed, refusal, cursor, more } = useSales(client, merchantId);
   const all = useClocked(client.clock, listed);
   const sales = all && withCurrentSessions(all);
@@ -56,8 +58,8 @@ export function SaleListPage({ client, merchantId, onShop }: Props): JSX.Element
       <OutdatedNotice refusal={refusal} />
       {sales?.length === 0 && (
         <div class="empty card">
-          <h2>{t.noSales}</h2>
-          <p>{t.noSalesHint}</p>
+          <h2>{own.noSales}</h2>
+          <p>{own.noSalesHint}</p>
         </div>
       )}
       <ul class="sales">
@@ -67,7 +69,7 @@ export function SaleListPage({ client, merchantId, onShop }: Props): JSX.Element
       </ul>
       {ended.length > 0 && (
         <>
-          <h2 class="group">{t.ended}</h2>
+          <h2 class="group">{own.ended}</h2>
           <ul class="sales past">
             {ended.map((sale) => (
               <SaleLink key={sale.id} sale={sale} client={client} isHero={false} />

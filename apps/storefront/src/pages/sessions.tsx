@@ -6,6 +6,7 @@ import { useWords } from '../texts/words.js';
 import { goTo, linkTo } from './route.js';
 import { phaseOf, withCurrentSessions } from './sale-link.js';
 import { useClocked } from './use-clocked.js';
+import { useSaleListTexts } from './sale-list-texts.js';
 
 /** How often the sessions are loaded again. Up to half of this time is added at random, because many pages are opened at the same time. */
 const lookAgainMs = 30_000;
@@ -64,6 +65,7 @@ export function Sessions({ client, activity, saleId }: Props): JSX.Element | nul
 /** The address of an activity leads to the session that is open, or opens next. */
 export function ActivityPage({ client, activityId }: { client: Client; activityId: string }): JSX.Element {
   const { t, language } = useWords();
+  const own = useSaleListTexts();
   const { sessions, refusal } = useSessions(client, activityId);
   const current = sessions && withCurrentSessions(sessions)[0];
   useEffect(() => {
@@ -73,8 +75,8 @@ export function ActivityPage({ client, activityId }: { client: Client; activityI
   if (sessions?.length === 0)
     return (
       <div class="empty card">
-        <h1>{t.noSales}</h1>
-        <p>{t.noSalesHint}</p>
+        <h1>{own.noSales}</h1>
+        <p>{own.noSalesHint}</p>
       </div>
     );
   return (

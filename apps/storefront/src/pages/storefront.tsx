@@ -1,9 +1,9 @@
 import { LanguageContext, useLater, type LoginStore } from '@floodgate/pages';
 import { h, type JSX, type RefObject } from 'preact';
-import { useCallback, useEffect, useRef, useState } from 'preact/hooks';
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { useMailLanguage } from '../login/mail-language.js';
 import { useShopPage } from '../look/use-shop-page.js';
-import { useAccount } from '../sale/sale-login.js';
+import { useAccount } from '../login/use-account.js';
 import type { SaleSteps } from '../sale/sale-steps.js';
 import { usePageLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
@@ -12,6 +12,8 @@ import type { ShownActivity } from './sessions.js';
 import { Footer, Header, type Shop } from './shop-frame.js';
 
 interface StorefrontProps {
+  /** The gateway's address, as index.html has it. */
+  gateway: string;
   logins: LoginStore;
   /** Lists only the sales of this merchant. */
   merchantId: string | undefined;
@@ -20,10 +22,10 @@ interface StorefrontProps {
 const noChange = (): void => {};
 
 /** The header, and the page that the address names. */
-export function Storefront({ logins, merchantId }: StorefrontProps): JSX.Element {
+export function Storefront(props: StorefrontProps): JSX.Element {
   return (
     <LanguageContext.Provider value={usePageLanguage()}>
-      <Page logins={logins} merchantId={merchantId} />
+      <Page {...props} />
     </LanguageContext.Provider>
   );
 }
@@ -39,7 +41,13 @@ function useFocusOfNewPage(place: string, texts: object): RefObject<HTMLElement 
   return main;
 }
 
-function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
+/** Loads `<floodgate-sale>` when a sale is shown first. It is half of the code, and the other pages do not need it. */
+function useSaleElement(isNeeded: boolean, gateway: string): void {
+  const element = useLater(isNeeded, () => import('../sale/sale-element.js'));
+  useLayoutEffect(() => element?.defineSaleElement(gateway), [element !== null]);
+}
+
+function Page({ gateway, logins, merchantId }: StorefrontProps): JSX.Element {
   const { t, language } = useWords();
   const route = useRoute();
   const account = useAccount(logins, noChange, null);
@@ -55,6 +63,7 @@ function Page({ logins, merchantId }: StorefrontProps): JSX.Element {
   const list = useLater(route.page === 'sales', () => import('./sale-list.page.js'));
   const orders = useLater(route.page === 'orders', () => import('./orders.page.js'));
   const missing = useLater(route.page === 'missing', () => import('./missing.page.js'));
+  useSaleElement(route.page === 'sale', gateway);
   useShopPage(shop, logins.client.url);
   const title = [route.page === 'orders' ? t.myOrders : t.sales, shop?.name].filter(Boolean).join(' · ');
   // The page of a sale sends its own title as soon as it knows it, and the shop at the same time.

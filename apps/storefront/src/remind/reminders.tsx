@@ -3,6 +3,7 @@ import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import type { Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
+import { RemindButton } from './remind-button.js';
 
 /** The crowd that comes in the last minutes needs no reminder, and its pages ask for none. */
 const offeredUntilMs = 5 * 60_000;
@@ -19,9 +20,9 @@ export function Reminders({ logins, sale, phase, account }: Props): JSX.Element 
   const { client } = logins;
   const { t } = useWords();
   const isUpcoming = phase === 'upcoming';
-  const mail = useLater(isUpcoming && Date.parse(sale.opensAt) - client.clock.now() > offeredUntilMs, async () => {
+  const offered = useLater(isUpcoming && Date.parse(sale.opensAt) - client.clock.now() > offeredUntilMs, async () => {
     const offer = await getReminderOffer(client, sale.id);
-    return offer.ok && offer.value.available ? import('./remind-button.js') : null;
+    return offer.ok && offer.value.available ? offer.value : null;
   });
   if (!isUpcoming) return null;
   const save = async (): Promise<void> =>
@@ -29,7 +30,7 @@ export function Reminders({ logins, sale, phase, account }: Props): JSX.Element 
   return (
     <div class="remind row">
       <button onClick={() => void save()}>{t.remind}</button>
-      {mail && account !== undefined && <mail.RemindButton saleId={sale.id} {...{ logins, account }} />}
+      {offered && account !== undefined && <RemindButton saleId={sale.id} {...{ logins, account }} />}
     </div>
   );
 }

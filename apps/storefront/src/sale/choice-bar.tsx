@@ -2,6 +2,7 @@ import { formatMoney, type Sale, type SaleItem, type SaleView } from '@floodgate
 import { chargesOf, priceOf } from '@floodgate/contracts/charges';
 import type { JSX } from 'preact';
 import css from '../look/sale/choice.css?inline';
+import dockCss from '../look/sale/dock.css?inline';
 import { addStyles } from '../look/styles.js';
 import { useMoneyLines } from '../money/use-money-lines.js';
 import { isBinding } from '../terms/binding.js';
@@ -11,7 +12,9 @@ import { InclTax } from './incl-tax.js';
 import { isOneProduct } from './product/products.js';
 import { refusalIn } from './refusal-in.js';
 import { selection, type Purchase } from './use-purchase.js';
+import { useChoiceBarTexts } from './choice-bar-texts.js';
 
+addStyles(dockCss);
 addStyles(css);
 
 interface Props {
@@ -27,6 +30,7 @@ interface Props {
 export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
   const words = useWords();
   const { t, language } = words;
+  const own = useChoiceBarTexts();
   const { chosen, later, isAsked, isLoggedIn } = purchase;
   const lines = chosen.flatMap(({ itemId, quantity }) =>
     sale.items.filter(({ id }) => id === itemId).map((item) => ({ item, quantity })),
@@ -48,7 +52,11 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
         <ShortItem key={item.id} item={item} purchase={purchase} />
       ))}
       <p class={`promise ${isWaiting ? 'is-on' : ''}`} role="status">
-        {isWaiting ? (short.length > 0 ? t.reserveIfBack : t.willReserve) : isAsked && !isLoggedIn && t.logInForTurn}
+        {isWaiting
+          ? short.length > 0
+            ? own.reserveIfBack
+            : own.willReserve
+          : isAsked && !isLoggedIn && t.logInForTurn}
       </p>
       <ChosenLines lines={lines} purchase={purchase} />
       <div class="dock-row">
@@ -57,7 +65,7 @@ export function ChoiceBar({ sale, view, purchase }: Props): JSX.Element {
           {money && <money.IncludedCharges charges={charges} currency={currency} />}
         </p>
         <button class="link" onClick={purchase.clear}>
-          {isWaiting ? t.cancel : t.clear}
+          {isWaiting ? t.cancel : own.clear}
         </button>
         {!isWaiting && !isPage && (
           <MainButton view={view} purchase={purchase} isShort={short.length > 0} mustPay={binds && amount > 0} />
@@ -113,6 +121,7 @@ function MainButton({
   mustPay,
 }: Omit<Props, 'sale'> & { isShort: boolean; mustPay: boolean }): JSX.Element {
   const { t } = useWords();
+  const own = useChoiceBarTexts();
   const { chosen, press, later, isAsked, isLoggedIn } = purchase;
   if (isAsked && !isLoggedIn)
     return (
@@ -122,7 +131,7 @@ function MainButton({
     );
   const isReserving = view.busy === 'reserving' && press?.of === selection;
   const isReady = !isReserving && (later !== null || (view.canReserve !== null && !isShort));
-  const now = view.phase === 'paused' ? t.phases.paused : chosen.length > 1 ? t.reserveAll : t.reserveOne;
+  const now = view.phase === 'paused' ? t.phases.paused : chosen.length > 1 ? own.reserveAll : own.reserveOne;
   return (
     <button class="primary" aria-disabled={!isReady} onClick={() => isReady && purchase.buy(selection, chosen)}>
       {isReserving ? t.buying : mustPay && isReady ? t.orderToPay : later ? t.reserveLater[later] : now}
@@ -133,16 +142,17 @@ function MainButton({
 /** A selected item of which too few units are left. */
 function ShortItem({ item, purchase }: { item: SaleItem; purchase: Purchase }): JSX.Element {
   const { t, time } = useWords();
+  const own = useChoiceBarTexts();
   const { id, title, remaining, nextUnitsAt } = item;
   return (
     <div class="short" role="group" aria-label={title}>
       <p class="fault" role="alert">
-        {remaining > 0 ? t.fewOf(title, remaining) : t.goneOf(title)} {nextUnitsAt && t.moreAt(time(nextUnitsAt))}
+        {remaining > 0 ? own.fewOf(title, remaining) : own.goneOf(title)} {nextUnitsAt && t.moreAt(time(nextUnitsAt))}
       </p>
       {remaining > 0 ? (
-        <button onClick={() => purchase.choose(id, remaining)}>{t.take(remaining)}</button>
+        <button onClick={() => purchase.choose(id, remaining)}>{own.take(remaining)}</button>
       ) : (
-        <button onClick={({ currentTarget }) => remove(id, purchase, currentTarget, true)}>{t.chooseAnother}</button>
+        <button onClick={({ currentTarget }) => remove(id, purchase, currentTarget, true)}>{own.chooseAnother}</button>
       )}
       <button class="link" onClick={({ currentTarget }) => remove(id, purchase, currentTarget, false)}>
         {t.remove}

@@ -2,6 +2,7 @@ import { refusalText, type Client, type Refusal, type SaleSession } from '@flood
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useWords } from '../texts/words.js';
+import { useCodeFormTexts } from './code-form-texts.js';
 
 interface Props {
   session: Pick<SaleSession, 'enterCode'>;
@@ -16,7 +17,8 @@ interface Props {
 
 /** A field for the invitation code of a sale that is not for everybody. */
 export function CodeForm({ session, client, saleId, account, isRefused, onAdmitted }: Props): JSX.Element {
-  const { t, language } = useWords();
+  const t = useCodeFormTexts();
+  const { language } = useWords();
   const [refusal, setRefusal] = useState<Refusal | null>(null);
   const name = `floodgate code ${saleId} ${account}`;
   const [isAccepted, setAccepted] = useState(client.storage.getItem(name) !== null);

@@ -6,6 +6,7 @@ import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
 import { useTabTitle } from './call-buyer.js';
 import { chime, isSoundOn, switchSound } from './chime.js';
+import { useLineCardTexts } from './line-card-texts.js';
 
 addStyles(css);
 
@@ -19,6 +20,7 @@ interface Props {
 /** The buyer's place in the waiting line, and what happens when the buyer's number is called. */
 export function LineCard({ place, needsChoice, onRecall }: Props): JSX.Element {
   const { t, language } = useWords();
+  const own = useLineCardTexts();
   const { state, number, ahead } = place;
   const isAhead = number !== null && ['drawn', 'waiting', 'paused', 'sold-out'].includes(state);
   const isWaiting = isAhead || state === 'joining' || state === 'draw';
@@ -31,7 +33,7 @@ export function LineCard({ place, needsChoice, onRecall }: Props): JSX.Element {
     <div key={state} class={`line card ${state}`} role={state === 'called' || state === 'over' ? 'alert' : undefined}>
       {isAhead && (
         <p class="place">
-          <small>{t.yourPlace}</small> <b>{formatCount(number, language)}</b>
+          <small>{own.yourPlace}</small> <b>{formatCount(number, language)}</b>
         </p>
       )}
       {isWaiting && (
@@ -43,20 +45,20 @@ export function LineCard({ place, needsChoice, onRecall }: Props): JSX.Element {
       <p class="line-text">{placeText(place, language)}</p>
       {state === 'joining' && (
         <p class="terms">
-          {t.joinedElsewhere}{' '}
+          {own.joinedElsewhere}{' '}
           <button class="link" onClick={onRecall}>
-            {t.recallPlace}
+            {own.recallPlace}
           </button>
         </p>
       )}
-      {needsChoice && <p class="line-hint">{t.chooseNow}</p>}
+      {needsChoice && <p class="line-hint">{own.chooseNow}</p>}
       {isWaiting && <Sound />}
     </div>
   );
 }
 
 function Sound(): JSX.Element {
-  const { t } = useWords();
+  const t = useLineCardTexts();
   const [isOn, setOn] = useState(isSoundOn);
   return (
     <label class="sound">

@@ -10,12 +10,16 @@ import type { JSX } from 'preact';
 import { fitsPayBar, payLabel } from '../checkout/pay-button.js';
 import { useTotalTexts } from '../checkout/total-texts.js';
 import { useCountdown } from '../look/countdown.js';
+import dockCss from '../look/sale/dock.css?inline';
+import { addStyles } from '../look/styles.js';
 import { ChargeLines } from '../money/money-lines.js';
 import { TermsLinks } from '../terms/terms-links.js';
 import { useWords } from '../texts/words.js';
 import { useTabTitle } from './call-buyer.js';
 import { reservationTax } from './incl-tax.js';
 import type { Purchase } from './use-purchase.js';
+
+addStyles(dockCss);
 
 interface Props {
   sale: Sale;

@@ -26,6 +26,7 @@ import { reservationTax } from './incl-tax.js';
 import { OrderState } from './order-state.js';
 import { lacksRecipient, useOrderFacts, type SeenItems } from './use-order-facts.js';
 import type { Purchase } from './use-purchase.js';
+import { useReservationCardTexts } from './reservation-card-texts.js';
 
 interface Props {
   reservation: MyReservation;
@@ -41,7 +42,8 @@ export function ReservationCard(props: Props): JSX.Element {
   const refusal = purchase.refusalOf(reservation.id);
   const isNew = reservation.id === purchase.newest;
   const { state } = reservation;
-  const { t, language } = useWords();
+  const t = useReservationCardTexts();
+  const { language } = useWords();
   const heading = useHeading(isNew);
   const [stored, setStored] = useState<OrderRecipient | null>(null);
   const facts = { ...useOrderFacts(reservation, sale, client, isNew), lacksRecipient: lacksRecipient(stored) };
@@ -150,6 +152,7 @@ function Held({ reservation, client, seenItems }: Props & { seenItems: SeenItems
 function ToPay({ reservation, sale, client, view, purchase }: Props): JSX.Element {
   const words = useWords();
   const { t, time, language } = words;
+  const own = useReservationCardTexts();
   const { press, act, isPaidInShop } = purchase;
   const busy = view.busy && press?.of === reservation.id ? press.action : null;
   const isInDock = reservation.id === view.toPay?.id && fitsPayBar(sale, reservation);
@@ -174,10 +177,10 @@ function ToPay({ reservation, sale, client, view, purchase }: Props): JSX.Elemen
       )}
       {isSure ? (
         <div class="row">
-          <span>{t.cancelHint}</span>
+          <span>{own.cancelHint}</span>
           <button onClick={() => setSure(false)}>{t.keep}</button>
           <button class="danger" aria-disabled={busy !== null} onClick={() => busy ?? act(reservation.id, 'cancel')}>
-            {busy === 'cancel' ? t.cancelling : t.cancelSure}
+            {busy === 'cancel' ? t.cancelling : own.cancelSure}
           </button>
         </div>
       ) : (

@@ -1,6 +1,6 @@
 import type { MyReservation } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { useWords } from '../texts/words.js';
+import { useReservationListTexts } from './reservation-list-texts.js';
 
 /** A buyer who comes back after this time knows that the reservation is over. */
 const recentMs = 10 * 60_000;
@@ -13,7 +13,7 @@ interface Props {
 
 /** What the buyer holds, unpaid reservations first, and refunds until the money has arrived. Cancelled and lapsed reservations are folded away. */
 export function ReservationList({ reservations, nowMs, children }: Props): JSX.Element | null {
-  const { t } = useWords();
+  const t = useReservationListTexts();
   if (reservations.length === 0) return null;
   const isHeld = ({ state, refund }: MyReservation): boolean =>
     state !== 'RELEASED' || (refund !== undefined && !(Date.parse(refund.arrivesBy ?? '') < nowMs));

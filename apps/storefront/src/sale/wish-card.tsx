@@ -4,6 +4,7 @@ import css from '../look/sale/waiting-line.css?inline';
 import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
 import type { Wishing } from './use-wish.js';
+import { useWishCardTexts } from './wish-card-texts.js';
 
 addStyles(css);
 
@@ -15,7 +16,8 @@ export function WaitlistStatus({ wishing, sale }: { wishing: Wishing; sale: Sale
 
 /** The buyer's place on the list for units that come back, and what happens next. */
 function WishCard({ wish, sale, onRemove }: { wish: Wish; sale: Sale; onRemove: () => void }): JSX.Element {
-  const { t, language, duration } = useWords();
+  const t = useWishCardTexts();
+  const { language, duration } = useWords();
   const titles = new Map(sale.items.map(({ id, title }) => [id, title]));
   const items = wish.items.map(({ itemId }) => titles.get(itemId) ?? itemId).join(', ');
   return (
@@ -38,7 +40,7 @@ function WishCard({ wish, sale, onRemove }: { wish: Wish; sale: Sale; onRemove: 
 
 /** The platform deletes a wish that would break a limit. The buyer may also have left the list on another page. */
 function WishRemoved(): JSX.Element {
-  const { t } = useWords();
+  const t = useWishCardTexts();
   return (
     <p class="notice" role="status">
       {t.wishRemoved}

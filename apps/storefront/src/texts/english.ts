@@ -28,9 +28,6 @@ export const english = {
 
   offline: 'You are offline. This page continues by itself as soon as you are connected again.',
 
-  noSales: 'No sale at the moment',
-  noSalesHint: 'The next one will appear here by itself.',
-  ended: 'Recently ended',
   inclTax: 'incl. VAT',
   plusShipping: 'plus shipping',
   /** Before a crossed-out price. The shop chooses one. */
@@ -106,50 +103,21 @@ export const english = {
 
   repeated: 'This is already reserved for you. To get more, choose another quantity, or pay first.',
   membersOnly: 'Members only. Your account is not on the list for this sale.',
-  code: 'Do you have an invitation code?',
-  enterCode: 'Use it',
-  codeWrong: 'This code is not valid. Check the spelling, or ask the shop.',
-  codeAccepted: 'Your invitation code is accepted.',
 
   choose: (item: string) => `Select ${item}`,
-  reserveAll: 'Reserve all',
-  clear: 'Clear',
-  reserveOne: 'Reserve',
   /** On the button that asks the page to reserve later. */
   reserveLater: { opening: 'Reserve at the opening', turn: 'Reserve at my turn' },
-  willReserve: 'We reserve this for you at your turn. Keep this page open.',
-  reserveIfBack: 'We can only reserve this if units come back by your turn.',
-  goneOf: (item: string) => `${item} is sold out.`,
-  fewOf: (item: string, count: number) => `Only ${count} left of ${item}.`,
-  take: (count: number) => `Change to ${count}`,
-  chooseAnother: 'Choose another',
   remove: 'Remove',
 
   /** On the button of a sold-out item, in a sale with a list for units that come back. */
   wish: 'Put me on the list',
   wishing: 'One moment…',
   onList: 'You are on the list',
-  placeOnList: 'Your place on the list',
-  wished: (items: string, payWithin: string) =>
-    `If others do not pay for ${items}, we reserve one for you and tell you. You then have ${payWithin} to pay.`,
-  /** More than a thousand people are ahead. */
-  farBehind: 'Very many people are ahead of you.',
-  wishRemoved: 'You are no longer on the list. This happens if you leave it, or reach a limit of this sale.',
-  unwish: 'Take me off the list',
 
-  yourPlace: 'Your place',
-  /** For a buyer without a place who may have one from another device. */
-  joinedElsewhere: 'Do you have a place from another device?',
-  recallPlace: 'Show it here',
-  chooseNow: 'Choose an item now, and this page reserves it for you at your turn.',
-  sound: 'Play a sound at my turn',
   /** Beside the clock, and in the title of the tab. */
   tabAhead: (count: number) => `${formatCount(count)} ahead of you`,
   yourTurn: 'It is your turn',
 
-  yours: 'Your reservations',
-  /** Cancelled and lapsed ones. */
-  earlier: (count: number) => `Earlier reservations (${count})`,
   payIn: 'Time left to pay',
   payBy: (time: string) => `Pay by ${time}`,
   pay: (amount: string) => `Pay ${amount}`,
@@ -161,14 +129,9 @@ export const english = {
   checkout: 'To the checkout',
   cancel: 'Cancel',
   cancelling: 'Cancelling…',
-  cancelSure: 'Let it go',
-  cancelHint: 'Somebody else can then have it.',
   keep: 'Keep it',
-  ahead: (count: number) => `${count} ahead of you. Nothing more to do: it is reserved.`,
   toSale: 'To the sale',
 
-  noOrders: 'No orders yet',
-  noOrdersHint: 'What you buy in a sale appears here.',
   order: (number: string) => `Order ${number}`,
 
   logOut: 'Log out',

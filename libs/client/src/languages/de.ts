@@ -205,9 +205,6 @@ export const storefront = {
 
   offline: 'Sie sind offline. Sobald die Verbindung wieder steht, geht es automatisch weiter.',
 
-  noSales: 'Zurzeit keine Aktion',
-  noSalesHint: 'Die nächste erscheint hier automatisch.',
-  ended: 'Kürzlich beendet',
   inclTax: 'inkl. MwSt.',
   plusShipping: 'zzgl. Versand',
   listPrices: { 'list-price': 'Listenpreis', rrp: 'UVP', 'lowest-30-days': '30-Tage-Bestpreis' },
@@ -271,45 +268,18 @@ export const storefront = {
   atLimit: (limit: number) => `Sie haben bereits ${limit} Stück. Mehr gibt es pro Person nicht.`,
 
   repeated,
-  code: 'Haben Sie einen Einladungscode?',
-  enterCode: 'Einlösen',
-  codeWrong: 'Dieser Code ist ungültig. Bitte prüfen Sie die Schreibweise, oder fragen Sie den Shop.',
-  codeAccepted: 'Ihr Einladungscode wurde angenommen.',
 
   choose: (item: string) => `${item} auswählen`,
-  reserveAll: 'Alle reservieren',
-  clear: 'Leeren',
-  reserveOne: 'Reservieren',
   reserveLater: { opening: 'Zum Start reservieren', turn: 'Beim Aufruf reservieren' },
-  willReserve: 'Wir reservieren für Sie, sobald Sie an der Reihe sind. Lassen Sie diese Seite geöffnet.',
-  reserveIfBack: 'Wir können nur reservieren, wenn bis zu Ihrem Aufruf wieder etwas frei wird.',
-  goneOf: (item: string) => `${item} ist ausverkauft.`,
-  fewOf: (item: string, count: number) => `${item}: nur noch ${count} Stück.`,
-  take: (count: number) => `Auf ${count} ändern`,
-  chooseAnother: 'Neu wählen',
   remove: 'Entfernen',
 
   wish: 'Auf die Warteliste',
   wishing: 'Einen Moment …',
   onList: 'Sie stehen auf der Warteliste',
-  placeOnList: 'Ihr Platz auf der Warteliste',
-  wished: (items: string, payWithin: string) =>
-    `Wird ${items} wieder frei, reservieren wir ein Stück für Sie und benachrichtigen Sie. Zum Bezahlen haben Sie dann ${payWithin} Zeit.`,
-  farBehind: 'Vor Ihnen warten sehr viele Personen.',
-  wishRemoved:
-    'Sie stehen nicht mehr auf der Warteliste. Das passiert, wenn Sie sie verlassen oder ein Limit dieser Aktion erreichen.',
-  unwish: 'Warteliste verlassen',
 
-  yourPlace: 'Ihr Platz',
-  joinedElsewhere: 'Haben Sie schon einen Platz auf einem anderen Gerät?',
-  recallPlace: 'Hier anzeigen',
-  chooseNow: 'Wählen Sie jetzt einen Artikel. Wir reservieren ihn, sobald Sie an der Reihe sind.',
-  sound: 'Ton bei meinem Aufruf',
   tabAhead: (count: number) => `${number(count)} vor Ihnen`,
   yourTurn: 'Sie sind an der Reihe',
 
-  yours: 'Ihre Reservierungen',
-  earlier: (count: number) => `Frühere Reservierungen (${count})`,
   payIn: 'Zeit zum Bezahlen',
   payBy: (time: string) => `Bezahlen bis ${time} Uhr`,
   // German law allows no other words on this button (§ 312j BGB).
@@ -320,14 +290,9 @@ export const storefront = {
   checkout: 'Zur Kasse',
   cancel: 'Stornieren',
   cancelling: 'Wird storniert …',
-  cancelSure: 'Ja, stornieren',
-  cancelHint: 'Die Artikel werden dann für andere frei.',
   keep: 'Behalten',
-  ahead: (count: number) => `Noch ${number(count)} vor Ihnen. Ihre Artikel sind bereits reserviert.`,
   toSale: 'Zur Aktion',
 
-  noOrders: 'Noch keine Bestellungen',
-  noOrdersHint: 'Was Sie in einer Aktion kaufen, erscheint hier.',
   order: (orderNumber: string) => `Bestellung ${orderNumber}`,
 
   logOut: 'Abmelden',
@@ -341,6 +306,65 @@ export const storefront = {
   logInToReserve: 'Melden Sie sich an, und wir reservieren sofort für Sie.',
   logInAgain: 'Ihre Anmeldung ist abgelaufen. Melden Sie sich zum Bezahlen erneut an.',
   logInToPay: 'Haben Sie hier etwas reserviert? Melden Sie sich an, um es zu sehen.',
+};
+
+export const lineCard = {
+  yourPlace: 'Ihr Platz',
+  joinedElsewhere: 'Haben Sie schon einen Platz auf einem anderen Gerät?',
+  recallPlace: 'Hier anzeigen',
+  chooseNow: 'Wählen Sie jetzt einen Artikel. Wir reservieren ihn, sobald Sie an der Reihe sind.',
+  sound: 'Ton bei meinem Aufruf',
+};
+
+export const wishCard = {
+  placeOnList: 'Ihr Platz auf der Warteliste',
+  wished: (items: string, payWithin: string) =>
+    `Wird ${items} wieder frei, reservieren wir ein Stück für Sie und benachrichtigen Sie. Zum Bezahlen haben Sie dann ${payWithin} Zeit.`,
+  farBehind: 'Vor Ihnen warten sehr viele Personen.',
+  wishRemoved:
+    'Sie stehen nicht mehr auf der Warteliste. Das passiert, wenn Sie sie verlassen oder ein Limit dieser Aktion erreichen.',
+  unwish: 'Warteliste verlassen',
+};
+
+export const choiceBar = {
+  reserveAll: 'Alle reservieren',
+  clear: 'Leeren',
+  reserveOne: 'Reservieren',
+  willReserve: 'Wir reservieren für Sie, sobald Sie an der Reihe sind. Lassen Sie diese Seite geöffnet.',
+  reserveIfBack: 'Wir können nur reservieren, wenn bis zu Ihrem Aufruf wieder etwas frei wird.',
+  goneOf: (item: string) => `${item} ist ausverkauft.`,
+  fewOf: (item: string, count: number) => `${item}: nur noch ${count} Stück.`,
+  take: (count: number) => `Auf ${count} ändern`,
+  chooseAnother: 'Neu wählen',
+};
+
+export const codeForm = {
+  code: 'Haben Sie einen Einladungscode?',
+  enterCode: 'Einlösen',
+  codeWrong: 'Dieser Code ist ungültig. Bitte prüfen Sie die Schreibweise, oder fragen Sie den Shop.',
+  codeAccepted: 'Ihr Einladungscode wurde angenommen.',
+};
+
+export const reservationList = {
+  yours: 'Ihre Reservierungen',
+  earlier: (count: number) => `Frühere Reservierungen (${count})`,
+};
+
+export const reservationCard = {
+  cancelSure: 'Ja, stornieren',
+  cancelHint: 'Die Artikel werden dann für andere frei.',
+  ahead: (count: number) => `Noch ${number(count)} vor Ihnen. Ihre Artikel sind bereits reserviert.`,
+};
+
+export const orderList = {
+  noOrders: 'Noch keine Bestellungen',
+  noOrdersHint: 'Was Sie in einer Aktion kaufen, erscheint hier.',
+};
+
+export const saleList = {
+  noSales: 'Zurzeit keine Aktion',
+  noSalesHint: 'Die nächste erscheint hier automatisch.',
+  ended: 'Kürzlich beendet',
 };
 
 export const zoom = { close: 'Schließen', previous: 'Vorheriges Bild', next: 'Nächstes Bild' };

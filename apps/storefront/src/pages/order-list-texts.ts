@@ -1,0 +1,12 @@
+import { buyerTextsOf } from '@floodgate/pages';
+
+export const useOrderListTexts = buyerTextsOf('orderList', {
+  en: {
+    noOrders: 'No orders yet',
+    noOrdersHint: 'What you buy in a sale appears here.',
+  },
+  'zh-CN': {
+    noOrders: '还没有订单',
+    noOrdersHint: '您抢到的商品会显示在这里。',
+  },
+});
