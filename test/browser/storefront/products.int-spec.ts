@@ -150,7 +150,12 @@ describe('products in the storefront', () => {
         expect(await page.locator('.thumbnails [aria-current=true]').getAttribute('aria-label')).toBe(name),
       );
     await page.locator('.stage').hover();
+    await page.locator('.stage .pictures').evaluate((row) => {
+      row.addEventListener('scrollend', () => row.setAttribute('data-has-snapped', ''));
+    });
     await page.mouse.wheel(280, 0);
+    // The dot changes halfway. Until the row has snapped, the browser continues the swipe.
+    await page.locator('[data-has-snapped]').waitFor();
     await current('Picture 2');
     await button(page, 'Picture 3').press('Enter');
     await current('Picture 3');

@@ -16,6 +16,7 @@ export const scenes: Scenes = {
     act: async (page) => {
       const frame = page.frameLocator('iframe');
       await frame.getByText('Glass kettle').first().waitFor();
+      await frame.locator('button.main').first().click();
       await frame.locator('input[name=name]').first().fill('Ann');
       await page.keyboard.press('Enter');
       await page.locator('.notices p').first().waitFor();
