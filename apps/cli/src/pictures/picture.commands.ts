@@ -71,7 +71,7 @@ export const pictureCommands: readonly Command[] = [
     role: 'merchant (own pictures), operator',
     parameters: [{ name: 'picture', about: 'its path or its whole address' }],
     options: [merchantOption],
-    confirm: ([picture = '']) => `Remove ${nameOf(picture)}? Sales and orders that name it then show no picture.`,
+    confirm: ([picture = '']) => `Remove ${picture}? Sales and orders that name it then show no picture.`,
     async run({ gateway, args: [picture], options }) {
       const name = nameOf(picture);
       await (await asMerchant(gateway, options.merchant)).call('removePicture', { path: { name } });

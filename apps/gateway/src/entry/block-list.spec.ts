@@ -104,6 +104,7 @@ describe('a gateway', () => {
   });
 
   it('admits no account before the list is loaded', async () => {
+    client.fail('list-blocks', 'TIMEOUT');
     gateway.app.get(BlockList, { strict: false }).version = null;
     expect((await reserve('honest')).json.code).toBe('UNAVAILABLE');
     expect(client.count('reserve')).toBe(0);
