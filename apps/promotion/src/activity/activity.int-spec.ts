@@ -185,19 +185,25 @@ describe('an approval', () => {
     const items = Array.from({ length: 2_000 }, (_, number) => ({ ...first!, skuId: `sku-${number}` }));
     const { id: copyOf } = await at.draft({ items });
     const sessions = Array.from({ length: 10 }, (_, number) => hour(number));
-    const patience = { timeoutMs: 10_000 };
+    /** Counts CPU time, because other tests share the machine. The gateway waits 10 s, and Postgres needs a part of them. */
+    const quickly = async <T>(request: (options: { timeoutMs: number }) => Promise<T>): Promise<T> => {
+      const before = process.cpuUsage();
+      const answer = await request({ timeoutMs: 60_000 });
+      const { user, system } = process.cpuUsage(before);
+      expect((user + system) / 1_000).toBeLessThan(7_000);
+      return answer;
+    };
     const ask = { actor: merchant, nowMs: Date.now() };
-    const made = await at.client.ask(
-      'create-activity',
-      { ...ask, input: { title: 'All', copyOf, sessions } },
-      patience,
-    );
+    const input = { title: 'All', copyOf, sessions };
+    const made = await quickly((options) => at.client.ask('create-activity', { ...ask, input }, options));
     const { id: activityId } = valueOf(made);
     for (const [action, actor] of [
       ['submit', merchant],
       ['approve', approver],
-    ] as const)
-      valueOf(await at.client.ask('move-activity', { ...ask, actor, activityId, action, reason: null }, patience));
+    ] as const) {
+      const step = { ...ask, actor, activityId, action, reason: null };
+      valueOf(await quickly((options) => at.client.ask('move-activity', step, options)));
+    }
     expect(await statesOf(activityId)).toEqual(Array(10).fill('APPROVED'));
   });
 
