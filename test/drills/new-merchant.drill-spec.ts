@@ -81,7 +81,7 @@ describe('promise: a new merchant gets from an empty platform to the result of a
     await look('1-start');
     await press(page, 'Set up shop');
     await page.getByLabel('Shop name').fill('Ember Shoes');
-    await page.locator('input[type=file]').setInputFiles(files.logo);
+    await page.getByRole('group', { name: 'Logo' }).locator('input[type=file]').setInputFiles(files.logo);
     await page.getByAltText('Picture 1').waitFor();
     await page.getByLabel('Brand colour', { exact: true }).fill('#0a7d4f');
     await page.getByLabel('Privacy policy').fill('ember.example/privacy');
