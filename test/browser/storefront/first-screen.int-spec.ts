@@ -75,7 +75,8 @@ describe("a real shop's first screen on a phone", () => {
     made.login = { kind: 'name' };
     const page = await open(fake(made));
     expect(await page.locator('input').count()).toBe(await page.getByRole('radio').count());
-    expect(await page.locator('input:checked').getAttribute('aria-label')).toBe('Ember');
+    expect(await page.locator('input:checked').first().getAttribute('aria-label')).toBe('Ember');
+    expect(await page.locator('input:checked').count()).toBe(1);
     expect(await page.locator('.item-text').innerText()).toMatch(
       /€79\.00\s+−38%\s+RRP €129\.00\s+incl\. VAT · plus shipping/,
     );

@@ -77,6 +77,8 @@ describe('an address from the waiting time', () => {
       await page.reload();
     };
     await logInAs('Ben');
+    await page.locator('.recipient.early :is(input, .row)').first().waitFor();
+    expect(await page.locator('.recipient.early').innerText()).not.toContain('Dresden');
     expect(await field(page, 'lines').inputValue()).toBe('');
     made.reservations = [reservation('ORDERED', { items: [{ itemId: made.entry!.itemId, quantity: 1 }] })];
     await logInAs('Ann');
@@ -93,6 +95,7 @@ describe('an address from the waiting time', () => {
     Object.assign(made, withRecipient('ORDERED'));
     await page.reload();
     const city = page.locator('.reservation [name=city]');
+    await eventually(async () => expect(await city.count()).toBe(1));
     expect([await city.inputValue(), made.recipient]).toEqual(['Dres', undefined]);
     await city.fill('Dresden');
     await city.press('Enter');

@@ -24,7 +24,7 @@ export function OrdersPage({ orderId, logins, isLoggedIn, merchantId, onShop }: 
   const { t } = useWords();
   const { yourOrder, logInToSeeOne, allOrders } = useCardTexts();
   const [sales, setSales] = useState<SaleDescription[] | null>(null);
-  // An order's id begins with that of its sale, so a guest who comes from a mail sees the shop before the login.
+  // An order's id begins with the sale's id. So the page can show the shop to a guest who has not logged in yet.
   const named = useMemo(
     () => (orderId && !isLoggedIn ? [{ saleId: orderId.split('.', 1)[0]! }] : null),
     [orderId, isLoggedIn],

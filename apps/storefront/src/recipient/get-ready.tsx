@@ -12,7 +12,7 @@ export interface GetReadyProps {
   isCommitted: boolean;
 }
 
-/** Lets a buyer who waits give the address, so that the time to pay is not needed for it. */
+/** Asks a waiting buyer for the address, so that the buyer need not type it during the time to pay. */
 export function GetReady({ sale, client, account, isWaiting, isCommitted }: GetReadyProps): JSX.Element | null {
   const isOffered = isWaiting && !!account && (sale.recipient ?? 'none') !== 'none';
   const card = useLater(isOffered, () => import('./early-recipient.js'));

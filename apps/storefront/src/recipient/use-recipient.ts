@@ -110,7 +110,7 @@ export function useRecipient(options: RecipientOptions, focus: (field: Field | u
   return { typed, rows: shownRows, regions, faults, state, isKept, remember, isChanged: draft !== null, change, save };
 }
 
-/** The unsaved texts survive a reload. Those of a buyer who waits also survive the turn, at which the order's form replaces this one. */
+/** Stores what the buyer has typed, so that a reload loses nothing. At a waiting buyer's turn, the order's form continues with it. */
 function useDraft({ orderId, sale, account, kept }: RecipientOptions) {
   const [ofOrder, setOfOrder] = useStoredState<Typed | null>(`floodgate recipient ${orderId}`, null);
   const [early, setEarly] = useState<Typed | null>(null);

@@ -45,7 +45,7 @@ export function withinLimit(
   return kept;
 }
 
-/** Leaves out the variants of this item's product. A buyer who waits and picks another size has changed the choice, and wants no second pair. */
+/** Removes all variants of this item's product, because a waiting buyer who picks another size wants it instead of the first. */
 export function withoutProductOf(itemId: string, items: readonly ReservationItem[], sale: Sale): ReservationItem[] {
   const item = sale.items.find(({ id }) => id === itemId);
   return items.filter((one) => !item || !ofSameProduct(item, sale)(one));

@@ -46,6 +46,8 @@ export class Stage {
     await page.getByLabel('Your name').fill(this.accountOf(role));
     await page.keyboard.press('Enter');
     await page.locator('.side nav').waitFor();
+    // The console then opens its first page, which would replace an address that the test opens before.
+    await page.waitForURL(/#\/\w/);
     this.pages.set(role, page);
     return page;
   }
