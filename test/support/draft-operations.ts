@@ -157,6 +157,16 @@ export const draftOperations: Record<string, AdminOperation> = {
     },
     entry: { action: 'save-shop', after: some({ name: expect.stringMatching(/^Shop /) }) },
   },
+  saveSaleDefaults: {
+    role: 'merchant',
+    act: async ({ api, sql }) => {
+      expectStatus(200, await api.admin('merchant', 'PUT', '/shop/defaults', { taxRate: 19 }));
+      // Other tests expect an empty form for a new sale.
+      await sql.query("DELETE FROM promotion.sale_defaults WHERE merchant_id = 'm-test'");
+      return 'm-test';
+    },
+    entry: { action: 'save-sale-defaults', after: some({ taxRate: 19 }) },
+  },
   updateSale: {
     role: 'merchant',
     act: async ({ api, saleId }) => {

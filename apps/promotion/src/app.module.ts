@@ -60,6 +60,7 @@ import { EndedLogin1777000077401 } from './migrations/1777000077401-ended-login.
 import { Staff1777000077600 } from './migrations/1777000077600-staff.migration.js';
 import { TermsText1778000078401 } from './migrations/1778000078401-terms-text.migration.js';
 import { PictureSize1780000080501 } from './migrations/1780000080501-picture-size.migration.js';
+import { SaleDefaults1781000081201 } from './migrations/1781000081201-sale-defaults.migration.js';
 import { PictureDecoder } from './picture/decode/picture-decoder.js';
 import { OldPicturesJob } from './picture/old-pictures.job.js';
 import { PictureSizeStore } from './picture/picture-size.store.js';
@@ -87,6 +88,8 @@ import { SaleEntity } from './sale/sale.entity.js';
 import { SaleNews } from './sale/sale-news.js';
 import { SaleStore } from './sale/sale.store.js';
 import { StockConsumer } from './sale/stock.consumer.js';
+import { SaleDefaultsEntity } from './shop/sale-defaults.entity.js';
+import { SaleDefaultsStore } from './shop/sale-defaults.store.js';
 import { ShopController } from './shop/shop.controller.js';
 import { ShopEntity } from './shop/shop.entity.js';
 import { ShopStore } from './shop/shop.store.js';
@@ -110,6 +113,7 @@ const entities = [
   PseudonymEntity,
   SwitchEntity,
   ShopEntity,
+  SaleDefaultsEntity,
   StaffMemberEntity,
 ];
 const migrations = [
@@ -150,6 +154,7 @@ const migrations = [
   TermsText1778000078401,
   DrawTerms1779000079102,
   PictureSize1780000080501,
+  SaleDefaults1781000081201,
 ];
 /** The connection options for the Postgres schema of this app. */
 export const postgres: Omit<PostgresOptions, 'url'> = {
@@ -219,6 +224,7 @@ export class AppModule {
         AudienceMembers,
         SwitchStore,
         ShopStore,
+        SaleDefaultsStore,
         PictureStore,
         PictureSizeStore,
         PictureDecoder,

@@ -1112,6 +1112,44 @@ export interface components {
                 [key: string]: string;
             };
         };
+        /** @description Each field has the rules of the field with the same name in `SaleInput` or `SaleItemInput`. */
+        SaleDefaultsInput: {
+            /** @description Of the prices. Absent: that of `shipping`, if there is one. */
+            currency?: components["schemas"]["Currency"];
+            shipping?: components["schemas"]["ShippingInput"] | null;
+            /** @description For sales with goods. */
+            recipient?: components["schemas"]["RecipientKind"];
+            limits?: components["schemas"]["LimitsInput"];
+            /** @description Not for raffles. */
+            paymentWindowSeconds?: components["schemas"]["PaymentWindowSeconds"];
+            afterDecline?: components["schemas"]["AfterDecline"];
+            returns?: components["schemas"]["Returns"];
+            latePayment?: components["schemas"]["LatePayment"];
+            challenge?: components["schemas"]["ChallengeKind"];
+            description?: string | null;
+            sizeGuideUrl?: string | null;
+            taxRate?: components["schemas"]["TaxRate"] | null;
+            /** @description The limit per person for each product. */
+            productLimit?: number | null;
+            deliveryNote?: string | null;
+        };
+        /** @description What a merchant's new sales start with. Buyers never see it. Fields that the merchant has not set are absent. */
+        SaleDefaults: {
+            currency?: components["schemas"]["Currency"];
+            shipping?: components["schemas"]["Shipping"];
+            recipient?: components["schemas"]["RecipientKind"];
+            limits?: components["schemas"]["Limits"];
+            paymentWindowSeconds?: components["schemas"]["PaymentWindowSeconds"];
+            afterDecline?: components["schemas"]["AfterDecline"];
+            returns?: components["schemas"]["Returns"];
+            latePayment?: components["schemas"]["LatePayment"];
+            challenge?: components["schemas"]["ChallengeKind"];
+            description?: string;
+            sizeGuideUrl?: string;
+            taxRate?: components["schemas"]["TaxRate"];
+            productLimit?: number;
+            deliveryNote?: string;
+        };
         ShopInput: {
             name: string;
             /** @description The seller on receipts. Absent: `name`. */

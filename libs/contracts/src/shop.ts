@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type * as View from './views.js';
 
 /** The choices of a shop's look. The first of each is the default. */
 export const shopChoices = {
@@ -39,6 +40,9 @@ export interface ShopProfile extends Shop {
   /** The merchant's own text about terms and withdrawal, for the confirmation of an order. */
   termsText?: string | undefined;
 }
+
+/** What the console fills into a merchant's new sale. The platform never applies it to a request. */
+export type SaleDefaults = View.Schema<'SaleDefaults'>;
 
 /** Gmail cuts a mail off after 102 KB. A text of this length in Latin letters stays below that. */
 export const termsTextLengthMax = 50_000;

@@ -29,6 +29,7 @@ export function fakeGateway({ roles, answers = {} }: Scene): FakeGateway & { sen
     'GET /v1/login': { kind: 'name' },
     'GET /v1/me': me,
     'GET /v1/admin/shop': { name: 'Ann’s kitchen' },
+    'GET /v1/admin/shop/defaults': {},
     'POST /v1/dev/login': () => ({ token: tokenOf('ann'), expiresAt: new Date(Date.now() + 3.6e6).toISOString() }),
     'GET /v1/admin/code-shortages': { items: [] },
     'GET /v1/admin/webhooks': { items: [] },

@@ -67,6 +67,7 @@ const written: Record<string, Row> = {
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
     getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
+    getSaleDefaults saveSaleDefaults
     listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
     getRaffleEntry getRaffleEntryPath listMyRaffleEntries enterRaffle withdrawRaffleEntry logOutEverywhere`,
   ),

@@ -56,6 +56,7 @@ const actions: Readonly<Record<string, readonly [english: string, chinese: strin
   'save-staff-member': ['Set the roles of an address', '设置邮箱的岗位'],
   'save-channel': ['Saved a channel', '保存通知渠道'],
   'save-partner': ['Saved a partner', '保存销售伙伴'],
+  'save-sale-defaults': ['Saved the defaults for new sales', '保存新活动的默认设置'],
   'save-shop': ['Saved a shop’s profile', '保存店铺资料'],
   'save-webhook': ['Saved a webhook', '保存 Webhook'],
   'send-mail-again': ['Sent an email again', '重新发送邮件'],

@@ -220,6 +220,8 @@ export const forwardedOperations: { [N in OperationName]?: Forwarding<Timed<N>> 
   listPictures: ask('list-pictures', ({ actor, query }) => ({ actor, ...pageQuery(query) })),
   getShop: ask('get-shop', ({ actor }) => ({ actor })),
   saveShop: ask('save-shop', ({ actor, body }) => ({ actor, input: body })),
+  getSaleDefaults: ask('get-sale-defaults', ({ actor }) => ({ actor })),
+  saveSaleDefaults: ask('save-sale-defaults', ({ actor, body }) => ({ actor, input: body })),
   listAuditLog: ask('list-audit-log', ({ query }) => ({
     ...pageQuery(query),
     ...filtersIn(query, 'accountId', 'subject'),

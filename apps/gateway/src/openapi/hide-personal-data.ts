@@ -43,6 +43,7 @@ const freeTexts: ReadonlySet<string> = new Set(['reason', 'detail', 'path', 'pro
 /** Entries of the audit log whose subject is a merchant or a member of staff. */
 const actionsAboutStaff: ReadonlySet<unknown> = new Set([
   'save-shop',
+  'save-sale-defaults',
   'upload-picture',
   'remove-picture',
   'send-test-mail',

@@ -71,6 +71,7 @@ export const accountColumns: Declaration = {
   picture: { plain: 'name type content', staff: 'merchant_id' },
   picture_size: { plain: 'name size content', staff: 'merchant_id' },
   refusal_report: { plain: 'report_id' },
+  sale_defaults: { plain: 'defaults', staff: 'merchant_id' },
   sale_words: { plain: 'sale_id words' },
   shop: { plain: 'profile', staff: 'merchant_id' },
   staff_login: {

@@ -1,13 +1,18 @@
 import { accept, hasRight, merchantOf, refuse, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
+import { readSaleDefaults } from './sale-defaults-input.js';
+import { SaleDefaultsStore } from './sale-defaults.store.js';
 import { readShop } from './shop-input.js';
 import { ShopStore } from './shop.store.js';
 
-/** Lets merchants change how their shop appears on the pages of its sales and in its mails. */
+/** Lets merchants change how their shop appears on the pages of its sales and in its mails, and what new sales start with. */
 @Controller()
 export class ShopController {
-  constructor(private readonly shops: ShopStore) {}
+  constructor(
+    private readonly shops: ShopStore,
+    private readonly defaults: SaleDefaultsStore,
+  ) {}
 
   /** Refuses with `FORBIDDEN`, or with `NOT_FOUND` before the first {@link save}. */
   @Answers('get-shop')
@@ -23,6 +28,20 @@ export class ShopController {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const shop = readShop(input);
     return shop.ok ? this.shops.save(merchantOf(actor), shop.value, actor.accountId) : shop;
+  }
+
+  @Answers('get-sale-defaults')
+  async getDefaults({ actor }: Ask<'get-sale-defaults'>): Promise<Answer<'get-sale-defaults'>> {
+    return hasRight(actor, 'sell') ? accept(await this.defaults.find(merchantOf(actor))) : notAMerchant();
+  }
+
+  /** Replaces all defaults. Refuses with `FORBIDDEN`, or with `INVALID_REQUEST` and `errors`. */
+  @Answers('save-sale-defaults')
+  async saveDefaults({ actor, input }: Ask<'save-sale-defaults'>): Promise<Answer<'save-sale-defaults'>> {
+    if (!hasRight(actor, 'sell')) return notAMerchant();
+    const defaults = readSaleDefaults(input, merchantOf(actor));
+    if (defaults.ok) await this.defaults.save(merchantOf(actor), defaults.value, actor.accountId);
+    return defaults;
   }
 
   @Answers('find-shop')

@@ -111,3 +111,49 @@ it('a picture that browsers do not show is accepted with a warning', async () =>
     value: { warnings: [{ check: 'pictures', detail: expect.stringContaining('21730 (row 1)') }] },
   });
 });
+
+const fee = { amount: 490, currency: 'EUR' };
+const defaults = {
+  currency: 'EUR',
+  shipping: { fee, freeFrom: null, countries: ['DE', 'GB'] },
+  limits: { perAccount: 1, perIp: 3 },
+  latePayment: 'reacquire',
+  taxRate: 19,
+  deliveryNote: 'Ships within two days.',
+};
+const saveDefaults = (input: unknown, actor: Actor = merchant) =>
+  promotion.client.ask('save-sale-defaults', { actor, input });
+const defaultsOf = (actor: Actor) => promotion.client.ask('get-sale-defaults', { actor });
+
+it('defaults belong to one merchant, survive a new profile, and reach no sale by themselves', async () => {
+  const given = { ...defaults, currency: undefined, shipping: { fee, countries: ['DE', 'UK'] }, description: null };
+  expect(await saveDefaults(given)).toEqual({ ok: true, value: defaults });
+  await save(shop);
+  expect(await defaultsOf(merchant)).toEqual({ ok: true, value: defaults });
+  expect(await defaultsOf({ ...merchant, accountId: 'other-merchant' })).toEqual({ ok: true, value: {} });
+  expect(await saveDefaults(defaults, operator)).toMatchObject({ code: 'FORBIDDEN' });
+  const { id } = await promotion.approved({
+    opensAt: '2090-03-01T00:00:00.000Z',
+    closesAt: '2090-03-02T00:00:00.000Z',
+  });
+  const sale = await promotion.service.get(SaleStore).find(id);
+  expect(sale).toMatchObject({ shipping: null, latePayment: 'refund', limits: saleInput().limits });
+  expect(JSON.stringify(sale)).not.toContain(defaults.deliveryNote);
+});
+
+it.each([
+  ['an unknown currency', { currency: 'XYZ', shipping: null }, '/currency'],
+  ['a fee in another currency', { currency: 'GBP' }, '/shipping/fee/currency'],
+  ['a tax rate above 100', { taxRate: 101 }, '/taxRate'],
+  ['a term that each sale sets for itself', { title: 'Drop' }, '/title'],
+  [
+    'a tax rate for a country without deliveries',
+    { shipping: { ...defaults.shipping, countryTaxRates: [{ country: 'AT', insteadOf: 19, taxRate: 20 }] } },
+    '/shipping/countryTaxRates/0/country',
+  ],
+])('refuses defaults with %s', async (_what, change, path) => {
+  await saveDefaults(defaults);
+  const refusal = await saveDefaults({ ...defaults, ...change });
+  expect(refusal).toMatchObject({ code: 'INVALID_REQUEST', extra: { errors: [{ path }] } });
+  expect(await defaultsOf(merchant)).toEqual({ ok: true, value: defaults });
+});

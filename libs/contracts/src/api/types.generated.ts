@@ -1109,6 +1109,44 @@ export interface Schemas {
             [key: string]: string;
         };
     };
+    /** @description Each field has the rules of the field with the same name in `SaleInput` or `SaleItemInput`. */
+    SaleDefaultsInput: {
+        /** @description Of the prices. Absent: that of `shipping`, if there is one. */
+        currency?: Schemas["Currency"];
+        shipping?: Schemas["ShippingInput"] | null;
+        /** @description For sales with goods. */
+        recipient?: Schemas["RecipientKind"];
+        limits?: Schemas["LimitsInput"];
+        /** @description Not for raffles. */
+        paymentWindowSeconds?: Schemas["PaymentWindowSeconds"];
+        afterDecline?: Schemas["AfterDecline"];
+        returns?: Schemas["Returns"];
+        latePayment?: Schemas["LatePayment"];
+        challenge?: Schemas["ChallengeKind"];
+        description?: string | null;
+        sizeGuideUrl?: string | null;
+        taxRate?: Schemas["TaxRate"] | null;
+        /** @description The limit per person for each product. */
+        productLimit?: number | null;
+        deliveryNote?: string | null;
+    };
+    /** @description What a merchant's new sales start with. Buyers never see it. Fields that the merchant has not set are absent. */
+    SaleDefaults: {
+        currency?: Schemas["Currency"];
+        shipping?: Schemas["Shipping"];
+        recipient?: Schemas["RecipientKind"];
+        limits?: Schemas["Limits"];
+        paymentWindowSeconds?: Schemas["PaymentWindowSeconds"];
+        afterDecline?: Schemas["AfterDecline"];
+        returns?: Schemas["Returns"];
+        latePayment?: Schemas["LatePayment"];
+        challenge?: Schemas["ChallengeKind"];
+        description?: string;
+        sizeGuideUrl?: string;
+        taxRate?: Schemas["TaxRate"];
+        productLimit?: number;
+        deliveryNote?: string;
+    };
     ShopInput: {
         name: string;
         /** @description The seller on receipts. Absent: `name`. */
@@ -4171,6 +4209,20 @@ export interface Operations {
         answer: Schemas["Shop"];
         /** @constant */
         answerName: "Shop";
+    };
+    getSaleDefaults: {
+        input: Record<string, never>;
+        answer: Schemas["SaleDefaults"];
+        /** @constant */
+        answerName: "SaleDefaults";
+    };
+    saveSaleDefaults: {
+        input: {
+            body: Schemas["SaleDefaultsInput"];
+        };
+        answer: Schemas["SaleDefaults"];
+        /** @constant */
+        answerName: "SaleDefaults";
     };
     listPictures: {
         input: {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { saleDocumentSchema } from '../messages.js';
 import { saleStates, saleTransitions, type SaleAction } from '../sale-state.js';
-import type { ShopProfile } from '../shop.js';
+import type { SaleDefaults, ShopProfile } from '../shop.js';
 import type * as View from '../views.js';
 import { accountId, actor, listOf, nowMs, saleId } from './fields.js';
 import { toPromotion } from './row.js';
@@ -24,6 +24,9 @@ export const saleRequests = {
   /** The profile of the actor's shop. */
   'get-shop': toPromotion({ actor }).outcome<ShopProfile>(),
   'save-shop': toPromotion({ actor, input: z.unknown() }).outcome<ShopProfile>(),
+  /** What the actor's new sales start with. */
+  'get-sale-defaults': toPromotion({ actor }).outcome<SaleDefaults>(),
+  'save-sale-defaults': toPromotion({ actor, input: z.unknown() }).outcome<SaleDefaults>(),
   /** For mails: a merchant's profile, or null. Without a merchant: the platform's only shop, or null if it has several. */
   'find-shop': toPromotion({ merchantId: z.string().nullable() }).answer<{ shop: ShopProfile | null }>(),
   /** A present or earlier `termsText`, by the `textId` in the terms of an order. */

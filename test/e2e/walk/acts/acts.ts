@@ -79,6 +79,7 @@ export const noActs: Readonly<Record<string, readonly string[]>> = {
     ...['sendMailAgain', 'sendTestMail'],
     ...['saveWebhook', 'removeWebhook', 'testWebhook', 'changeWebhookSecret', 'sendEventsAgain'],
   ],
+  'it changes no sale, and only fills a form of the console': ['saveSaleDefaults'],
   'it concerns the whole platform, which many walks share': ['setSwitch', 'startRehearsal', 'endRehearsal'],
   'it repairs damage, and a walk fails if there is any': [
     ...['reconcileSale', 'replayDeadLetter', 'discardDeadLetter'],

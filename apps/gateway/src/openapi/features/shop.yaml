@@ -27,9 +27,72 @@ paths:
         '200':
           description: The profile.
           content: { application/json: { schema: { $ref: '#/components/schemas/Shop' } } }
+  /v1/admin/shop/defaults:
+    get:
+      operationId: getSaleDefaults
+      summary: What the caller's new sales start with
+      x-roles: [merchant]
+      responses:
+        '200':
+          description: The defaults. An empty object if there are none.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SaleDefaults' } } }
+        '400': { $ref: 'problems.yaml#/components/responses/InvalidRequest' }
+    put:
+      operationId: saveSaleDefaults
+      summary: Set what the caller's new sales start with
+      description: Replaces all defaults. The console fills them into the form of a new sale. They change no existing sale, and `createSale` does not apply them.
+      x-roles: [merchant]
+      requestBody:
+        required: true
+        x-max-bytes: 131072
+        content: { application/json: { schema: { $ref: '#/components/schemas/SaleDefaultsInput' } } }
+      responses:
+        '200':
+          description: The defaults.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SaleDefaults' } } }
 
 components:
   schemas:
+    SaleDefaultsInput:
+      type: object
+      description: Each field has the rules of the field with the same name in `SaleInput` or `SaleItemInput`.
+      properties:
+        currency:
+          $ref: 'common.yaml#/components/schemas/Currency'
+          description: 'Of the prices. Absent: that of `shipping`, if there is one.'
+        shipping: { oneOf: [{ $ref: 'shipping.yaml#/components/schemas/ShippingInput' }, { type: 'null' }] }
+        recipient: { $ref: 'sales.yaml#/components/schemas/RecipientKind', description: For sales with goods. }
+        limits: { $ref: 'sales.yaml#/components/schemas/LimitsInput' }
+        paymentWindowSeconds:
+          { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds', description: Not for raffles. }
+        afterDecline: { $ref: 'sales.yaml#/components/schemas/AfterDecline' }
+        returns: { $ref: 'sales.yaml#/components/schemas/Returns' }
+        latePayment: { $ref: 'sales.yaml#/components/schemas/LatePayment' }
+        challenge: { $ref: 'sales.yaml#/components/schemas/ChallengeKind' }
+        description: { type: [string, 'null'] }
+        sizeGuideUrl: { type: [string, 'null'] }
+        taxRate: { oneOf: [{ $ref: 'shipping.yaml#/components/schemas/TaxRate' }, { type: 'null' }] }
+        productLimit: { type: [integer, 'null'], minimum: 1, description: The limit per person for each product. }
+        deliveryNote: { type: [string, 'null'] }
+      additionalProperties: false
+    SaleDefaults:
+      type: object
+      description: What a merchant's new sales start with. Buyers never see it. Fields that the merchant has not set are absent.
+      properties:
+        currency: { $ref: 'common.yaml#/components/schemas/Currency' }
+        shipping: { $ref: 'shipping.yaml#/components/schemas/Shipping' }
+        recipient: { $ref: 'sales.yaml#/components/schemas/RecipientKind' }
+        limits: { $ref: 'sales.yaml#/components/schemas/Limits' }
+        paymentWindowSeconds: { $ref: 'sales.yaml#/components/schemas/PaymentWindowSeconds' }
+        afterDecline: { $ref: 'sales.yaml#/components/schemas/AfterDecline' }
+        returns: { $ref: 'sales.yaml#/components/schemas/Returns' }
+        latePayment: { $ref: 'sales.yaml#/components/schemas/LatePayment' }
+        challenge: { $ref: 'sales.yaml#/components/schemas/ChallengeKind' }
+        description: { type: string }
+        sizeGuideUrl: { type: string }
+        taxRate: { $ref: 'shipping.yaml#/components/schemas/TaxRate' }
+        productLimit: { type: integer }
+        deliveryNote: { type: string }
     ShopInput:
       type: object
       required: [name]

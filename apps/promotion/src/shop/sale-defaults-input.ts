@@ -1,0 +1,39 @@
+import { accept, itemTerms, saleTerms, type Outcome, type SaleDefaults } from '@floodgate/contracts';
+import { z } from 'zod';
+import { faultsOf, invalid } from '../sale/draft/sale-input.js';
+import { saleFaults } from '../sale/judge/sale-faults.js';
+
+/** Each field has the schema of its term, so a sale accepts whatever its defaults accept. */
+const defaultsSchema = z
+  .strictObject({
+    currency: itemTerms.price.input.shape.currency,
+    shipping: saleTerms.shipping.input,
+    recipient: saleTerms.recipient.input,
+    limits: saleTerms.limits.input,
+    paymentWindowSeconds: saleTerms.paymentWindowSeconds.input,
+    afterDecline: saleTerms.afterDecline.input,
+    returns: saleTerms.returns.input,
+    latePayment: saleTerms.latePayment.input,
+    challenge: saleTerms.challenge.input,
+    description: saleTerms.description.input,
+    sizeGuideUrl: saleTerms.sizeGuideUrl.input,
+    taxRate: itemTerms.taxRate.input,
+    productLimit: itemTerms.productLimit.input,
+    deliveryNote: itemTerms.deliveryNote.input,
+  } satisfies Record<keyof SaleDefaults, z.ZodType>)
+  .partial()
+  .refine(({ currency, shipping }) => !currency || !shipping || shipping.fee.currency === currency, {
+    path: ['shipping', 'fee', 'currency'],
+    error: 'must be the same as `currency`',
+  });
+
+/** Checks defaults, and leaves out the fields that are null. Refuses with `INVALID_REQUEST` and every fault in `errors`. */
+export function readSaleDefaults(raw: unknown, merchantId: string): Outcome<SaleDefaults> {
+  const parsed = defaultsSchema.safeParse(raw);
+  if (!parsed.success) return invalid(parsed.error.issues.flatMap(faultsOf));
+  const faults = saleFaults({ shipping: parsed.data.shipping }, { merchantId });
+  if (faults.length > 0) return invalid(faults);
+  const shipping = saleTerms.shipping.read(parsed.data.shipping, { opensAtMs: 0 });
+  const all = { ...parsed.data, shipping, currency: parsed.data.currency ?? shipping?.fee.currency };
+  return accept(Object.fromEntries(Object.entries(all).filter(([, value]) => value !== null && value !== undefined)));
+}
