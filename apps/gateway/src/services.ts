@@ -80,8 +80,8 @@ export class Services {
       if (!(error instanceof RequestError)) throw error;
       if (error.code === 'FAILED') this.logger.error(error.message);
       return error.code === 'OVERLOADED'
-        ? refuse('OVERLOADED', 'Too many requests are under way.')
-        : refuse('UNAVAILABLE', 'A part of the platform that this needs does not answer.');
+        ? refuse('OVERLOADED', 'too-many-requests')
+        : refuse('UNAVAILABLE', 'service-unavailable');
     }
   }
 }

@@ -1,12 +1,12 @@
-import { accept, refuse, type Outcome } from '@floodgate/contracts';
+import { accept, refuse, type Outcome, type PlainReason } from '@floodgate/contracts';
 import { createLogger, errorText, InfrastructureError } from '@floodgate/platform';
 
 /**
  * Returns a function that answers a request with the result of some work. While Redis is away, it refuses with `UNAVAILABLE`.
  * @param name the name of the logger
- * @param detail the text of the refusal
+ * @param reason of the refusal
  */
-export function unlessAway(name: string, detail: string): <T>(work: () => Promise<T>) => Promise<Outcome<T>> {
+export function unlessAway(name: string, reason: PlainReason): <T>(work: () => Promise<T>) => Promise<Outcome<T>> {
   const logger = createLogger(name);
   return async (work) => {
     try {
@@ -14,7 +14,7 @@ export function unlessAway(name: string, detail: string): <T>(work: () => Promis
     } catch (error) {
       if (!(error instanceof InfrastructureError)) throw error;
       logger.debug(errorText(error));
-      return refuse('UNAVAILABLE', detail);
+      return refuse('UNAVAILABLE', reason);
     }
   };
 }

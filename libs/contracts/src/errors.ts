@@ -1,3 +1,5 @@
+import { keyOf, whyOf, type Cause } from './reasons/reason.js';
+
 /** Every problem code of the public API, with its HTTP status and title. Clients decide by the code; see docs/build/api.md. */
 export const problems = {
   INVALID_REQUEST: { status: 400, title: 'Invalid request' },
@@ -40,22 +42,41 @@ export interface Refusal {
   ok: false;
   code: ProblemCode;
   detail: string;
+  /** A key of `reasons`. A service of an earlier release sends none, and one of a later release may send an unknown one. */
+  reason?: string;
+  params?: Record<string, unknown>;
   /** Further members of the problem document, such as `itemId` or `state`. */
   extra?: Record<string, unknown>;
 }
 
 export const accept = <T>(value: T): { ok: true; value: T } => ({ ok: true, value });
 
-export const refuse = (code: ProblemCode, detail: string, extra?: Record<string, unknown>): Refusal =>
-  extra ? { ok: false, code, detail, extra } : { ok: false, code, detail };
+export function refuse(code: ProblemCode, cause: Cause, extra?: Record<string, unknown>): Refusal {
+  const { reason, params, detail } = whyOf(cause);
+  const refusal: Refusal = extra ? { ok: false, code, detail, reason, extra } : { ok: false, code, detail, reason };
+  if (params) refusal.params = params;
+  return refusal;
+}
 
-/** Refuses a request because of one field. `path` is a JSON pointer into the body, or `/query/` with a parameter's name. */
-export const refuseField = (path: string, message: string, detail: string): Refusal =>
-  refuse('INVALID_REQUEST', detail, { errors: [{ path, message }] });
+/** One of the `errors` of a request. `path` is a JSON pointer into the body, or starts with `/path`, `/query` or `/headers`. */
+export interface FieldError extends Pick<Refusal, 'reason' | 'params'> {
+  path: string;
+  message: string;
+}
+
+export const fieldError = (path: string, cause: Cause): FieldError => ({
+  path,
+  message: whyOf(cause).message,
+  ...keyOf(cause),
+});
+
+/** Refuses a request because of one field. */
+export const refuseField = (path: string, cause: Cause): Refusal =>
+  refuse('INVALID_REQUEST', cause, { errors: [fieldError(path, cause)] });
 
 /** The refusal of an account with too many unpaid reservations. `scope` cannot get new values, because released programs look it up. */
 export const refuseUnpaid = (limit: number | undefined): Refusal =>
-  refuse('LIMIT_REACHED', 'This account has too many unpaid reservations in this sale.', {
+  refuse('LIMIT_REACHED', 'unpaid-limit-reached', {
     limit,
     scope: 'sale',
     unpaidReservations: true,
@@ -63,12 +84,11 @@ export const refuseUnpaid = (limit: number | undefined): Refusal =>
 
 /** Released programs know only three scopes, so the limit of a product is one of an item with a mark. */
 export const refuseProductLimit = (limit: number | undefined, itemId: string | undefined): Refusal =>
-  refuse('LIMIT_REACHED', 'The limit of this product is reached. It counts all its variants together.', {
+  refuse('LIMIT_REACHED', 'product-limit-reached', {
     limit,
     scope: 'item',
     productLimit: true,
     itemId,
   });
 
-export const refuseCursor = (): Refusal =>
-  refuseField('/query/cursor', 'no page gave this cursor', 'No page gave this cursor.');
+export const refuseCursor = (): Refusal => refuseField('/query/cursor', 'cursor-invalid');

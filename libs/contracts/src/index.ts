@@ -29,6 +29,7 @@ export { pictureFindsMax, type PicturePart } from './requests/picture.requests.j
 export * from './merkle-tree.js';
 export * from './raffle.js';
 export * from './raffle-proof.js';
+export * from './reasons/reason.js';
 export * from './recipient.js';
 export * from './rehearsal.js';
 export * from './requests.js';

@@ -1,6 +1,9 @@
+import { because, type PlainReason } from './reasons/reason.js';
 import { accept, refuse, type Outcome } from './errors.js';
+import { megabyte } from './megabytes.js';
 
-export const megabyte = 1_048_576;
+export { megabyte, megabytesText } from './megabytes.js';
+
 /** As base64, the largest picture is a message of 7 MB. The broker and the HTTP fallback take 16. */
 export const pictureBytesMax = 5 * megabyte;
 /** How long an uploaded picture stays after its upload, and after its last use. */
@@ -38,27 +41,21 @@ const formats: readonly (readonly [Signature, PictureFormat])[] = [
 ];
 
 /** Files that people take for pictures, and what to do with them. */
-const otherFiles: readonly (readonly [Signature, string])[] = [
-  [/^$/, 'The file is empty.'],
-  [
-    withBrand('hei[cxms]|hev[cx]|mif1'),
-    'The file is a HEIC photo, which most browsers do not show. Export it as JPEG. On an iPhone, Settings > Camera > Formats > Most Compatible takes photos as JPEG.',
-  ],
-  [/^GIF8[79]a/, 'The file is a GIF. Save it as PNG, or as WebP to keep its animation.'],
-  [/^--.*\r\ncontent-/i, 'The body is a form. Send only the file, as curl --data-binary does.'],
-  [/<svg[\s>]/i, 'The file is an SVG, which can contain scripts. Export it as PNG.'],
+const otherFiles: readonly (readonly [Signature, PlainReason])[] = [
+  [/^$/, 'picture-empty'],
+  [withBrand('hei[cxms]|hev[cx]|mif1'), 'picture-is-heic'],
+  [/^GIF8[79]a/, 'picture-is-gif'],
+  [/^--.*\r\ncontent-/i, 'picture-is-form'],
+  [/<svg[\s>]/i, 'picture-is-svg'],
 ];
 
 /** Finds the format by the first bytes. Refuses with `PAYLOAD_TOO_LARGE` or `UNSUPPORTED_MEDIA_TYPE`. */
 export function pictureFormatOf(file: Uint8Array): Outcome<PictureFormat> {
   if (file.length > pictureBytesMax)
-    return refuse('PAYLOAD_TOO_LARGE', `A picture may have at most 5 MB (${pictureBytesMax} bytes).`);
+    return refuse('PAYLOAD_TOO_LARGE', because('picture-too-large', { maxBytes: pictureBytesMax }));
   const head = String.fromCharCode(...file.subarray(0, 1_024));
   const format = formats.find(([signature]) => signature.test(head));
   if (format) return accept(format[1]);
   const advice = otherFiles.find(([signature]) => signature.test(head))?.[1];
-  return refuse('UNSUPPORTED_MEDIA_TYPE', advice ?? 'The file is no JPEG, PNG, WebP or AVIF picture.');
+  return refuse('UNSUPPORTED_MEDIA_TYPE', advice ?? 'picture-format-unknown');
 }
-
-/** Such as `0.25 MB`. Rounds up, so that no picture seems to be empty. */
-export const megabytesText = (bytes: number): string => `${Math.ceil((bytes * 100) / megabyte) / 100} MB`;

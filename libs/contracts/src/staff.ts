@@ -14,17 +14,7 @@ export const staffLoginHours = 12;
 /** Without a merchant's id, the person would sell under their own address, which every buyer could then read. */
 export function refuseMerchantId(given: readonly ListedRole[], merchantId: string | null): Refusal | null {
   const sells = !given.every(isStaffRole);
-  if (sells && merchantId === null)
-    return refuseField(
-      '/merchantId',
-      'is required with the role merchant',
-      'Name the merchant for whom this person works.',
-    );
-  if (!sells && merchantId !== null)
-    return refuseField(
-      '/merchantId',
-      'needs the role merchant',
-      'Only a person with the role merchant works for a merchant.',
-    );
+  if (sells && merchantId === null) return refuseField('/merchantId', 'staff-needs-merchant');
+  if (!sells && merchantId !== null) return refuseField('/merchantId', 'merchant-needs-role');
   return null;
 }

@@ -1,4 +1,4 @@
-import { accept, refuse, merchantFor, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, because, merchantFor, refuse, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { EventDocuments } from './event-documents.js';
@@ -19,13 +19,9 @@ export class EventsController {
     const { last, events } = await this.events.after(owner, after ?? 0, after === null ? 1 : limit);
     if (after === null) return accept({ items: [], after: last });
     // A reader who continued here would miss events without noticing it.
-    if (after > last)
-      return refuse('NOT_FOUND', `There is no event ${after} yet: the newest is ${last}. ${startAgain}`);
+    if (after > last) return refuse('NOT_FOUND', because('event-not-found', { after, last }));
     if (after < last && events[0]?.number !== after + 1)
-      return refuse('NOT_FOUND', `The events that follow ${after} were deleted. ${startAgain}`);
+      return refuse('NOT_FOUND', because('events-deleted', { after }));
     return accept({ items: await this.documents.of(events), after: events.at(-1)?.number ?? after });
   }
 }
-
-const startAgain =
-  'Ask without "after" for the present number, read the list of orders, and continue from that number.';

@@ -1,5 +1,6 @@
 import {
   accept,
+  because,
   hasRight,
   merchantOf,
   refuse,
@@ -43,22 +44,18 @@ export class OrderExportController {
     const query = await this.search.queryFor(actor, wanted, '');
     if ('ok' in query) return query;
     const earlier = since ? await this.find(actor, since) : null;
-    if (earlier && 'ok' in earlier) return refuseField('/since', earlier.detail, earlier.detail);
+    if (earlier && 'ok' in earlier) return refuseField('/since', 'earlier-export-not-found');
     if (earlier && earlier.state !== 'DONE')
-      return refuse('INVALID_TRANSITION', 'The earlier export is not complete.', { state: earlier.state });
+      return refuse('INVALID_TRANSITION', 'earlier-export-incomplete', { state: earlier.state });
     const coversUntil = await this.exports.settledUntil();
     const ordersExpected = await this.orders.count({ ...query, changedSince: earlier?.coversUntil });
     const { rowsMax } = formats[format];
     if (ordersExpected > rowsMax)
-      return refuseField(
-        '/format',
-        `has at most ${rowsMax} rows`,
-        `These are ${ordersExpected} orders, but a sheet has at most ${rowsMax} rows. Choose csv, or fewer orders.`,
-      );
+      return refuseField('/format', because('export-too-large', { max: rowsMax, orders: ordersExpected }));
     const added = await this.exports.add({ actor, format, query, earlier, ordersExpected, coversUntil }, unfinishedMax);
     return added
       ? accept(viewOf(added, Date.now()))
-      : refuse('OVERLOADED', `You have ${unfinishedMax} exports that are not complete. Wait for one of them.`);
+      : refuse('OVERLOADED', because('too-many-exports', { max: unfinishedMax }));
   }
 
   @Answers('get-order-export')
@@ -81,7 +78,7 @@ export class OrderExportController {
     const found = await this.find(actor, id);
     if ('ok' in found) return found;
     const { state } = viewOf(found, Date.now());
-    if (state !== 'DONE') return refuse('INVALID_TRANSITION', stateTexts[state], { state });
+    if (state !== 'DONE') return refuse('INVALID_TRANSITION', stateReasons[state], { state });
     const pieces = await this.exports.pieces(id, from, piecesMax);
     const last = pieces.at(-1)?.number ?? found.pieces;
     return accept({
@@ -93,12 +90,12 @@ export class OrderExportController {
   }
 
   private async find(actor: Actor, id: string): Promise<StoredExport | Refusal> {
-    return (await this.exports.find(id, ownersFor(actor))) ?? refuse('NOT_FOUND', 'There is no such export.');
+    return (await this.exports.find(id, ownersFor(actor))) ?? refuse('NOT_FOUND', 'export-not-found');
   }
 }
 
-const stateTexts = {
-  WAITING: 'The file is not complete yet.',
-  FAILED: 'The file could not be made.',
-  EXPIRED: 'The file was deleted because it was a day old or a buyer was erased. Make a new one.',
+const stateReasons = {
+  WAITING: 'export-incomplete',
+  FAILED: 'export-failed',
+  EXPIRED: 'export-expired',
 } as const;

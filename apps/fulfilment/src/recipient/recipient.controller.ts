@@ -29,15 +29,15 @@ export class RecipientController {
       const { isPacked, isErased } = await lockOrder(tx, rid);
       // Released answers cannot get a new `state`, and `packed` is the nearest one.
       if (isErased)
-        return refuse('INVALID_TRANSITION', 'The buyer was erased, so the order gets no recipient.', {
+        return refuse('INVALID_TRANSITION', 'buyer-erased', {
           state: 'packed',
         });
       if (isPacked)
-        return refuse('INVALID_TRANSITION', 'The order is packed, so its recipient cannot change.', {
+        return refuse('INVALID_TRANSITION', 'order-packed', {
           state: 'packed',
         });
       if (!(await this.recipients.put(tx, rid, recipient, isReplaceable)))
-        return refuse('INVALID_TRANSITION', 'The order was released.', { state: 'RELEASED' });
+        return refuse('INVALID_TRANSITION', 'order-released', { state: 'RELEASED' });
       // The recipient's row is locked, so the order service gets the countries in the order of their addresses. If it does not
       // respond, the address is not stored.
       if (isTaxedByCountry) await this.client.ask('set-order-country', { rid, country: recipient.country ?? null });

@@ -1,4 +1,5 @@
 import {
+  because,
   merchantOf,
   quotedText,
   refuseField,
@@ -42,25 +43,12 @@ export class OrderSearch {
     if (refusal) return refusal;
     // No index has the orders without a recipient, so other filters must limit the orders that are read.
     if (filters.recipient && !filters.saleId && !isToShip(filters))
-      return refuseField(
-        `${place}/saleId`,
-        'is needed with recipient',
-        'The filter recipient needs a sale, or state PAID with delivery open or packed.',
-      );
+      return refuseField(`${place}/saleId`, 'recipient-filter-needs-sale');
     if (filters.recipient && filters.state === 'ORDERED')
-      return refuseField(
-        `${place}/recipient`,
-        'is only for paid orders',
-        'The filter recipient is only for paid orders.',
-      );
+      return refuseField(`${place}/recipient`, 'recipient-filter-needs-paid');
     const merchantId = scopeOf(actor);
     const rids = search ? await this.find(search, { merchantId, saleId: filters.saleId ?? null }) : undefined;
-    if (rids === null)
-      return refuseField(
-        `${place}/search`,
-        `fits more than ${foundMax} recipients: add a name, or use the mail address or phone number`,
-        'The search finds too many orders.',
-      );
+    if (rids === null) return refuseField(`${place}/search`, because('search-too-wide', { max: foundMax }));
     const saleId = filters.saleId ?? null;
     const open = buyerWithdrawal ? await this.client.ask('find-buyer-withdrawals', { merchantId, saleId }) : null;
     const failed = refund ? await this.client.ask('find-failed-refunds', { merchantId }) : null;

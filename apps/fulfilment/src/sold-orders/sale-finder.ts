@@ -22,8 +22,8 @@ export class SaleFinder {
   /** Why this person gets nothing about the sale. */
   async refusalOf(actor: Actor, saleId: string): Promise<Refusal | null> {
     const sale = await this.find(saleId);
-    if (sale === 'purged') return refuse('NOT_FOUND', 'The records of this sale were deleted.');
-    return sale && maySeeSale(actor, sale) ? null : refuse('NOT_FOUND', 'There is no such sale.');
+    if (sale === 'purged') return refuse('NOT_FOUND', 'records-deleted');
+    return sale && maySeeSale(actor, sale) ? null : refuse('NOT_FOUND', 'sale-not-found');
   }
 
   /** Adds the sales that are missing in the list. */

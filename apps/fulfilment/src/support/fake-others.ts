@@ -46,7 +46,7 @@ class FakeOthers {
 
   @Answers('get-sale')
   sale({ saleId }: Ask<'get-sale'>): Answer<'get-sale'> {
-    if (others.purged.has(saleId)) return refuse('NOT_FOUND', 'purged');
+    if (others.purged.has(saleId)) return refuse('NOT_FOUND', 'records-deleted');
     const price = { amount: 250, currency: 'GBP' };
     const items = [...others.left.keys()].map((id) => ({
       id,

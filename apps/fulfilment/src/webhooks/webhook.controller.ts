@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import {
   accept,
+  because,
   hasRight,
   merchantFor,
   refuse,
@@ -51,12 +52,7 @@ export class WebhookController {
     return this.database.transaction(async (tx) => {
       const before = await this.webhooks.find(owner, name, tx);
       const secret = before ? undefined : await this.webhooks.add(tx, owner, wanted, webhooksMax);
-      if (secret === null)
-        return refuseField(
-          '/name',
-          'is one too many',
-          `A merchant can have at most ${webhooksMax} webhooks. Remove one first.`,
-        );
+      if (secret === null) return refuseField('/name', because('too-many-webhooks', { max: webhooksMax }));
       if (before) await this.webhooks.change(tx, before, wanted);
       await this.note(tx, { actor, name }, 'save-webhook', { before: before && { url: before.url }, after: { url } });
       const saved = (await this.webhooks.find(owner, name, tx))!;
@@ -88,7 +84,7 @@ export class WebhookController {
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
     const webhook = await this.webhooks.find(owner, name);
-    if (!webhook) return refuse('NOT_FOUND', 'There is no such webhook.');
+    if (!webhook) return refuse('NOT_FOUND', 'webhook-not-found');
     const message = { type: 'test', timestamp: isoTime(Date.now()), data: { webhook: name } };
     const { isAccepted: accepted, status, answer } = await this.sender.send(webhook, `test_${randomUUID()}`, message);
     await this.database.transaction((tx) => this.note(tx, { actor, name }, 'test-webhook', { after: { accepted } }));
@@ -103,10 +99,9 @@ export class WebhookController {
   @Answers('send-events-again')
   sendAgain({ after, sinceMs, ...one }: Ask<'send-events-again'>): Promise<Answer<'send-events-again'>> {
     return this.change(one, async (tx, webhook) => {
-      if ((after === null) === (sinceMs === null))
-        return refuseField('/after', 'either this or since is needed', 'Say after which number, or since which time.');
+      if ((after === null) === (sinceMs === null)) return refuseField('/after', 'replay-start-missing');
       if (!(await this.webhooks.sendAgain(tx, webhook, after, sinceMs)))
-        return refuseField('/after', 'there is no such event yet', `There is no event ${after} yet.`);
+        return refuseField('/after', because('replay-start-unknown', { after: after! }));
       const now = (await this.webhooks.find(webhook.merchantId, webhook.name, tx))!;
       await this.note(tx, one, 'send-events-again', { before: { after: webhook.after }, after: { after: now.after } });
       return accept(viewOf(now));
@@ -121,7 +116,7 @@ export class WebhookController {
     if (typeof owner !== 'string') return owner;
     return this.database.transaction(async (tx) => {
       const webhook = await this.webhooks.find(owner, name, tx);
-      return webhook ? work(tx, webhook) : refuse('NOT_FOUND', 'There is no such webhook.');
+      return webhook ? work(tx, webhook) : refuse('NOT_FOUND', 'webhook-not-found');
     });
   }
 

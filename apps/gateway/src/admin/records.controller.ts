@@ -16,11 +16,11 @@ export class RecordsController {
 
   @Operation('getStaffOrder')
   async getStaffOrder({ actor, path }: Call<'getStaffOrder'>): Promise<Answer> {
-    const unknown = refuse('NOT_FOUND', 'There is no such order.');
+    const unknown = refuse('NOT_FOUND', 'order-not-found');
     if (saleOfReservation(path.id) === null) return unknown;
     const found = await this.services.ask('describe-orders', { actor, rids: [path.id] });
     if (isRefusal(found)) return found;
-    if (found.purged.length > 0) return refuse('NOT_FOUND', 'The records of this sale were deleted.');
+    if (found.purged.length > 0) return refuse('NOT_FOUND', 'records-deleted');
     const [order] = found.orders;
     if (!order) return unknown;
     const [[shown], stored] = await Promise.all([

@@ -16,14 +16,9 @@ export class SingleOrdersController {
   async refundOrder({ actor, path, headers, body }: Call<'refundOrder'>): Promise<Answer> {
     const { amount, items, shipping } = body;
     const units = items ? undefined : body.units;
-    if (shipping && (units ?? amount))
-      return refuseField(
-        '/shipping',
-        'stands alone or beside items',
-        'Refund the shipping fee alone, or with items. A refund of the whole order includes it.',
-      );
+    if (shipping && (units ?? amount)) return refuseField('/shipping', 'refund-shipping-alone');
     if ([units, amount, items ?? shipping].filter(Boolean).length !== 1)
-      return refuseField('', 'needs one of units, amount and items', 'Say what to refund: units, amount or items.');
+      return refuseField('', 'refund-subject-missing');
     const request = { ...body, units, itemUnits: items && body.units };
     const ask = { actor, rid: path.id, key: headers['idempotency-key'] ?? '', dayMax: this.dayMax, ...request };
     const answer = await this.services.ask('refund-order', ask);

@@ -50,7 +50,7 @@ export class StockController {
     const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
     if (!sale.ok) return sale;
     if (!sale.value.items.some(({ id }) => id === itemId)) return refusal;
-    return refuse('INVALID_TRANSITION', 'Stock is changed from the arming to the end of a sale.', {
+    return refuse('INVALID_TRANSITION', 'stock-not-changeable', {
       state: sale.value.state,
     });
   }

@@ -1,4 +1,4 @@
-import { laterWaves, refuse, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import { laterWaves, refuse, type Cause, type Refusal, type SaleDocument } from '@floodgate/contracts';
 import { isoTime } from '@floodgate/platform';
 
 type Item = SaleDocument['items'][number];
@@ -38,8 +38,8 @@ interface SoldOut {
   nextUnitsAt: string | undefined;
 }
 
-export const soldOut = (detail: string, { nextUnitsAt, mayReturn, ...item }: SoldOut): Refusal =>
-  refuse('SOLD_OUT', detail, {
+export const soldOut = (cause: Cause, { nextUnitsAt, mayReturn, ...item }: SoldOut): Refusal =>
+  refuse('SOLD_OUT', cause, {
     ...item,
     mayReturn: mayReturn || nextUnitsAt !== undefined,
     ...(nextUnitsAt ? { nextUnitsAt } : {}),

@@ -102,7 +102,7 @@ export class SaleCatalogue {
     if (known) return known;
     const running = this.lookups.get(saleId);
     if (running) return running;
-    if (this.lookups.size >= lookupsMax) return refuse('OVERLOADED', 'Too many sales are being looked up.');
+    if (this.lookups.size >= lookupsMax) return refuse('OVERLOADED', 'too-many-sale-lookups');
     const lookup = this.lookUp(saleId).finally(() => this.lookups.delete(saleId));
     this.lookups.set(saleId, lookup);
     return lookup;
@@ -215,7 +215,7 @@ export class SaleCatalogue {
       return isRaffle(found.value) && !found.value.purgedAt ? this.lookUpPastRaffle(saleId) : notFound();
     this.wholeWantedAtMs = performance.now(); // A listing of changes may lack the sale.
     const listed = await this.refresh();
-    return this.sales.get(saleId) ?? (listed ? notFound() : refuse('UNAVAILABLE', 'The sales cannot be listed.'));
+    return this.sales.get(saleId) ?? (listed ? notFound() : refuse('UNAVAILABLE', 'sale-list-unavailable'));
   }
 
   /** It counts as archived: it sells nothing, and the board does not follow it. */
@@ -276,4 +276,4 @@ function withNewestStock(document: SaleDocument, known: SaleDocument): SaleDocum
   return { ...document, items };
 }
 
-const notFound = (): Refusal => refuse('SALE_NOT_FOUND', 'There is no such sale.');
+const notFound = (): Refusal => refuse('SALE_NOT_FOUND', 'sale-not-found');

@@ -29,10 +29,9 @@ export const publicState = (document: SaleDocument, lanes: readonly LaneSnapshot
 export function refusalIfClosed(document: SaleDocument, lanes: readonly LaneSnapshot[], nowMs: number): Refusal | null {
   const state = newestState(document, lanes);
   if (hasEnded(document, state, nowMs)) return ended();
-  if (state === 'PAUSED') return refuse('SALE_PAUSED', 'The sale is paused.');
+  if (state === 'PAUSED') return refuse('SALE_PAUSED', 'sale-paused');
   if (nowMs < document.opensAtMs) return notOpen(document);
-  if (lanes.length === 0 || lanes.some((lane) => !lane.selling))
-    return refuse('UNAVAILABLE', 'The sale cannot sell at the moment.');
+  if (lanes.length === 0 || lanes.some((lane) => !lane.selling)) return refuse('UNAVAILABLE', 'sale-cannot-sell');
   return null;
 }
 
@@ -50,6 +49,6 @@ const hasEnded = ({ closesAtMs }: SaleDocument, state: StoredSaleState, nowMs: n
   state === 'WITHDRAWN' || state === 'ENDED' || nowMs >= closesAtMs;
 
 const notOpen = ({ opensAtMs }: SaleDocument): Refusal =>
-  refuse('SALE_NOT_OPEN', 'The sale opens later.', { opensAt: isoTime(opensAtMs) });
+  refuse('SALE_NOT_OPEN', 'sale-not-open', { opensAt: isoTime(opensAtMs) });
 
-export const ended = (): Refusal => refuse('SALE_ENDED', 'The sale has ended.');
+export const ended = (): Refusal => refuse('SALE_ENDED', 'sale-ended');

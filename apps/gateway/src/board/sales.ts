@@ -50,21 +50,19 @@ export class Sales {
     const mayReturn = lanes.some((lane) => (lane.items.get(empty.itemId)?.unsettled ?? 0) > 0);
     const item = document.items.find(({ itemId }) => itemId === empty.itemId);
     const nextUnitsAt = item && nextUnitsOf(item, document, nowMs);
-    return soldOut('Nothing of this item is left.', { itemId: empty.itemId, remaining: 0, mayReturn, nextUnitsAt });
+    return soldOut('item-sold-out', { itemId: empty.itemId, remaining: 0, mayReturn, nextUnitsAt });
   }
 
   /** Buyers may wish for units that come back only while they cannot buy them. Null: they may. */
   refusalForWish(document: SaleDocument, items: readonly ItemQuantity[]): Refusal | null {
     const nowMs = this.clock.nowMs();
     const lanes = document.archived ? [] : this.board.trustedLanes(document);
-    if (nowMs === null || !lanes) return refuse('UNAVAILABLE', 'What is left of the sale is not known at the moment.');
+    if (nowMs === null || !lanes) return refuse('UNAVAILABLE', 'stock-unknown');
     const left = (itemId: string): number =>
       lanes.reduce((sum, lane) => sum + Math.max(0, lane.items.get(itemId)?.available ?? 0), 0);
     return (
       refusalIfClosed(document, lanes, nowMs) ??
-      (items.some(({ itemId, quantity }) => left(itemId) < quantity)
-        ? null
-        : refuse('NOT_SOLD_OUT', 'There are enough units: reserve them.'))
+      (items.some(({ itemId, quantity }) => left(itemId) < quantity) ? null : refuse('NOT_SOLD_OUT', 'units-available'))
     );
   }
 
@@ -76,7 +74,7 @@ export class Sales {
     if (document.archived) return ended();
     if (isRaffle(document)) return onlyByDraw();
     const nowMs = this.clock.nowMs();
-    if (nowMs === null) return refuse('UNAVAILABLE', 'The platform is starting.');
+    if (nowMs === null) return refuse('UNAVAILABLE', 'platform-starting');
     if (this.board.sale(document.saleId)) return null;
     return document.state === 'APPROVED' || this.board.isCurrent() ? refusalIfClosed(document, [], nowMs) : null;
   }
@@ -120,8 +118,7 @@ export class Sales {
   }
 }
 
-const onlyByDraw = (): Refusal =>
-  refuse('NOT_ELIGIBLE', 'This sale is a raffle. Nobody can reserve: enter the raffle instead.');
+const onlyByDraw = (): Refusal => refuse('NOT_ELIGIBLE', 'sale-is-raffle');
 
 const isNearBoundary = ({ opensAtMs, closesAtMs }: SaleDocument, nowMs: number): boolean =>
   Math.abs(nowMs - opensAtMs) <= boundaryMs || Math.abs(nowMs - closesAtMs) <= boundaryMs;
@@ -136,9 +133,6 @@ function knowsAllAdmitted(document: SaleDocument, lane: LaneSnapshot, { code }: 
   return lane.state === 'ENDED' || lane.state === 'WITHDRAWN' || lane.atMs >= document.closesAtMs;
 }
 
-/** Tells the refusal of {@link allSoldOut} from those that name an item which the buyer asked for. */
-export const nothingLeft = 'Nothing is left.';
-
 /**
  * The refusal if all items are sold out. The refusal names the first item, because the body with the requested items
  * has not been read yet.
@@ -147,7 +141,7 @@ function allSoldOut(document: SaleDocument, lanes: readonly LaneSnapshot[], nowM
   const itemId = document.items[0]?.itemId;
   const isEmpty = lanes.every((lane) => lane.itemsLeft === 0 && lane.items.size >= document.items.length);
   if (!isEmpty || itemId === undefined) return null;
-  return soldOut(nothingLeft, {
+  return soldOut('sale-sold-out', {
     itemId,
     remaining: 0,
     mayReturn: lanes.some((lane) => lane.unsettledUnits > 0),

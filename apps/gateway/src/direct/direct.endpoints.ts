@@ -69,6 +69,6 @@ export class DirectEndpoints {
   private fail(request: DirectRequest, response: ServerResponse, error: unknown): void {
     partOf(workFor(request.id), () => this.logger.error(error));
     if (response.headersSent) return;
-    this.answers.refuse(request.raw, response, refuse('INTERNAL', 'Something went wrong on our side.'), request.id);
+    this.answers.refuse(request.raw, response, refuse('INTERNAL', 'internal-error'), request.id);
   }
 }

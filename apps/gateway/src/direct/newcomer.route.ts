@@ -47,7 +47,7 @@ export class NewcomerRoute implements RushRoute {
     // Without a long line, nobody has to be protected from newcomers: at an opening, all buyers are newcomers.
     if (waitedMs === Infinity && this.newcomers.areLimited) {
       const retryAfterMs = this.refused.refused(rawHeader(raw.rawHeaders, 'authorization'));
-      const refusal = refuse('OVERLOADED', 'More buyers join the waiting line than it can take at once.', {
+      const refusal = refuse('OVERLOADED', 'waiting-line-overloaded', {
         retryAfterMs,
       });
       this.endpoints.answers.refuse(raw, response, refusal, requestId(raw));

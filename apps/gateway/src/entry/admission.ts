@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { actorFor, hash32, refuse, type Actor, type Refusal, type SwitchName } from '@floodgate/contracts';
+import { actorFor, because, hash32, refuse, type Actor, type Refusal, type SwitchName } from '@floodgate/contracts';
 import type { ServerResponse } from 'node:http';
 import type { FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import QuickLRU from 'quick-lru';
@@ -208,16 +208,15 @@ export class Admission {
 
   /** Sets the request's actor, with only the roles that permit the operation. */
   private authorize({ roles, rights }: Operation, request: Incoming, identity: Identity): Refusal | null {
-    if (identity === 'unavailable') return refuse('UNAVAILABLE', 'The token or key cannot be checked at the moment.');
+    if (identity === 'unavailable') return refuse('UNAVAILABLE', 'credentials-unchecked');
     if (!identity) return refuse('UNAUTHENTICATED', this.callers.whyUnknown(request));
     const actor = actorFor(identity, roles, rights);
     // Public operations and the log of refusals need only the account.
     request.actor = actor ?? { ...identity, roles: [] };
     if (actor || roles.length === 0) return null;
     if (!identity.key) return refuse('FORBIDDEN', this.callers.whyForbidden(request, roles));
-    const detail =
-      rights.length > 0 ? `This key needs the right ${rights.join(' or ')}.` : 'No key may do this, only a person.';
-    return refuse('FORBIDDEN', detail, { rights });
+    const cause = rights.length > 0 ? because('key-needs-right', { rights }) : 'person-needed';
+    return refuse('FORBIDDEN', cause, { rights });
   }
 }
 
@@ -226,7 +225,7 @@ function settle(refusal: Refusal | null, reply: FastifyReply, done: Done): void 
   else done();
 }
 
-const switchedOff = (): Refusal => refuse('UNAVAILABLE', 'This is switched off for the moment.');
+const switchedOff = (): Refusal => refuse('UNAVAILABLE', 'switched-off');
 
 /** Validates parameters, headers and body, and sets `request.call` for the controller. */
 function readCall({ operation, ...options }: OperationRoute) {
@@ -243,6 +242,6 @@ function readCall({ operation, ...options }: OperationRoute) {
 }
 
 export const invalid = (faults: readonly Fault[]): Refusal =>
-  refuse('INVALID_REQUEST', `The request has ${faults.length === 1 ? '1 fault' : `${faults.length} faults`}.`, {
+  refuse('INVALID_REQUEST', because('request-has-errors', { count: faults.length }), {
     errors: faults,
   });

@@ -20,7 +20,7 @@ export class Eligibility {
 
   /** Returns a refusal until the block list and the sale's audience are loaded, then null. */
   ready(document: SaleDocument, accountId: string): Refusal | null | Promise<Refusal | null> {
-    if (this.blockList.version === null) return refuse('UNAVAILABLE', 'The platform is starting.');
+    if (this.blockList.version === null) return refuse('UNAVAILABLE', 'platform-starting');
     const audience = document.audience ? this.audiences.settle(document, accountId) : null;
     const buyers = this.sessionBuyers.settle(document, accountId);
     return buyers ? buyers.then(() => audience) : audience;

@@ -1,5 +1,12 @@
 import { Injectable } from '@nestjs/common';
-import { refuse, type Gate, type ProblemCode, type Refusal, type SaleDocument } from '@floodgate/contracts';
+import {
+  refuse,
+  type Gate,
+  type PlainReason,
+  type ProblemCode,
+  type Refusal,
+  type SaleDocument,
+} from '@floodgate/contracts';
 import { RefusalReport } from './refusal-report.js';
 import { PlatformClock } from '../board/platform-clock.js';
 import { AttemptLimits } from '../limits/attempt-limits.js';
@@ -22,18 +29,19 @@ const gateOf: Record<Exclude<EntryTokenState, 'valid'> | 'called', NamedGate | '
 };
 /** Reasons that seckill need not tell apart from `not-eligible`. */
 type SessionGate = 'other-session' | 'not-settled';
-const refusals: Record<NamedGate | SessionGate, { code: ProblemCode; detail: string; extra?: Refusal['extra'] }> = {
-  'entry-token-forged': { code: 'ENTRY_TOKEN_INVALID', detail: 'The entry token is not for this account and sale.' },
-  'entry-token-expired': { code: 'ENTRY_TOKEN_INVALID', detail: 'The entry token is not valid at this time.' },
-  'buyer-blocked': { code: 'BUYER_BLOCKED', detail: 'This account may not buy.' },
-  'not-eligible': { code: 'NOT_ELIGIBLE', detail: 'The sale is not for this account.' },
-  'other-session': {
-    code: 'LIMIT_REACHED',
-    detail: 'This account has bought in another session, and each buyer can buy in one session only.',
-    extra: { limit: 1, scope: 'sale', otherSession: true },
-  },
-  'not-settled': { code: 'UNAVAILABLE', detail: 'Who has bought in the earlier sessions is not known yet.' },
-};
+const refusals: Record<NamedGate | SessionGate, { code: ProblemCode; reason: PlainReason; extra?: Refusal['extra'] }> =
+  {
+    'entry-token-forged': { code: 'ENTRY_TOKEN_INVALID', reason: 'entry-token-forged' },
+    'entry-token-expired': { code: 'ENTRY_TOKEN_INVALID', reason: 'entry-token-expired' },
+    'buyer-blocked': { code: 'BUYER_BLOCKED', reason: 'buyer-blocked' },
+    'not-eligible': { code: 'NOT_ELIGIBLE', reason: 'not-in-audience' },
+    'other-session': {
+      code: 'LIMIT_REACHED',
+      reason: 'bought-in-other-session',
+      extra: { limit: 1, scope: 'sale', otherSession: true },
+    },
+    'not-settled': { code: 'UNAVAILABLE', reason: 'earlier-sessions-unknown' },
+  };
 
 /** The check (gate) that an attempt has failed, or `clear`, and the refusal that the buyer gets if seckill applies it. */
 export interface GateVerdict {
@@ -102,13 +110,13 @@ export class Gates {
   }
 }
 
-const clear: GateVerdict = { gate: 'clear', refusal: refuse('UNAVAILABLE', 'The attempt could not be judged.') };
+const clear: GateVerdict = { gate: 'clear', refusal: refuse('UNAVAILABLE', 'attempt-unchecked') };
 const named = (gate: NamedGate | SessionGate): GateVerdict => ({
   gate: gate === 'other-session' || gate === 'not-settled' ? 'not-eligible' : gate,
   refusal: refusalAt(gate),
 });
 export const refusalAt = (gate: NamedGate | SessionGate): Refusal =>
-  refuse(refusals[gate].code, refusals[gate].detail, refusals[gate].extra);
+  refuse(refusals[gate].code, refusals[gate].reason, refusals[gate].extra);
 const overLimit = (limited: Limited): GateVerdict => ({
   gate: `rate-limited-${limited.scope}`,
   refusal: rateLimited(limited),

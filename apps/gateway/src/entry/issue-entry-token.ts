@@ -32,11 +32,11 @@ export class IssueEntryToken {
     const document = this.sales.catalogue.get(saleId) ?? (await this.sales.catalogue.find(saleId));
     if (isRefusal(document)) return document;
     if (isRehearsal(saleId) && !isVirtualBuyer(saleId, actor.accountId))
-      return refuse('SALE_NOT_FOUND', 'There is no such sale.');
+      return refuse('SALE_NOT_FOUND', 'sale-not-found');
     if (!this.sales.board.trustedLanes(document) && document.state !== 'APPROVED')
       await this.keeper.refreshSale(saleId);
     const nowMs = await this.sales.nowForEntry(document);
-    if (nowMs === null) return refuse('UNAVAILABLE', 'The platform is starting.');
+    if (nowMs === null) return refuse('UNAVAILABLE', 'platform-starting');
     // A raffle has no waiting line. Its token only shows that the challenge is solved.
     const isRace = !isRaffle(document);
     const joins = isRace && body?.join === true;

@@ -17,8 +17,7 @@ export class LogoutController {
   @Operation('logOutEverywhere')
   async logOutEverywhere({ actor, request }: Call<'logOutEverywhere'>): Promise<Answer> {
     const issuedMs = this.tokens.issuedMsOf(bearerToken(request.headers.authorization) ?? '');
-    if (issuedMs === null)
-      return refuse('INVALID_REQUEST', 'Your token has no claim `iat`, so only its issuer can end your logins.');
+    if (issuedMs === null) return refuse('INVALID_REQUEST', 'token-without-iat');
     const ended = await this.services.ask('log-out-everywhere', {
       accountId: actor.accountId,
       // A token from the far future must not end the logins that come before it.

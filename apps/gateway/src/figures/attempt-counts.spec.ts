@@ -17,8 +17,8 @@ beforeEach(() => {
   counts.now = () => nowMs;
 });
 
-const soldOut = refuse('SOLD_OUT', 'Nothing is left.');
-const tooFast = refuse('RATE_LIMITED', 'Slower.', { scope: 'account' });
+const soldOut = refuse('SOLD_OUT', 'sale-sold-out');
+const tooFast = refuse('RATE_LIMITED', 'account-rate-limited', { scope: 'account' });
 
 describe('the attempts of a sale at a gateway', () => {
   it('are those of the last second, and the refusals those of the last ten', () => {

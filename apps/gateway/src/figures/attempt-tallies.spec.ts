@@ -1,8 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, jest } from '@jest/globals';
-import { accept, refuse, refuseUnpaid, type Ask } from '@floodgate/contracts';
+import { accept, refuse, refuseUnpaid, type Ask, type PlainReason } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
 import type { SaleCatalogue } from '../board/sale-catalogue.js';
-import { nothingLeft } from '../board/sales.js';
 import type { Services } from '../services.js';
 import { AttemptCounts } from './attempt-counts.js';
 import { AttemptTallies } from './attempt-tallies.js';
@@ -17,7 +16,7 @@ beforeEach(() => {
   [sent, isAway, shutdown] = [[], false, new Shutdown()];
   const ask = (_: string, body: Ask<'record-attempts'>) => {
     sent.push(body);
-    return Promise.resolve(isAway ? refuse('UNAVAILABLE', 'No answer.') : accept(null));
+    return Promise.resolve(isAway ? refuse('UNAVAILABLE', 'service-unavailable') : accept(null));
   };
   const catalogue = { get: (saleId: string) => (saleId === 'S1' ? {} : undefined) };
   const tallies = new AttemptTallies({ ask } as unknown as Services, shutdown);
@@ -25,8 +24,8 @@ beforeEach(() => {
 });
 afterEach(() => void jest.useRealTimers());
 
-const soldOut = (itemId: string, remaining = 0, detail = 'Too few.') =>
-  refuse('SOLD_OUT', detail, { itemId, remaining });
+const soldOut = (itemId: string, remaining = 0, reason: PlainReason = 'item-sold-out') =>
+  refuse('SOLD_OUT', reason, { itemId, remaining });
 
 describe('the tally of a sale', () => {
   it('sends its totals once for many attempts, and nothing while none come', async () => {
@@ -34,7 +33,7 @@ describe('the tally of a sale', () => {
     counts.count('invented', null);
     await jest.advanceTimersByTimeAsync(5_000);
     expect(jest.getTimerCount()).toBe(0);
-    counts.count('S1', refuse('RATE_LIMITED', 'Slower.', { scope: 'ip' }));
+    counts.count('S1', refuse('RATE_LIMITED', 'account-rate-limited', { scope: 'ip' }));
     await jest.advanceTimersByTimeAsync(60_000);
     expect(sent).toMatchObject([
       { saleId: 'S1', attempts: 1_000 },
@@ -43,15 +42,15 @@ describe('the tally of a sale', () => {
   });
 
   it('counts for an item only the attempts that asked for it and found no unit', async () => {
-    for (const refusal of [soldOut('S1-2'), soldOut('S1-2'), soldOut('S1-3', 1), soldOut('S1-1', 0, nothingLeft)])
+    for (const refusal of [soldOut('S1-2'), soldOut('S1-2'), soldOut('S1-3', 1), soldOut('S1-1', 0, 'sale-sold-out')])
       counts.count('S1', refusal);
     await jest.advanceTimersByTimeAsync(5_000);
     expect([sent[0]!.refused, sent[0]!.missed]).toEqual([{ SOLD_OUT: 4 }, { 'S1-2': 2 }]);
   });
 
   it('records which limit has refused an attempt', async () => {
-    counts.count('S1', refuse('LIMIT_REACHED', 'Enough.', { scope: 'sale' }));
-    counts.count('S1', refuse('LIMIT_REACHED', 'Bought before.', { scope: 'sale', otherSession: true }));
+    counts.count('S1', refuse('LIMIT_REACHED', 'limit-reached', { scope: 'sale' }));
+    counts.count('S1', refuse('LIMIT_REACHED', 'bought-in-other-session', { scope: 'sale', otherSession: true }));
     counts.count('S1', refuseUnpaid(3));
     await jest.advanceTimersByTimeAsync(5_000);
     expect(sent[0]!.refused).toEqual({
@@ -62,7 +61,7 @@ describe('the tally of a sale', () => {
   });
 
   it('does not change after the end of the sale', async () => {
-    counts.count('S1', refuse('SALE_ENDED', 'Over.'));
+    counts.count('S1', refuse('SALE_ENDED', 'sale-ended'));
     await jest.advanceTimersByTimeAsync(5_000);
     expect(sent).toEqual([]);
   });

@@ -2,7 +2,6 @@ import { randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import type { Refusal } from '@floodgate/contracts';
 import { Shutdown } from '@floodgate/platform';
-import { nothingLeft } from '../board/sales.js';
 import { isRefusal, Services } from '../services.js';
 
 /** A crash loses the attempts of at most this time. */
@@ -94,8 +93,8 @@ function addOne(counts: Map<string, number>, key: string): void {
 }
 
 /** The item that the buyer asked for, and of which no unit was free. */
-function missedItem({ code, detail, extra }: Refusal): string | null {
-  if (code !== 'SOLD_OUT' || detail === nothingLeft || extra?.['remaining'] !== 0) return null;
+function missedItem({ code, reason, extra }: Refusal): string | null {
+  if (code !== 'SOLD_OUT' || reason === 'sale-sold-out' || extra?.['remaining'] !== 0) return null;
   const itemId = extra['itemId'];
   return typeof itemId === 'string' && itemId !== '' ? itemId : null;
 }

@@ -37,8 +37,11 @@ export function retryAfterOf({ retryAfterMs: wait }: Record<string, unknown>): s
 /** The problem document of a refusal. `extra` cannot replace common members. INVALID_REQUEST always has `errors`. */
 export function problemBody(refusal: Refusal, requestId: string): Record<string, unknown> {
   const { status, title } = problems[refusal.code];
+  const { reason, params } = refusal;
   return {
-    ...(refusal.code === 'INVALID_REQUEST' ? { errors: [{ path: '', message: refusal.detail }] } : {}),
+    reason,
+    params,
+    ...(refusal.code === 'INVALID_REQUEST' ? { errors: [{ path: '', message: refusal.detail, reason, params }] } : {}),
     ...refusal.extra,
     ...waitMembers(refusal),
     type: `urn:floodgate:problem:${refusal.code}`,

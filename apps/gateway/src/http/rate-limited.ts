@@ -1,4 +1,4 @@
-import { refuse, type Refusal } from '@floodgate/contracts';
+import { refuse, type PlainReason, type Refusal } from '@floodgate/contracts';
 
 type LimitScope = 'ip' | 'account' | 'sale';
 
@@ -8,10 +8,10 @@ export interface Limited {
   waitMs: number;
 }
 
-const details: Record<LimitScope, string> = {
-  ip: 'Too many requests come from this address.',
-  account: 'This account sends too many requests.',
-  sale: 'Too many attempts in this sale.',
+const reasons: Record<LimitScope, PlainReason> = {
+  ip: 'ip-rate-limited',
+  account: 'account-rate-limited',
+  sale: 'sale-rate-limited',
 };
 const waitMinMs = 250;
 const waitMaxMs = 60_000;
@@ -22,5 +22,5 @@ const waitMaxMs = 60_000;
  */
 export function rateLimited({ scope, waitMs }: Limited): Refusal {
   const baseMs = Math.min(Math.max(waitMs, waitMinMs), waitMaxMs);
-  return refuse('RATE_LIMITED', details[scope], { scope, retryAfterMs: Math.ceil(baseMs * (1 + Math.random() / 2)) });
+  return refuse('RATE_LIMITED', reasons[scope], { scope, retryAfterMs: Math.ceil(baseMs * (1 + Math.random() / 2)) });
 }

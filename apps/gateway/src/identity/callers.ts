@@ -1,5 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { apiKeyPrefix, isStaffRole, staffTokenPrefix, withoutStaffRoles, type Actor } from '@floodgate/contracts';
+import {
+  apiKeyPrefix,
+  because,
+  isStaffRole,
+  staffTokenPrefix,
+  withoutStaffRoles,
+  type Actor,
+  type Cause,
+} from '@floodgate/contracts';
 import { StaffHosts } from './console-host.js';
 import type { Incoming } from '../http/incoming.js';
 import type { Operation } from '../openapi/openapi.document.js';
@@ -35,17 +43,17 @@ export class Callers {
   }
 
   /** What to tell a caller whose token or key was refused. */
-  whyUnknown({ headers }: Incoming): string {
+  whyUnknown({ headers }: Incoming): Cause {
     const token = bearerToken(headers.authorization);
-    if (token?.startsWith(staffTokenPrefix)) return 'This login has expired or was ended. Log in again.';
+    if (token?.startsWith(staffTokenPrefix)) return 'login-expired';
     const cause = token === null ? null : this.tokens.whyRefused(token, Date.now());
-    return cause === null ? 'A valid bearer token or key is needed.' : `The token is refused: ${cause}.`;
+    return cause === null ? 'token-needed' : because('token-refused', { cause });
   }
 
   /** What to tell a person who has none of these roles. */
-  whyForbidden(request: Incoming, needed: readonly string[]): string {
+  whyForbidden(request: Incoming, needed: readonly string[]): Cause {
     const isLimited = this.hosts.isMerchantHost(request) && needed.some(isStaffRole);
-    return `This needs the role ${needed.join(' or ')}.${isLimited ? ' Roles of staff count only at the host for staff.' : ''}`;
+    return because(isLimited ? 'staff-host-needed' : 'role-needed', { roles: needed });
   }
 
   /** The virtual buyer of a rehearsal, if the request is for that sale while it lasts. Null for all other requests. */

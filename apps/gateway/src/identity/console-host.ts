@@ -1,4 +1,4 @@
-import { refuse, type Refusal } from '@floodgate/contracts';
+import { because, refuse, type Refusal } from '@floodgate/contracts';
 import { Inject, Injectable } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { gatewayConfigToken, type GatewayConfig } from '../config.js';
@@ -35,9 +35,9 @@ export class StaffHosts {
     // The route and not the address, which can spell the same path in several ways. Unknown paths have no route.
     if (CONSOLE_HOST === undefined || !isForStaff(request.routeOptions.url ?? request.url)) return null;
     if (this.isMerchantHost(request)) return null;
-    if (nameOf(request.headers.host) !== CONSOLE_HOST) return refuse('NOT_FOUND', 'There is nothing here.');
+    if (nameOf(request.headers.host) !== CONSOLE_HOST) return refuse('NOT_FOUND', 'path-not-found');
     const address = this.addresses.of(request);
     if (!this.isInNetworks || this.isInNetworks(address)) return null;
-    return refuse('FORBIDDEN', `Your address ${address} is in none of the networks of staff (CONSOLE_NETWORKS).`);
+    return refuse('FORBIDDEN', because('network-not-allowed', { address }));
   }
 }

@@ -67,8 +67,7 @@ export class InFlight {
   enter(kind: RequestClass, response: ServerResponse): Refusal | null {
     if (!isBounded(kind)) return null;
     arrived[kind]++;
-    if (counts[kind] >= this.switches.values[bounds[kind]])
-      return refuse('OVERLOADED', 'Too many requests are under way.');
+    if (counts[kind] >= this.switches.values[bounds[kind]]) return refuse('OVERLOADED', 'too-many-requests');
     if (response.req.socket.destroyed) return null; // Disconnected during authentication: `close` was already emitted.
     counts[kind]++;
     response.once('close', leaving[kind]);

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from '@jest/globals';
-import { accept, actorFor, keyRights, refuse, type Actor } from '@floodgate/contracts';
+import { accept, actorFor, because, keyRights, refuse, type Actor } from '@floodgate/contracts';
 import type { OperationName } from '@floodgate/contracts/api';
 import { document, operations, type JsonSchema } from './openapi.document.js';
 import { Operation, type Answer } from './operation.decorator.js';
@@ -83,7 +83,9 @@ describe('keys and roles that may not see recipients', () => {
   });
 
   it('get none in a refusal', async () => {
-    const refusal = refuse('INVALID_TRANSITION', `The order of <${mail}> is closed.`, { accountId: mail });
+    const refusal = refuse('INVALID_TRANSITION', because('payment-reference-not-found', { reference: `<${mail}>` }), {
+      accountId: mail,
+    });
     for (const { operation, actor } of calls)
       expect(await responseOf(operation.id, actor, refusal)).not.toContain(mail);
   });

@@ -38,7 +38,7 @@ const openFields: ReadonlySet<string> = new Set([
 ]);
 
 /** Fields in which an address may stand among other words. */
-const freeTexts: ReadonlySet<string> = new Set(['reason', 'detail', 'path', 'proposedChanges']);
+const freeTexts: ReadonlySet<string> = new Set(['reason', 'detail', 'path', 'proposedChanges', 'params']);
 
 /** Entries of the audit log whose subject is a merchant or a member of staff. */
 const actionsAboutStaff: ReadonlySet<unknown> = new Set([
@@ -68,7 +68,11 @@ function hide(actor: Actor, field: string, value: unknown): unknown {
   if (typeof value === 'string') return hideInText(actor, field, value);
   if (Array.isArray(value)) return value.map((item) => hide(actor, field, item));
   if (!isRecord(value) || isOfOwnMerchant(actor, value)) return value;
-  const fields = Object.entries(value).map(([name, inner]) => [name, hide(actor, name, inner)]);
+  // The parameters of an error are parts of its `detail`, whatever their names are.
+  const fields = Object.entries(value).map(([name, inner]) => [
+    name,
+    hide(actor, field === 'params' ? field : name, inner),
+  ]);
   return { ...Object.fromEntries(fields), ...specialFields(field, value) };
 }
 

@@ -68,7 +68,7 @@ export class OrderController {
 
   private async notPayableYet(rid: string, accountId: string): Promise<Answer> {
     const held = await this.reader.findHeld(rid, accountId);
-    return held.ok ? refuse('INVALID_TRANSITION', 'The order is still being made.', { state: 'QUEUED' }) : held;
+    return held.ok ? refuse('INVALID_TRANSITION', 'order-queued', { state: 'QUEUED' }) : held;
   }
 
   @Operation('cancelOrder')
@@ -118,4 +118,4 @@ function recordOf({ ipHash, items, number, reservedAtMs, lane }: Held) {
 }
 
 const isOrderId = (rid: string): boolean => saleOfReservation(rid) !== null;
-const notFound = () => refuse('NOT_FOUND', 'There is no such order.');
+const notFound = () => refuse('NOT_FOUND', 'order-not-found');

@@ -191,7 +191,7 @@ describe('a buyer who has paid', () => {
     async (asked, recipient, status) => {
       const id = orderIn(asked);
       client
-        .on('cancel-order', () => refuse('INVALID_TRANSITION', 'paid', { state: 'PAID' }))
+        .on('cancel-order', () => refuse('INVALID_TRANSITION', 'order-not-cancellable', { state: 'PAID' }))
         .on('get-recipient', () => ({ recipient, isPacked: false }))
         .on('cancel-paid-order', () => ({ ok: true, value: { replayed: false, cancelled: { id, state: 'PAID' } } }));
       const headers = { ...bearer('ann', 'buyer'), 'idempotency-key': 'key-of-ann' };

@@ -1,6 +1,7 @@
 import { Controller } from '@nestjs/common';
 import {
   accept,
+  because,
   countryName,
   hasRight,
   isTaxedByCountry,
@@ -70,12 +71,16 @@ export class RecipientController {
     const order = await this.find(path.id, actor);
     if (!order.ok) return order;
     const { state, asked, countries, isReplaceable } = order.value;
-    if (state === 'RELEASED')
-      return refuse('INVALID_TRANSITION', 'This order is released, so it has no recipient.', { state });
+    if (state === 'RELEASED') return refuse('INVALID_TRANSITION', 'released-order-has-no-recipient', { state });
     const recipient = withCorrectedCountry(body);
     const missing = missingFields(recipient, asked);
     const errors = missing.length > 0 ? missing : unservedCountry(recipient, countries);
-    if (errors.length > 0) return refuse('INVALID_REQUEST', `${errors[0]!.path}: ${errors[0]!.message}.`, { errors });
+    if (errors.length > 0)
+      return refuse(
+        'INVALID_REQUEST',
+        because('field-invalid', { path: errors[0]!.path, problem: errors[0]!.message }),
+        { errors },
+      );
     const stored = await this.services.ask('set-recipient', {
       rid: path.id,
       recipient,
@@ -125,7 +130,7 @@ export class RecipientController {
   private async missing(saleId: string, refusal: Refusal): Promise<Refusal> {
     const found = await this.services.ask('find-sold-sales', { saleIds: [saleId] });
     const isPurged = !isRefusal(found) && found.purged.length > 0;
-    return isPurged ? refuse('NOT_FOUND', 'The records of this sale were deleted.') : refusal;
+    return isPurged ? refuse('NOT_FOUND', 'records-deleted') : refusal;
   }
 
   private async read(rid: string, saleId: string, actor: Actor): Promise<FoundOrder | Refusal> {
@@ -160,4 +165,4 @@ function unservedCountry({ country, lines }: Recipient, served: readonly string[
   return [{ path: '/country', message }];
 }
 
-const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');
+const notFound = (): Refusal => refuse('NOT_FOUND', 'order-not-found');

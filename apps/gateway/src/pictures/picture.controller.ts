@@ -33,7 +33,7 @@ export class PictureController {
     const format = pictureFormatOf(file);
     if (!format.ok) return format;
     // UploadAdmission no longer counts the files of callers who have disconnected, but they still wait here.
-    if (this.uploads.waitingCount >= reading.all) return refuse('OVERLOADED', 'Too many uploads are under way.');
+    if (this.uploads.waitingCount >= reading.all) return refuse('OVERLOADED', 'too-many-uploads');
     return this.uploads.ask({ actor, file });
   }
 

@@ -84,7 +84,7 @@ export class Pictures {
   private async sharedLoad(key: string, start: () => Promise<Outcome<Picture>>): Promise<Outcome<Picture>> {
     const begun = this.loading.get(key);
     if (begun) return begun;
-    if (this.loading.size >= missesMax) return refuse('OVERLOADED', 'Too many pictures are being loaded.');
+    if (this.loading.size >= missesMax) return refuse('OVERLOADED', 'too-many-picture-loads');
     const load = start().finally(() => this.loading.delete(key));
     this.loading.set(key, load);
     return load;
@@ -127,7 +127,7 @@ export class Pictures {
       const part = await this.readPart(file, offset);
       if (!part.ok) return part;
       content ??= Buffer.alloc(part.value.bytes);
-      if (content.length !== part.value.bytes) return refuse('UNAVAILABLE', 'The picture was stored anew meanwhile.');
+      if (content.length !== part.value.bytes) return refuse('UNAVAILABLE', 'picture-replaced');
       offset += content.write(part.value.content, offset, 'base64');
     }
     const format = pictureFormatOf(content.subarray(0, pictureBytesMax));
@@ -144,4 +144,4 @@ export class Pictures {
   }
 }
 
-export const noSuchPicture = (): Refusal => refuse('NOT_FOUND', 'There is no such picture.');
+export const noSuchPicture = (): Refusal => refuse('NOT_FOUND', 'picture-not-found');

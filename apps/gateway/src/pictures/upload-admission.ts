@@ -45,7 +45,7 @@ export class UploadAdmission {
     if (!hasRoom(this.reading, reading, upload) && !hasRoom(this.waiting, waiting, upload)) {
       // Node would read the rest of the body to keep the connection, and free those buffers only much later.
       reply.header('connection', 'close').raw.once('finish', () => raw.destroy());
-      sendProblem(reply, refuse('OVERLOADED', 'Too many uploads are under way.'));
+      sendProblem(reply, refuse('OVERLOADED', 'too-many-uploads'));
       return;
     }
     reply.raw.once('close', () => {

@@ -26,7 +26,7 @@ export class EntryChecks {
   ): Promise<Refusal | null> {
     if (!isRaffle(document)) return refuseNoRaffle();
     const nowMs = await this.sales.nowForEntry(document);
-    if (nowMs === null) return refuse('UNAVAILABLE', 'The platform is starting.');
+    if (nowMs === null) return refuse('UNAVAILABLE', 'platform-starting');
     const refusal =
       refusalOutsideWindow(document, this.sales.board.lanesOf(document.saleId), nowMs) ??
       this.tokenRefusal(document, accountId, body.entryToken, nowMs) ??
@@ -35,7 +35,7 @@ export class EntryChecks {
     const eligible = this.eligibility.check(document, accountId);
     if (eligible !== 'clear') return refusalAt(eligible);
     if (!document.items.some(({ itemId }) => itemId === body.itemId))
-      return refuse('ITEM_NOT_FOUND', 'The sale has no such item.', { itemId: body.itemId });
+      return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId: body.itemId });
     const exceeded = this.limits.count(document, accountId);
     return exceeded && rateLimited(exceeded);
   }
@@ -48,8 +48,7 @@ export class EntryChecks {
     nowMs: number,
   ): Refusal | null {
     if (challenge === 'none') return null;
-    if (token === undefined)
-      return refuse('ENTRY_TOKEN_INVALID', 'This raffle has a challenge, so an entry needs an entry token.');
+    if (token === undefined) return refuse('ENTRY_TOKEN_INVALID', 'entry-token-needed');
     const state = this.entryTokens.check(token, saleId, accountId, nowMs);
     if (state === 'valid') return null;
     return refusalAt(state === 'forged' ? 'entry-token-forged' : 'entry-token-expired');

@@ -27,13 +27,13 @@ export class RaffleEntryController {
     const { saleId, limits, ridSecret } = document;
     const ipHash = limits.perIp === null ? '' : this.addresses.hashOf(request, ridSecret);
     const entry = await this.entrants.enter({ saleId, accountId, ipHash, itemId: body.itemId });
-    return isUnknownSale(entry) ? refuse('UNAVAILABLE', 'The raffle cannot take entries at the moment.') : entry;
+    return isUnknownSale(entry) ? refuse('UNAVAILABLE', 'raffle-unavailable') : entry;
   }
 
   @Operation('getRaffleEntry')
   async getRaffleEntry({ path: { saleId }, actor: { accountId } }: Call<'getRaffleEntry'>): Promise<Answer> {
     const entry = await this.entrants.find({ saleId, accountId });
-    return this.isBeforeArming(saleId, entry) ? refuse('NOT_FOUND', 'This account has no entry.') : entry;
+    return this.isBeforeArming(saleId, entry) ? refuse('NOT_FOUND', 'account-has-no-entry') : entry;
   }
 
   @Operation('listMyRaffleEntries')

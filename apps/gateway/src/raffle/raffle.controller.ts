@@ -74,6 +74,4 @@ const sendShared = (
 
 /** Operations for staff have one code for all that is not found. */
 const forStaff = (answer: Answer): Answer =>
-  !answer.ok && answer.code === 'SALE_NOT_FOUND'
-    ? refuse('NOT_FOUND', 'There is no such raffle, it has not begun, or its records were deleted.')
-    : answer;
+  !answer.ok && answer.code === 'SALE_NOT_FOUND' ? refuse('NOT_FOUND', 'raffle-not-found') : answer;

@@ -53,11 +53,11 @@ const provable: Schema<'Raffle'> = {
   ...{ saleId: 'new', format: 2, root: 'dd' },
   items: [{ itemId: 'new-1', units: 1, entries: 1, unpaid: 0, paid: 1, lastNumber: 1 }],
 };
-const unknown = refuse('SALE_NOT_FOUND', 'There is no such sale.');
+const unknown = refuse('SALE_NOT_FOUND', 'sale-not-found');
 
 const client = new FakeClient()
   .on('list-published', () => ({ sales, next: null }))
-  .on('get-sale', () => refuse('NOT_FOUND', 'There is no such sale.'))
+  .on('get-sale', () => refuse('NOT_FOUND', 'sale-not-found'))
   .on('list-audience', () => ({ hashes: packHashes([audienceHash(open.ridSecret, 'member')]), next: null }))
   .on('note-addresses', () => ({ noted: true }))
   .on('enter-raffle', ({ saleId }) => (saleId === 'unarmed' ? unknown : accept(entry)))
@@ -207,7 +207,7 @@ describe('a raffle', () => {
       pastRace: { ...view, mode: 'race' },
     };
     client.on('get-sale', ({ saleId }) =>
-      views[saleId] ? accept(views[saleId] as never) : refuse('NOT_FOUND', 'No.'),
+      views[saleId] ? accept(views[saleId] as never) : refuse('NOT_FOUND', 'sale-not-found'),
     );
     client.on('get-published', () => ({ sale }));
     expect((await call('getSaleDescription', 'past')).json).toMatchObject({ id: 'past', mode: 'lottery' });

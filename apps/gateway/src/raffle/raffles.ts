@@ -31,8 +31,6 @@ const lookupsMax = 4;
 const pagesMax = raffleEntriesMax / rafflePageSize;
 /** A list never changes, but it is deleted with the records of its sale. */
 export const pageKeptMs = 3_600_000;
-const notClosed = 'The list is not closed yet.';
-const noTree = 'An earlier release has approved this raffle, so its check needs the whole list.';
 
 /** An answer with its JSON. */
 type Shared<Name extends 'Raffle' | 'RaffleProof' | 'RaffleWinners'> = Outcome<Tagged & { read: Schema<Name> }>;
@@ -83,16 +81,16 @@ export class Raffles {
     const raffle = await this.reaching(saleId, 'drawnAt');
     if (!raffle.ok) return raffle;
     const { format, drawnAt, items } = raffle.value.read;
-    if (format !== 2) return refuse('NOT_FOUND', noTree);
-    if (!drawnAt) return refuse('NOT_FOUND', 'The raffle is not drawn yet.');
-    if (!items.some((item) => item.itemId === itemId)) return refuse('NOT_FOUND', 'The raffle has no such item.');
+    if (format !== 2) return refuse('NOT_FOUND', 'raffle-has-no-tree');
+    if (!drawnAt) return refuse('NOT_FOUND', 'raffle-not-drawn');
+    if (!items.some((item) => item.itemId === itemId)) return refuse('NOT_FOUND', 'item-not-in-raffle');
     const read = (number: number): Promise<Shared<'RaffleWinners'>> =>
       this.winnerPages.share(`${saleId} ${itemId} ${number}`, async () =>
         shared(await this.services.ask('get-raffle-winners', { saleId, itemId, page: number })),
       );
     const first = await read(1);
     if (!first.ok || page === 1) return first;
-    return page > first.value.read.pages ? refuse('NOT_FOUND', 'The item has no such page of winners.') : read(page);
+    return page > first.value.read.pages ? refuse('NOT_FOUND', 'item-winners-page-not-found') : read(page);
   }
 
   /** The line of an account's entry, with its path. */
@@ -100,7 +98,7 @@ export class Raffles {
     const raffle = await this.reaching(saleId, 'closedAt');
     if (!raffle.ok) return raffle;
     const { format, root } = raffle.value.read;
-    if (!root) return refuse('NOT_FOUND', format === 2 ? notClosed : noTree);
+    if (!root) return refuse('NOT_FOUND', format === 2 ? 'entry-list-not-closed' : 'raffle-has-no-tree');
     return this.services.ask('get-raffle-entry-path', { saleId, accountId });
   }
 
@@ -112,7 +110,8 @@ export class Raffles {
     const raffle = await this.reaching(saleId, 'closedAt');
     if (!raffle.ok) return raffle;
     const { pages } = raffle.value.read;
-    if (page > (pages ?? 0)) return refuse('NOT_FOUND', pages === null ? notClosed : 'The list has no such page.');
+    if (page > (pages ?? 0))
+      return refuse('NOT_FOUND', pages === null ? 'entry-list-not-closed' : 'entry-page-not-found');
     return this.pageReads.share(key, async () => {
       const list = await this.about(saleId, () => this.services.ask('get-raffle-list', { saleId, page }));
       if (!list.ok) return list;
@@ -135,7 +134,7 @@ export class Raffles {
   private async about<T>(saleId: string, ask: () => Promise<Outcome<T>>): Promise<Outcome<T>> {
     const document = this.sales.catalogue.get(saleId);
     if (document) return isRaffle(document) ? ask() : refuseNoRaffle();
-    if (this.lookups >= lookupsMax) return refuse('OVERLOADED', 'Too many raffles are being looked up.');
+    if (this.lookups >= lookupsMax) return refuse('OVERLOADED', 'too-many-raffle-lookups');
     this.lookups++;
     return ask().finally(() => this.lookups--);
   }

@@ -70,7 +70,7 @@ it('only a POST to the link stops a reminder, with either kind of form', async (
 });
 
 it('only staff who may see a sale get its counts', async () => {
-  client.on('get-sale', () => refuse('NOT_FOUND', 'There is no such sale.'));
+  client.on('get-sale', () => refuse('NOT_FOUND', 'sale-not-found'));
   const counts = await callOperation(gateway.app, 'getSaleReminders', { headers: bearer('other', 'merchant') });
   expect([counts.status, client.count('count-reminders')]).toEqual([404, 0]);
 });

@@ -94,8 +94,7 @@ export class ReserveItems {
 
   async reserve(call: ReservationCall): Promise<Answer> {
     // The request timed out before its last byte and was answered 408, or the client has disconnected.
-    if (call.request.socket.writable === false)
-      return refuseField('', 'did not come in time', 'The request did not come in time.');
+    if (call.request.socket.writable === false) return refuseField('', 'request-timed-out');
     const saleId = call.path.saleId;
     const document = this.sales.catalogue.get(saleId) ?? (await this.sales.catalogue.find(saleId));
     if (isRefusal(document)) return document;
@@ -201,23 +200,22 @@ const unitsOf = (items: readonly ItemQuantity[]): number => items.reduce((sum, {
 
 const statusUrl = (rid: string): string => `/v1/reservations/${rid}`;
 
-const itemNotFound = (itemId: string): Refusal => refuse('ITEM_NOT_FOUND', 'The sale has no such item.', { itemId });
+const itemNotFound = (itemId: string): Refusal => refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId });
 
 /** The text says "this request", because an earlier request with the same key may have reserved something. */
-export const tooManyAttempts = (): Refusal =>
-  refuse('OVERLOADED', 'More attempts come than can be judged; this request holds nothing.');
+export const tooManyAttempts = (): Refusal => refuse('OVERLOADED', 'too-many-attempts');
 
 /** Seckill's result as a refusal of the public contract. */
 function refusalOf(document: SaleDocument, attempt: BuyerAttempt, result: CheckedResult, nowMs: number): Refusal {
   switch (result.word) {
     case 'key-reused':
-      return refuse('IDEMPOTENCY_KEY_REUSED', 'The key is bound to other items.');
+      return refuse('IDEMPOTENCY_KEY_REUSED', 'key-has-other-items');
     case 'not-open':
-      return refuse('SALE_NOT_OPEN', 'The sale opens later.', { opensAt: isoTime(document.opensAtMs) });
+      return refuse('SALE_NOT_OPEN', 'sale-not-open', { opensAt: isoTime(document.opensAtMs) });
     case 'paused':
-      return refuse('SALE_PAUSED', 'The sale is paused.');
+      return refuse('SALE_PAUSED', 'sale-paused');
     case 'ended':
-      return refuse('SALE_ENDED', 'The sale has ended.');
+      return refuse('SALE_ENDED', 'sale-ended');
     case 'gated':
       return result.verdict.refusal;
     case 'item-not-found':
@@ -225,21 +223,21 @@ function refusalOf(document: SaleDocument, attempt: BuyerAttempt, result: Checke
     case 'limit-reached':
       if (result.unpaid) return refuseUnpaid(result.limit);
       if (result.ofProduct) return refuseProductLimit(result.limit, result.itemId);
-      return refuse('LIMIT_REACHED', 'The limit is reached.', { limit: result.limit, scope: result.scope });
+      return refuse('LIMIT_REACHED', 'limit-reached', { limit: result.limit, scope: result.scope });
     case 'sold-out': {
       const { itemId = '', remaining = 0, mayReturn = false } = result;
       const item = document.items.find((one) => one.itemId === itemId);
       const nextUnitsAt = item && nextUnitsOf(item, document, nowMs);
-      return soldOut('Fewer units are left than you asked for.', { itemId, remaining, mayReturn, nextUnitsAt });
+      return soldOut('too-few-units', { itemId, remaining, mayReturn, nextUnitsAt });
     }
     case 'overloaded':
       return tooManyAttempts();
     case 'outcome-unknown':
-      return refuse('OUTCOME_UNKNOWN', 'It may have been held; the same key sent again tells.', {
+      return refuse('OUTCOME_UNKNOWN', 'reservation-outcome-unknown', {
         reservationId: attempt.rid,
         statusUrl: statusUrl(attempt.rid),
       });
     default:
-      return refuse('UNAVAILABLE', 'The sale cannot sell at the moment; this request holds nothing.');
+      return refuse('UNAVAILABLE', 'reservation-unavailable');
   }
 }

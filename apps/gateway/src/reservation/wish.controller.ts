@@ -49,16 +49,14 @@ export class WishController {
     accountId: string,
     items: readonly ItemQuantity[],
   ): Promise<Refusal | null> {
-    if (isRaffle(document))
-      return refuse('NO_WISHES', 'This sale is a raffle. Units that come back go to the next numbers.');
-    if (document.returns !== 'list')
-      return refuse('NO_WISHES', 'This sale has no list. Units that come back are on sale again.');
+    if (isRaffle(document)) return refuse('NO_WISHES', 'raffle-has-no-waitlist');
+    if (document.returns !== 'list') return refuse('NO_WISHES', 'sale-has-no-waitlist');
     const notReady = await this.eligibility.ready(document, accountId);
     if (notReady) return notReady;
     const eligible = this.eligibility.check(document, accountId);
     if (eligible !== 'clear') return refusalAt(eligible);
     const unknown = items.find(({ itemId }) => !document.items.some((item) => item.itemId === itemId));
-    if (unknown) return refuse('ITEM_NOT_FOUND', 'The sale has no such item.', { itemId: unknown.itemId });
+    if (unknown) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId: unknown.itemId });
     return this.sales.refusalForWish(document, items);
   }
 }

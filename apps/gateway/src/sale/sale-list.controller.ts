@@ -67,7 +67,7 @@ export class SaleListController {
   private answerTo(request: PageRequest): Tagged | Refusal {
     const nowMs = this.sales.clock.nowMs()!;
     const page = this.list.page(request, nowMs);
-    if (!page) return refuseField('/query/cursor', 'is not a cursor of this list', 'The request has 1 fault.');
+    if (!page) return refuseField('/query/cursor', 'cursor-of-other-list');
     const shown = (document: SaleDocument) => listedSale(document, this.sales.board.lanesOf(document.saleId), nowMs);
     return tagged({
       items: page.sales.map(shown),
@@ -78,4 +78,4 @@ export class SaleListController {
 }
 
 const nothing: ReadonlySet<SaleDocument> = new Set();
-export const starting = (): Refusal => refuse('UNAVAILABLE', 'The platform is starting.');
+export const starting = (): Refusal => refuse('UNAVAILABLE', 'platform-starting');

@@ -62,7 +62,7 @@ export class SalePartsController {
     const itemIds = call.query.itemIds === undefined ? null : new Set(call.query.itemIds);
     const stock = await this.stockOf(document, itemIds, this.pace.looked());
     return stock === null
-      ? refuse('UNAVAILABLE', 'What is left of the sale is not known at the moment.')
+      ? refuse('UNAVAILABLE', 'stock-unknown')
       : sendTagged(call, stock, { 'cache-control': 'public, max-age=1' });
   }
 

@@ -19,8 +19,7 @@ export class SaleSearch {
     const key = JSON.stringify([text, merchantId]);
     const known = this.answers.get(key);
     if (known) return known;
-    if (this.running >= searchesMax)
-      return Promise.resolve(refuse('OVERLOADED', 'Too many buyers are searching at the moment.'));
+    if (this.running >= searchesMax) return Promise.resolve(refuse('OVERLOADED', 'too-many-searches'));
     const answer = this.ask(text, merchantId);
     this.answers.set(key, answer);
     setTimeout(() => this.answers.delete(key), keptMs).unref();

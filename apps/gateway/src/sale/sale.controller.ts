@@ -31,7 +31,7 @@ export class SaleController {
     if (isRefusal(document)) return document;
     const lanes = await this.lanes.of(document, remainingAgeMaxMs);
     const nowMs = this.sales.clock.nowMs();
-    if (!lanes || nowMs === null) return refuse('UNAVAILABLE', 'What is left of the sale is not known at the moment.');
+    if (!lanes || nowMs === null) return refuse('UNAVAILABLE', 'stock-unknown');
     const itemIds = query.itemIds === undefined ? null : new Set(query.itemIds);
     return { ok: true, value: viewOf(document, lanes, nowMs, itemIds) };
   }

@@ -1,5 +1,5 @@
 import { Controller, type OnModuleInit } from '@nestjs/common';
-import { refuse } from '@floodgate/contracts';
+import { because, refuse } from '@floodgate/contracts';
 import { Readiness, RequestClient } from '@floodgate/platform';
 import { PlatformClock } from '../board/platform-clock.js';
 import { Sales } from '../board/sales.js';
@@ -47,6 +47,6 @@ export class HealthController implements OnModuleInit {
     if (states['rabbitmq'] === 'ok' && (this.client.state !== 'up' || this.client.fallback.way !== 'broker'))
       states['rabbitmq'] = 'silent';
     if (failing.length === 0) return { ok: true, value: { status: 'ready', dependencies: states } };
-    return refuse('UNAVAILABLE', `Not ready: ${failing.join(', ')}.`, { dependencies: states });
+    return refuse('UNAVAILABLE', because('not-ready', { dependencies: failing }), { dependencies: states });
   }
 }

@@ -1,5 +1,5 @@
 import { Catch, HttpException, Logger, type ArgumentsHost, type ExceptionFilter } from '@nestjs/common';
-import { refuse, refuseField, type Refusal } from '@floodgate/contracts';
+import { because, refuse, refuseField, type Refusal } from '@floodgate/contracts';
 import { partOf, workFor } from '@floodgate/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { ServedRoutes } from '../openapi/served-routes.js';
@@ -39,20 +39,22 @@ export class ProblemFilter implements ExceptionFilter {
     if (request.is404) return this.unknownRoute(request, reply);
     switch (statusOf(exception)) {
       case 400:
-        return refuseField('', 'cannot be read', 'The request cannot be read.');
+        return refuseField('', 'request-unreadable');
       case 404:
       case 414:
-        return refuse('NOT_FOUND', 'There is nothing here.');
+        return refuse('NOT_FOUND', 'path-not-found');
       case 413:
-        return refuse('PAYLOAD_TOO_LARGE', `The body may have at most ${request.routeOptions.bodyLimit} bytes.`);
+        return refuse('PAYLOAD_TOO_LARGE', because('body-too-large', { maxBytes: request.routeOptions.bodyLimit }));
       case 415:
         return refuse(
           'UNSUPPORTED_MEDIA_TYPE',
-          `The body must be ${request.routeOptions.config.route?.operation.bodyTypes.join(' or ') || 'application/json'} in UTF-8.`,
+          because('body-type-unsupported', {
+            types: request.routeOptions.config.route?.operation.bodyTypes.join(' or ') || 'application/json',
+          }),
         );
       default:
         this.log(exception, request);
-        return refuse('INTERNAL', 'Something went wrong on our side.');
+        return refuse('INTERNAL', 'internal-error');
     }
   }
 
@@ -62,9 +64,9 @@ export class ProblemFilter implements ExceptionFilter {
 
   private unknownRoute(request: FastifyRequest, reply: FastifyReply): Refusal {
     const methods = this.routes.methodsOf(request.url);
-    if (methods.length === 0) return refuse('NOT_FOUND', 'There is nothing here.');
+    if (methods.length === 0) return refuse('NOT_FOUND', 'path-not-found');
     reply.header('allow', methods.join(', '));
-    return refuse('METHOD_NOT_ALLOWED', `This path takes ${methods.join(', ')}.`);
+    return refuse('METHOD_NOT_ALLOWED', because('method-not-allowed', { methods }));
   }
 }
 

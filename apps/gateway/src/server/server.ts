@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
-import { refuseField, type Refusal } from '@floodgate/contracts';
+import { because, refuseField, type Refusal } from '@floodgate/contracts';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest, RouteOptions } from 'fastify';
 import { Admission } from '../entry/admission.js';
@@ -49,7 +49,7 @@ export const serverOptions = {
   frameworkErrors: (_error: unknown, request: FastifyRequest, reply: FastifyReply) => {
     // Fastify runs no hooks for these errors.
     reply.headers({ ...fixedHeaders, 'x-request-id': request.id });
-    sendProblem(reply, refuseField('/path', 'cannot be read', 'The URL cannot be read.'));
+    sendProblem(reply, refuseField('/path', 'url-unreadable'));
   },
   clientErrorHandler,
 } as const;
@@ -111,19 +111,15 @@ function allowSlowBodies(route: RouteOptions): void {
 }
 
 const unreadableBecause = {
-  400: { path: '/headers', message: 'cannot be read', detail: 'The request cannot be read as HTTP.' },
-  408: { path: '', message: 'did not come in time', detail: 'The request did not come in time.' },
-  414: { path: '/path', message: 'is too long', detail: `The URL may have at most ${urlCharactersMax} characters.` },
-  431: {
-    path: '/headers',
-    message: 'are too many or too long',
-    detail: `At most ${headersMax} headers of 16 KiB together are read.`,
-  },
+  400: { path: '/headers', cause: 'http-unreadable' },
+  408: { path: '', cause: 'request-timed-out' },
+  414: { path: '/path', cause: because('url-too-long', { max: urlCharactersMax }) },
+  431: { path: '/headers', cause: because('headers-too-large', { max: headersMax }) },
 } as const;
 
 function unreadable(status: keyof typeof unreadableBecause): Refusal {
-  const { path, message, detail } = unreadableBecause[status];
-  return refuseField(path, message, detail);
+  const { path, cause } = unreadableBecause[status];
+  return refuseField(path, cause);
 }
 
 /** Accepts JSON bodies, files, streams and the notices of payment providers, and refuses all other types. Replaces Nest's own parsers. */

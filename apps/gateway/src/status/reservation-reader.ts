@@ -68,7 +68,7 @@ export class ReservationReader {
     const answer = await this.records.ask(rid);
     if (isRefusal(answer)) return answer;
     if (answer.found) return answer.found.accountId === accountId ? accept(answer.found) : notFound();
-    return answer.sure ? notFound() : refuse('UNAVAILABLE', 'It cannot be known at the moment.');
+    return answer.sure ? notFound() : refuse('UNAVAILABLE', 'reservation-unknown');
   }
 
   private readOrder(rid: string, accountId: string): Promise<Outcome<ReservationView>> {
@@ -124,4 +124,4 @@ function costOf(
   return { amount: { amount: price.amount, currency }, ...chargeFields(chargesOf(price), currency) };
 }
 
-const notFound = () => refuse('NOT_FOUND', 'There is no such reservation.');
+const notFound = () => refuse('NOT_FOUND', 'reservation-not-found');

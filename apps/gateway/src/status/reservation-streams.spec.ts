@@ -228,7 +228,7 @@ describe('the stream of a reservation', () => {
   it('ends if the reservation is lost, but not while that is unknown', async () => {
     current = view(0, { state: 'QUEUED' });
     const stream = await open();
-    client.on('get-reservation', () => refuse('NOT_FOUND', 'no order'));
+    client.on('get-reservation', () => refuse('NOT_FOUND', 'reservation-not-found'));
     client.on('find-reservation', () => ({ found: null, sure: false }));
     hint(1);
     await eventually(() => expect(client.count('find-reservation')).toBe(1));

@@ -42,11 +42,10 @@ export class ReservationStreams implements OnModuleInit, OnModuleDestroy {
   async open({ path, headers, actor, reply }: Call<'streamReservation'>): Promise<Refusal | null> {
     const rid = path.id;
     const { accountId } = actor;
-    if (this.stopped) return refuse('UNAVAILABLE', 'This gateway is stopping.');
-    if (this.streams.size >= this.switches.values['streams.open-max'])
-      return refuse('OVERLOADED', 'Too many streams are open; poll instead.');
+    if (this.stopped) return refuse('UNAVAILABLE', 'gateway-stopping');
+    if (this.streams.size >= this.switches.values['streams.open-max']) return refuse('OVERLOADED', 'too-many-streams');
     if ((this.perAccount.get(accountId) ?? 0) >= this.switches.values['streams.per-account-max'])
-      return refuse('RATE_LIMITED', 'Too many streams of this account are open.', { scope: 'account' });
+      return refuse('RATE_LIMITED', 'too-many-account-streams', { scope: 'account' });
     const stream = new ReservationStream(accountId, () => this.reader.read(rid, accountId));
     // Listens before the first read, so that a change in between is sent twice instead of never.
     const unwatch = this.watchers.watch(rid, (version) => stream.hint(version));
@@ -96,7 +95,7 @@ class ReservationStream extends EventStream {
     const first = await this.firstRead();
     if (!first.ok || this.ended) {
       this.end();
-      return first.ok ? refuse('UNAVAILABLE', 'The stream has ended; open it again.') : first;
+      return first.ok ? refuse('UNAVAILABLE', 'stream-ended') : first;
     }
     const isKnown = lastEventId === eventId(first.value);
     if (isKnown && first.value.terminal) {

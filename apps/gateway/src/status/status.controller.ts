@@ -37,7 +37,7 @@ export class StatusController {
   @Operation('explainReservation')
   async explainReservation({ path, actor }: Call<'explainReservation'>): Promise<Answer> {
     const rid = path.id;
-    if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'There is no such reservation.');
+    if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'reservation-not-found');
     const explained = await this.services.ask('explain-reservation', { rid, accountId: actor.accountId });
     if (explained.ok)
       return { ok: true, value: { ...explained.value, ...(await this.waitingLineOf(rid, actor.accountId)) } };
@@ -74,11 +74,11 @@ export class StatusController {
   @Operation('setReservationReference')
   async setReservationReference({ path, body, actor }: Call<'setReservationReference'>): Promise<Answer> {
     const rid = path.id;
-    if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'There is no such reservation.');
+    if (saleOfReservation(rid) === null) return refuse('NOT_FOUND', 'reservation-not-found');
     const set = await this.services.ask('set-reference', { actor, rid, reference: body.reference });
     if (set.ok || set.code !== 'NOT_FOUND') return set;
     const held = await this.reader.findHeld(rid, actor.accountId);
-    return held.ok ? refuse('INVALID_TRANSITION', 'The order is still being made.', { state: 'QUEUED' }) : held;
+    return held.ok ? refuse('INVALID_TRANSITION', 'order-queued', { state: 'QUEUED' }) : held;
   }
 
   @Operation('listMyOrders')

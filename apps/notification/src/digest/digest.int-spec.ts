@@ -17,7 +17,7 @@ class FakeOthers {
   @Answers('get-sale-report')
   report({ saleId }: Ask<'get-sale-report'>): Answer<'get-sale-report'> {
     const known = figures.get(saleId);
-    if (!known || known.isAway) return refuse('UNAVAILABLE', 'away');
+    if (!known || known.isAway) return refuse('UNAVAILABLE', 'service-unavailable');
     return accept({
       saleId,
       funnel: { reserved: known.reserved, ordered: 9, paid: 5, open: 3, released: 1, 'payment-timeout': 1 },

@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, because, refuse, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { Settings } from '../settings.js';
@@ -21,14 +21,13 @@ export class LoginCodeController {
     if (refusal) return refusal;
     const link = loginLinkOf(request, this.settings.gatewayUrl);
     const added = await this.codes.add(link === null ? { ...request, linkSecret: undefined } : request);
-    if (added.result === 'needs-puzzle') return refuse('CHALLENGE_FAILED', 'Solve a puzzle first.');
+    if (added.result === 'needs-puzzle') return refuse('CHALLENGE_FAILED', 'puzzle-needed');
     if (added.result === 'code') {
       this.mails.start(request, { code: added.code, link });
       return accept({ expiresMs: added.expiresMs, codeLength: added.code.length });
     }
     if (added.result === 'link-only') this.mails.start(request, { code: null, link });
-    const advice = link === null ? '' : ' The link in the newest mail logs in.';
-    return refuse('RATE_LIMITED', `Too many codes were requested for this mail address.${advice}`, {
+    return refuse('RATE_LIMITED', because('too-many-login-codes', { hasLink: link !== null }), {
       scope: 'account',
       retryAfterMs: added.waitMs,
       hasLink: link !== null,
@@ -39,16 +38,13 @@ export class LoginCodeController {
   async useCode(request: Ask<'use-login-code'>): Promise<Answer<'use-login-code'>> {
     const { isRight, triesLeft } = await this.codes.useCode(request);
     if (isRight) return accept(null);
-    const detail =
-      triesLeft > 0
-        ? 'The code is wrong.'
-        : 'The code has expired, was used, or was tried too often. Request a new one.';
-    return refuse('UNAUTHENTICATED', detail, { triesLeft });
+    const cause = triesLeft > 0 ? 'login-code-wrong' : 'login-code-spent';
+    return refuse('UNAUTHENTICATED', cause, { triesLeft });
   }
 
   @Answers('use-login-link')
   async useLink(request: Ask<'use-login-link'>): Promise<Answer<'use-login-link'>> {
     if (await this.codes.useLink(request)) return accept(null);
-    return refuse('UNAUTHENTICATED', 'The link has expired or was used. Request a new one.', { triesLeft: 0 });
+    return refuse('UNAUTHENTICATED', 'login-link-spent', { triesLeft: 0 });
   }
 }

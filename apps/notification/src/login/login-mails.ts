@@ -40,12 +40,10 @@ export class LoginMails {
 
   /** Why no mail can be sent for this request now; null if one can. */
   async refusal({ area, client }: Request): Promise<Refusal | null> {
-    if (area === 'staff' && !this.mailer.configured)
-      return refuse('UNAVAILABLE', 'The notification service needs SMTP_URL.');
-    if (area !== 'staff' && !this.settings.mailsLogins)
-      return refuse('UNAVAILABLE', 'The notification service needs SMTP_URL, and BUYER_MAIL as {mail} or {accountId}.');
-    if (await this.outages.isDown('transactional')) return refuse('UNAVAILABLE', 'The mail server accepts no mails.');
-    return this.hasRoomFor(client) ? null : refuse('OVERLOADED', 'Too many login codes wait to be sent.');
+    if (area === 'staff' && !this.mailer.configured) return refuse('UNAVAILABLE', 'smtp-not-configured');
+    if (area !== 'staff' && !this.settings.mailsLogins) return refuse('UNAVAILABLE', 'buyer-mail-not-configured');
+    if (await this.outages.isDown('transactional')) return refuse('UNAVAILABLE', 'mail-server-down');
+    return this.hasRoomFor(client) ? null : refuse('OVERLOADED', 'too-many-login-mails');
   }
 
   /** Returns at once: the time and the answer of the mail server would reveal whether the mailbox exists. */

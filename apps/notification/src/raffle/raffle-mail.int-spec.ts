@@ -34,8 +34,8 @@ class FakeOrder {
   @Answers('get-raffle-entry')
   get({ accountId }: Ask<'get-raffle-entry'>): Answer<'get-raffle-entry'> {
     const state = states.get(accountId.split('@')[0]!) ?? 'WAITING';
-    if (state === 'erased') return refuse('NOT_FOUND', 'no entry');
-    if (state === 'unavailable') return refuse('UNAVAILABLE', 'try again');
+    if (state === 'erased') return refuse('NOT_FOUND', 'entry-not-found');
+    if (state === 'unavailable') return refuse('UNAVAILABLE', 'service-unavailable');
     const entry = { saleId, itemId, state, pseudonym: 'ab'.repeat(32), enteredAt, number: 812, ahead: 17 };
     const round = { chain: 'c', round: 7_654_321, at: '2026-01-08T12:10:00.000Z' };
     return accept({

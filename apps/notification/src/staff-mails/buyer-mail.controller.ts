@@ -1,4 +1,13 @@
-import { accept, refuse, type Actor, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
+import {
+  accept,
+  because,
+  refuse,
+  type Actor,
+  type Answer,
+  type Ask,
+  type Cause,
+  type Outcome,
+} from '@floodgate/contracts';
 import { Answers, RequestClient, unlessSilent } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { MailHistoryStore, resendsMax, type Obstacle } from '../tell-buyer/mail-history.store.js';
@@ -7,11 +16,11 @@ import { BuyerMails } from './buyer-mails.js';
 /** Shorter than the gateway waits for this service. */
 const timeoutMs = 2_000;
 
-const obstacles: Record<Obstacle, string> = {
-  waiting: 'This mail already waits to be sent.',
-  'no-text': 'The text of this mail is not stored.',
-  outdated: 'This mail asks for a payment or an address, and the order has changed since.',
-  'too-often': `A mail can be sent again only ${resendsMax} times.`,
+const obstacles: Record<Obstacle, Cause> = {
+  waiting: 'waiting',
+  'no-text': 'no-text',
+  outdated: 'outdated',
+  'too-often': because('too-often', { max: resendsMax }),
 };
 
 /** Shows staff what became of a buyer's mails, and sends one again. */
@@ -39,7 +48,7 @@ export class BuyerMailController {
     const buyer = await this.buyerOf(rid, actor);
     if (!buyer.ok) return buyer;
     const result = await this.history.sendAgain(rid, mailId, actor);
-    if (result === 'not-found') return refuse('NOT_FOUND', 'This order has no such mail.');
+    if (result === 'not-found') return refuse('NOT_FOUND', 'mail-not-found');
     if (result !== 'queued') return refuse('INVALID_TRANSITION', obstacles[result], { reason: result });
     return accept(await this.mails.aboutOrder(rid, buyer.value));
   }
@@ -47,8 +56,8 @@ export class BuyerMailController {
   /** The order service decides whether the actor may see the order. */
   private async buyerOf(rid: string, actor: Actor): Promise<Outcome<string>> {
     const found = await unlessSilent(this.client.ask('describe-orders', { rids: [rid], actor }, { timeoutMs }));
-    if (!found) return refuse('UNAVAILABLE', 'The order service does not answer.');
+    if (!found) return refuse('UNAVAILABLE', 'order-service-unavailable');
     const [order] = found.orders;
-    return order ? accept(order.accountId) : refuse('NOT_FOUND', 'There is no such order.');
+    return order ? accept(order.accountId) : refuse('NOT_FOUND', 'order-not-found');
   }
 }

@@ -2,6 +2,7 @@ import { buyerLanguages } from '@floodgate/client';
 import {
   accept,
   anyMailAddress,
+  because,
   hasRight,
   merchantOf,
   parseTypedMailAddress,
@@ -51,7 +52,7 @@ export class SampleMailController {
   async test({ to: typed, ...wanted }: Ask<'send-test-mail'>): Promise<Answer<'send-test-mail'>> {
     const { actor, kind } = wanted;
     const to = parseTypedMailAddress(typed, anyMailAddress);
-    if (to === null) return refuseField('/to', 'must be one mail address', 'A test goes to one mail address.');
+    if (to === null) return refuseField('/to', 'test-address-malformed');
     const mail = await this.write(wanted, true);
     if (!mail.ok) return mail;
     const refusal = await this.tests.admit(actor, to, kind);
@@ -75,13 +76,13 @@ export class SampleMailController {
   private async write(wanted: Wanted, isTest: boolean): Promise<Outcome<ComposedMail>> {
     const at = isTest ? '' : '/query';
     const kind = sampleKinds.find((known) => known === wanted.kind);
-    if (!kind) return refuseField(`${at}/kind`, 'is not known', `The kinds of mails are ${sampleKinds.join(', ')}.`);
+    if (!kind) return refuseField(`${at}/kind`, because('mail-kind-unknown', { kinds: sampleKinds }));
     const { reader } = this.settings;
     const language = wanted.language ?? reader.language;
     if (!buyerLanguages().some((known) => known === language))
-      return refuseField(`${at}/language`, 'is not known', `Mails have the languages ${buyerLanguages().join(', ')}.`);
+      return refuseField(`${at}/language`, because('mail-language-unknown', { languages: buyerLanguages() }));
     const found = await unlessSilent(this.shopAndSale(wanted));
-    if (!found) return refuse('UNAVAILABLE', 'The promotion service does not answer.');
+    if (!found) return refuse('UNAVAILABLE', 'promotion-service-unavailable');
     if (!found.ok) return found;
     return accept(sampleMail(kind, { ...found.value, reader: { ...reader, language }, isTest }, this.settings));
   }

@@ -37,7 +37,7 @@ class FakeServices {
 
   @Answers('get-sale')
   sale({ actor }: Ask<'get-sale'>): Answer<'get-sale'> {
-    return maySeeSale(actor, sale) ? accept(sale as SaleView) : refuse('NOT_FOUND', 'There is no such sale.');
+    return maySeeSale(actor, sale) ? accept(sale as SaleView) : refuse('NOT_FOUND', 'sale-not-found');
   }
 
   @Answers('find-shop')

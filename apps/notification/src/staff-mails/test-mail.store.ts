@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { merchantOf, refuse, type Actor, type Refusal } from '@floodgate/contracts';
+import { because, merchantOf, refuse, type Actor, type Cause, type Refusal } from '@floodgate/contracts';
 import { Database, Outbox } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { actOf } from './mail-act.js';
@@ -42,11 +42,12 @@ export class TestMailStore {
 }
 
 function refusalOf({ mails, addresses, isKnown, mailFreeInMs, addressFreeInMs }: Used): Refusal | null {
-  const limited = (detail: string, retryAfterMs: number): Refusal =>
-    refuse('RATE_LIMITED', detail, { scope: 'account', retryAfterMs });
-  if (mails >= testLimits.mails) return limited(`At most ${testLimits.mails} test mails in 24 hours.`, mailFreeInMs);
+  const limited = (cause: Cause, retryAfterMs: number): Refusal =>
+    refuse('RATE_LIMITED', cause, { scope: 'account', retryAfterMs });
+  if (mails >= testLimits.mails)
+    return limited(because('too-many-test-mails', { max: testLimits.mails }), mailFreeInMs);
   if (isKnown || addresses < testLimits.addresses) return null;
-  return limited(`Test mails go to at most ${testLimits.addresses} addresses in 24 hours.`, addressFreeInMs);
+  return limited(because('too-many-test-addresses', { max: testLimits.addresses }), addressFreeInMs);
 }
 
 const msUntilFree = (time: string): string =>

@@ -15,8 +15,7 @@ export class ChannelCheck {
   /** Null if the channel may be saved. */
   async faultOf({ kind, url, secret }: Pick<Ask<'save-channel'>, 'kind' | 'url' | 'secret'>): Promise<Refusal | null> {
     if (!isRobotKind(kind)) return this.mailFault(url, secret);
-    if (robots[kind].needsSecret && secret === null)
-      return fault('/secret', 'is needed: what is sent is signed with it');
+    if (robots[kind].needsSecret && secret === null) return refuseField('/secret', 'channel-secret-needed');
     return this.outbound.refusalOf(url, '/url');
   }
 
@@ -25,10 +24,8 @@ export class ChannelCheck {
   }
 
   private mailFault(url: string, secret: string | null): Refusal | null {
-    if (mailboxOf(url) === null) return fault('/url', 'must be mailto: with one mailbox');
-    if (secret !== null) return fault('/secret', 'mail is not signed');
-    return this.mailer.configured ? null : fault('/kind', 'no mail server is configured');
+    if (mailboxOf(url) === null) return refuseField('/url', 'channel-mailbox-invalid');
+    if (secret !== null) return refuseField('/secret', 'mail-channel-has-secret');
+    return this.mailer.configured ? null : refuseField('/kind', 'channel-needs-mail-server');
   }
 }
-
-const fault = (path: string, message: string): Refusal => refuseField(path, message, `${path.slice(1)}: ${message}`);

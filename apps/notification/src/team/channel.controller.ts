@@ -92,7 +92,7 @@ export class ChannelController {
   }
 }
 
-const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such channel.');
+const notFound = (): Refusal => refuse('NOT_FOUND', 'channel-not-found');
 
 const viewOf = ({ url, secret: _secret, savedAt, lastSentAt, ...row }: ChannelEntity): ChannelView => ({
   ...row,

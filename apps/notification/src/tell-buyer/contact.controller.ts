@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { browserLanguage, buyerLanguages } from '@floodgate/client';
-import { accept, refuse, type Answer, type Ask, type MessageChoiceView } from '@floodgate/contracts';
+import { accept, because, refuse, type Answer, type Ask, type MessageChoiceView } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Channel } from '../channels/channel.js';
 import { Settings } from '../settings.js';
@@ -33,9 +33,9 @@ export class ContactController {
   async set({ accountId, ...settings }: Ask<'set-message-settings'>): Promise<Answer<'set-message-settings'>> {
     const { translation = 'en' } = settings;
     if (!buyerLanguages().some((known) => known === translation))
-      return refuse('INVALID_REQUEST', `translation must be one of ${buyerLanguages().join(', ')}.`);
+      return refuse('INVALID_REQUEST', because('translation-unknown', { languages: buyerLanguages() }));
     if (settings.timeZone !== undefined && !isTimeZone(settings.timeZone))
-      return refuse('INVALID_REQUEST', 'timeZone must be an IANA time zone, such as Europe/Berlin.');
+      return refuse('INVALID_REQUEST', 'time-zone-unknown');
     await this.contacts.choose(accountId, settings);
     return this.get({ accountId });
   }

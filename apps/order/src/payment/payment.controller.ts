@@ -40,7 +40,7 @@ export class PaymentController {
   @Answers('payment-notice')
   async notice(ask: Ask<'payment-notice'>): Promise<Answer<'payment-notice'>> {
     const provider = this.providers.find(ask.provider);
-    if (!provider) return refuse('NOT_FOUND', 'no such payment provider');
+    if (!provider) return refuse('NOT_FOUND', 'provider-not-found');
     const answer = await this.answerTo(provider, ask);
     const reply = provider.noticeReply(answer.ok ? null : answer.detail);
     return reply ? accept({ reply, outcome: answer.ok ? answer.value['outcome'] : answer.code }) : answer;
@@ -51,7 +51,7 @@ export class PaymentController {
   async manyNotices({ notices }: Ask<'payment-notices'>): Promise<Answer<'payment-notices'>> {
     const refuseFailed = (error: unknown): Refusal => {
       this.log.error({ problem: errorText(error) }, 'a payment notice could not be handled');
-      return refuse('UNAVAILABLE', 'the notice could not be handled');
+      return refuse('UNAVAILABLE', 'payment-notice-failed');
     };
     return { all: await Promise.all(notices.map((one) => this.notice(one).catch(refuseFailed))) };
   }
@@ -59,10 +59,9 @@ export class PaymentController {
   private async answerTo(provider: PaymentProvider, ask: Ask<'payment-notice'>): Promise<Answer<'payment-notice'>> {
     const notice = await this.read(provider, ask);
     if (typeof notice === 'string') noticesCounter.inc({ provider: provider.name, outcome: notice });
-    if (notice === 'unanswered')
-      return refuse('UNAVAILABLE', 'the payment provider cannot be asked what this is about');
-    if (notice === 'bad-signature') return refuse('BAD_SIGNATURE', 'the signature is missing, wrong or too old');
-    if (notice === 'malformed') return refuseField('', 'must be a payment notice in JSON', 'this is no payment notice');
+    if (notice === 'unanswered') return refuse('UNAVAILABLE', 'payment-notice-unchecked');
+    if (notice === 'bad-signature') return refuse('BAD_SIGNATURE', 'provider-signature-invalid');
+    if (notice === 'malformed') return refuseField('', 'payment-notice-malformed');
     const outcome = await this.notices.handle(provider.name, notice);
     noticesCounter.inc({ provider: provider.name, outcome });
     return accept({ outcome });

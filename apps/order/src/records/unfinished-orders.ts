@@ -1,4 +1,4 @@
-import { refuse, type Refusal } from '@floodgate/contracts';
+import { because, refuse, type Refusal } from '@floodgate/contracts';
 import type { Database, Transaction } from '@floodgate/platform';
 import { isFinishedSql } from '../purchase/order/lines.sql.js';
 
@@ -21,9 +21,5 @@ export async function unfinishedOrders(
 /** Released answers cannot get a new `state`, and `order-open` is the nearest one. */
 export function refuseUnfinished(orders: readonly string[]): Refusal {
   const named = `${orders.slice(0, 5).join(', ')}${orders.length > 5 ? ', and more' : ''}`;
-  return refuse(
-    'INVALID_TRANSITION',
-    `These orders still owe goods, have vouchers that are not used, or have a buyer's withdrawal that is open: ${named}. Deliver, refund or answer them, or set \`unfinished\` to \`abandon\`.`,
-    { state: 'order-open', orders },
-  );
+  return refuse('INVALID_TRANSITION', because('orders-unfinished', { orders: named }), { state: 'order-open', orders });
 }

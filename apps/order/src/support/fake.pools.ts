@@ -24,7 +24,7 @@ const poolOf = (itemId: string): FakePool => {
 export class FakePools {
   @Answers('issue-codes')
   issue({ orders }: Ask<'issue-codes'>): Answer<'issue-codes'> {
-    if (pools.away) return refuse('UNAVAILABLE', 'redis is away');
+    if (pools.away) return refuse('UNAVAILABLE', 'codes-unavailable');
     return accept(
       orders.map(({ rid, items }): DispensedCodes => {
         const before = pools.given.get(rid);

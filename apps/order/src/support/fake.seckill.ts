@@ -69,7 +69,7 @@ export class FakeSeckill {
   @Answers('audit-lane')
   auditLane({ saleId }: Ask<'audit-lane'>): Answer<'audit-lane'> {
     const lane = fakeLanes.get(saleId);
-    if (!lane) return refuse('NOT_FOUND', 'no such lane');
+    if (!lane) return refuse('NOT_FOUND', 'lane-not-found');
     const stock = [...lane.allotments].map(([itemId, allotment]) => ({
       itemId,
       available: allotment - heldOf(lane, itemId),

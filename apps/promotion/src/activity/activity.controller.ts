@@ -1,5 +1,6 @@
 import {
   accept,
+  because,
   hasRight,
   isRaffle,
   refuseField,
@@ -83,7 +84,7 @@ export class ActivityController {
     if (copyOf === undefined) return accept({ original: null, sales: [] });
     const original = await this.sales.find(copyOf);
     if (!original || !isOwner(original, actor))
-      return refuseField('/copyOf', 'is no sale of this merchant', `There is no sale ${copyOf} of this merchant.`);
+      return refuseField('/copyOf', because('sale-to-copy-not-found', { saleId: copyOf }));
     if (isRaffle(original)) return invalid([{ path: '/copyOf', message: noSession }]);
     const faults: Fault[] = [];
     const sales: Sale[] = [];

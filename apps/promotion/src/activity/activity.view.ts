@@ -3,7 +3,7 @@ import { accept, refuse, saleStateAt, type ActivityView, type Outcome, type Refu
 import { isoTime } from '@floodgate/platform';
 import type { Sale } from '../sale/sale.js';
 
-export const noSuchActivity = (): Refusal => refuse('NOT_FOUND', 'There is no such activity.');
+export const noSuchActivity = (): Refusal => refuse('NOT_FOUND', 'activity-not-found');
 
 /** An activity as staff see it. Refuses with `NOT_FOUND` if it has no sales. */
 export function activityView(sales: readonly Sale[], nowMs: number): Outcome<ActivityView> {

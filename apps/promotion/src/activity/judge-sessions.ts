@@ -1,5 +1,6 @@
 import {
   accept,
+  because,
   isRaffle,
   refuse,
   saleStateAt,
@@ -88,14 +89,14 @@ export function judgeSessions(
   const [first] = sales;
   if (!first || !isInReach(first, action, actor)) return noSuchActivity();
   if (seenRevision !== undefined && seenRevision !== revisionOf(sales))
-    return refuse('INVALID_TRANSITION', 'A session has changed since you read this activity.', {
+    return refuse('INVALID_TRANSITION', 'session-changed', {
       state: saleStateAt(first, nowMs),
     });
   const missing = action === 'approve' && sales.find(({ state }) => concerned.submit.includes(state));
   if (missing)
     return refuse(
       'INVALID_TRANSITION',
-      `The session ${missing.id} is ${missing.state}. Its merchant must submit or delete it first.`,
+      because('session-not-submitted', { saleId: missing.id, state: missing.state }),
       { state: missing.state },
     );
   const changes: (Changes | null)[] = [];
@@ -112,5 +113,5 @@ export function judgeSessions(
   }
   if (changes.some((change) => change !== null)) return accept(changes);
   const state = saleStateAt(first, nowMs);
-  return refuse('INVALID_TRANSITION', `No session of this activity can be changed by ${action}.`, { state });
+  return refuse('INVALID_TRANSITION', because('no-session-allows-action', { action }), { state });
 }

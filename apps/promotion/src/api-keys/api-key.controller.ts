@@ -2,6 +2,7 @@ import { Controller } from '@nestjs/common';
 import {
   accept,
   apiKeysMax,
+  because,
   keyRights,
   merchantFor,
   merchantOf,
@@ -16,17 +17,9 @@ import { Answers } from '@floodgate/platform';
 import { ApiKeyStore, type KeyFault } from './api-key.store.js';
 
 const refusals: Record<KeyFault, Refusal> = {
-  expired: refuseField('/expiresAt', 'must be in the future', 'A key cannot expire in the past.'),
-  'name-taken': refuseField(
-    '/name',
-    'is the name of an active key',
-    'An active key has this name. Choose another name, or revoke that key.',
-  ),
-  'too-many': refuseField(
-    '/name',
-    `is one too many: a merchant can have ${apiKeysMax} active keys`,
-    `A merchant can have at most ${apiKeysMax} active keys. Revoke one first.`,
-  ),
+  expired: refuseField('/expiresAt', 'key-expiry-passed'),
+  'name-taken': refuseField('/name', 'key-name-taken'),
+  'too-many': refuseField('/name', because('too-many-keys', { max: apiKeysMax })),
 };
 
 /** Merchants make, list and revoke the keys of their machines. Gateways ask whether a key is valid. */
@@ -59,7 +52,7 @@ export class ApiKeyController {
     const owner = merchantFor(actor, merchantId);
     if (typeof owner !== 'string') return owner;
     const revoked = await this.keys.revoke(owner, id, actor.accountId);
-    return revoked ? accept(revoked) : refuse('NOT_FOUND', 'There is no such key.');
+    return revoked ? accept(revoked) : refuse('NOT_FOUND', 'key-not-found');
   }
 
   @Answers('check-api-keys')

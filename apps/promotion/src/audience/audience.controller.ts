@@ -81,7 +81,7 @@ export class AudienceController {
   async join({ saleId, accountId, code }: Ask<'join-audience'>): Promise<Answer<'join-audience'>> {
     return this.database.transaction(async (tx) => {
       const [sale] = await findSales(tx.with(this.rows), { where: { id: saleId, state: publicState } });
-      if (!sale) return refuse('SALE_NOT_FOUND', 'There is no such sale.');
+      if (!sale) return refuse('SALE_NOT_FOUND', 'sale-not-found');
       const hash = memberHash(sale, accountId);
       // Admits one guest of a sale at a time, so that guests are numbered in the order of the commits. Gateways ask for the guests after
       // the last number that they know.
@@ -96,7 +96,7 @@ export class AudienceController {
            WHERE sale_id = $1 AND (plain = $2 OR (plain IS NULL AND code = ANY($3))) AND used < uses ORDER BY code LIMIT 1) RETURNING 1`,
         [saleId, codeHash(sale, entryCodeText(code)), likelyForms(code).map((form) => codeHash(sale, form))],
       );
-      if (used.length === 0) return refuse('NOT_ELIGIBLE', 'This code lets nobody in.');
+      if (used.length === 0) return refuse('NOT_ELIGIBLE', 'invitation-invalid');
       await tx.query('INSERT INTO audience_guest (sale_id, hash) VALUES ($1, $2)', [saleId, hash]);
       return accept({ saleId });
     });

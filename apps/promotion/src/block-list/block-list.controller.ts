@@ -20,7 +20,7 @@ export class BlockListController {
   @Answers('get-block')
   async get({ accountId }: Ask<'get-block'>): Promise<Answer<'get-block'>> {
     const block = await this.blockList.find(accountId);
-    return block ? accept(block) : refuse('NOT_FOUND', 'This account is not blocked.');
+    return block ? accept(block) : refuse('NOT_FOUND', 'account-not-blocked');
   }
 
   @Answers('set-block')

@@ -79,7 +79,7 @@ export class BlockListStore {
   async lift(accountId: string, actor: string): Promise<Outcome<null>> {
     return this.database.transaction(async (tx) => {
       const before = await this.lock(tx, accountId);
-      if (!before) return refuse('NOT_FOUND', 'This account is not blocked.');
+      if (!before) return refuse('NOT_FOUND', 'account-not-blocked');
       const blocks = tx.with(this.blocks);
       const spellings = (await blocks.findBy({ ...ofPerson(accountId), blocked: true })).map((row) => row.accountId);
       for (const spelling of spellings)

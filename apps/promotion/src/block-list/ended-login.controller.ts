@@ -17,9 +17,7 @@ export class EndedLoginController {
   @Answers('log-out-everywhere')
   async logOut({ accountId, issuedMs }: Ask<'log-out-everywhere'>): Promise<Answer<'log-out-everywhere'>> {
     const result = await this.logins.endOwn(accountId, issuedMs);
-    return result === 'ended'
-      ? accept(null)
-      : refuse('UNAVAILABLE', 'Too many accounts have logged out everywhere. The support can still end your logins.');
+    return result === 'ended' ? accept(null) : refuse('UNAVAILABLE', 'too-many-logouts');
   }
 
   @Answers('end-logins')

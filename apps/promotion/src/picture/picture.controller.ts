@@ -79,5 +79,5 @@ export class PictureController {
   }
 }
 
-const notFound = () => refuse('NOT_FOUND', 'There is no such picture.');
-const notAMerchant = () => refuse('FORBIDDEN', 'Pictures belong to merchants.');
+const notFound = () => refuse('NOT_FOUND', 'picture-not-found');
+const notAMerchant = () => refuse('FORBIDDEN', 'pictures-need-merchant');

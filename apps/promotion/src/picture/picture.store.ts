@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
 import {
   accept,
+  because,
   megabyte,
-  megabytesText,
   merchantOf,
   picturePath,
   refuse,
@@ -163,11 +163,7 @@ const viewOf = ({ name, type, bytes, uploadedAt }: Row): Schema<'Picture'> => ({
 });
 
 function refuseOverTotal({ usedBytes, bytesMax, count, countMax }: Total, bytes: number): Refusal | null {
-  const full = (reason: string, switchName: string): Refusal =>
-    refuse('LIMIT_REACHED', `${reason} Remove some pictures, or ask an operator to raise the switch ${switchName}.`);
-  if (count >= countMax)
-    return full(`This shop has ${count} of at most ${countMax} pictures.`, 'pictures.count-per-merchant');
+  if (count >= countMax) return refuse('LIMIT_REACHED', because('too-many-pictures', { count, max: countMax }));
   if (usedBytes + bytes <= bytesMax) return null;
-  const used = `${megabytesText(usedBytes)} of ${megabytesText(bytesMax)}`;
-  return full(`This shop's pictures use ${used}, and this one does not fit.`, 'pictures.megabytes-per-merchant');
+  return refuse('LIMIT_REACHED', because('picture-storage-full', { usedBytes, maxBytes: bytesMax }));
 }

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { InjectRepository } from '@nestjs/typeorm';
 import { In, LessThan, MoreThan, Not, Raw } from 'typeorm';
-import { accept, isRehearsal, isRehearsalSql, refuse, saleStateAt, type Outcome } from '@floodgate/contracts';
+import { accept, because, isRehearsal, isRehearsalSql, refuse, saleStateAt, type Outcome } from '@floodgate/contracts';
 import { Database, Outbox, type Transaction } from '@floodgate/platform';
 import { AuditLogStore } from '../audit-log/audit-log.store.js';
 import { SaleEntity } from '../sale/sale.entity.js';
@@ -36,10 +36,10 @@ export class RehearsalStore {
       await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('rehearsal of ' || current_schema(), 0))");
       const [other] = await this.openDuring(tx, copy, besideSales);
       if (other) {
-        const detail = isRehearsal(other.id)
-          ? `The rehearsal ${other.id} is not over. It ends by itself within minutes.`
-          : `The sale ${other.id} is open during the rehearsal, which would take its capacity.`;
-        return refuse('INVALID_TRANSITION', detail, { state: saleStateAt(other, copy.createdAtMs) });
+        const cause = isRehearsal(other.id)
+          ? because('rehearsal-running', { saleId: other.id })
+          : because('sale-open-during-rehearsal', { saleId: other.id });
+        return refuse('INVALID_TRANSITION', cause, { state: saleStateAt(other, copy.createdAtMs) });
       }
       await insertSale(tx.with(this.rows), copy);
       const after = { rehearsal: copy.id, besideSales };
@@ -54,8 +54,8 @@ export class RehearsalStore {
     return this.database.transaction(async (tx) => {
       const rows = tx.with(this.rows);
       const sale = isRehearsal(id) ? await lockSale(rows, id) : undefined;
-      if (!sale) return refuse('NOT_FOUND', 'There is no such rehearsal.');
-      if (sale.state === 'ENDED') return refuse('INVALID_TRANSITION', 'The rehearsal has ended.', { state: 'ENDED' });
+      if (!sale) return refuse('NOT_FOUND', 'rehearsal-not-found');
+      if (sale.state === 'ENDED') return refuse('INVALID_TRANSITION', 'rehearsal-ended', { state: 'ENDED' });
       const ended: Sale = { ...sale, state: 'ENDED', version: sale.version + 1 };
       // If the arming was never requested, the order service does not know the copy. Then only the row here has to be deleted.
       if (!sale.isCopied) await rows.delete(id);

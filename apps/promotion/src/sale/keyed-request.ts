@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Repository } from 'typeorm';
-import { accept, refuse, type Outcome } from '@floodgate/contracts';
+import { accept, because, refuse, type Outcome } from '@floodgate/contracts';
 import type { Transaction } from '@floodgate/platform';
 
 /** A request that has an idempotency key. Both texts are hashes; the key also covers the account and the route. */
@@ -28,7 +28,7 @@ export async function madeEarlier(
   if (!row) return null;
   return row.requestBody === requestBody
     ? accept(row.id)
-    : refuse('IDEMPOTENCY_KEY_REUSED', `This key was used to make another ${rows.metadata.tableName}.`);
+    : refuse('IDEMPOTENCY_KEY_REUSED', because('key-made-other', { kind: rows.metadata.tableName }));
 }
 
 const hashOf = (value: unknown): string => createHash('sha256').update(JSON.stringify(value)).digest('base64url');

@@ -27,9 +27,6 @@ import { SaleStore } from './sale.store.js';
 import { isInReach, judgeAction, maySee } from './sale.transitions.js';
 import { briefView, saleDocument, saleView } from './sale.view.js';
 
-const noDrawTerms =
-  'The round of the raffle cannot be named, because order or seckill does not answer. Approve it again later.';
-
 /** Lists sales, changes their state, and checks them before arming. Refusals are return values; exceptions mean that a server is down. */
 @Controller()
 export class SaleController {
@@ -51,7 +48,7 @@ export class SaleController {
   async list({ actor, limit, cursor, ...filter }: Ask<'list-sales'>): Promise<Answer<'list-sales'>> {
     const { merchantId = null, brief, nowMs } = filter;
     if (cursor !== null && !/^[1-9][0-9]{0,17}$/.test(cursor)) return refuseCursor();
-    if (!hasRight(actor, 'see')) return refuse('FORBIDDEN', 'Only staff may list sales.');
+    if (!hasRight(actor, 'see')) return refuse('FORBIDDEN', 'sale-list-needs-staff');
     const own = seesAllSales(actor) ? merchantId : merchantOf(actor);
     // Merchants who filter by another merchant get an empty list.
     if (merchantId !== null && own !== merchantId) return accept({ items: [], nextCursor: null });
@@ -75,7 +72,7 @@ export class SaleController {
       if (!judged.ok || action !== 'approve') return judged;
       const approved = { ...judged.value, lanes: lanesFor(sale, this.lanesMax) };
       if (!isRaffle(sale)) return accept(approved);
-      return drawTerms ? accept({ ...approved, drawTerms }) : refuse('UNAVAILABLE', noDrawTerms);
+      return drawTerms ? accept({ ...approved, drawTerms }) : refuse('UNAVAILABLE', 'draw-round-unavailable');
     });
     // Starts the job now, because a sale that is approved after its opening time should sell as soon as possible.
     if (outcome.ok && action === 'approve') this.jobs.wake('arm-sales');

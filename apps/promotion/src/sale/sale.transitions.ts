@@ -1,6 +1,7 @@
 import {
   accept,
   authorOf,
+  because,
   hasRight,
   may,
   maySeeSale,
@@ -58,24 +59,23 @@ export function judgeAction(
   const right = actionRights[action];
   const isAsOwner = !hasRight(actor, right);
   if (isAsOwner && !(alsoForOwners.includes(action) && isOwner(sale, actor)))
-    return refuse('FORBIDDEN', `To ${action} a sale takes the role ${rolesWith(right)}.`);
+    return refuse('FORBIDDEN', because('action-needs-role', { action, roles: rolesWith(right) }));
   if (judgements.includes(action) && isAuthor(actor, sale.submittedBy, sale.editedBy)) {
-    return refuse('FORBIDDEN', `A person who edited or submitted a sale may not ${action} it.`);
+    return refuse('FORBIDDEN', because('own-sale', { action }));
   }
   if (action === 'reject' && !reason) {
-    return refuseField('/reason', 'must not be empty', 'A rejection needs a reason.');
+    return refuseField('/reason', 'rejection-needs-reason');
   }
   const state = saleStateAt(sale, nowMs);
   const from: readonly SaleState[] = saleTransitions[action].from;
   // Otherwise an operator could stop a sale that its merchant has paused only by letting it sell first.
   const takesPauseOver = action === 'pause' && state === 'PAUSED' && sale.pausedByMerchant && !isAsOwner;
   if (!from.includes(state) && !takesPauseOver)
-    return refuse('INVALID_TRANSITION', `A sale that is ${state} cannot be changed by ${action}.`, { state });
+    return refuse('INVALID_TRANSITION', because('state-forbids-action', { state, action }), { state });
   if (action === 'approve' && nowMs >= sale.closesAtMs) {
-    return refuse('INVALID_TRANSITION', 'The window of this sale has passed.', { state });
+    return refuse('INVALID_TRANSITION', 'window-passed', { state });
   }
-  if (action === 'resume' && isAsOwner && !sale.pausedByMerchant)
-    return refuse('FORBIDDEN', 'An operator has paused this sale, so only an operator can resume it.');
+  if (action === 'resume' && isAsOwner && !sale.pausedByMerchant) return refuse('FORBIDDEN', 'paused-by-operator');
   const changes = changesBy(action, authorOf(actor));
   if (action === 'pause') return accept({ ...changes, pausedByMerchant: isAsOwner });
   if (sale.pausedByMerchant) changes.pausedByMerchant = false;

@@ -19,7 +19,7 @@ export class ShopController {
   async get({ actor }: Ask<'get-shop'>): Promise<Answer<'get-shop'>> {
     if (!hasRight(actor, 'sell')) return notAMerchant();
     const shop = await this.shops.find(merchantOf(actor));
-    return shop ? accept(shop) : refuse('NOT_FOUND', 'This shop has no profile yet.');
+    return shop ? accept(shop) : refuse('NOT_FOUND', 'shop-not-found');
   }
 
   /** Replaces the whole profile. Refuses with `FORBIDDEN`, or with `INVALID_REQUEST` and `errors`. */
@@ -55,4 +55,4 @@ export class ShopController {
   }
 }
 
-const notAMerchant = () => refuse('FORBIDDEN', 'The profile of a shop belongs to its merchant.');
+const notAMerchant = () => refuse('FORBIDDEN', 'shop-needs-merchant');

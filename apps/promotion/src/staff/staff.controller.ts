@@ -52,11 +52,7 @@ export class StaffController {
     const result = await this.list.remove({ accountId: actor.accountId, fixedOperators }, email);
     if (result === 'removed') return accept(null);
     if (result === 'not-listed') return notListed();
-    return refuseField(
-      '/path/email',
-      "is in the gateway's setting STAFF_OPERATORS: remove it there first",
-      "The gateway's setting STAFF_OPERATORS has this address. Remove it there first.",
-    );
+    return refuseField('/path/email', 'operator-in-settings');
   }
 
   @Answers('end-staff-logins')
@@ -69,7 +65,7 @@ export class StaffController {
   async startLogin(request: Ask<'start-staff-login'>): Promise<Answer<'start-staff-login'>> {
     const expiresMs = await this.logins.start(request);
     if (expiresMs !== null) return accept({ expiresMs });
-    return refuse('FORBIDDEN', 'This address is not on the staff list. Ask an operator to add it, in this spelling.');
+    return refuse('FORBIDDEN', 'not-on-staff-list');
   }
 
   @Answers('log-out-staff')
@@ -84,4 +80,4 @@ export class StaffController {
   }
 }
 
-const notListed = (): Refusal => refuse('NOT_FOUND', 'This address is not on the staff list.');
+const notListed = (): Refusal => refuse('NOT_FOUND', 'staff-member-not-found');

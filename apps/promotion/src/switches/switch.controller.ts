@@ -1,6 +1,7 @@
 import { Controller, Logger } from '@nestjs/common';
 import {
   accept,
+  because,
   hasRight,
   isSwitchName,
   refuse,
@@ -59,10 +60,10 @@ export class SwitchController {
    */
   @Answers('set-switch')
   async set({ actor, name, value }: Ask<'set-switch'>): Promise<Answer<'set-switch'>> {
-    if (!hasRight(actor, 'operate')) return refuse('FORBIDDEN', 'Switches are set by operators.');
+    if (!hasRight(actor, 'operate')) return refuse('FORBIDDEN', 'switches-need-operator');
     if (!isSwitchName(name)) return notFound();
     const fault = switchFault(name, value);
-    if (fault !== null) return refuseField('/value', fault, `${name} ${fault}.`);
+    if (fault !== null) return refuseField('/value', because('switch-value-invalid', { problem: fault, name }));
     const state = await this.store.set(name, value as boolean | number, actor.accountId);
     if (state) this.announce(state);
     return this.get({ name });
@@ -106,4 +107,4 @@ export class SwitchController {
   }
 }
 
-const notFound = () => refuse('NOT_FOUND', 'There is no such switch.');
+const notFound = () => refuse('NOT_FOUND', 'switch-not-found');

@@ -7,7 +7,7 @@ import { UsedChallengeStore } from './used-challenge.store.js';
 /** Marks solved challenges as used, so that only one gateway accepts each of them. */
 @Controller()
 export class ChallengeController {
-  private readonly answer = unlessAway('challenges', 'it cannot be known now which challenges were used');
+  private readonly answer = unlessAway('challenges', 'used-challenges-unknown');
 
   constructor(private readonly used: UsedChallengeStore) {}
 

@@ -10,7 +10,7 @@ import { CodePoolStore } from './code-pool.store.js';
  */
 @Controller()
 export class CodeController {
-  private readonly answer = unlessAway('codes', 'Redis cannot be asked for codes now');
+  private readonly answer = unlessAway('codes', 'codes-unavailable');
 
   constructor(private readonly pools: CodePoolStore) {}
 

@@ -25,7 +25,7 @@ export class CheckRedisController {
     try {
       const all = await Promise.all(this.servers.all().map(checked));
       const [first] = all;
-      if (!first) return refuse('UNAVAILABLE', 'No Redis server is known now');
+      if (!first) return refuse('UNAVAILABLE', 'redis-unknown');
       const unlike = (wanted: string, of: (one: RedisCheck) => string): string =>
         all.map(of).find((value) => value !== wanted) ?? wanted;
       return accept({
@@ -39,7 +39,7 @@ export class CheckRedisController {
       });
     } catch (error) {
       this.logger.debug(errorText(error));
-      return refuse('UNAVAILABLE', 'Redis cannot be asked now');
+      return refuse('UNAVAILABLE', 'redis-unavailable');
     }
   }
 }

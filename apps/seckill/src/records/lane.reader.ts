@@ -4,7 +4,7 @@ import { Injectable } from '@nestjs/common';
 import { Fence } from '../fence/fence.js';
 import type { Lane } from '../fence/lane.registry.js';
 
-export const redisAway = () => refuse('UNAVAILABLE', 'what Redis has cannot be read now');
+export const redisAway = () => refuse('UNAVAILABLE', 'lane-unreadable');
 
 /** Finds the lane of a request. Refuses the request if Redis does not have the lane, or is down. */
 @Injectable()
@@ -20,7 +20,7 @@ export class LaneReader {
   ): Promise<T | ReturnType<typeof redisAway>> {
     try {
       const lane = await this.fence.findLane(saleId, number);
-      return lane?.present ? await read(lane) : refuse('SALE_NOT_FOUND', 'Redis does not have this lane');
+      return lane?.present ? await read(lane) : refuse('SALE_NOT_FOUND', 'lane-not-found');
     } catch (error) {
       this.logger.debug(errorText(error));
       return redisAway();

@@ -44,14 +44,14 @@ export class RecallController {
       const nowMs = this.clock.now();
       const rows = await this.records.findMany(lane.keys, ask.rids);
       const overdue = rows.filter((row) => isOverdue(row, nowMs)).map(reservationOf);
-      if (!lane.open || lane.epoch !== epoch) return refuse('UNAVAILABLE', 'the lane is being loaded');
+      if (!lane.open || lane.epoch !== epoch) return refuse('UNAVAILABLE', 'lane-loading');
       try {
         await publishReservations(this.publisher, lane, epoch, overdue);
       } catch (error) {
         if (!(error instanceof PublishError)) throw error;
         // The broker may have received the reservations. It does no harm to publish them once more.
         this.logger.warn({ lane: lane.name, reservations: overdue.length }, errorText(error));
-        return refuse('UNAVAILABLE', 'the broker has not confirmed the reservations');
+        return refuse('UNAVAILABLE', 'reservations-unconfirmed');
       }
       republished.inc({ by: 'operator' }, overdue.length);
       return accept({ republished: overdue.map(({ rid }) => rid) });

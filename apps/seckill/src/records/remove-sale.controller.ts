@@ -12,7 +12,7 @@ import { unlessAway } from '../unless-away.js';
  */
 @Controller()
 export class RemoveSaleController {
-  private readonly answer = unlessAway('remove-sale', 'Redis cannot delete the sale now');
+  private readonly answer = unlessAway('remove-sale', 'sale-removal-unavailable');
 
   constructor(
     private readonly loads: LoadStore,

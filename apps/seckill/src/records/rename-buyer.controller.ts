@@ -11,7 +11,7 @@ import { unlessAway } from '../unless-away.js';
  */
 @Controller()
 export class RenameBuyerController {
-  private readonly answer = unlessAway('rename-buyer', 'Redis cannot be changed now.');
+  private readonly answer = unlessAway('rename-buyer', 'buyer-renaming-unavailable');
 
   constructor(private readonly stock: StockStore) {}
 

@@ -13,7 +13,7 @@ import { WaitingLineStore } from './waiting-line.store.js';
  */
 @Controller()
 export class WaitingLineController {
-  private readonly answer = unlessAway('line', 'The waiting line cannot be reached at the moment.');
+  private readonly answer = unlessAway('line', 'waiting-line-unavailable');
 
   constructor(
     private readonly store: WaitingLineStore,

@@ -3463,7 +3463,16 @@ export interface Schemas {
     UnfinishedOrders: Schemas["Id"][];
     /** @enum {string} */
     Code: "INVALID_REQUEST" | "UNAUTHENTICATED" | "BAD_SIGNATURE" | "FORBIDDEN" | "ENTRY_TOKEN_INVALID" | "CHALLENGE_FAILED" | "BUYER_BLOCKED" | "NOT_ELIGIBLE" | "NOT_FOUND" | "SALE_NOT_FOUND" | "ITEM_NOT_FOUND" | "METHOD_NOT_ALLOWED" | "SOLD_OUT" | "NOT_SOLD_OUT" | "NO_WISHES" | "LIMIT_REACHED" | "SALE_PAUSED" | "SALE_ENDED" | "INSUFFICIENT_STOCK" | "INVALID_TRANSITION" | "PAYLOAD_TOO_LARGE" | "UNSUPPORTED_MEDIA_TYPE" | "IDEMPOTENCY_KEY_REUSED" | "SALE_NOT_OPEN" | "RATE_LIMITED" | "INTERNAL" | "OVERLOADED" | "UNAVAILABLE" | "OUTCOME_UNKNOWN";
-    /** @description RFC 9457. Programs should use `code`, which never changes. */
+    /**
+     * @description A stable key for the English sentence beside it. Later releases add keys, and during an update the key may be absent: then show the sentence.
+     * @example too-many-webhooks
+     */
+    ErrorReason: string;
+    /** @description The values in the sentence, by the names that its `reason` has. Absent if it has none. */
+    ErrorParams: {
+        [key: string]: unknown;
+    };
+    /** @description RFC 9457. Programs should use `code` and `reason`, which never change, and not `detail`. */
     Problem: {
         /** @description Ends with the code. */
         type: string;
@@ -3471,6 +3480,8 @@ export interface Schemas {
         status: number;
         detail: string;
         code: Schemas["Code"];
+        reason?: Schemas["ErrorReason"];
+        params?: Schemas["ErrorParams"];
         requestId: string;
     };
     /** @description JSON may also be in UTF-16, or have a byte-order mark. If a body is not JSON, the error names line, column and cause. */
@@ -3485,6 +3496,8 @@ export interface Schemas {
              */
             path: string;
             message: string;
+            reason?: Schemas["ErrorReason"];
+            params?: Schemas["ErrorParams"];
         }[];
     };
     InvalidTransitionProblem: Schemas["Problem"] & {

@@ -5,9 +5,6 @@ import { hasRight, may } from './rights.js';
 /** The merchant whose events, webhooks, partners or keys this person gets: their own, or as an operator the one that the request names. */
 export function merchantFor(actor: Actor, wanted: string | null): string | Refusal {
   const merchantId = wanted ?? (hasRight(actor, 'sell') ? merchantOf(actor) : null);
-  if (merchantId === null)
-    return refuseField('/query/merchantId', 'is needed', 'An operator must name the merchant with merchantId.');
-  return may(actor, 'connect', { merchantId })
-    ? merchantId
-    : refuse('FORBIDDEN', 'Merchants get only their own events, webhooks, partners and keys.');
+  if (merchantId === null) return refuseField('/query/merchantId', 'merchant-id-needed');
+  return may(actor, 'connect', { merchantId }) ? merchantId : refuse('FORBIDDEN', 'other-merchant');
 }

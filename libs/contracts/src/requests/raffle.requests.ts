@@ -9,19 +9,11 @@ import { toOrder, toSeckill } from './row.js';
 /** An entry without its receipts, which the gateway signs. */
 export type RaffleEntryView = Omit<Schema<'RaffleEntry'>, 'receipt' | 'reservationReceipt'>;
 
-const impossibleBecause = {
-  'entries-closed': 'This raffle takes no more entries.',
-  'has-order': 'This entry has won. Cancel its order instead.',
-  'not-closed': 'The list of entries is not closed yet.',
-  'round-not-due': 'The time of the beacon’s round has not come yet.',
-  drawn: 'This raffle is drawn already.',
-  over: 'This raffle is over.',
-} satisfies Record<Schema<'RaffleProblem'>['reason'], string>;
+/** The reason is also in `extra`, which is all that a gateway of an earlier release passes on. */
+export const refuseInRaffle = (reason: Schema<'RaffleProblem'>['reason']): Refusal =>
+  refuse('INVALID_TRANSITION', reason, { reason });
 
-export const refuseInRaffle = (why: keyof typeof impossibleBecause): Refusal =>
-  refuse('INVALID_TRANSITION', impossibleBecause[why], { reason: why });
-
-export const refuseNoRaffle = (): Refusal => refuse('NOT_FOUND', 'This sale is no raffle.');
+export const refuseNoRaffle = (): Refusal => refuse('NOT_FOUND', 'not-a-raffle');
 
 /** Buyers enter a raffle and follow its draw. The order service answers `SALE_NOT_FOUND` until the sale is being armed. */
 export const raffleRequests = {

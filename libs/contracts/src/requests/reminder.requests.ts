@@ -18,15 +18,9 @@ export interface StopPage {
   button: string | null;
 }
 
-const noReminderBecause = {
-  'no-mail': 'This platform sends no reminders.',
-  'no-address': 'The login has no mail address.',
-  'too-late': 'The sale opens within a minute, has opened, or will not open.',
-  rehearsal: 'A rehearsal has no reminders.',
-};
-
-export const refuseReminder = (reason: keyof typeof noReminderBecause): Refusal =>
-  refuse('INVALID_TRANSITION', noReminderBecause[reason], { reason });
+/** The reason is also in `extra`, which is all that a gateway of an earlier release passes on. */
+export const refuseReminder = (reason: 'no-mail' | 'no-address' | 'too-late' | 'rehearsal'): Refusal =>
+  refuse('INVALID_TRANSITION', reason, { reason });
 
 /** Buyers get a mail before a sale opens. */
 export const reminderRequests = {

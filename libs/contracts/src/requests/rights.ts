@@ -100,8 +100,8 @@ export function may(actor: Actor, right: Right, { merchantId }: { merchantId: st
 /** Why an actor may not change the stock of a sale; null if it is allowed. Merchants can only add units to their own sales. */
 export function refuseStockChange(actor: Actor, sale: { merchantId: string }, delta: number): Refusal | null {
   if (may(actor, 'operate', sale)) return null;
-  if (!may(actor, 'sell', sale)) return refuse('NOT_FOUND', 'There is no such sale.');
-  return delta < 0 ? refuse('FORBIDDEN', 'Only an operator can remove units from a sale.') : null;
+  if (!may(actor, 'sell', sale)) return refuse('NOT_FOUND', 'sale-not-found');
+  return delta < 0 ? refuse('FORBIDDEN', 'only-operator-removes-units') : null;
 }
 
 /** The operations that the caller may call, by id, each with its scope. Pages offer only these. */

@@ -1,6 +1,6 @@
 import { lookup } from 'node:dns/promises';
 import { isIP, type LookupFunction } from 'node:net';
-import { refuse, refuseField, type Refusal } from '@floodgate/contracts';
+import { because, refuse, refuseField, type Refusal } from '@floodgate/contracts';
 import { Client, type Dispatcher } from 'undici';
 import { isPublicAddress } from './public-address.js';
 
@@ -82,9 +82,9 @@ export class OutboundClient {
       return null;
     } catch (error) {
       if (error instanceof OutboundRefusedError)
-        return refuseField(path, error.message, `${path.slice(1)}: ${error.message}`);
+        return refuseField(path, because('url-refused', { problem: error.message, field: path.slice(1) }));
       if (error instanceof OutboundFailedError)
-        return refuse('UNAVAILABLE', `Whether this URL may be called cannot be said now: ${error.message}.`);
+        return refuse('UNAVAILABLE', because('url-unchecked', { cause: error.message }));
       throw error;
     }
   }

@@ -1,5 +1,13 @@
 import { Controller } from '@nestjs/common';
-import { accept, merchantOf, refuse, refuseField, type Outcome, type SaleItemView } from '@floodgate/contracts';
+import {
+  accept,
+  merchantOf,
+  refuse,
+  refuseField,
+  type Cause,
+  type Outcome,
+  type SaleItemView,
+} from '@floodgate/contracts';
 import { PlatformClock } from '../../board/platform-clock.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { streamedBody } from '../../http/streamed-body.js';
@@ -22,7 +30,7 @@ export class CodeImportController {
   @Operation('importCodes', { raw: true })
   async importCodes(call: Call<'importCodes'>): Promise<Answer> {
     const body = streamedBody(call.request);
-    if (!body) return refuse('UNSUPPORTED_MEDIA_TYPE', 'The body must be text/csv or application/x-ndjson.');
+    if (!body) return refuse('UNSUPPORTED_MEDIA_TYPE', 'upload-type-unsupported');
     const item = await this.voucherItem(call);
     if (!item.ok) return item;
     const { actor, path, query } = call;
@@ -68,10 +76,10 @@ export class CodeImportController {
     // A merchant with a staff role may read this sale, but may not add codes to it.
     const item =
       sale.value.merchantId === merchantOf(actor) ? sale.value.items.find(({ id }) => id === path.itemId) : undefined;
-    if (!item) return refuse('NOT_FOUND', 'There is no such item.');
-    if (item.kind !== 'voucher') return wrongItem('is no voucher');
-    return sale.value.state === 'WITHDRAWN' ? wrongItem('belongs to a sale that is WITHDRAWN') : accept(item);
+    if (!item) return refuse('NOT_FOUND', 'item-not-found');
+    if (item.kind !== 'voucher') return wrongItem('item-is-no-voucher');
+    return sale.value.state === 'WITHDRAWN' ? wrongItem('item-sale-withdrawn') : accept(item);
   }
 }
 
-const wrongItem = (fault: string) => refuseField('/path/itemId', fault, `The item ${fault}.`);
+const wrongItem = (cause: Cause) => refuseField('/path/itemId', cause);

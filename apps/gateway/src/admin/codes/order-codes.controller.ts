@@ -53,4 +53,4 @@ export class OrderCodesController {
   }
 }
 
-const notFound = () => refuse('NOT_FOUND', 'There is no such order.');
+const notFound = () => refuse('NOT_FOUND', 'order-not-found');

@@ -1,5 +1,14 @@
 import { Controller } from '@nestjs/common';
-import { merchantOf, refuse, refuseField, type Outcome, type Refusal, type SaleView } from '@floodgate/contracts';
+import {
+  because,
+  merchantOf,
+  refuse,
+  refuseField,
+  type Cause,
+  type Outcome,
+  type Refusal,
+  type SaleView,
+} from '@floodgate/contracts';
 import { PlatformClock } from '../../board/platform-clock.js';
 import { Operation, type Answer, type Call } from '../../openapi/operation.decorator.js';
 import { isRefusal, Services } from '../../services.js';
@@ -33,16 +42,16 @@ export class UnsoldCodesController {
     const sale = await this.ownSale(call, from.saleId);
     if (!sale.ok) return sale;
     if (sellingStates.has(sale.value.state))
-      return refuse('INVALID_TRANSITION', 'The codes of a sale can be moved when it is over.', {
+      return refuse('INVALID_TRANSITION', 'codes-move-too-early', {
         state: sale.value.state,
       });
     const next = await this.ownSale(call, to.saleId);
     if (!next.ok && next.code !== 'NOT_FOUND') return next;
     const item = next.ok ? next.value.items.find(({ id }) => id === to.itemId) : undefined;
-    if (!next.ok || !item) return refuse('NOT_FOUND', 'The sale to move the codes to has no such item.');
-    if (item.kind !== 'voucher') return wrongItem('is no voucher');
-    if (overStates.has(next.value.state)) return wrongItem(`belongs to a sale that is ${next.value.state}`);
-    if (to.itemId === from.itemId) return wrongItem('has these codes already');
+    if (!next.ok || !item) return refuse('NOT_FOUND', 'target-item-not-found');
+    if (item.kind !== 'voucher') return wrongItem('target-is-no-voucher');
+    if (overStates.has(next.value.state)) return wrongItem(because('target-sale-over', { state: next.value.state }));
+    if (to.itemId === from.itemId) return wrongItem('target-is-source');
     return repeat('moved', (part) => this.services.ask('move-codes', { actor: call.actor, from, to, part }));
   }
 
@@ -52,13 +61,11 @@ export class UnsoldCodesController {
    */
   private async ownSale({ actor }: Call<'removeCodes' | 'moveCodes'>, saleId: string): Promise<Outcome<SaleView>> {
     const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
-    return sale.ok && sale.value.merchantId !== merchantOf(actor)
-      ? refuse('NOT_FOUND', 'There is no such sale.')
-      : sale;
+    return sale.ok && sale.value.merchantId !== merchantOf(actor) ? refuse('NOT_FOUND', 'sale-not-found') : sale;
   }
 }
 
-const wrongItem = (fault: string) => refuseField('/to/itemId', fault, `The item to move the codes to ${fault}.`);
+const wrongItem = (cause: Cause) => refuseField('/to/itemId', cause);
 const itemOf = ({ path }: Call<'removeCodes' | 'moveCodes'>) => ({ saleId: path.id, itemId: path.itemId });
 
 /** Requests one part after the other, and adds up their counts. If a part is refused, the earlier parts stay done. */

@@ -70,15 +70,15 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy {
   async follow({ actor, query, request, reply }: Call<'streamLiveSale'>): Promise<Refusal | null> {
     const document = await this.catalogue.find(query.saleId);
     if (isRefusal(document)) return document;
-    if (!maySeeSale(actor, document)) return refuse('SALE_NOT_FOUND', 'There is no such sale.');
-    if (this.open >= streamsMax) return refuse('OVERLOADED', 'Too many live pages are open at this gateway.');
+    if (!maySeeSale(actor, document)) return refuse('SALE_NOT_FOUND', 'sale-not-found');
+    if (this.open >= streamsMax) return refuse('OVERLOADED', 'too-many-live-pages');
     this.open++;
     const stream = new LiveStream(() => this.hasLostAccess(request, document));
     stream.onEnd = () => this.forget(document.saleId, stream);
     await Promise.race([this.sales.figures.totals.ready(document.saleId), wait(countedWithinMs, null, { ref: false })]);
     if (this.stopped) {
       stream.end();
-      return refuse('UNAVAILABLE', 'This gateway is stopping.');
+      return refuse('UNAVAILABLE', 'gateway-stopping');
     }
     const { saleId } = document;
     const view = { ...this.sales.look(this.catalogue.get(saleId) ?? document), course: this.sales.earlier(saleId) };

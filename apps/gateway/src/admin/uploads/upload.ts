@@ -1,4 +1,4 @@
-import { accept, refuseField, type Outcome, type Refusal, type UploadView } from '@floodgate/contracts';
+import { accept, because, refuseField, type Outcome, type Refusal, type UploadView } from '@floodgate/contracts';
 import { isRefusal } from '../../services.js';
 import type { StreamedBody } from '../../http/streamed-body.js';
 import type { Column, Read } from '@floodgate/contracts/tables';
@@ -90,7 +90,7 @@ export class Upload<Item> {
       if (this.failure) return;
     }
     const fault = this.text.fault ?? this.reader.fault;
-    if (fault !== null) this.failure = refuseField('', fault, `The file ${fault}.`);
+    if (fault !== null) this.failure = refuseField('', because('file-unreadable', { problem: fault }));
   }
 
   private add(entry: ReadEntry): void {

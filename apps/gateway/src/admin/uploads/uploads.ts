@@ -12,7 +12,7 @@ export class Uploads {
   private running = 0;
 
   async run<Item>(list: UploadedList<Item>, body: StreamedBody): Promise<Outcome<UploadView>> {
-    if (this.running >= uploadsMax) return refuse('OVERLOADED', 'Too many uploads are under way.');
+    if (this.running >= uploadsMax) return refuse('OVERLOADED', 'too-many-uploads');
     this.running++;
     try {
       // Node discards the unread rest after the answer. Destroying the stream would close the connection before the

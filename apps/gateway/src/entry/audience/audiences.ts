@@ -45,7 +45,7 @@ export class Audiences implements OnApplicationBootstrap {
     const known = this.has(document, accountId);
     if (known || (known === false && !document.audience?.byCode)) return null;
     const isCurrent = known === null ? await this.follow(document) : await this.askGuests(document.saleId);
-    return isCurrent ? null : refuse('UNAVAILABLE', 'Who may buy is not known at the moment.');
+    return isCurrent ? null : refuse('UNAVAILABLE', 'audience-unknown');
   }
 
   /** Updates all audiences, and drops those of ended sales. */

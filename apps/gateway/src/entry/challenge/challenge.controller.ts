@@ -19,7 +19,7 @@ export class ChallengeController {
     const document = await this.sales.catalogue.find(path.saleId);
     if (isRefusal(document)) return document;
     const nowMs = this.sales.clock.nowMs();
-    if (nowMs === null) return refuse('UNAVAILABLE', 'The platform is starting.');
+    if (nowMs === null) return refuse('UNAVAILABLE', 'platform-starting');
     const { puzzle, expiresMs } = await this.solutions.create(document.saleId, actor.accountId, nowMs);
     return { ok: true, value: { puzzle, expiresAt: isoTime(expiresMs) } };
   }

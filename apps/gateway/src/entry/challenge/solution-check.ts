@@ -35,13 +35,11 @@ export class SolutionCheck {
   /** @returns the refusal, or null if the solution is accepted; it cannot be used again then */
   async refusal(solution: unknown, saleId: string, accountId: string, nowMs: number): Promise<Refusal | null> {
     const solved = await this.challenges.check(solution, saleId, accountId, nowMs);
-    if (!solved)
-      return refuse('CHALLENGE_FAILED', 'A correct solution of a fresh challenge for this account and sale is needed.');
-    if (this.inFlight >= inFlightMax) return refuse('OVERLOADED', 'More solutions come than can be checked.');
+    if (!solved) return refuse('CHALLENGE_FAILED', 'solution-needed');
+    if (this.inFlight >= inFlightMax) return refuse('OVERLOADED', 'too-many-solutions');
     this.inFlight++;
     try {
-      if (!(await this.uses.ask({ saleId, ...solved })))
-        return refuse('CHALLENGE_FAILED', 'This solution was used before; ask for another challenge.');
+      if (!(await this.uses.ask({ saleId, ...solved }))) return refuse('CHALLENGE_FAILED', 'solution-used');
     } catch (error) {
       if (!(error instanceof UnansweredError)) throw error;
       return error.refusal;

@@ -64,7 +64,7 @@ export class LoginFlow {
     if (mail === null) return noAddress();
     // Chinese keyboards write wide digits, and pasted codes have blanks. A text that is no code costs no try.
     const code = body.code.normalize('NFKC').replaceAll(/[\s\p{Pd}\p{Cf}]/gu, '');
-    if (!/^\d{6,10}$/.test(code)) return refuseField('/code', 'must have 6 to 10 digits', 'This is not a login code.');
+    if (!/^\d{6,10}$/.test(code)) return refuseField('/code', 'login-code-malformed');
     const { loginId } = body;
     return this.use(request, mail, loginId, () => this.services.ask('use-login-code', { mail, area, loginId, code }));
   }
@@ -95,9 +95,4 @@ export class LoginFlow {
   }
 }
 
-const noAddress = (): Refusal =>
-  refuseField(
-    '/email',
-    'must be one mail address with only ASCII before the @, such as ann@shop.example',
-    'This is not a mail address.',
-  );
+const noAddress = (): Refusal => refuseField('/email', 'login-address-malformed');

@@ -22,7 +22,7 @@ export class LoginPuzzles {
   async demand(mail: string, factor: number): Promise<Refusal> {
     const nowMs = this.clock.nowOrLocalMs();
     const { puzzle } = await this.challenges.create(scope, mail, this.difficulty.scaled(factor, nowMs), nowMs);
-    return refuse('CHALLENGE_FAILED', 'Solve `puzzle`, and send the request again with its `solution`.', { puzzle });
+    return refuse('CHALLENGE_FAILED', 'login-puzzle-needed', { puzzle });
   }
 
   /** @returns null if the solution is accepted; it cannot be used again then */

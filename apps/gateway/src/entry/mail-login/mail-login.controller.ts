@@ -37,4 +37,4 @@ function tokenFor(proof: Outcome<{ mail: string }>, tokens: MailLoginTokens): An
   return accept({ token, accountId: mail, expiresAt: isoTime(expiresMs) });
 }
 
-const switchedOff = (): Refusal => refuse('NOT_FOUND', 'The login by mail is off. MAIL_LOGIN_SECRET switches it on.');
+const switchedOff = (): Refusal => refuse('NOT_FOUND', 'mail-login-off');

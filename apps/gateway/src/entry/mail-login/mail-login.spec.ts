@@ -19,11 +19,11 @@ describe('the login by mail', () => {
   const client = new FakeClient()
     .on('send-login-code', ({ mail, hasSolvedPuzzle }) =>
       mail.startsWith('often') && !hasSolvedPuzzle
-        ? refuse('CHALLENGE_FAILED', '')
+        ? refuse('CHALLENGE_FAILED', 'puzzle-needed')
         : accept({ expiresMs: 0, codeLength: 6 }),
     )
     .on('use-login-code', ({ code }) =>
-      code === '123456' ? accept(null) : refuse('UNAUTHENTICATED', '', { triesLeft: 4 }),
+      code === '123456' ? accept(null) : refuse('UNAUTHENTICATED', 'login-code-wrong', { triesLeft: 4 }),
     )
     .on('use-login-link', () => accept(null))
     .on('use-challenges', ({ challenges }) =>

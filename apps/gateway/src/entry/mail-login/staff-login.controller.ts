@@ -41,5 +41,4 @@ export class StaffLoginController {
   }
 }
 
-const switchedOff = (): Refusal =>
-  refuse('NOT_FOUND', "The staff login by mail is off. The gateway's setting STAFF_OPERATORS switches it on.");
+const switchedOff = (): Refusal => refuse('NOT_FOUND', 'staff-login-off');

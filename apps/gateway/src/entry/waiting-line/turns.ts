@@ -178,7 +178,7 @@ function tooEarly(waitingLine: WaitingLine | undefined, number: number, isGuess 
   const perSecond = waitingLine?.stopped ? 0 : (waitingLine?.perSecond ?? 0);
   if (number > 0 && number <= counter + perSecond) return null;
   const waitMs = perSecond > 0 && number > 0 ? ((number - counter) / perSecond) * 1_000 : retryMinMs * 5;
-  return refuse('RATE_LIMITED', 'The number of this account is not called yet.', {
+  return refuse('RATE_LIMITED', 'number-not-called', {
     scope: 'sale',
     ...(number > 0 && !isGuess ? { number } : {}),
     counter,

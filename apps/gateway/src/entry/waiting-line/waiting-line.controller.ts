@@ -34,8 +34,7 @@ export class WaitingLineController {
     if (!view || performance.now() >= view.untilMs) {
       const lanes = await this.lanes.of(document, stockAgeMaxMs);
       const nowMs = this.sales.clock.nowMs();
-      if (!lanes || nowMs === null)
-        return refuse('UNAVAILABLE', 'What is left of the sale is not known at the moment.');
+      if (!lanes || nowMs === null) return refuse('UNAVAILABLE', 'stock-unknown');
       const waitingLine = this.waitingLines.of(document.saleId);
       const shown = waitingLineView({
         document,

@@ -48,12 +48,7 @@ export class StaffListController {
 
   private async change<T>(typed: string, send: (email: string) => Promise<Outcome<T>>): Promise<Outcome<T>> {
     const email = accountOfMail(typed);
-    if (email === null)
-      return refuseField(
-        '/path/email',
-        'must be a mail address, such as ann@shop.example',
-        'This is not a mail address.',
-      );
+    if (email === null) return refuseField('/path/email', 'staff-address-malformed');
     const changed = await send(email);
     if (changed.ok) this.logins.forget(email);
     return changed;

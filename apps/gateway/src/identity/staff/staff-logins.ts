@@ -60,7 +60,7 @@ export class StaffLogins {
   async end(token: string, everywhere: boolean): Promise<Outcome<null>> {
     const caller = await this.verify(token);
     if (caller === null) return accept(null);
-    if (caller === 'unavailable') return refuse('UNAVAILABLE', 'The token cannot be checked at the moment.');
+    if (caller === 'unavailable') return refuse('UNAVAILABLE', 'token-unchecked');
     const ended = await this.services.ask('log-out-staff', { hash: hashOf(token), everywhere });
     this.forget(caller.accountId);
     return ended;

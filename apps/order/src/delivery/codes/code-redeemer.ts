@@ -75,11 +75,7 @@ export class CodeRedeemer {
   }
 }
 
-const refunded = refuse('INVALID_TRANSITION', 'This voucher was refunded, so its code is not valid any more.', {
+const refunded = refuse('INVALID_TRANSITION', 'voucher-refunded', {
   state: 'BURNED',
 });
-const buyerWithdrew = refuse(
-  'INVALID_TRANSITION',
-  'The buyer has withdrawn from the purchase of this voucher, and waits for a refund. To redeem it anyway, send `despiteWithdrawal`.',
-  { state: 'WITHDRAWN' },
-);
+const buyerWithdrew = refuse('INVALID_TRANSITION', 'voucher-withdrawn', { state: 'WITHDRAWN' });

@@ -41,21 +41,21 @@ export class OrderCodes {
     codes: readonly string[],
   ): Promise<{ picked: OwnedCode[]; owned: OwnedCode[] } | Refusal> {
     if (order.state !== 'FULFILLED')
-      return refuse('INVALID_TRANSITION', 'The order has no codes that can be used.', {
+      return refuse('INVALID_TRANSITION', 'order-has-no-codes', {
         state: publicState(order.state, order.payBy),
       });
     // After a refund at the provider, the payment shows the refund earlier than the order.
     if (await this.owners.isPaidBack(tx, order))
-      return refuse('INVALID_TRANSITION', 'The order has been refunded, so its codes are not valid any more.', {
+      return refuse('INVALID_TRANSITION', 'order-codes-refunded', {
         state: publicState(order.state, order.payBy),
       });
     const owned = await this.owners.ofOwners(tx, [order.rid], true);
     const picked = codes.map((code) => this.reader.match(owned, code));
-    if (picked.includes(undefined)) return refuse('NOT_FOUND', 'One of these codes does not belong to this order.');
+    if (picked.includes(undefined)) return refuse('NOT_FOUND', 'code-not-in-order');
     const known = [...new Set(picked as OwnedCode[])];
     const spent = known.find(({ state }) => state !== 'ISSUED');
     return spent
-      ? refuse('INVALID_TRANSITION', 'One of these codes was used already, or is not good any more.', {
+      ? refuse('INVALID_TRANSITION', 'codes-spent', {
           state: spent.state,
         })
       : { picked: known, owned };
@@ -112,8 +112,7 @@ export class ManageCodes {
       .digest('base64url');
     return this.withOrder(rid, async (tx, order) => {
       const [bound] = await this.keys.findAll(tx, [scope]);
-      if (bound && bound.fingerprint !== fingerprint)
-        return refuse('IDEMPOTENCY_KEY_REUSED', 'This key was used with another body.');
+      if (bound && bound.fingerprint !== fingerprint) return refuse('IDEMPOTENCY_KEY_REUSED', 'key-reused');
       const replaced = bound
         ? (bound.body as { replaced: number }).replaced
         : await this.replace(tx, order, { actor: actor.accountId, codes, reason });
@@ -136,11 +135,9 @@ export class ManageCodes {
     const taken: number[] = [];
     for (const [poolId, old] of Map.groupBy(found.picked, (code) => code.poolId)) {
       const fresh = await this.codes.owners.takeFree(tx, poolId, old.length, order.rid);
-      if (fresh === 'short') throw new Refused(refuse('INSUFFICIENT_STOCK', 'There are not enough free codes.'));
+      if (fresh === 'short') throw new Refused(refuse('INSUFFICIENT_STOCK', 'free-codes-short'));
       if ((await this.missing.shortage(tx, order.saleId, old[0]!.itemId)) > 0)
-        throw new Refused(
-          refuse('INSUFFICIENT_STOCK', 'This sale needs its free codes for its units. Import more first.'),
-        );
+        throw new Refused(refuse('INSUFFICIENT_STOCK', 'free-codes-needed'));
       taken.push(...fresh);
     }
     const old = found.picked.map(({ codeId }) => codeId);

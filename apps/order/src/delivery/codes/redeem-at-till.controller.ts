@@ -132,10 +132,12 @@ function scopeOf({ actor, codes, reference }: Ask<'redeem-at-till'>, order: Orde
   return { accountId: order.accountId, route: 'redeem-at-till', subject: order.rid, key };
 }
 
-const unknown = refuse('NOT_FOUND', 'No buyer of yours has this code.');
-const spent = refuse('INVALID_TRANSITION', 'This code was used already, or is not good any more.', {
+const unknown = refuse('NOT_FOUND', 'code-not-found');
+const spent = refuse('INVALID_TRANSITION', 'code-spent', {
   state: 'REDEEMED',
 });
 
-const refusalAt = (index: number, { code, detail, extra }: Refusal): Refusal =>
-  refuse(code, detail, { ...extra, errors: [{ path: `/codes/${index}`, message: detail }] });
+function refusalAt(index: number, refusal: Refusal): Refusal {
+  const { detail: message, reason, params } = refusal;
+  return { ...refusal, extra: { ...refusal.extra, errors: [{ path: `/codes/${index}`, message, reason, params }] } };
+}

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { owedGoods, refuse, refuseField, type ItemQuantity, type Refusal } from '@floodgate/contracts';
+import { because, owedGoods, refuse, refuseField, type ItemQuantity, type Refusal } from '@floodgate/contracts';
 import { isoTime, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -33,7 +33,7 @@ export class HandOverOrder {
     const rid = `${order.saleId}.${randomBytes(16).toString('base64url')}`;
     const shorter = await this.arbiter.shorten(tx, order, rid, missing);
     if (shorter && shorter.state !== 'CLOSED') return shorter;
-    throw new Refused(refuse('INSUFFICIENT_STOCK', 'The other units of this order are not there any more.'));
+    throw new Refused(refuse('INSUFFICIENT_STOCK', 'other-units-gone'));
   }
 
   /** Connects the two orders, as after a late payment: `replacedBy` and `replaces`. */
@@ -65,8 +65,8 @@ export class HandOverOrder {
     const handedOverAt = isoTime(move.atMs);
     if (move.causeId === receipt || (move.number === 0 && (await this.wasPaidWith(tx, order, receipt))))
       return handedOverAt;
-    const detail = `The goods of this order were handed over at ${handedOverAt}, with another receipt.`;
-    return refuse('INVALID_TRANSITION', detail, { state: 'FULFILLED', handedOverAt });
+    const cause = because('handed-over-already', { at: handedOverAt });
+    return refuse('INVALID_TRANSITION', cause, { state: 'FULFILLED', handedOverAt });
   }
 
   /** Records that the goods leave. At a pickup this comes before the payment is handled, so that a second till is refused. */
@@ -74,10 +74,10 @@ export class HandOverOrder {
     const { saleId, rid, state } = order;
     const before = await readLinesOf(tx, order);
     if (state === 'PAID' && before.lines.some(({ kind }) => kind === 'voucher'))
-      return refuse('INVALID_TRANSITION', 'This order gets its codes by itself.', { state });
+      return refuse('INVALID_TRANSITION', 'order-has-only-codes', { state });
     const goods = before.lines.filter(({ kind }) => kind === 'goods');
     if (goods.length > 0 && goods.every(({ ordered, dropped, refunded = 0 }) => Math.max(dropped, refunded) >= ordered))
-      return refuse('INVALID_TRANSITION', 'The goods of this order were refunded, so nothing is left to hand over.', {
+      return refuse('INVALID_TRANSITION', 'goods-refunded', {
         state,
       });
     // The goods may have come to the counter in a parcel. From now on, undoing that parcel takes nothing back.
@@ -116,10 +116,9 @@ export class HandOverOrder {
 }
 
 export function notPaid({ state, payBy }: OrderRow): Refusal {
-  if (state === 'REFUNDING')
-    return refuse('INVALID_TRANSITION', 'The money of this order is being refunded.', { state });
-  const detail = state === 'CLOSED' || state === 'CLOSING' ? 'This order has ended.' : 'This order is not paid.';
-  return refuse('INVALID_TRANSITION', detail, { state: publicState(state, payBy) });
+  if (state === 'REFUNDING') return refuse('INVALID_TRANSITION', 'order-refunding', { state });
+  const cause = state === 'CLOSED' || state === 'CLOSING' ? 'order-ended' : 'order-not-paid';
+  return refuse('INVALID_TRANSITION', cause, { state: publicState(state, payBy) });
 }
 
 function faultOf({ items }: OrderRow, missing: readonly ItemQuantity[]): Refusal | null {
@@ -127,11 +126,9 @@ function faultOf({ items }: OrderRow, missing: readonly ItemQuantity[]): Refusal
     const ordered = items.find((item) => item.itemId === itemId)?.quantity ?? 0;
     const isTwice = missing.findIndex((item) => item.itemId === itemId) < index;
     if (quantity <= ordered && !isTwice) continue;
-    const fault = isTwice ? 'is listed twice' : `is more than the ${ordered} that were ordered`;
-    return refuseField(`/missing/${index}`, fault, `The order has ${ordered} of ${itemId}.`);
+    const reason = isTwice ? 'missing-item-listed-twice' : 'more-missing-than-ordered';
+    return refuseField(`/missing/${index}`, because(reason, { ordered, itemId }));
   }
   const sum = (all: readonly ItemQuantity[]): number => all.reduce((total, { quantity }) => total + quantity, 0);
-  return sum(missing) < sum(items)
-    ? null
-    : refuseField('/missing', 'must leave something', 'Nothing is left of this order. Cancel it instead.');
+  return sum(missing) < sum(items) ? null : refuseField('/missing', 'nothing-left-to-hand-over');
 }

@@ -81,13 +81,12 @@ export class HandOverController {
     const isNew = at === null;
     // A request without a receipt is refused after a refund, because it may be a second pickup and no repetition.
     if (!isNew && reference !== undefined && isRefunded(order)) return { order };
-    if (isLive(order) && missing.length > 0 && !replacement)
-      return refuseField('/missing', 'is only for orders that are not paid', 'Refund the missing units instead.');
+    if (isLive(order) && missing.length > 0 && !replacement) return refuseField('/missing', 'missing-units-paid');
     const isToPay = found.sale.collectByMs !== null && order.state === 'PENDING';
     if (!isLive(order) && !isToPay) return notPaid(order);
     // The withdrawal closes unpaid orders a moment later.
     if (isToPay && isNew && found.sale.state === 'WITHDRAWN')
-      return refuse('INVALID_TRANSITION', 'The sale of this order was withdrawn.', { state: 'RELEASED' });
+      return refuse('INVALID_TRANSITION', 'order-sale-withdrawn', { state: 'RELEASED' });
     const isShort = isToPay && isNew && missing.length > 0;
     const whole = isShort ? await this.handOver.shorten(tx, order, missing) : order;
     if ('ok' in whole) return whole;

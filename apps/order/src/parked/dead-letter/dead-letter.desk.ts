@@ -33,7 +33,7 @@ export class DeadLetterDesk {
 
   async get(id: string): Promise<Outcome<View.DeadLetterView>> {
     const row = await this.letters.find(id);
-    return row ? accept(viewOf(row)) : refuse('NOT_FOUND', 'no such dead letter');
+    return row ? accept(viewOf(row)) : refuse('NOT_FOUND', 'dead-letter-not-found');
   }
 
   /**
@@ -49,7 +49,7 @@ export class DeadLetterDesk {
         if (!(error instanceof PublishError)) throw error;
         // The broker may have the message. Sending it again under the same id is harmless, so the letter stays waiting.
         this.log.warn({ letter: id, err: error }, 'a dead letter could not be sent again');
-        return refuse('UNAVAILABLE', 'the broker did not take the message; try again');
+        return refuse('UNAVAILABLE', 'broker-refused-message');
       }
       await this.letters.settle(tx, id, 'replayed', actor, null);
       const change = changeOf(letter, { state: 'replayed' });
@@ -62,7 +62,7 @@ export class DeadLetterDesk {
   /** Predicts what {@link replay} would do now. Changes nothing and does not lock the letter. */
   async rehearse(id: string): Promise<Answer<'replay-dead-letter'>> {
     const letter = await this.letters.find(id);
-    if (!letter) return refuse('NOT_FOUND', 'no such dead letter');
+    if (!letter) return refuse('NOT_FOUND', 'dead-letter-not-found');
     if (letter.state !== 'waiting') return accept({ id, dryRun: true, outcome: `already-${letter.state}` });
     return accept({ id, dryRun: true, outcome: await this.replays.rehearse(replayable(letter)) });
   }
@@ -100,7 +100,7 @@ export class DeadLetterDesk {
   ): Promise<Outcome<T>> {
     return this.database.transaction(async (tx) => {
       const letter = await this.letters.lock(tx, id);
-      return letter ? decision(tx, letter) : refuse('NOT_FOUND', 'no such dead letter');
+      return letter ? decision(tx, letter) : refuse('NOT_FOUND', 'dead-letter-not-found');
     });
   }
 }

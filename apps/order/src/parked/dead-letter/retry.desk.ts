@@ -96,14 +96,14 @@ export class RetryDesk {
   }
 }
 
-const gone = () => refuse('NOT_FOUND', 'no such message waits for a retry; it may have been processed');
+const gone = () => refuse('NOT_FOUND', 'retry-not-found');
 
 async function reachable<T>(work: () => Promise<Outcome<T>>): Promise<Outcome<T>> {
   try {
     return await work();
   } catch (error) {
     if (error instanceof InfrastructureError || error instanceof PublishError)
-      return refuse('UNAVAILABLE', 'the broker does not answer; try again');
+      return refuse('UNAVAILABLE', 'retry-unavailable');
     throw error;
   }
 }

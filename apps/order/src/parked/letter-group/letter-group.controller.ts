@@ -1,5 +1,6 @@
 import {
   accept,
+  because,
   refuse,
   refuseCursor,
   type Actor,
@@ -61,7 +62,7 @@ export class LetterGroupController {
   @Answers('get-dead-letter-run')
   async get({ id }: Ask<'get-dead-letter-run'>): Promise<Answer<'get-dead-letter-run'>> {
     const run = await this.runs.find(id);
-    return run ? accept(run) : refuse('NOT_FOUND', 'There is no such replay or discard.');
+    return run ? accept(run) : refuse('NOT_FOUND', 'letter-run-not-found');
   }
 
   @Answers('prolong-dead-letter-group')
@@ -70,7 +71,7 @@ export class LetterGroupController {
     return this.withGroup(ask, async (tx, group) => {
       const { letters, closesAt } = await this.groups.prolong(tx, group, ask.minutes);
       if (!closesAt)
-        return refuse('INVALID_TRANSITION', 'No order waits for these dead letters, so they have no time limit.', {
+        return refuse('INVALID_TRANSITION', 'letters-have-no-deadline', {
           state: 'waiting',
         });
       const value = { letters, closesAt: isoTime(closesAt.getTime()) };
@@ -90,7 +91,7 @@ export class LetterGroupController {
     return this.withGroup(named, async (tx, group, letters) => {
       const { isNew, run } = await this.runs.add(tx, { ...group, action, accountId, reason, letters });
       if (run.action !== action)
-        return refuse('INVALID_TRANSITION', `A ${run.action} of these dead letters is under way.`, {
+        return refuse('INVALID_TRANSITION', because('letter-run-under-way', { action: run.action }), {
           state: run.action,
         });
       if (!isNew) return accept(run);
@@ -108,9 +109,7 @@ export class LetterGroupController {
     const group = { queue, cause: causeOf(error) };
     return this.database.transaction(async (tx) => {
       const letters = await this.groups.count(tx, group);
-      return letters > 0
-        ? work(tx, group, letters)
-        : refuse('NOT_FOUND', 'No dead letter of this queue waits with this error.');
+      return letters > 0 ? work(tx, group, letters) : refuse('NOT_FOUND', 'letter-group-not-found');
     });
   }
 

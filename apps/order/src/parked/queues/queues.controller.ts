@@ -37,7 +37,7 @@ export class QueuesController {
       });
     } catch (error) {
       if (!(error instanceof InfrastructureError)) throw error;
-      return refuse('UNAVAILABLE', 'The broker does not answer; try again.');
+      return refuse('UNAVAILABLE', 'broker-unavailable');
     }
   }
 }

@@ -30,14 +30,14 @@ export class CheckPayment {
   @Answers('check-payment')
   async check({ rid, accountId }: Ask<'check-payment'>): Promise<Answer<'check-payment'>> {
     const order = await this.orders.find(rid, accountId);
-    if (!order) return refuse('NOT_FOUND', 'no such order');
+    if (!order) return refuse('NOT_FOUND', 'own-order-not-found');
     const asked = this.recent.get(rid) ?? this.progressOf(order);
     this.recent.set(rid, asked);
     try {
       return accept({ state: await asked });
     } catch (error) {
       if (!(error instanceof ProviderUnavailableError)) throw error;
-      return refuse('UNAVAILABLE', 'the payment provider does not say how far the payment is');
+      return refuse('UNAVAILABLE', 'payment-state-unknown');
     }
   }
 

@@ -1,4 +1,5 @@
 import {
+  because,
   moneyText,
   refuse,
   refuseField,
@@ -90,7 +91,7 @@ export class ShopMoney {
     { paymentId, reference, paid }: Report & { paymentId: string },
   ): Promise<Refusal | null> {
     const { saleId, rid, state, amount, currency } = order;
-    if (amount === 0) return refuse('INVALID_TRANSITION', 'This order costs nothing.', { state: 'PAID' });
+    if (amount === 0) return refuse('INVALID_TRANSITION', 'order-is-free', { state: 'PAID' });
     const known = await this.records.find(paymentId, tx);
     if (!known) {
       const money = { paymentId, saleId, orderId: rid, amount, currency, reference, reportedBy: accountId };
@@ -105,7 +106,7 @@ export class ShopMoney {
     const before = known.paid;
     const isSame = !paid || (before?.amount === paid.amount && before.currency === paid.currency);
     const was = before ? moneyText(before) : 'the price';
-    return isSame ? null : refuseField('/paid', `was reported before as ${was}`, `This payment was ${was}.`);
+    return isSame ? null : refuseField('/paid', because('payment-reported-otherwise', { reported: was }));
   }
 
   private async returned(
@@ -115,10 +116,9 @@ export class ShopMoney {
     { paymentId, reference, refundId }: Report & { paymentId: string },
   ): Promise<Refusal | null> {
     if (!(await this.records.find(paymentId, tx)))
-      return refuse('NOT_FOUND', `No payment of this order has the reference ${reference}.`);
+      return refuse('NOT_FOUND', because('payment-reference-not-found', { reference }));
     const refund = refundId ? await this.refunds.find(tx, refundKeyOf(refundId)) : null;
-    if (refundId && refund?.paymentId !== paymentId)
-      return refuseField('/refundId', 'is no refund of this payment', 'There is no such refund of this payment.');
+    if (refundId && refund?.paymentId !== paymentId) return refuseField('/refundId', 'refund-not-of-payment');
     const part = refund && { id: atProvider(refundId!), amount: refund.amount };
     if (!(await this.records.noteReturned(tx, paymentId, part))) return null;
     const after = { payment: paymentId, returned: part ? moneyText({ amount: part.amount, currency }) : 'all' };

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import {
   accept,
+  because,
   chargeFields,
   chargesOf,
   orderNumber,
@@ -86,11 +87,11 @@ export class PaymentPage {
       return accept(this.view(await this.readAgain(payment), way));
     } catch (error) {
       if (error instanceof PaymentRefusedError)
-        return refuse('INVALID_TRANSITION', `${provider.name} does not take this payment. Choose another way to pay.`);
+        return refuse('INVALID_TRANSITION', because('provider-refuses-payment', { provider: provider.name }));
       if (error instanceof ProviderBusyError)
-        return refuse('UNAVAILABLE', 'many buyers are paying at the moment', { retryAfterMs: error.retryAfterMs });
+        return refuse('UNAVAILABLE', 'too-many-payments', { retryAfterMs: error.retryAfterMs });
       if (!(error instanceof ProviderUnavailableError)) throw error;
-      return refuse('UNAVAILABLE', 'the payment provider cannot be reached');
+      return refuse('UNAVAILABLE', 'provider-unavailable');
     }
   }
 
@@ -140,7 +141,7 @@ export class PaymentPage {
   }
 }
 
-const noSuchPayment = (): Refusal => refuse('NOT_FOUND', 'There is no such payment.');
+const noSuchPayment = (): Refusal => refuse('NOT_FOUND', 'payment-not-found');
 
 const isOpen = (payment: PagePayment): boolean =>
   standingOf(payment) === 'payable' && payment.liveId === payment.paymentId;

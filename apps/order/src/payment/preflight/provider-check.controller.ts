@@ -1,4 +1,4 @@
-import { accept, refuse, type Answer, type Ask, type View } from '@floodgate/contracts';
+import { accept, because, refuse, type Answer, type Ask, type View } from '@floodgate/contracts';
 import type { ProviderFinding } from '@floodgate/payment-providers';
 import { Answers, Database, isoTime } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
@@ -20,7 +20,7 @@ export class ProviderCheckController {
   async check({ actor, provider: name }: Ask<'check-provider'>): Promise<Answer<'check-provider'>> {
     const { choices } = this.providers;
     if (!choices.includes(name))
-      return refuse('NOT_FOUND', `This payment provider is not set up. These are: ${choices.join(', ') || 'none'}.`);
+      return refuse('NOT_FOUND', because('provider-not-set-up', { providers: choices.join(', ') || 'none' }));
     const provider = this.providers.of({ provider: name });
     const findings = await provider.check();
     const result = worstOf(findings);

@@ -28,8 +28,8 @@ export class SettleRefundController {
       if (!refund) {
         const found = await this.refunds.find(tx, key);
         return found
-          ? refuse('INVALID_TRANSITION', 'This refund does not wait for staff.', { state: found.state })
-          : refuse('NOT_FOUND', 'There is no such refund.');
+          ? refuse('INVALID_TRANSITION', 'refund-not-waiting', { state: found.state })
+          : refuse('NOT_FOUND', 'refund-not-found');
       }
       const ofShop = by === 'staff' ? await this.shopMoney.settle(tx, refund) : null;
       if (by === 'staff' && !ofShop) await this.refunds.noteMadeByStaff(tx, key, actor.accountId);

@@ -27,7 +27,7 @@ export class SettlementController {
   @Answers('compare-settlement')
   async compare({ provider: name, day }: Ask<'compare-settlement'>): Promise<Answer<'compare-settlement'>> {
     const provider = this.providers.find(name);
-    if (!provider) return refuse('NOT_FOUND', 'no such payment provider');
+    if (!provider) return refuse('NOT_FOUND', 'provider-not-found');
     const id = await this.desk.ask(provider, day, waitMs);
     return this.read({ provider: name, id, cursor: null, limit: firstPage });
   }
@@ -35,9 +35,9 @@ export class SettlementController {
   @Answers('get-settlement')
   async read({ provider, id, cursor, limit }: Ask<'get-settlement'>): Promise<Answer<'get-settlement'>> {
     const after = placeOf(cursor);
-    if (!after) return refuseField('/cursor', 'must be the nextCursor of the page before', 'not a page');
+    if (!after) return refuseField('/cursor', 'settlement-cursor-invalid');
     const found = await this.settlements.find(provider, id);
-    if (!found) return refuse('NOT_FOUND', 'no such comparison');
+    if (!found) return refuse('NOT_FOUND', 'comparison-not-found');
     const counts = await this.settlements.counts(id);
     const differences = await this.settlements.differences(id, after, limit);
     const last = differences.length === limit ? differences.at(-1) : undefined;

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { refuse, refuseField, saleOfReservation, type Ask, type Refusal } from '@floodgate/contracts';
+import { because, refuse, refuseField, saleOfReservation, type Ask, type Refusal } from '@floodgate/contracts';
 import type { PaymentProvider } from '@floodgate/payment-providers';
 import { Batcher, Database, pauseBetweenBatchesMs, type BatcherOptions, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
@@ -152,7 +152,7 @@ function foundOf(
   payment: PaymentRow | undefined,
 ): Found {
   if (bound) return { kind: 'bound', bound };
-  if (!isOwn(start, order)) return { kind: 'refused', refusal: refuse('NOT_FOUND', 'no such order') };
+  if (!isOwn(start, order)) return { kind: 'refused', refusal: refuse('NOT_FOUND', 'own-order-not-found') };
   if (payment && (payment.provider === start.ask.provider || !start.isChosen)) return { kind: 'payment', payment };
   const refusal = refusalOf(start, order);
   if (refusal) return { kind: 'refused', refusal };
@@ -170,12 +170,12 @@ const isOwn = ({ ask }: PaymentStart, order: OrderRow | undefined): order is Ord
 function refusalOf({ provider }: PaymentStart, order: OrderRow): Refusal | null {
   if (!isPayable(order)) return notPayable(order);
   const fault = amountFault(provider, moneyOf(order));
-  return fault === null ? null : refuseField('/provider', fault, fault);
+  return fault === null ? null : refuseField('/provider', because('amount-not-payable', { problem: fault }));
 }
 
 function notPayable(order: OrderRow): Refusal {
-  const detail = order.state === 'PENDING' ? 'the time to pay is over' : 'this order cannot be paid (any more)';
-  return refuse('INVALID_TRANSITION', detail, { state: publicState(order.state, order.payBy) });
+  const cause = order.state === 'PENDING' ? 'payment-window-over' : 'order-not-payable';
+  return refuse('INVALID_TRANSITION', cause, { state: publicState(order.state, order.payBy) });
 }
 
 function newPayment({ ask, provider }: PaymentStart, order: OrderRow): NewPayment {

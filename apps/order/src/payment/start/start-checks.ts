@@ -1,4 +1,4 @@
-import { refuse, refuseField, saleOfReservation, type Ask, type Refusal } from '@floodgate/contracts';
+import { because, refuse, refuseField, saleOfReservation, type Ask, type Refusal } from '@floodgate/contracts';
 import { WalletProvider } from '@floodgate/payment-providers';
 import { Injectable } from '@nestjs/common';
 import { OrderStore } from '../../purchase/order/order.store.js';
@@ -22,13 +22,13 @@ export class StartChecks {
   /** Also chooses the provider, if the buyer has named none. */
   async check(asked: Ask<'start-payment'>): Promise<PaymentStart | Refusal> {
     if (await this.pickups.has(saleOfReservation(asked.rid) ?? ''))
-      return refuse('INVALID_TRANSITION', 'This order is paid when it is collected.', { state: 'ORDERED' });
+      return refuse('INVALID_TRANSITION', 'paid-at-pickup', { state: 'ORDERED' });
     const { choices } = this.providers;
     const ask = { ...asked, provider: asked.provider || (await this.usualProvider(asked.rid)) };
     const provider = choices.includes(ask.provider) ? this.providers.find(ask.provider) : null;
-    if (!provider) return refuseField('/provider', `must be ${choices.join(' or ')}`, 'no such payment provider');
+    if (!provider) return refuseField('/provider', because('provider-not-offered', { providers: choices }));
     const addressFault = ask.returnUrl === null ? null : this.returnAddresses.faultOf(ask.returnUrl);
-    if (addressFault) return refuseField('/returnUrl', addressFault, 'not an address to return to');
+    if (addressFault) return refuseField('/returnUrl', because('return-url-invalid', { problem: addressFault }));
     return { ask, provider, isChosen: asked.provider !== '' };
   }
 

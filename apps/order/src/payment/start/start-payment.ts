@@ -1,4 +1,13 @@
-import { accept, refuse, refuseField, type Ask, type Outcome, type Refusal, type View } from '@floodgate/contracts';
+import {
+  accept,
+  because,
+  refuse,
+  refuseField,
+  type Ask,
+  type Outcome,
+  type Refusal,
+  type View,
+} from '@floodgate/contracts';
 import { PaymentRefusedError, ProviderBusyError, ProviderUnavailableError } from '@floodgate/payment-providers';
 import { crashPoint, createLogger, errorText } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
@@ -63,13 +72,16 @@ export class StartPayment {
     } catch (error) {
       if (error instanceof PaymentRefusedError) {
         await this.claims.refused(payment);
-        return refuseField('/provider', error.message, `${payment.provider} refuses this payment`);
+        return refuseField(
+          '/provider',
+          because('payment-refused', { problem: error.message, provider: payment.provider }),
+        );
       }
       if (error instanceof ProviderBusyError)
-        return refuse('UNAVAILABLE', 'many buyers are paying at the moment', { retryAfterMs: error.retryAfterMs });
+        return refuse('UNAVAILABLE', 'too-many-payments', { retryAfterMs: error.retryAfterMs });
       if (!(error instanceof ProviderUnavailableError)) throw error;
       this.log.warn({ paymentId: payment.paymentId, problem: errorText(error) }, 'a payment could not be opened');
-      return refuse('UNAVAILABLE', 'the payment provider cannot be reached');
+      return refuse('UNAVAILABLE', 'provider-unavailable');
     }
   }
 
@@ -77,13 +89,13 @@ export class StartPayment {
     const order = await this.orders.find(rid);
     return refuse(
       'INVALID_TRANSITION',
-      order?.state === 'PENDING' ? 'another payment was started meanwhile' : 'the order was closed or paid meanwhile',
+      order?.state === 'PENDING' ? 'other-payment-started' : 'order-closed-or-paid',
       order ? { state: publicState(order.state, order.payBy) } : {},
     );
   }
 }
 
 function answerOf(bound: BoundAnswer, fingerprint: string, replayed: boolean): Outcome<StartedPayment> {
-  if (bound.fingerprint !== fingerprint) return refuse('IDEMPOTENCY_KEY_REUSED', 'this key was used with another body');
+  if (bound.fingerprint !== fingerprint) return refuse('IDEMPOTENCY_KEY_REUSED', 'payment-key-reused');
   return accept({ status: bound.status === 201 ? 201 : 200, replayed, payment: bound.body as View.PaymentView });
 }

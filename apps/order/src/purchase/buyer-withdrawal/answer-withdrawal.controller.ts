@@ -1,4 +1,4 @@
-import { accept, refuse, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, because, refuse, saleOfReservation, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Database, texts } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -42,7 +42,7 @@ export class AnswerWithdrawalController {
       if ('ok' in found) return found;
       const { order } = found;
       const declared = (await readLinesOf(tx, order)).declared.find((one) => one.number === number);
-      if (!declared) return refuse('NOT_FOUND', `This order has no withdrawal with the number ${number}.`);
+      if (!declared) return refuse('NOT_FOUND', because('withdrawal-not-found', { number }));
       if (stateOfDeclared(order, declared) === 'open') {
         await tx.query(
           'UPDATE buyer_withdrawal SET answered_at = clock_ms() WHERE sale_id = $1 AND rid = $2 AND number = $3',

@@ -1,10 +1,12 @@
 import { createHash } from 'node:crypto';
 import {
   accept,
+  because,
   refuse,
   refuseField,
   type Answer,
   type Ask,
+  type Cause,
   type ItemQuantity,
   type Refusal,
 } from '@floodgate/contracts';
@@ -56,7 +58,7 @@ export class DeclareWithdrawalController {
       .digest('base64url');
     const [bound] = await this.keys.findAll(tx, [scope]);
     if (bound && bound.fingerprint === fingerprint) return null;
-    if (bound) return refuse('IDEMPOTENCY_KEY_REUSED', 'This key was used with another body.');
+    if (bound) return refuse('IDEMPOTENCY_KEY_REUSED', 'key-reused');
     const facts = await readLinesOf(tx, order);
     const left = withdrawableOf(order, facts);
     if (!wish.items && left.length === 0 && facts.declared.length > 0) return null;
@@ -77,23 +79,23 @@ export class DeclareWithdrawalController {
 }
 
 function faultOfOrder(order: OrderRow, left: readonly ItemQuantity[]): Refusal | null {
-  const refused = (detail: string): Refusal =>
-    refuse('INVALID_TRANSITION', detail, { state: publicState(order.state, order.payBy) });
-  if (order.paidAt === null) return refused('This order is not paid. Unpaid orders can be cancelled.');
-  if (!isLive(order)) return refused('This order is refunded already.');
-  if (!order.terms) return refused('This order has no terms of its shop. Send your withdrawal to the shop.');
-  return left.length === 0 ? refused('All items of this order are refunded or withdrawn already.') : null;
+  const refused = (cause: Cause): Refusal =>
+    refuse('INVALID_TRANSITION', cause, { state: publicState(order.state, order.payBy) });
+  if (order.paidAt === null) return refused('unpaid-order-not-refundable');
+  if (!isLive(order)) return refused('order-refunded');
+  if (!order.terms) return refused('order-has-no-terms');
+  return left.length === 0 ? refused('nothing-left-to-withdraw') : null;
 }
 
 function faultOfItems(order: OrderRow, items: readonly ItemQuantity[], left: readonly ItemQuantity[]): Refusal | null {
   for (const [index, { itemId, quantity }] of items.entries()) {
     const isIt = (item: ItemQuantity): boolean => item.itemId === itemId;
     const at = `/items/${index}/itemId`;
-    if (!order.items.some(isIt)) return refuseField(at, 'is not in this order', `The order has no item ${itemId}.`);
-    if (items.findIndex(isIt) < index) return refuseField(at, 'is listed twice', `The item ${itemId} is listed twice.`);
+    if (!order.items.some(isIt)) return refuseField(at, because('item-not-in-order', { itemId }));
+    if (items.findIndex(isIt) < index) return refuseField(at, because('item-listed-twice', { itemId }));
     const remaining = left.find(isIt)?.quantity ?? 0;
     if (quantity > remaining)
-      return refuse('INVALID_TRANSITION', `Only ${remaining} of ${itemId} can still be withdrawn.`, {
+      return refuse('INVALID_TRANSITION', because('too-many-withdrawn', { remaining, itemId }), {
         state: publicState(order.state, order.payBy),
         itemId,
         remaining,

@@ -64,4 +64,4 @@ export const orderColumns = `o.sale_id AS "saleId", o.rid, o.lane, o.account_id 
   o.refunded_units AS "refundedUnits", o.offered_at AS "offeredAt", o.priced_at AS "pricedAt", o.terms`;
 
 /** Also the answer for an order of another account or merchant. */
-export const noSuchOrder = (): Refusal => refuse('NOT_FOUND', 'There is no such order.');
+export const noSuchOrder = (): Refusal => refuse('NOT_FOUND', 'order-not-found');

@@ -63,10 +63,10 @@ export class EnterRaffle {
 }
 
 function refusalByTime(raffle: Raffle): Refusal | null {
-  if (raffle.isOver) return refuse('SALE_ENDED', 'The sale has ended.');
+  if (raffle.isOver) return refuse('SALE_ENDED', 'sale-ended');
   if (takesNoEntries(raffle)) return refuseInRaffle('entries-closed');
   if (raffle.nowMs >= raffle.opensAtMs) return null;
-  return refuse('SALE_NOT_OPEN', 'The sale opens later.', { opensAt: isoTime(raffle.opensAtMs) });
+  return refuse('SALE_NOT_OPEN', 'sale-not-open', { opensAt: isoTime(raffle.opensAtMs) });
 }
 
 /** Decides the requests in their order. A changed entry keeps its address, so a change never breaks a limit. */
@@ -80,7 +80,7 @@ async function write(tx: Transaction, raffle: Raffle, requests: readonly Request
   const counts: [itemId: string, entries: number][] = [];
   let total = raffle.entries;
   const results = requests.map(({ accountId, ipHash, itemId }): Result => {
-    if (!items.has(itemId)) return refuse('ITEM_NOT_FOUND', 'The sale has no such item.', { itemId });
+    if (!items.has(itemId)) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId });
     const mailbox = raffleEntryKey(raffle, accountId);
     const before = written.get(mailbox) ?? known.get(mailbox);
     if (before?.accountId === accountId && before.itemId === itemId) return accept(entryView(before));
@@ -116,11 +116,7 @@ const newEntry = (raffle: Raffle, mailbox: string, accountId: string, itemId: st
 });
 
 const limitReached = (limit: number, scope: 'sale' | 'ip'): Refusal =>
-  refuse(
-    'LIMIT_REACHED',
-    scope === 'ip' ? 'This raffle takes no more entries from this address.' : 'This raffle is full.',
-    { limit, scope },
-  );
+  refuse('LIMIT_REACHED', scope === 'ip' ? 'raffle-ip-limit-reached' : 'raffle-full', { limit, scope });
 
 /** Those of the requested items that the sale has. */
 async function itemsOf(tx: Transaction, saleId: string, requests: readonly Request[]): Promise<Set<string>> {

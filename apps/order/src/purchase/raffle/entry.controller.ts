@@ -29,7 +29,7 @@ export class EntryController {
   @Answers('get-raffle-entry')
   async get({ saleId, accountId }: Ask<'get-raffle-entry'>): Promise<Answer<'get-raffle-entry'>> {
     const entry = await this.finder.ask({ saleId, accountId });
-    if (!entry) return refuse('NOT_FOUND', 'You have no entry in this raffle.');
+    if (!entry) return refuse('NOT_FOUND', 'entry-not-found');
     return accept({ entry: entryView(entry), order: entry.accountId === accountId ? entry.order : null });
   }
 

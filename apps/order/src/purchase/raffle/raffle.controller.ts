@@ -31,7 +31,7 @@ export class RaffleController {
     if (!raffle) return refuseMissing(this.database, saleId);
     const list = await listView(this.database, raffle, page);
     if (list) return accept(list);
-    return refuse('NOT_FOUND', raffle.closedAt ? 'The list has no such page.' : 'The list is not closed yet.');
+    return refuse('NOT_FOUND', raffle.closedAt ? 'entry-page-not-found' : 'entry-list-not-closed');
   }
 
   /** Only stores the permission, so that the job makes the draw also after a crash. The gateway has checked the operator's role. */

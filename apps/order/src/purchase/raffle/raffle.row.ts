@@ -101,5 +101,5 @@ export const takesNoEntries = ({ closedAt, entriesCloseAtMs, nowMs }: Raffle): b
 /** Says why there is no raffle with this id. */
 export async function refuseMissing(from: Transaction | Database, saleId: string): Promise<Refusal> {
   const races = await from.query('SELECT FROM sale WHERE sale_id = $1 AND entries_close_at_ms IS NULL', [saleId]);
-  return races.length > 0 ? refuseNoRaffle() : refuse('SALE_NOT_FOUND', 'There is no such sale.');
+  return races.length > 0 ? refuseNoRaffle() : refuse('SALE_NOT_FOUND', 'sale-not-found');
 }

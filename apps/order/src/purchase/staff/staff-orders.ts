@@ -33,7 +33,7 @@ export class StaffOrders {
     if (saleId === null) return noSuchOrder();
     const [found] = await this.orders.read(tx, saleId, [rid]);
     if (found) await lockStock(tx, saleId, new Map([[found.lane, []]]));
-    if (await findPurge(tx, saleId)) return refuse('NOT_FOUND', 'The records of this sale were deleted.');
+    if (await findPurge(tx, saleId)) return refuse('NOT_FOUND', 'records-deleted');
     const [order, sale] = [await this.orders.lock(tx, rid), await this.sales.read(tx, saleId)];
     return order && sale && maySeeSale(actor, sale) ? { order, sale } : noSuchOrder();
   }

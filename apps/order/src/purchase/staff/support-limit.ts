@@ -1,4 +1,4 @@
-import { may, refuse, type Actor, type Refusal } from '@floodgate/contracts';
+import { because, may, refuse, type Actor, type Refusal } from '@floodgate/contracts';
 import { Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 
@@ -26,7 +26,7 @@ export class SupportLimit {
     );
     return rows.length > 0
       ? null
-      : refuse('RATE_LIMITED', `The support may refund or cancel ${dayMax ?? 0} orders a day. Ask an operator.`, {
+      : refuse('RATE_LIMITED', because('support-limit-reached', { max: dayMax ?? 0 }), {
           scope: 'account',
           retryAfterMs: 86_400_000 - (Date.now() % 86_400_000),
         });

@@ -28,7 +28,7 @@ export class UnpaidController {
     const sale = await this.sales.find(saleId, actor);
     if (!sale) return noSuchSale();
     const state = saleStateAt(sale, sale.readAtMs);
-    if (state === 'ENDED' || state === 'WITHDRAWN') return refuse('INVALID_TRANSITION', 'The sale is over.', { state });
+    if (state === 'ENDED' || state === 'WITHDRAWN') return refuse('INVALID_TRANSITION', 'sale-over', { state });
     return this.database.transaction(async (tx) => {
       const forgiven = await this.unpaid.forgive(tx, saleId, accountId);
       await this.announcer.sync(tx, forgiven);
@@ -41,4 +41,4 @@ export class UnpaidController {
 }
 
 const answerOf = (view: UnpaidView | null): Outcome<UnpaidView> =>
-  view ? accept(view) : refuse('NOT_FOUND', 'This sale is not armed, or has no limit of unpaid reservations.');
+  view ? accept(view) : refuse('NOT_FOUND', 'unpaid-limit-not-found');

@@ -66,7 +66,7 @@ export class OrderController {
   @Answers('list-sale-orders')
   async listSaleOrders({ actor, saleId, ...query }: Ask<'list-sale-orders'>): Promise<Answer<'list-sale-orders'>> {
     const sale = await this.sales.find(saleId, actor);
-    if (!sale) return refuse('NOT_FOUND', 'There is no such sale.');
+    if (!sale) return refuse('NOT_FOUND', 'sale-not-found');
     const page = await this.lists.ofSale(saleId, query);
     if (page === 'invalid-cursor') return refuseCursor();
     const views = await this.lists.views(page.orders);

@@ -23,7 +23,7 @@ export class SetReference {
   @Answers('set-reference')
   async set({ actor, rid, reference }: Ask<'set-reference'>): Promise<Answer<'set-reference'>> {
     const order = await this.orders.find(rid);
-    if (!order || !(await this.mayRefer(actor, order))) return refuse('NOT_FOUND', 'There is no such reservation.');
+    if (!order || !(await this.mayRefer(actor, order))) return refuse('NOT_FOUND', 'reservation-not-found');
     const [changed] = await this.database.transaction(async (tx) => {
       const rows = await tx.query<OrderRow>(
         `UPDATE orders o SET reference = $3 WHERE o.sale_id = $1 AND o.rid = $2 AND o.state <> 'CLOSED' RETURNING ${orderColumns}`,
@@ -35,7 +35,7 @@ export class SetReference {
     // A closed order never changes, so it gets no reference.
     return changed
       ? accept(reservationView(changed, await this.vouchers.ofSale(changed.saleId)))
-      : refuse('INVALID_TRANSITION', 'A released reservation gets no reference.', {
+      : refuse('INVALID_TRANSITION', 'released-reservation-has-no-reference', {
           state: publicState('CLOSED', order.payBy),
         });
   }

@@ -34,18 +34,18 @@ export class WishController {
   async make({ saleId, ...wish }: Ask<'make-wish'>): Promise<Answer<'make-wish'>> {
     const refusal = await this.database.transaction(async (tx) => {
       const sale = await this.sales.read(tx, saleId);
-      return sale ? this.refusal(tx, sale, wish) : refuse('SALE_NOT_FOUND', 'There is no such sale.');
+      return sale ? this.refusal(tx, sale, wish) : refuse('SALE_NOT_FOUND', 'sale-not-found');
     });
     if (refusal) return refusal;
     await this.wishes.add(this.database, saleId, wish);
     const made = await this.wishes.find(this.database, saleId, wish.accountId);
-    return made ? accept(await this.view(saleId, made)) : refuse('UNAVAILABLE', 'The wish was just removed.');
+    return made ? accept(await this.view(saleId, made)) : refuse('UNAVAILABLE', 'waitlist-entry-just-removed');
   }
 
   @Answers('get-wish')
   async get({ saleId, accountId }: Ask<'get-wish'>): Promise<Answer<'get-wish'>> {
     const wish = await this.wishes.find(this.database, saleId, accountId);
-    if (!wish) return refuse('NOT_FOUND', 'You have no wish in this sale.');
+    if (!wish) return refuse('NOT_FOUND', 'waitlist-entry-not-found');
     const order = wish.rid === null ? null : await this.wishes.orderOf(this.database, saleId, wish.rid);
     return accept({ wish: await this.view(saleId, wish), order });
   }
@@ -67,7 +67,7 @@ export class WishController {
     const { accountId, ipHash, items } = wish;
     const ofItems = await this.wishes.limitsOfItems(tx, sale.saleId, items);
     const unknown = items.find(({ itemId }) => !ofItems.has(itemId));
-    if (unknown) return refuse('ITEM_NOT_FOUND', 'The sale has no such item.', { itemId: unknown.itemId });
+    if (unknown) return refuse('ITEM_NOT_FOUND', 'item-not-in-sale', { itemId: unknown.itemId });
     const limits: Limits = {
       personRule: sale.personRule,
       perSale: sale.perAccount,
@@ -100,4 +100,4 @@ export class WishController {
 }
 
 const limitReached = (limit: number, scope: 'sale' | 'item' | 'ip'): Refusal =>
-  refuse('LIMIT_REACHED', 'The limit is reached.', { limit, scope });
+  refuse('LIMIT_REACHED', 'limit-reached', { limit, scope });

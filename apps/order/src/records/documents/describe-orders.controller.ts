@@ -59,7 +59,7 @@ export class DescribeOrdersController {
     const receipt = receiptOf(order, await this.documents.seller(order));
     if (receipt?.tax) return accept({ ...receipt, chargeTaxRates: await this.documents.chargeRates(order) });
     if (receipt) return accept(receipt);
-    return refuse('INVALID_TRANSITION', 'This order was not paid, so it has no receipt.', { state: order.state });
+    return refuse('INVALID_TRANSITION', 'unpaid-order-has-no-receipt', { state: order.state });
   }
 }
 

@@ -6,6 +6,7 @@ import {
   type Actor,
   type Answer,
   type Ask,
+  type PlainReason,
   type Refusal,
   type Remainders,
 } from '@floodgate/contracts';
@@ -22,12 +23,12 @@ const idsAtOnce = 1_000;
 /** Some rules read a whole table, and a service waits for its outbox. */
 const patient = { timeoutMs: 10_000 };
 
-const reasons: Record<Hindrance, string> = {
-  'sale-running': 'A sale in which the account has bought is still running.',
-  'order-open': 'The account has an open order.',
-  'refund-under-way': 'A payment or a refund of the account is under way.',
-  'dead-letter-waiting': 'A message about the account could not be processed, and waits for an operator.',
-  settling: 'An order of the account has just changed. Try again in a minute.',
+const reasons: Record<Hindrance, PlainReason> = {
+  'sale-running': 'account-sale-running',
+  'order-open': 'account-order-open',
+  'refund-under-way': 'account-refund-under-way',
+  'dead-letter-waiting': 'account-dead-letter-waiting',
+  settling: 'account-order-settling',
 };
 
 /**
@@ -107,7 +108,7 @@ export class PersonController {
       left.push(await this.client.ask('erase-audit-texts', { subjects }, patient));
     return left.every(({ kept }) => kept !== undefined)
       ? joinRemainders(left)
-      : refuse('UNAVAILABLE', 'A service of an earlier release cannot erase everything. Try again after the update.');
+      : refuse('UNAVAILABLE', 'erasure-needs-update');
   }
 
   /** Without a recipient, the goods cannot be shipped any more. Vouchers stay valid, because the buyer may have their codes. */
@@ -133,7 +134,7 @@ async function orUnavailable<T>(run: () => Promise<T>): Promise<T | Refusal> {
     return await run();
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
-    return refuse('UNAVAILABLE', 'A part of the platform that this needs does not answer. Try again.');
+    return refuse('UNAVAILABLE', 'erasure-unavailable');
   }
 }
 

@@ -16,6 +16,6 @@ export class ProofController {
       return first ? accept(first) : noSuchSale();
     }
     const page = await this.exporter.page(saleId, cursor);
-    return page ? accept(page) : refuse('NOT_FOUND', 'There is no such page: an export is kept for a day.');
+    return page ? accept(page) : refuse('NOT_FOUND', 'export-page-not-found');
   }
 }

@@ -1,8 +1,10 @@
 import {
   accept,
+  because,
   refuse,
   type Answer,
   type Ask,
+  type PlainReason,
   type PurgeHindrance,
   type Refusal,
   type SaleProof,
@@ -18,15 +20,14 @@ import { SaleExporter, wishesFile, type Certificate } from '../proof/sale.export
 import { refuseUnfinished, unfinishedOrders } from '../unfinished-orders.js';
 import { PurgeStore } from './purge.store.js';
 
-const reasons: Record<PurgeHindrance, string> = {
-  'in-redis': 'The sale has not left Redis yet. It does a day after its end.',
-  'order-open': 'The sale has an open order.',
-  'payment-open': 'A payment of the sale is open.',
-  'refund-under-way': 'A refund of the sale is under way.',
-  'dead-letter-waiting': 'A message about the sale could not be processed, and waits for an operator.',
-  'codes-missing': 'A paid order waits for its codes.',
-  'other-export':
-    'Give the certificate of an export that has the present records. Export the sale again, and keep that export.',
+const reasons: Record<PurgeHindrance, PlainReason> = {
+  'in-redis': 'sale-in-redis',
+  'order-open': 'sale-order-open',
+  'payment-open': 'sale-payment-open',
+  'refund-under-way': 'sale-refund-under-way',
+  'dead-letter-waiting': 'sale-dead-letter-waiting',
+  'codes-missing': 'sale-codes-owed',
+  'other-export': 'export-outdated',
 };
 
 /** Decides whether the records of a sale are deleted. `PurgeJob` deletes them. The gateway has checked the operator's role. */
@@ -48,7 +49,7 @@ export class PurgeSale {
       if (sale) await lockAllLanes(tx, sale);
       const begun = await findPurge(tx, saleId);
       if (begun) return proof && !hasChain(proof, begun.chain) ? refused('other-export') : accept(begun);
-      if (!sale) return refuse('NOT_FOUND', 'There is no such sale, or it was never approved.');
+      if (!sale) return refuse('NOT_FOUND', 'approved-sale-not-found');
       const underWay = await this.purges.underWay(tx, saleId);
       if (underWay) return refused(underWay);
       if (!proof || !proves(proof, (await this.exporter.certify(tx, saleId))!)) return refused('other-export');
@@ -68,11 +69,10 @@ export class PurgeSale {
 const refused = (state: PurgeHindrance): Refusal => refuse('INVALID_TRANSITION', reasons[state], { state });
 
 const refuseUnsettled = (orders: readonly string[]): Refusal =>
-  refuse(
-    'INVALID_TRANSITION',
-    `Vouchers such as ${orders[0]} were redeemed, but their sales partner has not settled them. See \`warning\` and \`lastError\` of the partner, or set \`unfinished\` to \`abandon\`.`,
-    { state: 'order-open', orders },
-  );
+  refuse('INVALID_TRANSITION', because('partner-has-not-settled', { orderId: orders[0]! }), {
+    state: 'order-open',
+    orders,
+  });
 
 const hasChain = ({ chain }: Pick<SaleProof, 'chain'>, { entries, head }: SaleProof['chain']): boolean =>
   chain.entries === entries && chain.head === head;

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { accept, refuse, type Outcome, type ReconciliationView } from '@floodgate/contracts';
+import { accept, because, refuse, type Outcome, type ReconciliationView } from '@floodgate/contracts';
 import { Database, isoTime } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { noSuchSale } from '../../stock/sale/sale.store.js';
@@ -64,7 +64,7 @@ export class ReconcileSale {
       const left = await this.list(saleId);
       // The messages were sent, even if their effect cannot be read now.
       if (!left.ok)
-        return refuse('UNAVAILABLE', `${mended.length} differences were mended, but what is left cannot be read now.`, {
+        return refuse('UNAVAILABLE', because('reconciliation-incomplete', { repaired: mended.length }), {
           outcome: 'unknown',
         });
       const { differences } = left.value;
@@ -109,7 +109,7 @@ export class ReconcileSale {
 
 const isReadable = ({ records }: Reading): boolean =>
   records.redis !== 'unreachable' && records.messages !== 'unreachable';
-const unreadable = () => refuse('UNAVAILABLE', 'Redis or the queues cannot be read now: nobody knows what differs.');
+const unreadable = () => refuse('UNAVAILABLE', 'reconciliation-unavailable');
 const nameOf = ({ kind, subject, lane }: { kind: string; subject: string; lane: number | null }): string =>
   `${kind} ${subject} ${lane}`;
 

@@ -1,4 +1,4 @@
-import { refuseField, type Answer, type Ask } from '@floodgate/contracts';
+import { because, refuseField, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { unitsMax } from '../warehouse/warehouse.js';
@@ -16,7 +16,7 @@ export class InventoryController {
 
   @Answers('set-inventory')
   async set({ actor, skuId, merchantId = null, units }: Ask<'set-inventory'>): Promise<Answer<'set-inventory'>> {
-    if (units > unitsMax) return refuseField('/units', `must be at most ${unitsMax}`, 'more units than can be counted');
+    if (units > unitsMax) return refuseField('/units', because('inventory-too-large', { max: unitsMax }));
     return this.inventory.count(skuId, merchantId, units, actor.accountId);
   }
 }

@@ -1,4 +1,4 @@
-import { accept, refuse, type Outcome, type View } from '@floodgate/contracts';
+import { accept, because, refuse, type Outcome, type View, type Why } from '@floodgate/contracts';
 import { BusyError, Database, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -10,12 +10,13 @@ import { StockPositionStore, unknownMerchant, type StockPosition } from './stock
 /** Thrown if sales would set aside more units than there are. */
 export class StockShortError extends Error {
   override name = 'StockShortError';
+  readonly why: Why;
 
   constructor(readonly short: readonly { skuId: string; missing: number }[]) {
-    const named = short.slice(0, 5).map(({ skuId, missing }) => `${skuId} (${missing} missing)`);
-    super(
-      `The real stock is too small: ${named.join(', ')}${short.length > 5 ? ` and ${short.length - 5} more` : ''}.`,
-    );
+    const items = short.slice(0, 5).map(({ skuId, missing }) => ({ skuId, missing }));
+    const why = because('inventory-short', { items, more: short.length - items.length });
+    super(why.detail);
+    this.why = why;
   }
 }
 
@@ -139,7 +140,9 @@ export class InventoryStore {
     if (!owner.ok) return owner;
     const [position] = await this.positions.read(this.database, owner.value, [skuId]);
     const isKnown = position!.counted || (await this.merchants(this.database, skuId)).includes(owner.value);
-    return isKnown ? accept(view(owner.value, position!)) : refuse('NOT_FOUND', `No inventory of ${skuId}.`);
+    return isKnown
+      ? accept(view(owner.value, position!))
+      : refuse('NOT_FOUND', because('inventory-not-found', { skuId }));
   }
 
   /**
@@ -201,7 +204,7 @@ export class InventoryStore {
   private async merchantOf(from: Transaction | Database, skuId: string): Promise<Outcome<string>> {
     const merchants = await this.merchants(from, skuId);
     if (merchants.length <= 1) return accept(merchants[0] ?? unknownMerchant);
-    return refuse('INVALID_REQUEST', `${merchants.length} merchants have the SKU ${skuId}: say whose you mean.`, {
+    return refuse('INVALID_REQUEST', because('sku-of-several-merchants', { merchants: merchants.length, skuId }), {
       errors: [{ path: '/query/merchantId', message: `must be one of ${merchants.slice(0, 20).join(', ')}` }],
     });
   }

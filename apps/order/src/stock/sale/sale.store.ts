@@ -87,8 +87,7 @@ export class SaleMissingError extends Error {
   }
 }
 
-export const noSuchSale = (): Refusal =>
-  refuse('NOT_FOUND', 'The sale does not exist, was never approved, or its records were deleted.');
+export const noSuchSale = (): Refusal => refuse('NOT_FOUND', 'sale-records-not-found');
 
 /** Copies of approved sales, and their lanes. */
 @Injectable()

@@ -1,5 +1,6 @@
 import {
   accept,
+  because,
   refuse,
   refuseField,
   refuseStockChange,
@@ -50,10 +51,10 @@ export class ChangeStock {
     const { saleId, itemId, delta, reason, nowMs } = ask;
     const accountId = ask.actor.accountId;
     const [sale, item] = await Promise.all([this.sales.find(saleId), this.changes.item(saleId, itemId)]);
-    if (!sale) return refuse('NOT_FOUND', 'There is no such sale, or it was never approved.');
+    if (!sale) return refuse('NOT_FOUND', 'approved-sale-not-found');
     const forbidden = refuseStockChange(ask.actor, sale, delta);
     if (forbidden) return forbidden;
-    if (!item) return refuse('NOT_FOUND', 'The sale has no such item.');
+    if (!item) return refuse('NOT_FOUND', 'item-not-in-sale');
     const rid = changeId(saleId, itemId, item.ridSecret, accountId, ask.key);
     const known = await this.changes.find(this.database, saleId, rid);
     const bound = known && known.state !== 'REFUSED' ? boundAnswer(known, ask) : null;
@@ -64,7 +65,7 @@ export class ChangeStock {
     if (known?.state === 'ASKED') return this.takeBack(wanted, nowMs, true);
     const state = stateOf(sale, nowMs);
     if (state !== 'ARMED' && state !== 'OPEN' && state !== 'PAUSED')
-      return refuse('INVALID_TRANSITION', 'Stock is changed from the arming to the end of a sale.', { state });
+      return refuse('INVALID_TRANSITION', 'stock-not-changeable', { state });
     return delta > 0 ? this.add(wanted, item.lanes) : this.takeBack(wanted, nowMs, false);
   }
 
@@ -80,7 +81,7 @@ export class ChangeStock {
     } catch (error) {
       if (!(error instanceof StockShortError || error instanceof CodesShortError)) throw error;
       const { missing } = error instanceof StockShortError ? error.short[0]! : error;
-      return refuse('INSUFFICIENT_STOCK', error.message, { available: Math.max(0, wanted.delta - missing) });
+      return refuse('INSUFFICIENT_STOCK', error.why, { available: Math.max(0, wanted.delta - missing) });
     }
   }
 
@@ -127,19 +128,19 @@ function boundAnswer(
 ): Outcome<StockChanged> | null {
   if (row.delta !== wanted.delta || row.reason !== wanted.reason) return reused();
   if (row.answer) return accept({ replayed, change: row.answer });
-  return row.state === 'REJECTED' ? refuse('INSUFFICIENT_STOCK', 'Not so many units were free.') : null;
+  return row.state === 'REJECTED' ? refuse('INSUFFICIENT_STOCK', 'units-were-not-free') : null;
 }
 
 function refusalOf(result: AttemptResult): Refusal {
   switch (result.word) {
     case 'sold-out':
-      return refuse('INSUFFICIENT_STOCK', 'Not so many units are free.', { available: result.remaining ?? 0 });
+      return refuse('INSUFFICIENT_STOCK', 'units-not-free', { available: result.remaining ?? 0 });
     case 'ended':
-      return refuse('INVALID_TRANSITION', 'The sale is over.', { state: 'ENDED' });
+      return refuse('INVALID_TRANSITION', 'sale-over', { state: 'ENDED' });
     case 'item-not-found':
-      return refuse('NOT_FOUND', 'The sale has no such item.');
+      return refuse('NOT_FOUND', 'item-not-in-sale');
     default:
-      return refuse('UNAVAILABLE', 'The units cannot be taken out of sale now.', { outcome: 'not-done' });
+      return refuse('UNAVAILABLE', 'stock-change-unavailable', { outcome: 'not-done' });
   }
 }
 
@@ -148,8 +149,6 @@ function stateOf(sale: SaleCopy, nowMs: number): string {
   return saleStateAt({ ...sale, state: sale.state === 'APPROVED' && sale.armed ? 'ARMED' : sale.state }, nowMs);
 }
 
-const reused = (): Refusal => refuse('IDEMPOTENCY_KEY_REUSED', 'This key stands for another change.');
-const unknown = (): Refusal =>
-  refuse('UNAVAILABLE', 'It may have been done. The same key sent again tells.', { outcome: 'unknown' });
-const tooMany = (): Refusal =>
-  refuseField('/delta', `may bring the quota to ${unitsMax} at most`, 'more units than can be counted');
+const reused = (): Refusal => refuse('IDEMPOTENCY_KEY_REUSED', 'key-has-other-change');
+const unknown = (): Refusal => refuse('UNAVAILABLE', 'stock-change-outcome-unknown', { outcome: 'unknown' });
+const tooMany = (): Refusal => refuseField('/delta', because('quota-too-large', { max: unitsMax }));

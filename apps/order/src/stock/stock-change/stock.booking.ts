@@ -1,4 +1,4 @@
-import type { TakeBack } from '@floodgate/contracts';
+import { because, type TakeBack, type Why } from '@floodgate/contracts';
 import { Outbox, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { MissingCodesStore } from '../codes/pool/missing-codes.store.js';
@@ -12,9 +12,12 @@ import { StockChangeStore, takeBackRow, type NewStockChange, type StockChange } 
 /** Thrown if added units would have no code, in a sale that needs one for every unit. */
 export class CodesShortError extends Error {
   override name = 'CodesShortError';
+  readonly why: Why;
 
   constructor(readonly missing: number) {
-    super(`This sale needs a code for every unit. Import ${missing} more first.`);
+    const why = because('codes-short-for-units', { missing });
+    super(why.detail);
+    this.why = why;
   }
 }
 

@@ -1,5 +1,13 @@
 import { Injectable } from '@nestjs/common';
-import { accept, picturePixelsMax, refuse, type Outcome, type Refusal } from '@floodgate/contracts';
+import {
+  accept,
+  because,
+  picturePixelsMax,
+  refuse,
+  type Cause,
+  type Outcome,
+  type Refusal,
+} from '@floodgate/contracts';
 import { Batcher } from '@floodgate/platform';
 import { decodePicture, type Decoded, type Sizes } from './decode-picture.js';
 
@@ -30,29 +38,28 @@ export class PictureDecoder {
    * @param isStrict false: also takes a picture that is partly damaged, or too long to be read
    */
   async decode(file: Buffer, isStrict: boolean): Promise<Outcome<PictureFiles>> {
-    if (this.tasks.waitingCount >= waitingMax) return refuse('OVERLOADED', 'Too many pictures wait to be resized.');
+    if (this.tasks.waitingCount >= waitingMax) return refuse('OVERLOADED', 'too-many-resizes');
     const decoded = await this.tasks.ask({ file, isStrict });
     return decoded.result === 'decoded' ? accept(decoded) : refusalOf(decoded);
   }
 }
 
 function refusalOf(decoded: Exclude<Decoded, { result: 'decoded' }>): Refusal {
-  const tooLarge = (detail: string): Refusal => refuse('PAYLOAD_TOO_LARGE', detail);
+  const tooLarge = (cause: Cause): Refusal => refuse('PAYLOAD_TOO_LARGE', cause);
   switch (decoded.result) {
     case 'damaged':
-      return refuse('UNSUPPORTED_MEDIA_TYPE', 'The picture is damaged or incomplete. Export it again.');
+      return refuse('UNSUPPORTED_MEDIA_TYPE', 'picture-damaged');
     case 'too-many-pixels': {
-      const frames = decoded.frames > 1 ? ` in each of ${decoded.frames} frames` : '';
-      const limit = `At most ${picturePixelsMax / 1e6} megapixels are allowed.`;
-      return tooLarge(`The picture has ${decoded.width} × ${decoded.height} pixels${frames}. ${limit}`);
+      const { width, height, frames } = decoded;
+      return tooLarge(
+        because('picture-too-many-pixels', { width, height, frames, maxMegapixels: picturePixelsMax / 1e6 }),
+      );
     }
     case 'too-long':
-      return tooLarge(
-        `The picture is too long, with ${decoded.width} × ${decoded.height} pixels. Split it into parts.`,
-      );
+      return tooLarge(because('picture-too-long', { width: decoded.width, height: decoded.height }));
     case 'too-complex':
-      return tooLarge('The picture needs too much memory or time to be read. Save it with fewer pixels.');
+      return tooLarge('picture-too-complex');
     case 'timed-out':
-      return refuse('OVERLOADED', 'The platform is too busy to resize the picture.');
+      return refuse('OVERLOADED', 'resize-timed-out');
   }
 }

@@ -35,7 +35,7 @@ export class ArmConsumer {
     await this.sales.change(saleId, change, ({ state }) =>
       state === 'APPROVED'
         ? accept({ state: 'ARMED', armError: null })
-        : refuse('INVALID_TRANSITION', 'Not waiting for this.', { state }),
+        : refuse('INVALID_TRANSITION', 'arming-not-awaited', { state }),
     );
   }
 }

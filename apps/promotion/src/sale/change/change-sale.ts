@@ -4,12 +4,14 @@ import {
   allTerms,
   apiName,
   authorOf,
+  because,
   may,
   merchantOf,
   namesOf,
   refuse,
   saleStateAt,
   type Actor,
+  type Cause,
   type Effect,
   type Outcome,
   type Refusal,
@@ -71,13 +73,12 @@ export function changeSale(sale: Sale, patch: unknown, actor: Actor, nowMs: numb
  * @param seenAtMs the time of the proposal that the approver has seen: the merchant may have replaced it
  */
 export function approveProposal(sale: Sale, actor: Actor, seenAtMs: number, nowMs: number): Outcome<Partial<Sale>> {
-  if (!may(actor, 'approve', sale)) return refuse('FORBIDDEN', 'To approve a change takes the role approver.');
+  if (!may(actor, 'approve', sale)) return refuse('FORBIDDEN', 'change-needs-approver');
   if (!sale.proposal) return nothingProposed(sale, nowMs);
-  if (isAuthor(actor, sale.proposal.by))
-    return refuse('FORBIDDEN', 'You proposed this change, so another person must approve it.');
+  if (isAuthor(actor, sale.proposal.by)) return refuse('FORBIDDEN', 'own-change');
   const { atMs, changes } = sale.proposal;
   if (atMs !== seenAtMs)
-    return refuse('INVALID_TRANSITION', `Another change was proposed at ${isoTime(atMs)}. Look at it first.`, {
+    return refuse('INVALID_TRANSITION', because('other-change-proposed', { at: isoTime(atMs) }), {
       state: saleStateAt(sale, nowMs),
     });
   const fault = judge(sale, changes, nowMs);
@@ -96,18 +97,23 @@ function datePrices(sale: Sale, items: readonly SaleItem[], nowMs: number): Sale
 }
 
 export const nothingProposed = (sale: Sale, nowMs: number): Refusal =>
-  refuse('INVALID_TRANSITION', 'No change of this sale waits for approval.', { state: saleStateAt(sale, nowMs) });
+  refuse('INVALID_TRANSITION', 'no-change-proposed', { state: saleStateAt(sale, nowMs) });
 
 function judge(sale: Sale, changes: readonly FieldChange[], nowMs: number): Refusal | null {
   const state = saleStateAt(sale, nowMs);
   const refused = changes.find((change) => effectOf(sale, changes, change, nowMs) === 'refused');
   const wanted = applied(sale, changes);
-  const detail = refused
-    ? `${nameOf(refused)} cannot be changed any more: the sale is ${state}${sale.isCopied && state === 'APPROVED' ? ' and is being armed' : ''}.${refused.field === 'items.quota' ? ' An operator can add and remove units.' : ''}`
+  const cause = refused
+    ? because('field-fixed', {
+        field: nameOf(refused),
+        state,
+        isArming: sale.isCopied === true && state === 'APPROVED',
+        isQuota: refused.field === 'items.quota',
+      })
     : (timeFault(sale, wanted, nowMs) ??
       worseForEntrants(sale, wanted, nowMs) ??
       regroupingFault(sale.items, wanted.items ?? sale.items));
-  return detail === null ? null : refuse('INVALID_TRANSITION', detail, { state });
+  return cause === null ? null : refuse('INVALID_TRANSITION', cause, { state });
 }
 
 function effectOf(sale: Sale, changes: readonly FieldChange[], change: FieldChange, nowMs: number): Effect {
@@ -157,18 +163,18 @@ function isLonger({ from, to }: FieldChange): boolean {
   return before.accounts.every((account) => accounts.has(account));
 }
 
-function timeFault(sale: Sale, changes: Partial<Sale>, nowMs: number): string | null {
+function timeFault(sale: Sale, changes: Partial<Sale>, nowMs: number): Cause | null {
   const { opensAtMs, closesAtMs } = changes;
   if (opensAtMs !== undefined) {
     if (opensAtMs < sale.opensAtMs && opensAtMs < nowMs + noticeMs.earlierOpening)
-      return `The sale can open at ${isoTime(nowMs + noticeMs.earlierOpening)} at the earliest.`;
+      return because('opening-too-soon', { earliest: isoTime(nowMs + noticeMs.earlierOpening) });
     if (nowMs > sale.opensAtMs - noticeMs.opening)
-      return `The opening could be moved until ${isoTime(sale.opensAtMs - noticeMs.opening)}.`;
+      return because('opening-fixed', { until: isoTime(sale.opensAtMs - noticeMs.opening) });
   }
   if (closesAtMs === undefined) return null;
   if (nowMs > sale.closesAtMs - noticeMs.closing)
-    return `The closing time could be changed until ${isoTime(sale.closesAtMs - noticeMs.closing)}.`;
+    return because('closing-fixed', { until: isoTime(sale.closesAtMs - noticeMs.closing) });
   return closesAtMs < nowMs + noticeMs.closing
-    ? `The sale can close at ${isoTime(nowMs + noticeMs.closing)} at the earliest. To end it at once, close it.`
+    ? because('closing-too-soon', { earliest: isoTime(nowMs + noticeMs.closing) })
     : null;
 }

@@ -37,7 +37,6 @@ export class ProposalController {
 }
 
 function reject(sale: Sale, actor: Actor, nowMs: number): Outcome<Partial<Sale>> {
-  if (!may(actor, 'approve', sale) && !isOwner(sale, actor))
-    return refuse('FORBIDDEN', 'A change is discarded by an approver or its merchant.');
+  if (!may(actor, 'approve', sale) && !isOwner(sale, actor)) return refuse('FORBIDDEN', 'discard-not-allowed');
   return sale.proposal ? accept({ proposal: null }) : nothingProposed(sale, nowMs);
 }

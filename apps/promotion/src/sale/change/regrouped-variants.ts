@@ -1,3 +1,4 @@
+import { because, type Cause } from '@floodgate/contracts';
 import type { SaleItem } from '../sale.js';
 
 /**
@@ -5,7 +6,7 @@ import type { SaleItem } from '../sale.js';
  * were approved together, so a product with a limit can get another name, but no other variants.
  * @param after the same items in the same order, after the change
  */
-export function regroupingFault(before: readonly SaleItem[], after: readonly SaleItem[]): string | null {
+export function regroupingFault(before: readonly SaleItem[], after: readonly SaleItem[]): Cause | null {
   const had = variantsByItem(before);
   const has = variantsByItem(after);
   const moved = after.find((item, at) => {
@@ -13,11 +14,10 @@ export function regroupingFault(before: readonly SaleItem[], after: readonly Sal
     // If two variants change places, one of them has another first variant afterwards.
     return isLimited && (had[at]!.length !== has[at]!.length || had[at]![0]!.skuId !== has[at]![0]!.skuId);
   });
-  if (moved)
-    return `The product of SKU ${moved.skuId} has a limit over its variants, so it cannot get or lose a variant after the approval. To rename it, rename all its variants.`;
+  if (moved) return because('variants-fixed', { skuId: moved.skuId });
   // Variants may have moved while a proposed limit waited for its approval.
   const odd = after.find((item, at) => item.productLimit !== has[at]![0]!.productLimit);
-  return odd ? `The variants of the product of SKU ${odd.skuId} would have different limits.` : null;
+  return odd ? because('variant-limits-would-differ', { skuId: odd.skuId }) : null;
 }
 
 /** For each item, all items of its product. */

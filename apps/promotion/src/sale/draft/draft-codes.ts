@@ -39,5 +39,4 @@ export class DraftCodes {
   }
 }
 
-const codesAreLeft = (): Refusal =>
-  refuse('UNAVAILABLE', 'The imported codes of this sale are not removed yet. Send the request again.');
+const codesAreLeft = (): Refusal => refuse('UNAVAILABLE', 'codes-not-removed-yet');

@@ -1,6 +1,7 @@
 import { Controller } from '@nestjs/common';
 import {
   accept,
+  because,
   hasRight,
   merchantOf,
   refuse,
@@ -84,7 +85,7 @@ export class DraftController {
     const wanted = { ...sale, ...applied(sale, proposal.changes) };
     const { stock } = await this.facts.ofSale(wanted);
     const message = unpayable(wanted, stock?.amounts ?? null);
-    return message ? refuseField('/items', message, message) : null;
+    return message ? refuseField('/items', because('prices-unpayable', { problem: message })) : null;
   }
 
   /**
@@ -105,4 +106,4 @@ export class DraftController {
   }
 }
 
-export const notAMerchant = () => refuse('FORBIDDEN', 'Sales are made and changed by merchants.');
+export const notAMerchant = () => refuse('FORBIDDEN', 'sales-need-merchant');

@@ -1,8 +1,9 @@
 import {
-  authorOf,
-  merchantOf,
   accept,
+  authorOf,
+  because,
   isRehearsal,
+  merchantOf,
   refuse,
   saleStateAt,
   type Actor,
@@ -24,7 +25,7 @@ const editableStates: readonly SaleState[] = ['DRAFT', 'REJECTED'];
 /** The states after the approval in which a sale can still change. */
 const runningStates: readonly SaleState[] = ['APPROVED', 'ARMED', 'OPEN', 'PAUSED'];
 
-export const notFound = (): Refusal => refuse('NOT_FOUND', 'There is no such sale.');
+export const notFound = (): Refusal => refuse('NOT_FOUND', 'sale-not-found');
 
 /**
  * Returns the fields that a merchant's patch changes. A rejected sale becomes a draft again; for an approved one see {@link changeSale}.
@@ -54,8 +55,8 @@ export function editSale(sale: Sale, given: unknown, actor: Actor, nowMs: number
 /** Refuses a change with `INVALID_TRANSITION` and `state` if the sale has changed since the actor has seen it. */
 export function ifSeen<T>(change: Outcome<T>, sale: Sale, seenVersion: number | undefined, nowMs: number): Outcome<T> {
   if (!change.ok || seenVersion === undefined || seenVersion === sale.version) return change;
-  const detail = `This sale has changed since you looked at it: it has version ${sale.version} now, not ${seenVersion}.`;
-  return refuse('INVALID_TRANSITION', detail, { state: saleStateAt(sale, nowMs) });
+  const cause = because('sale-changed', { version: sale.version, seenVersion });
+  return refuse('INVALID_TRANSITION', cause, { state: saleStateAt(sale, nowMs) });
 }
 
 /** Whether the sale is approved and not over, so that its merchant can change a part of it. */
@@ -68,5 +69,5 @@ export function judgeEditor(sale: Sale, actor: Actor, nowMs: number): Outcome<nu
   const state = saleStateAt(sale, nowMs);
   return editableStates.includes(state)
     ? accept(null)
-    : refuse('INVALID_TRANSITION', `A sale that is ${state} does not allow this.`, { state });
+    : refuse('INVALID_TRANSITION', because('state-forbids-edit', { state }), { state });
 }

@@ -1,6 +1,7 @@
 import {
   accept,
   apiName,
+  because,
   isRaffle,
   itemTerms,
   namesOf,
@@ -12,6 +13,7 @@ import {
   unitsOfWaves,
   type Outcome,
   type Refusal,
+  type Why,
 } from '@floodgate/contracts';
 import { z } from 'zod';
 import { saleInputSchema, type Fault, type SaleInput } from './sale-input.schema.js';
@@ -49,7 +51,7 @@ export function readSalePatch(
   stored: SaleInput = draft,
 ): Outcome<SaleContent> {
   const fields = z.record(z.string(), z.unknown()).safeParse(patch);
-  if (!fields.success) return refuseField('', 'must be an object', 'The body must be an object.');
+  if (!fields.success) return refuseField('', 'body-not-object');
   const { audience, ...others } = fields.data;
   const given = audience === undefined || isShortened(audience) ? {} : { audience };
   // A malformed time is refused later.
@@ -134,7 +136,7 @@ export function faultsOf(issue: z.core.$ZodIssue): Fault[] {
 const pointer = (path: readonly PropertyKey[]): string =>
   path.map((step) => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
 
-const summary = (faults: readonly Fault[]): string =>
+const summary = (faults: readonly Fault[]): Why =>
   faults.length === 1
-    ? `${faults[0]!.path || 'The body'}: ${faults[0]!.message}.`
-    : `${faults.length} faults, see errors.`;
+    ? because('field-invalid', { path: faults[0]!.path, problem: faults[0]!.message })
+    : because('fields-invalid', { count: faults.length });

@@ -1,4 +1,4 @@
-import { refuse, saleStateAt, saleTerms, type Refusal, type StoredSaleState } from '@floodgate/contracts';
+import { because, refuse, saleStateAt, saleTerms, type Refusal, type StoredSaleState } from '@floodgate/contracts';
 import { applied } from '../change/changed-fields.js';
 import { inputOf, invalid } from '../draft/sale-input.js';
 import type { Fault } from '../draft/sale-input.schema.js';
@@ -28,7 +28,9 @@ export function judgeSale(
   const faults = versions.flatMap((one) => faultsOfSale(one, sessions, sale)).filter((one) => !known.has(textOf(one)));
   if (faults.length === 0) return null;
   if (!advances && drafts.includes(sale.state)) return invalid(faults);
-  return refuse('INVALID_TRANSITION', `${textOf(faults[0]!)}.`, { state: saleStateAt(sale, nowMs) });
+  return refuse('INVALID_TRANSITION', because('sale-has-errors', { problem: textOf(faults[0]!) }), {
+    state: saleStateAt(sale, nowMs),
+  });
 }
 
 /** The faults of a stored sale, or of the version that replaces `before`. */

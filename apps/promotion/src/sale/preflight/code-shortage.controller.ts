@@ -30,7 +30,7 @@ export class CodeShortageController {
   /** Refuses with `NOT_FOUND` if the actor may not see the sale that the request names. */
   @Answers('list-code-shortages')
   async list({ actor, saleId, nowMs }: Ask<'list-code-shortages'>): Promise<Answer<'list-code-shortages'>> {
-    if (!hasRight(actor, 'see')) return refuse('FORBIDDEN', 'Only staff may list sales.');
+    if (!hasRight(actor, 'see')) return refuse('FORBIDDEN', 'sale-list-needs-staff');
     if (saleId === null) {
       const merchantId = seesAllSales(actor) ? null : merchantOf(actor);
       return accept({ items: await this.shortOf(await this.sales.withVouchers(merchantId, nowMs, salesMax)) });

@@ -1,5 +1,6 @@
 import {
   accept,
+  because,
   merchantFor,
   refuse,
   refuseField,
@@ -55,7 +56,7 @@ export class PartnerController {
       const storeId = ask.storeId === undefined ? (before?.storeId ?? null) : ask.storeId;
       const partner = { name, merchantId, dialect, skuIds, callbackUrl, clientKey, storeId, secrets };
       if (!(await this.partners.save(tx, partner, actor.accountId)))
-        return refuseField('/path/name', 'belongs to another merchant', 'This name is taken. Choose another one.');
+        return refuseField('/path/name', 'partner-name-taken');
       if (canSettle(partner) && !canSettle(before)) await addSettlementTasks(tx, name);
       await this.note(tx, ask, 'save-partner', before, partner);
       const saved = (await this.partners.list(merchantId, tx)).find((one) => one.name === name)!;
@@ -94,8 +95,7 @@ export class PartnerController {
     { dialect, secret }: Ask<'save-partner'>,
   ): Promise<Refusal | null> {
     if ((await this.partners.list(merchantId, tx)).length < partnersMax) return givenFault(dialect, '/secret', secret);
-    const detail = `A merchant can have at most ${partnersMax} partners. Remove one first.`;
-    return refuseField('/path/name', 'is one too many', detail);
+    return refuseField('/path/name', because('too-many-partners', { max: partnersMax }));
   }
 
   private async change<T>(one: One, work: (tx: Transaction, partner: Partner) => Promise<T>): Promise<T | Refusal> {
@@ -103,7 +103,7 @@ export class PartnerController {
     if (typeof owner !== 'string') return owner;
     return this.database.transaction(async (tx) => {
       const partner = await this.partners.lock(tx, owner, one.name);
-      return partner ? work(tx, partner) : refuse('NOT_FOUND', 'There is no such partner.');
+      return partner ? work(tx, partner) : refuse('NOT_FOUND', 'partner-not-found');
     });
   }
 
@@ -124,17 +124,12 @@ const canSettle = (partner: Partner | null): boolean => Boolean(partner?.storeId
 
 function faultOf({ dialect, clientKey, skuIds, storeId, callbackUrl }: Ask<'save-partner'>): Refusal | null {
   const known = [...dialects.keys()].join(', ');
-  if (!dialects.has(dialect)) return refuseField('/dialect', `must be one of ${known}`, `The dialects are ${known}.`);
+  if (!dialects.has(dialect)) return refuseField('/dialect', because('dialect-unknown', { dialects: known }));
   const at = skuIds.findIndex((skuId) => !skuSchema.safeParse(skuId).success);
-  if (at >= 0) return refuseField(`/skuIds/${at}`, skuRule, `A SKU ${skuRule}.`);
+  if (at >= 0) return refuseField(`/skuIds/${at}`, 'sku-invalid');
   if (storeId && !dialects.get(dialect)!.settle)
-    return refuseField('/storeId', 'must be left out', `The dialect ${dialect} has no stores.`);
-  if (storeId && !callbackUrl)
-    return refuseField(
-      '/callbackUrl',
-      'is needed with storeId',
-      "Redemptions are reported to the partner's API: give its address as callbackUrl.",
-    );
+    return refuseField('/storeId', because('dialect-has-no-stores', { dialect }));
+  if (storeId && !callbackUrl) return refuseField('/callbackUrl', 'callback-url-needed');
   return givenFault(dialect, '/clientKey', clientKey);
 }
 
@@ -142,14 +137,11 @@ function faultOf({ dialect, clientKey, skuIds, storeId, callbackUrl }: Ask<'save
 function givenFault(dialect: string, path: string, value: string | null): Refusal | null {
   const isGiven = dialects.get(dialect)!.givesCredentials;
   if (isGiven === (value !== null)) return null;
-  const message = `${isGiven ? 'is needed' : 'must be left out'} with the dialect ${dialect}`;
-  return refuseField(path, message, `${path.slice(1)} ${message}.`);
+  const reason = isGiven ? 'dialect-needs-field' : 'dialect-forbids-field';
+  return refuseField(path, because(reason, { dialect, field: path.slice(1) }));
 }
 
 function changeFault(before: Partner, { dialect, secret }: Ask<'save-partner'>): Refusal | null {
-  if (dialect !== before.dialect)
-    return refuseField('/dialect', `must stay ${before.dialect}`, 'Remove the partner to change its dialect.');
-  return secret === null || secret === before.secrets.now
-    ? null
-    : refuseField('/secret', 'is not the present secret', 'Change the secret with POST …/secret.');
+  if (dialect !== before.dialect) return refuseField('/dialect', because('dialect-fixed', { dialect: before.dialect }));
+  return secret === null || secret === before.secrets.now ? null : refuseField('/secret', 'partner-secret-differs');
 }

@@ -11,7 +11,7 @@ import { PartnerDesk } from './partner.desk.js';
 /** Douyin waits five seconds for a pre-order, and the way to it takes time too. */
 const answerWithinMs = 3_000;
 
-const badSignature = refuse('BAD_SIGNATURE', 'The signature is missing, wrong, or more than 300 s old.');
+const badSignature = refuse('BAD_SIGNATURE', 'partner-signature-invalid');
 
 /** Checks the signature of a partner's request, and translates the request and its answer. */
 @Controller()
@@ -43,7 +43,7 @@ export class PartnerCallController {
     if (nonce === null) return badSignature;
     const retriedCall = dialect.retriesWithSameSignature ? request.call : null;
     if (!(await this.nonces.use(partner.name, nonce, retriedCall)))
-      return refuse('BAD_SIGNATURE', 'This signature was used before. Sign each attempt anew.');
+      return refuse('BAD_SIGNATURE', 'partner-signature-used');
     const call = dialect.read(request);
     return 'ok' in call ? call : this.desk.serve(partner, call, untilMs);
   }

@@ -1,4 +1,4 @@
-import { accept, refuse, type Outcome, type View } from '@floodgate/contracts';
+import { accept, because, refuse, type Outcome, type View } from '@floodgate/contracts';
 import { Injectable } from '@nestjs/common';
 import { noSuchOrder } from '../../../purchase/order/order.row.js';
 import type { Partner } from '../account/partner.store.js';
@@ -46,7 +46,10 @@ export class PartnerDesk {
         { id: orderId, state: 'REFUSED', reason: 'ITEM_NOT_FOUND', skuId, quantity, payBy: null, vouchers: [] },
       ]);
     if (order.skuId !== null && (order.skuId !== skuId || order.quantity !== quantity))
-      return refuse('IDEMPOTENCY_KEY_REUSED', `This order is for ${order.quantity} of ${order.skuId}.`);
+      return refuse(
+        'IDEMPOTENCY_KEY_REUSED',
+        because('partner-order-differs', { quantity: order.quantity, skuId: order.skuId }),
+      );
     return this.finish(order, kind, untilMs);
   }
 

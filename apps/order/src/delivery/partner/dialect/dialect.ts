@@ -1,4 +1,4 @@
-import { refuse, type Money, type Outcome, type Refusal, type View } from '@floodgate/contracts';
+import { because, refuse, type Money, type Outcome, type Refusal, type View } from '@floodgate/contracts';
 import { parseJson } from '@floodgate/payment-providers';
 import type { OutboundClient } from '@floodgate/platform';
 import { z } from 'zod';
@@ -123,7 +123,11 @@ export function readBody<T>(
     path: path.map((part) => `/${String(part)}`).join(''),
     message,
   }));
-  return refuse('INVALID_REQUEST', `${errors[0]!.path || 'The body'}: ${errors[0]!.message}`, { errors });
+  return refuse(
+    'INVALID_REQUEST',
+    because('partner-call-invalid', { path: errors[0]!.path || 'The body', problem: errors[0]!.message }),
+    { errors },
+  );
 }
 
-export const noSuchCall = (): Refusal => refuse('NOT_FOUND', "This partner's dialect has no such call.");
+export const noSuchCall = (): Refusal => refuse('NOT_FOUND', 'partner-call-not-found');

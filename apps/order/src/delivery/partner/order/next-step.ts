@@ -78,7 +78,7 @@ export function afterRefund(order: PartnerOrder, call: RefundCall): Change {
   const unknown = named.indexOf(undefined);
   if (unknown >= 0) {
     const errors = [{ path: `/codes/${unknown}`, message: 'does not belong to this order' }];
-    return { refusal: refuse('NOT_FOUND', 'One of these codes does not belong to this order.', { errors }) };
+    return { refusal: refuse('NOT_FOUND', 'code-not-in-order', { errors }) };
   }
   if (order.state === 'FAILED') return {};
   if (order.state !== 'ISSUED') return { row: { state: 'CANCELLED', reason: null } };
@@ -89,11 +89,11 @@ export function afterRefund(order: PartnerOrder, call: RefundCall): Change {
 function refund(vouchers: readonly Voucher[], { isAsked, isMade }: RefundCall): Change {
   const block = vouchers.filter((one) => isIn(one, 'FULFILLED'));
   if (isAsked && block.some((one) => one.codes[0]?.isRedeemed))
-    return { refusal: refuse('INVALID_TRANSITION', 'One of these vouchers was redeemed.', { state: 'REDEEMED' }) };
+    return { refusal: refuse('INVALID_TRANSITION', 'voucher-redeemed', { state: 'REDEEMED' }) };
   // A partner that asks and refunds in one call never learns the amount, and would return the whole price.
   if (isAsked && isMade && vouchers.some((one) => hasMoney(one) && one.money!.parts > 0)) {
-    const detail = 'The merchant has refunded a part of one of these vouchers.';
-    return { refusal: refuse('INVALID_TRANSITION', detail, { state: 'ISSUED' }) };
+    const cause = 'voucher-partly-refunded';
+    return { refusal: refuse('INVALID_TRANSITION', cause, { state: 'ISSUED' }) };
   }
   return { block, giveBack: isMade ? vouchers.filter(hasMoney) : [] };
 }
@@ -106,7 +106,7 @@ function refundWithAliases(issued: readonly Voucher[], byCode: readonly Voucher[
   const given = new Map<Voucher, string>();
   for (const alias of call.aliases) {
     const voucher = issued.find((one) => one.alias === alias) ?? free.shift();
-    if (!voucher) return { refusal: refuse('NOT_FOUND', 'This order has fewer vouchers than its refunds name.') };
+    if (!voucher) return { refusal: refuse('NOT_FOUND', 'vouchers-not-found') };
     given.set(voucher, alias);
   }
   const row = { aliases: issued.map((one) => given.get(one) ?? one.alias) };
@@ -115,7 +115,7 @@ function refundWithAliases(issued: readonly Voucher[], byCode: readonly Voucher[
   const aliases = [...given].flatMap(([{ codes }, alias]): AliasedCode[] =>
     codes[0] ? [{ alias, code: codes[0].code }] : [],
   );
-  return { row, refusal: refuse(refusal.code, refusal.detail, { ...refusal.extra, aliases }) };
+  return { row, refusal: { ...refusal, extra: { ...refusal.extra, aliases } } };
 }
 
 /** A new alias gets the voucher with the lowest rank: first one that the merchant has refunded, then an unused one. */

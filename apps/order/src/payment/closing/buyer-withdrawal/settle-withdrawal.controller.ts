@@ -1,4 +1,4 @@
-import { accept, moneyText, refuse, type Answer, type Ask, type View } from '@floodgate/contracts';
+import { accept, because, moneyText, refuse, type Answer, type Ask, type View } from '@floodgate/contracts';
 import { Answers, Database, type Transaction } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../../common/admin-acts.js';
@@ -37,11 +37,11 @@ export class SettleWithdrawalController {
       const { order } = found;
       const { lines, declared } = await readLinesOf(tx, order);
       const withdrawal = declared.find((one) => one.number === number);
-      if (!withdrawal) return refuse('NOT_FOUND', `This order has no withdrawal with the number ${number}.`);
+      if (!withdrawal) return refuse('NOT_FOUND', because('withdrawal-not-found', { number }));
       const state = stateOfDeclared(order, withdrawal);
       if (state === 'refunded') return accept({ replayed: true, settlement: await this.earlier(tx, order, number) });
       if (state === 'answered')
-        return refuse('INVALID_TRANSITION', `Withdrawal ${number} was marked as answered. Refund its items instead.`, {
+        return refuse('INVALID_TRANSITION', because('withdrawal-answered', { number }), {
           state: publicState(order.state, order.payBy),
         });
       const due = await this.settlement.dueOf(tx, order, withdrawal);

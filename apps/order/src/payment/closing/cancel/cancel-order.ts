@@ -93,7 +93,7 @@ export class CancelOrder {
         const result = (await this.closer.finish([{ saleId, rid, reason: order.reason ?? reason }])).get(rid);
         // If a capture was handled meanwhile, the next round sees the paid order.
         if (result?.word !== 'unknown' || (await this.orders.find(rid))?.state !== 'CLOSING') return null;
-        return refuse('UNAVAILABLE', 'the payment provider does not say whether this order was paid');
+        return refuse('UNAVAILABLE', 'payment-result-unknown');
       }
       case 'STUCK':
         await this.commit(async (tx) => {
@@ -105,7 +105,7 @@ export class CancelOrder {
       case 'FULFILLED':
       case 'REFUNDING':
       case 'CLOSED':
-        return refuse('INVALID_TRANSITION', 'this order can no longer be cancelled', {
+        return refuse('INVALID_TRANSITION', 'order-not-cancellable', {
           state: publicState(order.state, order.payBy),
         });
       default:
@@ -120,7 +120,7 @@ export class CancelOrder {
   private async cancelUnplaced({ rid, accountId, reservation }: WithoutKey): Promise<Refusal | null> {
     const saleId = saleOfReservation(rid);
     if (saleId === null || reservation?.rid !== rid || reservation.accountId !== accountId)
-      return refuse('NOT_FOUND', 'no such order');
+      return refuse('NOT_FOUND', 'own-order-not-found');
     const { lane, ...reserved } = reservation;
     return this.unplaced.ask([saleId, lane], reserved);
   }

@@ -39,7 +39,7 @@ export class CancelPaidController {
       if (!isCancelled) {
         const { lines } = await readLinesOf(tx, order);
         if (sale.collectByMs !== null || !awaitsFirstDelivery(lines))
-          return refuse('INVALID_TRANSITION', 'this order can no longer be cancelled', {
+          return refuse('INVALID_TRANSITION', 'order-not-cancellable', {
             state: publicState(order.state, order.payBy),
           });
         await this.ending.begin(tx, saleId, [rid], 'cancelled-by-buyer', sale.state === 'WITHDRAWN');

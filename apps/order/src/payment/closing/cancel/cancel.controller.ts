@@ -64,7 +64,7 @@ export class CancelController {
 
   private async whileBeingPaid(order: OrderRow | null): Promise<Refusal | null> {
     return order?.state === 'PENDING' && (await this.isBeingPaid(order))
-      ? refuse('INVALID_TRANSITION', 'the payment of this order is being confirmed', { state: 'ORDERED' })
+      ? refuse('INVALID_TRANSITION', 'payment-being-confirmed', { state: 'ORDERED' })
       : null;
   }
 

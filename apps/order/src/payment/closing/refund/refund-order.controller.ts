@@ -34,7 +34,7 @@ export class RefundOrderController {
       if (bound)
         return bound.fingerprint === fingerprint
           ? accept({ replayed: true, refund: bound.body as View.RefundedOrderView })
-          : refuse('IDEMPOTENCY_KEY_REUSED', 'This key was used with another body.');
+          : refuse('IDEMPOTENCY_KEY_REUSED', 'key-reused');
       const { limit } = this.staffOrders;
       const tooMany = await limit.take(actor, found.sale, dayMax, tx);
       if (tooMany) return tooMany;

@@ -1,4 +1,12 @@
-import { paidFor, refuse, refuseField, type ItemQuantity, type OrderView, type Refusal } from '@floodgate/contracts';
+import {
+  because,
+  paidFor,
+  refuse,
+  refuseField,
+  type ItemQuantity,
+  type OrderView,
+  type Refusal,
+} from '@floodgate/contracts';
 import type { PaymentMoney } from '../../../purchase/money/payment-money.js';
 
 /** An order, its payment, and what earlier refunds have named. */
@@ -15,13 +23,13 @@ export function itemsShare({ order, payment, earlier }: RefundBasis, items: read
   for (const [index, { itemId, quantity }] of items.entries()) {
     const item = order.items.find((one) => one.itemId === itemId);
     const at = `/items/${index}/itemId`;
-    if (!item) return refuseField(at, 'is not in this order', `The order has no item ${itemId}.`);
+    if (!item) return refuseField(at, because('item-not-in-order', { itemId }));
     if (items.findIndex((one) => one.itemId === itemId) < index)
-      return refuseField(at, 'is listed twice', `The item ${itemId} is listed twice.`);
+      return refuseField(at, because('item-listed-twice', { itemId }));
     const left = item.quantity - unitsOf(earlier.items, itemId);
     if (quantity > left) {
-      const detail = `The order has ${left} of ${itemId} that ${left === 1 ? 'is' : 'are'} not refunded.`;
-      return refuse('INVALID_TRANSITION', detail, { state: order.state, itemId, remaining: left });
+      const cause = because('too-many-refunded', { remaining: left, itemId });
+      return refuse('INVALID_TRANSITION', cause, { state: order.state, itemId, remaining: left });
     }
     sum += quantity * item.price.amount;
   }
@@ -34,9 +42,8 @@ export function itemsShare({ order, payment, earlier }: RefundBasis, items: read
 /** What the buyer has paid for shipping: all that was not paid for items. So the shares add up in any sequence of refunds. */
 export function shippingShare({ order, payment, earlier }: RefundBasis): number | Refusal {
   const [total, fee] = [order.amount.amount, order.shipping?.amount ?? 0];
-  if (fee === 0 || !payment) return refuseField('/shipping', 'was not charged', 'This order has no shipping fee.');
-  if (earlier.hasShipping)
-    return refuse('INVALID_TRANSITION', 'The shipping fee of this order was refunded already.', { state: order.state });
+  if (fee === 0 || !payment) return refuseField('/shipping', 'shipping-not-charged');
+  if (earlier.hasShipping) return refuse('INVALID_TRANSITION', 'shipping-refunded', { state: order.state });
   return paidFor(total, total, payment) - paidFor(total - fee, total, payment);
 }
 

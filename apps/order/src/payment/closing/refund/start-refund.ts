@@ -1,10 +1,12 @@
 import {
+  because,
   keptOf,
   moneyText,
   owedGoods,
   refuse,
   refuseField,
   type Ask,
+  type Cause,
   type ItemQuantity,
   type Money,
   type OrderLineView,
@@ -75,7 +77,7 @@ export class StartRefund {
     const { lines } = await readLinesOf(tx, order);
     const items = part.items ?? [];
     if (units === 'sell' && hasGoodsOut(lines.filter(({ itemId, owed }) => quantityOf(items, itemId) > owed)))
-      return shipped('Some of these units are shipped or handed over, so they cannot be sold again.');
+      return shipped('units-shipped');
     const payment = await paymentOf(tx, order);
     const rest = payment ? keptOf(payment) : 0;
     const refund = refundView(order, lines, part.amount, rest);
@@ -145,8 +147,7 @@ export class StartRefund {
   private async startWhole(tx: Transaction, found: FoundOrder, units: UnitsChoice): Promise<StartedRefund | Refusal> {
     const { order } = found;
     const { lines } = await readLinesOf(tx, order);
-    if (units === 'sell' && hasGoodsOut(lines))
-      return shipped('This order is shipped or handed over, so its units cannot be sold again.');
+    if (units === 'sell' && hasGoodsOut(lines)) return shipped('order-shipped');
     const payment = await paymentOf(tx, order);
     const rest = payment ? keptOf(payment) : 0;
     if (units === 'missing') {
@@ -173,10 +174,10 @@ export class StartRefund {
     if (amount)
       return amount.currency === order.currency
         ? { amount: amount.amount, items: null }
-        : refuseField('/amount/currency', `must be ${order.currency}`, `This order was paid in ${order.currency}.`);
+        : refuseField('/amount/currency', because('refund-currency-differs', { currency: order.currency }));
     const part = sharesOf(await this.basisOf(tx, order, await paymentOf(tx, order)), items, shipping);
     const isEmpty = !('ok' in part) && part.amount === 0 && part.items === null;
-    return isEmpty ? refuseField('', 'must be worth something', 'The buyer has paid nothing for shipping.') : part;
+    return isEmpty ? refuseField('', 'shipping-was-free') : part;
   }
 
   private faultOf(
@@ -187,14 +188,14 @@ export class StartRefund {
   ): Refusal | null {
     if (amount > rest) {
       const left = { amount: rest, currency };
-      const detail = `Only ${moneyText(left)} of this order can still be refunded.`;
-      return refuse('INVALID_TRANSITION', detail, { state, rest: left });
+      const cause = because('refund-too-large', { rest: left });
+      return refuse('INVALID_TRANSITION', cause, { state, rest: left });
     }
     const { provider } = payment!;
     const step = this.providers.find(provider)?.amounts(currency)?.step ?? 1;
     if (amount % step === 0) return null;
-    const detail = `${provider} returns only multiples of ${moneyText({ amount: step, currency })}.`;
-    return refuseField('/amount/amount', `must be a multiple of ${step}`, detail);
+    const cause = because('refund-not-in-steps', { provider, step: { amount: step, currency } });
+    return refuseField('/amount/amount', cause);
   }
 }
 
@@ -236,14 +237,10 @@ function refundView(
   };
 }
 
-const shipped = (why: string): Refusal =>
-  refuse('INVALID_TRANSITION', `${why} Refund with \`units: missing\`. Units that come back can be added as stock.`, {
-    state: 'SHIPPED',
-  });
+const shipped = (cause: Cause): Refusal => refuse('INVALID_TRANSITION', cause, { state: 'SHIPPED' });
 
 function notPaid({ state, payBy }: OrderRow): Refusal {
-  if (state === 'REFUNDING') return refuse('INVALID_TRANSITION', 'This order is being refunded already.', { state });
-  const detail =
-    state === 'CLOSED' ? 'This order is closed.' : 'This order is not paid. Unpaid orders can be cancelled.';
-  return refuse('INVALID_TRANSITION', detail, { state: publicState(state, payBy) });
+  if (state === 'REFUNDING') return refuse('INVALID_TRANSITION', 'refund-under-way', { state });
+  const cause = state === 'CLOSED' ? 'order-closed' : 'unpaid-order-not-refundable';
+  return refuse('INVALID_TRANSITION', cause, { state: publicState(state, payBy) });
 }

@@ -16,8 +16,7 @@ export class WithdrawalController {
     const sale = await this.sales.find(saleId, actor);
     if (!sale) return noSuchSale();
     const isKnown = sale.state === 'WITHDRAWN';
-    if (!isKnown && !withdrawn)
-      return refuse('INVALID_TRANSITION', 'This sale is not withdrawn.', { state: sale.state });
+    if (!isKnown && !withdrawn) return refuse('INVALID_TRANSITION', 'sale-not-withdrawn', { state: sale.state });
     const progress = await this.withdrawals.progress(saleId);
     return accept({ ...progress, done: isKnown && progress.done });
   }

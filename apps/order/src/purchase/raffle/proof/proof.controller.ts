@@ -34,14 +34,14 @@ export class RaffleProofController {
     const raffle = await readRaffle(this.database, ask.saleId);
     if (!raffle) return refuseMissing(this.database, ask.saleId);
     const winners = await winnersView(this.database, raffle, ask);
-    return winners ? accept(winners) : refuse('NOT_FOUND', 'The raffle has no such page of winners.');
+    return winners ? accept(winners) : refuse('NOT_FOUND', 'winners-page-not-found');
   }
 
   @Answers('get-raffle-entry-path')
   async path({ saleId, accountId }: Ask<'get-raffle-entry-path'>): Promise<Answer<'get-raffle-entry-path'>> {
     const [entry] = await findEntries(this.database, [{ saleId, accountId }]);
-    if (!entry) return refuse('NOT_FOUND', 'You have no entry in this raffle.');
+    if (!entry) return refuse('NOT_FOUND', 'entry-not-found');
     const [line] = await linesOf(this.database, saleId, [entry.pseudonym]);
-    return line ? accept(line) : refuse('NOT_FOUND', 'The list is not closed yet, or the raffle has format 1.');
+    return line ? accept(line) : refuse('NOT_FOUND', 'raffle-proof-not-found');
   }
 }

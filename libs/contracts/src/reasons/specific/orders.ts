@@ -1,0 +1,133 @@
+import { moneyText } from '../../money.js';
+import { sampleId, sampleMoney, sampleTime, withParams, type Catalogue } from '../entry.js';
+
+/** Why staff cannot refund, hand over, export or erase. */
+export const orderReasons = {
+  'earlier-export-incomplete': 'The earlier export is not complete.',
+  'export-too-large': withParams({ max: 1_048_575, orders: 2_000_000 }, ({ max, orders }) => [
+    `has at most ${max} rows`,
+    `These are ${orders} orders, but a sheet has at most ${max} rows. Choose csv, or fewer orders.`,
+  ]),
+  'too-many-exports': withParams(
+    { max: 3 },
+    ({ max }) => `You have ${max} exports that are not complete. Wait for one of them.`,
+  ),
+  'buyer-erased': 'The buyer was erased, so the order gets no recipient.',
+  'order-packed': 'The order is packed, so its recipient cannot change.',
+  'order-released': 'The order was released.',
+  'recipient-filter-needs-sale': [
+    'is needed with recipient',
+    'The filter recipient needs a sale, or state PAID with delivery open or packed.',
+  ],
+  'recipient-filter-needs-paid': ['is only for paid orders', 'The filter recipient is only for paid orders.'],
+  'search-too-wide': withParams({ max: 1_000 }, ({ max }) => [
+    `fits more than ${max} recipients: add a name, or use the mail address or phone number`,
+    'The search finds too many orders.',
+  ]),
+  'records-deleted': 'The records of this sale were deleted.',
+  'refund-shipping-alone': [
+    'stands alone or beside items',
+    'Refund the shipping fee alone, or with items. A refund of the whole order includes it.',
+  ],
+  'refund-subject-missing': ['needs one of units, amount and items', 'Say what to refund: units, amount or items.'],
+  'released-order-has-no-recipient': 'This order is released, so it has no recipient.',
+  'voucher-refunded': 'This voucher was refunded, so its code is not valid any more.',
+  'voucher-withdrawn':
+    'The buyer has withdrawn from the purchase of this voucher, and waits for a refund. To redeem it anyway, send `despiteWithdrawal`.',
+  'order-has-no-codes': 'The order has no codes that can be used.',
+  'order-codes-refunded': 'The order has been refunded, so its codes are not valid any more.',
+  'code-not-in-order': 'One of these codes does not belong to this order.',
+  'codes-spent': 'One of these codes was used already, or is not good any more.',
+  'code-not-found': 'No buyer of yours has this code.',
+  'code-spent': 'This code was used already, or is not good any more.',
+  'other-units-gone': 'The other units of this order are not there any more.',
+  'order-has-only-codes': 'This order gets its codes by itself.',
+  'goods-refunded': 'The goods of this order were refunded, so nothing is left to hand over.',
+  'order-refunding': 'The money of this order is being refunded.',
+  'nothing-left-to-hand-over': ['must leave something', 'Nothing is left of this order. Cancel it instead.'],
+  'missing-units-paid': ['is only for orders that are not paid', 'Refund the missing units instead.'],
+  'order-sale-withdrawn': 'The sale of this order was withdrawn.',
+  'withdrawal-answered': withParams(
+    { number: 2 },
+    ({ number }) => `Withdrawal ${number} was marked as answered. Refund its items instead.`,
+  ),
+  'order-not-cancellable': 'this order can no longer be cancelled',
+  'payment-being-confirmed': 'the payment of this order is being confirmed',
+  'item-not-in-order': withParams({ itemId: sampleId }, ({ itemId }) => [
+    'is not in this order',
+    `The order has no item ${itemId}.`,
+  ]),
+  'item-listed-twice': withParams({ itemId: sampleId }, ({ itemId }) => [
+    'is listed twice',
+    `The item ${itemId} is listed twice.`,
+  ]),
+  'shipping-not-charged': ['was not charged', 'This order has no shipping fee.'],
+  'shipping-refunded': 'The shipping fee of this order was refunded already.',
+  'refund-currency-differs': withParams({ currency: 'EUR' }, ({ currency }) => [
+    `must be ${currency}`,
+    `This order was paid in ${currency}.`,
+  ]),
+  'shipping-was-free': ['must be worth something', 'The buyer has paid nothing for shipping.'],
+  'refund-under-way': 'This order is being refunded already.',
+  'refund-not-waiting': 'This refund does not wait for staff.',
+  'support-limit-reached': withParams(
+    { max: 20 },
+    ({ max }) => `The support may refund or cancel ${max} orders a day. Ask an operator.`,
+  ),
+  'partner-has-not-settled': withParams(
+    { orderId: sampleId },
+    ({ orderId }) =>
+      `Vouchers such as ${orderId} were redeemed, but their sales partner has not settled them. See \`warning\` and \`lastError\` of the partner, or set \`unfinished\` to \`abandon\`.`,
+  ),
+  'orders-unfinished': withParams(
+    { orders: '0193a5c4-7b1e-7c3a-9f2d-5e8b1a4c6d70' },
+    ({ orders }) =>
+      `These orders still owe goods, have vouchers that are not used, or have a buyer's withdrawal that is open: ${orders}. Deliver, refund or answer them, or set \`unfinished\` to \`abandon\`.`,
+  ),
+  'earlier-export-not-found': 'There is no such export.',
+  'export-incomplete': 'The file is not complete yet.',
+  'export-failed': 'The file could not be made.',
+  'export-expired': 'The file was deleted because it was a day old or a buyer was erased. Make a new one.',
+  waiting: 'This mail already waits to be sent.',
+  'no-text': 'The text of this mail is not stored.',
+  outdated: 'This mail asks for a payment or an address, and the order has changed since.',
+  'too-often': withParams({ max: 5 }, ({ max }) => `A mail can be sent again only ${max} times.`),
+  'handed-over-already': withParams(
+    { at: sampleTime },
+    ({ at }) => `The goods of this order were handed over at ${at}, with another receipt.`,
+  ),
+  'order-ended': 'This order has ended.',
+  'order-not-paid': 'This order is not paid.',
+  'missing-item-listed-twice': withParams({ ordered: 2, itemId: sampleId }, ({ ordered, itemId }) => [
+    'is listed twice',
+    `The order has ${ordered} of ${itemId}.`,
+  ]),
+  'more-missing-than-ordered': withParams({ ordered: 2, itemId: sampleId }, ({ ordered, itemId }) => [
+    `is more than the ${ordered} that were ordered`,
+    `The order has ${ordered} of ${itemId}.`,
+  ]),
+  'too-many-refunded': withParams(
+    { remaining: 1, itemId: sampleId },
+    ({ remaining, itemId }) =>
+      `The order has ${remaining} of ${itemId} that ${remaining === 1 ? 'is' : 'are'} not refunded.`,
+  ),
+  'refund-too-large': withParams(
+    { rest: sampleMoney },
+    ({ rest }) => `Only ${moneyText(rest)} of this order can still be refunded.`,
+  ),
+  'refund-not-in-steps': withParams({ provider: 'stripe', step: sampleMoney }, ({ provider, step }) => [
+    `must be a multiple of ${step.amount}`,
+    `${provider} returns only multiples of ${moneyText(step)}.`,
+  ]),
+  'order-closed': 'This order is closed.',
+  'unpaid-order-not-refundable': 'This order is not paid. Unpaid orders can be cancelled.',
+  'account-sale-running': 'A sale in which the account has bought is still running.',
+  'account-order-open': 'The account has an open order.',
+  'account-refund-under-way': 'A payment or a refund of the account is under way.',
+  'account-dead-letter-waiting': 'A message about the account could not be processed, and waits for an operator.',
+  'account-order-settling': 'An order of the account has just changed. Try again in a minute.',
+  'units-shipped':
+    'Some of these units are shipped or handed over, so they cannot be sold again. Refund with `units: missing`. Units that come back can be added as stock.',
+  'order-shipped':
+    'This order is shipped or handed over, so its units cannot be sold again. Refund with `units: missing`. Units that come back can be added as stock.',
+} satisfies Catalogue;

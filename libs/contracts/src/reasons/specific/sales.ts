@@ -1,0 +1,131 @@
+import { skuRule } from '../../sku.js';
+import { sampleId, sampleTime, withParams, type Catalogue } from '../entry.js';
+
+/** Why a sale, its stock or its codes cannot be changed. */
+export const saleReasons = {
+  'codes-move-too-early': 'The codes of a sale can be moved when it is over.',
+  'stock-not-changeable': 'Stock is changed from the arming to the end of a sale.',
+  'free-codes-short': 'There are not enough free codes.',
+  'free-codes-needed': 'This sale needs its free codes for its units. Import more first.',
+  'sale-over': 'The sale is over.',
+  'inventory-too-large': withParams({ max: 2_147_483_647 }, ({ max }) => [
+    `must be at most ${max}`,
+    'more units than can be counted',
+  ]),
+  'units-were-not-free': 'Not so many units were free.',
+  'units-not-free': 'Not so many units are free.',
+  'quota-too-large': withParams({ max: 2_147_483_647 }, ({ max }) => [
+    `may bring the quota to ${max} at most`,
+    'more units than can be counted',
+  ]),
+  'sale-to-copy-not-found': withParams({ saleId: sampleId }, ({ saleId }) => [
+    'is no sale of this merchant',
+    `There is no sale ${saleId} of this merchant.`,
+  ]),
+  'session-changed': 'A session has changed since you read this activity.',
+  'session-not-submitted': withParams(
+    { saleId: sampleId, state: 'DRAFT' },
+    ({ saleId, state }) => `The session ${saleId} is ${state}. Its merchant must submit or delete it first.`,
+  ),
+  'no-session-allows-action': withParams(
+    { action: 'approve' },
+    ({ action }) => `No session of this activity can be changed by ${action}.`,
+  ),
+  'rehearsal-ended': 'The rehearsal has ended.',
+  'change-needs-approver': 'To approve a change takes the role approver.',
+  'own-change': 'You proposed this change, so another person must approve it.',
+  'other-change-proposed': withParams(
+    { at: sampleTime },
+    ({ at }) => `Another change was proposed at ${at}. Look at it first.`,
+  ),
+  'no-change-proposed': 'No change of this sale waits for approval.',
+  'state-forbids-edit': withParams({ state: 'ENDED' }, ({ state }) => `A sale that is ${state} does not allow this.`),
+  'sale-has-errors': withParams({ problem: '/closesAt: must be after opensAt' }, ({ problem }) => `${problem}.`),
+  'own-sale': withParams(
+    { action: 'approve' },
+    ({ action }) => `A person who edited or submitted a sale may not ${action} it.`,
+  ),
+  'rejection-needs-reason': ['must not be empty', 'A rejection needs a reason.'],
+  'state-forbids-action': withParams(
+    { state: 'DRAFT', action: 'approve' },
+    ({ state, action }) => `A sale that is ${state} cannot be changed by ${action}.`,
+  ),
+  'window-passed': 'The window of this sale has passed.',
+  'paused-by-operator': 'An operator has paused this sale, so only an operator can resume it.',
+  'only-operator-removes-units': 'Only an operator can remove units from a sale.',
+  'item-is-no-voucher': ['is no voucher', 'The item is no voucher.'],
+  'item-sale-withdrawn': ['belongs to a sale that is WITHDRAWN', 'The item belongs to a sale that is WITHDRAWN.'],
+  'target-is-no-voucher': ['is no voucher', 'The item to move the codes to is no voucher.'],
+  'target-sale-over': withParams({ state: 'ENDED' }, ({ state }) => [
+    `belongs to a sale that is ${state}`,
+    `The item to move the codes to belongs to a sale that is ${state}.`,
+  ]),
+  'target-is-source': ['has these codes already', 'The item to move the codes to has these codes already.'],
+  'file-unreadable': withParams({ problem: 'has no column code' }, ({ problem }) => [
+    `${problem}`,
+    `The file ${problem}.`,
+  ]),
+  'sku-invalid': [skuRule, `A SKU ${skuRule}.`],
+  'inventory-short': withParams({ items: [{ skuId: 'GIFT-10', missing: 3 }], more: 0 }, ({ items, more }) => {
+    const named = items.map(({ skuId, missing }) => `${skuId} (${missing} missing)`);
+    return `The real stock is too small: ${named.join(', ')}${more > 0 ? ` and ${more} more` : ''}.`;
+  }),
+  'codes-short-for-units': withParams(
+    { missing: 3 },
+    ({ missing }) => `This sale needs a code for every unit. Import ${missing} more first.`,
+  ),
+  'rehearsal-running': withParams(
+    { saleId: sampleId },
+    ({ saleId }) => `The rehearsal ${saleId} is not over. It ends by itself within minutes.`,
+  ),
+  'sale-open-during-rehearsal': withParams(
+    { saleId: sampleId },
+    ({ saleId }) => `The sale ${saleId} is open during the rehearsal, which would take its capacity.`,
+  ),
+  'field-fixed': withParams(
+    { field: 'price of GIFT-10', state: 'OPEN', isArming: false, isQuota: false },
+    ({ field, state, isArming, isQuota }) =>
+      `${field} cannot be changed any more: the sale is ${state}${isArming ? ' and is being armed' : ''}.${isQuota ? ' An operator can add and remove units.' : ''}`,
+  ),
+  'opening-too-soon': withParams(
+    { earliest: sampleTime },
+    ({ earliest }) => `The sale can open at ${earliest} at the earliest.`,
+  ),
+  'opening-fixed': withParams({ until: sampleTime }, ({ until }) => `The opening could be moved until ${until}.`),
+  'closing-fixed': withParams(
+    { until: sampleTime },
+    ({ until }) => `The closing time could be changed until ${until}.`,
+  ),
+  'closing-too-soon': withParams(
+    { earliest: sampleTime },
+    ({ earliest }) => `The sale can close at ${earliest} at the earliest. To end it at once, close it.`,
+  ),
+  'variants-fixed': withParams(
+    { skuId: 'SHOE-42' },
+    ({ skuId }) =>
+      `The product of SKU ${skuId} has a limit over its variants, so it cannot get or lose a variant after the approval. To rename it, rename all its variants.`,
+  ),
+  'variant-limits-would-differ': withParams(
+    { skuId: 'SHOE-42' },
+    ({ skuId }) => `The variants of the product of SKU ${skuId} would have different limits.`,
+  ),
+  'raffle-price-fixed': withParams(
+    { skuId: 'SHOE-42' },
+    ({ skuId }) =>
+      `The price of ${skuId} cannot be raised any more: the raffle's entries have closed, and winners pay at most the price at which they entered.`,
+  ),
+  'raffle-payment-window-fixed':
+    "The time to pay cannot be shortened any more: the raffle's entries have closed, and its entrants count on it.",
+  'prices-unpayable': withParams({ problem: 'x' }, ({ problem }) => `${problem}`),
+  'sale-changed': withParams(
+    { version: 4, seenVersion: 3 },
+    ({ version, seenVersion }) =>
+      `This sale has changed since you looked at it: it has version ${version} now, not ${seenVersion}.`,
+  ),
+  'entries-closed': 'This raffle takes no more entries.',
+  'has-order': 'This entry has won. Cancel its order instead.',
+  'not-closed': 'The list of entries is not closed yet.',
+  'round-not-due': 'The time of the beacon’s round has not come yet.',
+  drawn: 'This raffle is drawn already.',
+  over: 'This raffle is over.',
+} satisfies Catalogue;

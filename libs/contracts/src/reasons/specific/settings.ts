@@ -1,0 +1,113 @@
+import { megabytesText } from '../../megabytes.js';
+import { withParams, type Catalogue } from '../entry.js';
+
+/** Why pictures, staff, keys, partners or mails are refused. */
+export const settingReasons = {
+  'too-many-webhooks': withParams({ max: 10 }, ({ max }) => [
+    'is one too many',
+    `A merchant can have at most ${max} webhooks. Remove one first.`,
+  ]),
+  'network-not-allowed': withParams(
+    { address: '203.0.113.7' },
+    ({ address }) => `Your address ${address} is in none of the networks of staff (CONSOLE_NETWORKS).`,
+  ),
+  'staff-address-malformed': ['must be a mail address, such as ann@shop.example', 'This is not a mail address.'],
+  'test-address-malformed': ['must be one mail address', 'A test goes to one mail address.'],
+  'partner-name-taken': ['belongs to another merchant', 'This name is taken. Choose another one.'],
+  'dialect-has-no-stores': withParams({ dialect: 'floodgate' }, ({ dialect }) => [
+    'must be left out',
+    `The dialect ${dialect} has no stores.`,
+  ]),
+  'callback-url-needed': [
+    'is needed with storeId',
+    "Redemptions are reported to the partner's API: give its address as callbackUrl.",
+  ],
+  'dialect-fixed': withParams({ dialect: 'douyin' }, ({ dialect }) => [
+    `must stay ${dialect}`,
+    'Remove the partner to change its dialect.',
+  ]),
+  'key-expiry-passed': ['must be in the future', 'A key cannot expire in the past.'],
+  'key-name-taken': [
+    'is the name of an active key',
+    'An active key has this name. Choose another name, or revoke that key.',
+  ],
+  'too-many-keys': withParams({ max: 20 }, ({ max }) => [
+    `is one too many: a merchant can have ${max} active keys`,
+    `A merchant can have at most ${max} active keys. Revoke one first.`,
+  ]),
+  'picture-damaged': 'The picture is damaged or incomplete. Export it again.',
+  'operator-in-settings': [
+    "is in the gateway's setting STAFF_OPERATORS: remove it there first",
+    "The gateway's setting STAFF_OPERATORS has this address. Remove it there first.",
+  ],
+  'not-on-staff-list': 'This address is not on the staff list. Ask an operator to add it, in this spelling.',
+  'picture-too-large': withParams(
+    { maxBytes: 5_242_880 },
+    ({ maxBytes }) => `A picture may have at most 5 MB (${maxBytes} bytes).`,
+  ),
+  'staff-needs-merchant': ['is required with the role merchant', 'Name the merchant for whom this person works.'],
+  'merchant-needs-role': ['needs the role merchant', 'Only a person with the role merchant works for a merchant.'],
+  'staff-host-needed': withParams(
+    { roles: ['operator'] as readonly string[] },
+    ({ roles }) => `This needs the role ${roles.join(' or ')}. Roles of staff count only at the host for staff.`,
+  ),
+  'too-many-test-mails': withParams({ max: 20 }, ({ max }) => `At most ${max} test mails in 24 hours.`),
+  'too-many-test-addresses': withParams(
+    { max: 5 },
+    ({ max }) => `Test mails go to at most ${max} addresses in 24 hours.`,
+  ),
+  'channel-secret-needed': [
+    'is needed: what is sent is signed with it',
+    'secret: is needed: what is sent is signed with it',
+  ],
+  'channel-mailbox-invalid': ['must be mailto: with one mailbox', 'url: must be mailto: with one mailbox'],
+  'mail-channel-has-secret': ['mail is not signed', 'secret: mail is not signed'],
+  'channel-needs-mail-server': ['no mail server is configured', 'kind: no mail server is configured'],
+  'too-many-partners': withParams({ max: 10 }, ({ max }) => [
+    'is one too many',
+    `A merchant can have at most ${max} partners. Remove one first.`,
+  ]),
+  'dialect-needs-field': withParams({ dialect: 'douyin', field: 'secret' }, ({ dialect, field }) => [
+    `is needed with the dialect ${dialect}`,
+    `${field} is needed with the dialect ${dialect}.`,
+  ]),
+  'dialect-forbids-field': withParams({ dialect: 'douyin', field: 'secret' }, ({ dialect, field }) => [
+    `must be left out with the dialect ${dialect}`,
+    `${field} must be left out with the dialect ${dialect}.`,
+  ]),
+  'picture-too-many-pixels': withParams(
+    { width: 12_000, height: 9_000, frames: 1, maxMegapixels: 50 },
+    ({ width, height, frames, maxMegapixels }) =>
+      `The picture has ${width} × ${height} pixels${frames > 1 ? ` in each of ${frames} frames` : ''}. At most ${maxMegapixels} megapixels are allowed.`,
+  ),
+  'picture-too-long': withParams(
+    { width: 800, height: 40_000 },
+    ({ width, height }) => `The picture is too long, with ${width} × ${height} pixels. Split it into parts.`,
+  ),
+  'picture-too-complex': 'The picture needs too much memory or time to be read. Save it with fewer pixels.',
+  'switch-value-invalid': withParams(
+    { problem: 'must be true or false', name: 'reservations.enabled' },
+    ({ problem, name }) => [`${problem}`, `${name} ${problem}.`],
+  ),
+  'picture-empty': 'The file is empty.',
+  'picture-is-heic':
+    'The file is a HEIC photo, which most browsers do not show. Export it as JPEG. On an iPhone, Settings > Camera > Formats > Most Compatible takes photos as JPEG.',
+  'picture-is-gif': 'The file is a GIF. Save it as PNG, or as WebP to keep its animation.',
+  'picture-is-form': 'The body is a form. Send only the file, as curl --data-binary does.',
+  'picture-is-svg': 'The file is an SVG, which can contain scripts. Export it as PNG.',
+  'picture-format-unknown': 'The file is no JPEG, PNG, WebP or AVIF picture.',
+  'url-refused': withParams({ problem: 'must be https', field: 'url' }, ({ problem, field }) => [
+    `${problem}`,
+    `${field}: ${problem}`,
+  ]),
+  'too-many-pictures': withParams(
+    { count: 5_000, max: 5_000 },
+    ({ count, max }) =>
+      `This shop has ${count} of at most ${max} pictures. Remove some pictures, or ask an operator to raise the switch pictures.count-per-merchant.`,
+  ),
+  'picture-storage-full': withParams(
+    { usedBytes: 104_857_600, maxBytes: 104_857_600 },
+    ({ usedBytes, maxBytes }) =>
+      `This shop's pictures use ${megabytesText(usedBytes)} of ${megabytesText(maxBytes)}, and this one does not fit. Remove some pictures, or ask an operator to raise the switch pictures.megabytes-per-merchant.`,
+  ),
+} satisfies Catalogue;
