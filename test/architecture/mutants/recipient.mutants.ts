@@ -89,6 +89,14 @@ export const recipientMutants: readonly Mutant[] = [
     test: { path: ready, name: 'is not given to an order while it is unfinished' },
   },
   {
+    name: 'address-outlives-the-logout',
+    guard: 'the next user of a device finds no address of the buyer who has logged out',
+    file: 'apps/storefront/src/login/log-out.ts',
+    find: 'localStorage.removeItem(key)',
+    replace: 'localStorage.getItem(key)',
+    test: { path: ready, name: 'a logout removes it' },
+  },
+  {
     name: 'stripe-gets-any-mail-address',
     guard: 'a rare mail address does not keep its buyer from paying at Stripe',
     file: 'libs/payment-providers/src/stripe/stripe.texts.ts',

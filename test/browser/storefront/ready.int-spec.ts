@@ -41,6 +41,7 @@ function open(made: Scene, place = '/#/sale/S1', look: Look = looks[0], gateway 
 
 const field = (page: Page, name: string) => page.locator(`.recipient [name=${name}]`);
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+const storedText = (page: Page) => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
 const payButton = (page: Page) => page.locator('.dock .pay-row .primary');
 
 async function fill(page: Page, texts: Record<string, string>): Promise<void> {
@@ -61,7 +62,7 @@ function orderOf(state: Schemas['Order']['state'], more: Partial<Schemas['Order'
 }
 
 describe('an address from the waiting time', () => {
-  it("stays on the device until a raffle's winner has an order, and no other account sees it", async () => {
+  it("stays on the device until a raffle's winner has an order, no other account sees it, and a logout removes it", async () => {
     const made = raffleScene('OPEN', {});
     made.sale.recipient = 'address';
     const page = await open(made, '/#/sale/S1', looks[0], fakeRaffle(made));
@@ -83,6 +84,10 @@ describe('an address from the waiting time', () => {
     made.reservations = [reservation('ORDERED', { items: [{ itemId: made.entry!.itemId, quantity: 1 }] })];
     await logInAs('Ann');
     await eventually(() => expect(made.recipient).toEqual(recipient));
+
+    expect(await storedText(page)).toContain('Ring 1');
+    await button(page, /^Log out/).click();
+    expect(await storedText(page)).not.toContain('Ring 1');
   });
 
   it('is not given to an order while it is unfinished, and can be removed', async () => {
@@ -95,8 +100,10 @@ describe('an address from the waiting time', () => {
     Object.assign(made, withRecipient('ORDERED'));
     await page.reload();
     const city = page.locator('.reservation [name=city]');
-    await eventually(async () => expect(await city.count()).toBe(1));
-    expect([await city.inputValue(), made.recipient]).toEqual(['Dres', undefined]);
+    // The page shows either the form, or the address that it is sending.
+    await page.locator('.reservation .recipient .heading').waitFor();
+    const cities = await city.evaluateAll((inputs) => inputs.map((input) => (input as any).value));
+    expect([cities, made.recipient]).toEqual([['Dres'], undefined]);
     await city.fill('Dresden');
     await city.press('Enter');
     await eventually(() => expect(made.recipient).toEqual(recipient));
@@ -104,7 +111,22 @@ describe('an address from the waiting time', () => {
     Object.assign(made, { sale, stock, reservations: [] });
     await page.reload();
     await button(page, 'Remove from this device').click();
-    expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('Ring 1');
+    expect(await storedText(page)).not.toContain('Ring 1');
+  });
+
+  it('is only a name and a contact for a pickup or a voucher, and the order gets it without a press', async () => {
+    const made = scenes['before']!();
+    made.sale.recipient = 'contact';
+    const page = await open(made);
+    await page.locator('.recipient.early button').click();
+    await fill(page, { name: 'Ann Lee', mail: 'ann@mail.example' });
+    expect(await field(page, 'city').count()).toBe(0);
+    await page.keyboard.press('Enter');
+    await button(page, 'Remove from this device').waitFor();
+    Object.assign(made, withRecipient('ORDERED'));
+    made.sale.recipient = 'contact';
+    await page.reload();
+    await eventually(() => expect(made.recipient).toEqual({ name: 'Ann Lee', mail: 'ann@mail.example' }));
   });
 
   it("may name a province that the country's list lacks", async () => {

@@ -2,6 +2,7 @@ import { logOutEverywhere, refusalText, type Refusal } from '@floodgate/client';
 import type { LoginStore } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
+import { logOut } from '../login/log-out.js';
 import { useWords } from '../texts/words.js';
 import { useLogoutTexts } from './logout-texts.js';
 
@@ -16,11 +17,11 @@ export function LogOutEverywhere({ logins }: { logins: LoginStore }): JSX.Elemen
       if (offer.ok && (offer.value.mail || offer.value.kind !== 'openid-connect')) setStep('offered');
     });
   }, [logins]);
-  const logOut = async (): Promise<void> => {
+  const send = async (): Promise<void> => {
     if (step === 'sending') return;
     setStep('sending');
     const result = await logOutEverywhere(logins.client);
-    if (result.ok) return logins.set(null);
+    if (result.ok) return logOut(logins);
     setRefusal(result);
     setStep('offered');
   };
@@ -29,7 +30,7 @@ export function LogOutEverywhere({ logins }: { logins: LoginStore }): JSX.Elemen
     <aside class="everywhere">
       <p>
         {t.question}{' '}
-        <button class="link" aria-disabled={step === 'sending'} onClick={() => void logOut()}>
+        <button class="link" aria-disabled={step === 'sending'} onClick={() => void send()}>
           {t.action}
         </button>
       </p>

@@ -2,6 +2,7 @@ import { buyerLanguages, languageName, type Schemas } from '@floodgate/client';
 import { homeUrl, type LoginStore } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { logOut } from '../login/log-out.js';
 import { Picture } from '../look/picture.js';
 import { chooseLanguage } from '../texts/page-language.js';
 import { useWords } from '../texts/words.js';
@@ -34,7 +35,7 @@ export function Header(props: HeaderProps): JSX.Element {
         </a>
       </nav>
       {login && (
-        <button class="link" title={login.name} onClick={() => logins.set(null)}>
+        <button class="link" title={login.name} onClick={() => logOut(logins)}>
           {t.logOut} <span class="who">{login.name}</span>
         </button>
       )}

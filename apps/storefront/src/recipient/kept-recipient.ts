@@ -1,5 +1,6 @@
 import type { Recipient, Sale } from '@floodgate/client';
 import { typedOf, type Typed } from '@floodgate/contracts/address';
+import { saleRecipientPrefix } from '../login/log-out.js';
 
 /** What an account has typed in this browser. Other accounts do not see it. */
 export interface KeptRecipient {
@@ -18,13 +19,12 @@ interface ForSale extends KeptRecipient {
 }
 
 const rememberedKey = 'floodgate recipient';
-const salePrefix = 'floodgate sale recipient ';
 /** The last orders of a sale are paid after its end. */
 const keptAfterEndMs = 24 * 3_600_000;
 
 /** What the account has typed for this sale, or else what it has asked to remember. */
 export function keptRecipient(account: string | null, saleId: string | undefined): KeptRecipient | null {
-  const own = read(salePrefix + saleId) as ForSale | null;
+  const own = read(saleRecipientPrefix + saleId) as ForSale | null;
   removeExpired(saleId);
   if (own?.account === account && own.typed) return own;
   const last = read(rememberedKey) as { account: string; recipient: Recipient } | null;
@@ -51,18 +51,18 @@ export function keepRecipient(
 }
 
 export function forgetRecipient(account: string | null, saleId: string | undefined): void {
-  for (const key of [rememberedKey, salePrefix + saleId])
+  for (const key of [rememberedKey, saleRecipientPrefix + saleId])
     if ((read(key) as { account: string } | null)?.account === account) write(key, null);
 }
 
 function keepForSale(account: string | null, { id, closesAt }: KeptFor, kept: KeptRecipient): void {
-  write(salePrefix + id, { ...kept, account, untilMs: Date.parse(closesAt) + keptAfterEndMs });
+  write(saleRecipientPrefix + id, { ...kept, account, untilMs: Date.parse(closesAt) + keptAfterEndMs });
 }
 
 /** @param shownSaleId this sale may have been moved to a later day, so its entry stays */
 function removeExpired(shownSaleId: string | undefined): void {
   const keys = withStorage(() => Object.keys(localStorage)) ?? [];
-  for (const key of keys.filter((one) => one.startsWith(salePrefix) && one !== salePrefix + shownSaleId))
+  for (const key of keys.filter((one) => one.startsWith(saleRecipientPrefix) && one !== saleRecipientPrefix + shownSaleId))
     if (((read(key) as ForSale | null)?.untilMs ?? 0) < Date.now()) write(key, null);
 }
 

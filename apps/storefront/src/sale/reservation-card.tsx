@@ -121,7 +121,7 @@ function Total({ reservation, sale }: Props): JSX.Element | null {
   if (!reservation.amount) return null;
   return (
     <p class="total">
-      <small>{reservation.orderId && t.order(orderNumber(reservation.orderId))}</small>
+      <small class="order-number">{reservation.orderId && t.order(orderNumber(reservation.orderId))}</small>
       {reservationTax(sale, reservation)}
       <strong>{reservation.amount.amount === 0 ? t.free : formatMoney(reservation.amount, language)}</strong>
     </p>

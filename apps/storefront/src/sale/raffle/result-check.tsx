@@ -1,4 +1,4 @@
-import { checkRaffleResult, type Client, type RaffleCheck, type Sale } from '@floodgate/client';
+import type { Client, RaffleCheck, Sale } from '@floodgate/client';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { useWords } from '../../texts/words.js';
@@ -23,7 +23,7 @@ export function useCheck(client: Client, { id, entriesCloseAt }: Sale): Check {
     onProgress(0);
     const tools = await import('./cryptography.js').catch(() => null);
     const options = { entriesCloseAt, onProgress, signal: left.signal };
-    const answer = tools && (await checkRaffleResult(client, id, { ...tools, ...options }));
+    const answer = tools && (await tools.checkRaffleResult(client, id, { ...tools, ...options }));
     setState(answer?.ok ? { is: 'done', result: answer.value } : { is: 'not-loaded' });
   };
   return { state, start: () => void (state.is === 'running' || run()) };
