@@ -31,14 +31,14 @@ const noFacades = {
 const common =
   /preact|libs.client.src|libs.pages.src|storefront.src.(texts|login|look|shipping|sale.outdated|terms.terms-note|pages.(route|storefront|shop-frame))/;
 const ofSale =
-  /libs.client.src.(session.(?!sale-view)|reserve|line.(?!place)|entry|follow|wishes|reminders)|storefront.src.(sale.(?!outdated)|remind|look.linked)/;
+  /libs.client.src.(session.(?!sale-view)|reserve|line.(?!place)|entry|follow|reminders)|storefront.src.(sale.(?!outdated)|remind|look.linked)/;
 const later = [
   /libs.client.src.(entry.puzzle|session.blocked|order[/\\]|languages.(?!list))/,
-  /libs.client.src.(texts.(state-texts|english|chinese|built-in)|recipient|receipt|logout|mail-login|raffle|buyer-withdrawal)/,
+  /libs.client.src.(texts.(state-texts|english|chinese|built-in)|recipient|receipt|logout|mail-login|raffle|wishes|buyer-withdrawal)/,
   /libs.pages.src.(login.(openid|mail-login|use-mail-login|login-(form|sheet|texts))|look.login-sheet)/,
-  /storefront.src.sale.(choice-bar|line-card|chime|call-buyer|codes|code-form|wish-card|raffle|product.zoom)/,
+  /storefront.src.sale.(choice-bar|line-card|chime|call-buyer|codes|code-form|wish-card|waitlist|raffle|product.zoom)/,
   /storefront.src.sale.(reservation-|pay-bar|order-|use-order-facts|incl-tax)/,
-  /storefront.src.(texts.(english|chinese)|look.(calendar|login-dialog|sale.(waiting-line|choice|reservation|dock)))/,
+  /storefront.src.(texts.(english|chinese)|login.shop-login|look.(calendar|login-dialog|sessions|sale.(waiting-line|choice|reservation|dock)))/,
 ];
 const isLater = (id) => later.some((pattern) => pattern.test(id));
 
@@ -56,7 +56,7 @@ export default defineConfig(({ mode }) =>
           chunkFileNames: 'assets/[name]-[hash].js',
           assetFileNames: 'assets/[name]-[hash][extname]',
           // Without this, the modules that a later script also needs would get files of their own, which compress worse.
-          advancedChunks: {
+          codeSplitting: {
             groups: [
               { name: 'common', test: (id) => common.test(id) && !ofSale.test(id) && !isLater(id) },
               { name: 'sale-element', test: (id) => ofSale.test(id) && !isLater(id) },

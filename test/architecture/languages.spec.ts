@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { addTexts, englishTexts, type TextsIn } from '@floodgate/client';
 import { beforeAll, expect, it } from '@jest/globals';
+import { languageFiles } from '../../libs/client/src/languages/list.js';
 import { files, findAll, isTest, root } from './source.js';
 
 type Group = Record<string, unknown>;
@@ -50,7 +51,7 @@ it.each(files('libs/client/src/languages/!(list).ts').map((file) => file.path))(
   },
 );
 
-it('German lacks no text', async () => {
-  const german = await load('libs/client/src/languages/de.ts');
-  expect([...english].flatMap(([section, texts]) => lacking(texts, german[section], section))).toEqual([]);
+it.each(Object.entries(languageFiles).filter(([, { isComplete }]) => isComplete))('%s lacks no text', async (tag) => {
+  const given = await load(`libs/client/src/languages/${tag}.ts`);
+  expect([...english].flatMap(([section, texts]) => lacking(texts, given[section], section))).toEqual([]);
 });

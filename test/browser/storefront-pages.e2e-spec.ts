@@ -110,14 +110,14 @@ describe('promise: the pages are small, and fit into any shop', () => {
     const merchantId = randomUUID();
     const saleId = await realShopSale(merchantId);
     await withBrowser({}, async (browser) => {
-      // The largest case: a guest who is offered a reminder, and the larger of the two built-in languages.
-      const page = await browser.newPage({ ...phone, locale: 'zh-CN' });
+      // The largest case: a guest who is offered a reminder, in the language with the longest texts.
+      const page = await browser.newPage({ ...phone, locale: 'de-DE' });
       await page.route('**/reminder-offer', async (route) =>
         route.fulfill({ response: await route.fetch(), json: { available: true } }),
       );
       await (await page.context().newCDPSession(page)).send('Network.emulateNetworkConditions', slowNetwork);
       const { bytes, pictureBytes } = await measure(page, `sale/${saleId}`, async () => {
-        await buttonOf(page, '开售提醒').waitFor();
+        await buttonOf(page, 'Erinnern').waitFor();
         for (const image of await page.locator('img:visible').all()) await image.evaluate((one) => one.decode());
       });
       await takePicture(page, 'first-real-platform');

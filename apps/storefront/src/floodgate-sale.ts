@@ -1,9 +1,10 @@
 import { finishReturnedLogin } from '@floodgate/pages';
 import { loginStoreOf } from './login/logins.js';
+import { shopLoginOf } from './login/shop-login.js';
 import { EmbeddedAccount } from './pages/embedded-account.js';
 import { defineSaleElement } from './sale/sale-element.js';
 
 // The script's host is the gateway, unless the attribute `gateway` names another one.
 const gateway = new URL(import.meta.url).origin;
 await finishReturnedLogin(loginStoreOf(gateway));
-defineSaleElement(gateway, EmbeddedAccount);
+defineSaleElement(gateway, { shopLoginOf, Below: EmbeddedAccount });

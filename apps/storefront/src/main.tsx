@@ -1,4 +1,4 @@
-import { finishLinkLogin, finishReturnedLogin } from '@floodgate/pages';
+import { finishLinkLogin, finishReturnedLogin, loadLaterTexts } from '@floodgate/pages';
 import { render } from 'preact';
 import { loginStoreOf } from './login/logins.js';
 import pageCss from './look/page.css?inline';
@@ -21,8 +21,10 @@ document.adoptedStyleSheets = [pageStyles, styles];
 if (routeOf(location).page === 'sales') void import('./pages/sale-list.page.js');
 await startLanguage();
 const payment = new URLSearchParams(location.search).get('pay');
-if (payment) (await import('./pay/pay.page.js')).showPaymentPage(logins.client, payment, Footer);
-else {
+if (payment) {
+  const [{ showPaymentPage }] = await Promise.all([import('./pay/pay.page.js'), loadLaterTexts()]);
+  showPaymentPage(logins.client, payment, Footer);
+} else {
   await finishReturnedLogin(logins);
   const app = document.getElementById('app')!;
   // A login without a sale began at the buyer's orders.

@@ -56,6 +56,7 @@ export { placeText, refusalText, saleText } from './texts/built-in.js';
 export {
   buyerLanguage,
   buyerLanguages,
+  hasAllTexts,
   languageName,
   loadLanguage,
   type BuyerLanguage,

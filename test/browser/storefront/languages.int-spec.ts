@@ -39,7 +39,7 @@ describe("the languages of buyers' pages", () => {
     for (const [look, button, files] of [
       [looks[0], 'Buy Stoneware mug', ['english']],
       [looks[2], '立即抢购 Stoneware mug', ['chinese']],
-      [german, 'Stoneware mug, forest kaufen', ['de', 'english']],
+      [german, 'Stoneware mug, forest kaufen', ['de']],
     ] as const) {
       const { page, loaded, told } = await open(look);
       await shows(page, button);
@@ -78,8 +78,10 @@ describe("the languages of buyers' pages", () => {
     expect(await page.locator('html').getAttribute('lang')).toBe('en');
   });
 
-  it('have German prices and countries, and fit a phone', async () => {
-    const { page } = await open(german, { made: withRecipient('ORDERED') });
+  it('change also in the parts that have loaded later, have German prices and countries, and fit a phone', async () => {
+    const { page } = await open(looks[0], { made: withRecipient('ORDERED') });
+    await page.getByLabel('Country or region').waitFor();
+    await page.getByLabel('Language').selectOption('Deutsch');
     await page.getByLabel('Land oder Region').selectOption('Österreich');
     await shows(page, 'Zahlungspflichtig bestellen');
     expect(await page.locator('.reservation').textContent()).toContain('19,99\u00A0£');

@@ -2,7 +2,7 @@ import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { logOut } from '../login/log-out.js';
-import { ShopLogin, type Logins } from '../login/logins.js';
+import { isShopLogin, type Logins } from '../login/logins.js';
 import { useAccount } from '../login/use-account.js';
 import { useWords } from '../texts/words.js';
 
@@ -24,7 +24,7 @@ export function EmbeddedAccount({ logins, saleId }: { logins: Logins; saleId: st
           {t.myOrders}
         </button>
         {/* A shop ends its own logins. */}
-        {account && !(logins instanceof ShopLogin) && (
+        {account && !isShopLogin(logins) && (
           <button class="link" title={logins.current?.name} onClick={() => logOut(logins)}>
             {t.logOut}
           </button>

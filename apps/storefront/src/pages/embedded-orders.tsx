@@ -1,7 +1,7 @@
 import { LoginForm } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { ShopLogin, type Logins } from '../login/logins.js';
+import { isShopLogin, type Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
 import { Orders } from './order-list.js';
 import { useSalesOf } from './order-sales.js';
@@ -19,7 +19,7 @@ export function EmbeddedOrders({ logins, saleId, account }: Props): JSX.Element 
   const thisSale = useMemo(() => [{ saleId }], [saleId]);
   const merchantId = useSalesOf(client, thisSale).get(saleId)?.merchantId;
   if (account) return merchantId ? <Orders key={account} client={client} embeddedBy={merchantId} /> : null;
-  if (!(logins instanceof ShopLogin)) return <LoginForm logins={logins} reason={t.logInToSee} hasFocus />;
+  if (!isShopLogin(logins)) return <LoginForm logins={logins} reason={t.logInToSee} hasFocus />;
   return (
     <div class="login card">
       <p>{t.logInToSee}</p>

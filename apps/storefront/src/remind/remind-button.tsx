@@ -1,9 +1,8 @@
 import { refusalText, type Refusal } from '@floodgate/client';
 import { useLater } from '@floodgate/pages';
 import type { JSX } from 'preact';
-import { ShopLogin, type Logins } from '../login/logins.js';
+import { isShopLogin, type Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
-import { useRemindTexts } from './remind-texts.js';
 import { useReminder } from './use-reminder.js';
 
 interface Props {
@@ -14,10 +13,10 @@ interface Props {
 
 /** "Remind me": asks for a mail before the opening, or takes it back. */
 export function RemindButton({ logins, saleId, account }: Props): JSX.Element {
-  const t = useRemindTexts();
-  const { language } = useWords();
+  const { t: words, language } = useWords();
+  const t = words.reminder;
   const { state, isOn, refusal, needsLogin, toggle, forgetLogin } = useReminder(logins, saleId, account);
-  const hasSheet = needsLogin && !(logins instanceof ShopLogin);
+  const hasSheet = needsLogin && !isShopLogin(logins);
   const dialog = useLater(hasSheet, () => import('../look/login-dialog.js'));
   const textOf = (one: Refusal): string => {
     if (one.code !== 'INVALID_TRANSITION') return refusalText(one, language);

@@ -1,7 +1,7 @@
 import { getReminder, removeReminder, setReminder, type Refusal, type Reminder } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isOwnLogin, ShopLogin, type Logins } from '../login/logins.js';
+import { isOwnLogin, isShopLogin, type Logins } from '../login/logins.js';
 import { tellLanguage } from '../login/mail-language.js';
 
 /** A press that has waited longer for the login was probably forgotten. */
@@ -51,7 +51,7 @@ export function useReminder(logins: Logins, saleId: string, account: string | nu
   const toggle = (): void => {
     if (account !== null) return void run(isOn ? 'remove' : 'set');
     setPressedAtMs(Date.now());
-    if (logins instanceof ShopLogin) logins.ask();
+    if (isShopLogin(logins)) logins.ask();
   };
   const needsLogin = account === null && pressedAtMs !== null;
   return { state, isOn, refusal, needsLogin, toggle, forgetLogin: () => setPressedAtMs(null) };

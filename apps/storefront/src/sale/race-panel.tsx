@@ -13,7 +13,7 @@ import { Showcase } from './product/showcase.js';
 import { SaleLogin } from './sale-login.js';
 import { SaleHint, SaleStatus, SaleTerms } from './sale-status.js';
 import type { Purchase } from './use-purchase.js';
-import type { Wishing } from './use-wish.js';
+import type { Wishing } from './waitlist-follower.js';
 
 interface Props {
   session: SaleSession;

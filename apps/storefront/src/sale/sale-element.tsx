@@ -1,14 +1,20 @@
 import { buyerLanguage, type BuyerLanguage } from '@floodgate/client';
 import { LanguageContext, SaleContext } from '@floodgate/pages';
 import { render, type ComponentType } from 'preact';
-import { loginStoreOf, ShopLogin, tokensFrom, type Logins, type TokenSource } from '../login/logins.js';
+import { loginStoreOf, type Logins } from '../login/logins.js';
+import type { shopLoginOf, TokenSource } from '../login/shop-login.js';
 import { showShopLook } from '../look/shop-look.js';
 import { styles } from '../look/styles.js';
 import { loadTexts } from '../texts/load-texts.js';
 import { SalePanel } from './sale-panel.js';
 import type { SaleSteps } from './sale-steps.js';
 
-type BelowSale = ComponentType<{ logins: Logins; saleId: string }>;
+/** What only a shop's own page needs, so that the storefront does not load it. */
+interface Embedding {
+  shopLoginOf: typeof shopLoginOf;
+  /** What the storefront has in its header. */
+  Below: ComponentType<{ logins: Logins; saleId: string }>;
+}
 
 /**
  * `<floodgate-sale sale="…">`: a sale in any page. Attributes: `sale`, `lang`, `gateway` (default: the host of the script), and
@@ -17,7 +23,7 @@ type BelowSale = ComponentType<{ logins: Logins; saleId: string }>;
 class FloodgateSale extends HTMLElement {
   static readonly observedAttributes = ['sale', 'lang', 'gateway', 'token-url', 'checkout'];
   static gateway = '';
-  static Below: BelowSale | undefined;
+  static embedding: Embedding | undefined;
   private source: TokenSource | null = null;
   private logins: Logins | null = null;
   /** The texts that were asked for last. Earlier ones may arrive after them. */
@@ -54,6 +60,7 @@ class FloodgateSale extends HTMLElement {
     const saleId = this.getAttribute('sale');
     if (!this.isConnected || !this.shadowRoot || !saleId) return;
     this.logins ??= this.chooseLogin();
+    const Below = FloodgateSale.embedding?.Below;
     render(
       <LanguageContext.Provider value={language}>
         <div lang={language}>
@@ -65,7 +72,7 @@ class FloodgateSale extends HTMLElement {
               tell={this.tell}
               isPaidInShop={this.getAttribute('checkout') === 'shop'}
             />
-            {FloodgateSale.Below && <FloodgateSale.Below logins={this.logins} saleId={saleId} />}
+            {Below && <Below logins={this.logins} saleId={saleId} />}
           </SaleContext.Provider>
         </div>
       </LanguageContext.Provider>,
@@ -75,20 +82,8 @@ class FloodgateSale extends HTMLElement {
 
   private chooseLogin(): Logins {
     const gateway = this.getAttribute('gateway') ?? FloodgateSale.gateway;
-    const tokenUrl = this.getAttribute('token-url');
-    const source = this.source ?? (tokenUrl === null ? null : tokensFrom(tokenUrl));
-    return source ? new ShopLogin(gateway, source, this.openLogin) : loginStoreOf(gateway);
+    return FloodgateSale.embedding?.shopLoginOf(this, gateway, this.source) ?? loginStoreOf(gateway);
   }
-
-  /** The page opens its login when it cancels the event. Otherwise the buyer goes to `login-url`. */
-  private readonly openLogin = (): boolean => {
-    const asked = new CustomEvent('floodgate-login', { bubbles: true, composed: true, cancelable: true });
-    if (!this.dispatchEvent(asked)) return true;
-    const url = this.getAttribute('login-url');
-    if (url) location.assign(url.replace('{return}', encodeURIComponent(location.href)));
-    else console.warn('Floodgate: a buyer wants to log in. Set login-url, or handle the event floodgate-login.');
-    return Boolean(url);
-  };
 
   private readonly tell = <Step extends keyof SaleSteps>(step: Step, detail: SaleSteps[Step]): void => {
     if (step === 'shown') showShopLook(this, (detail as SaleSteps['shown']).shop);
@@ -99,10 +94,9 @@ class FloodgateSale extends HTMLElement {
 /**
  * Starts the elements of the page.
  * @param gateway the gateway of elements without the attribute; empty: the host of the page
- * @param Below what a shop's page lacks, and the storefront has in its header
  */
-export function defineSaleElement(gateway: string, Below?: BelowSale): void {
-  FloodgateSale.Below = Below;
+export function defineSaleElement(gateway: string, embedding?: Embedding): void {
+  FloodgateSale.embedding = embedding;
   FloodgateSale.gateway = gateway;
   customElements.define('floodgate-sale', FloodgateSale);
 }

@@ -2,7 +2,7 @@ import type { Sale, SalePhase } from '@floodgate/client';
 import { useLater, useStoredState } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { ShopLogin, type Logins } from '../login/logins.js';
+import { isShopLogin, type Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
 import type { Purchase } from './use-purchase.js';
 
@@ -24,7 +24,7 @@ export function SaleLogin({ logins, sale, phase, account, purchase, reason: own 
   useEffect(() => {
     if (account && isOpen) setOpen(false);
   }, [account]);
-  const isOfShop = logins instanceof ShopLogin;
+  const isOfShop = isShopLogin(logins);
   const hasSheet = account === null && (isOpen || purchase.needsLogin);
   const dialog = useLater(hasSheet && !isOfShop, () => import('../look/login-dialog.js'));
   if (account !== null) return null;

@@ -1,15 +1,15 @@
 import { isRaffle, openSale, refusalText, type Refusal, type SaleSession, type SaleView } from '@floodgate/client';
-import { useLater } from '@floodgate/pages';
+import { useLater, useLoaded } from '@floodgate/pages';
 import type { JSX } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks';
-import { ShopLogin, type Logins } from '../login/logins.js';
+import { isShopLogin, type Logins } from '../login/logins.js';
 import { useMailLanguage } from '../login/mail-language.js';
 import { useAccount } from '../login/use-account.js';
 import { useWords } from '../texts/words.js';
 import { RacePanel } from './race-panel.js';
 import { beginSteps, tellStates, type TellStep } from './sale-steps.js';
 import { usePurchase } from './use-purchase.js';
-import { useWish } from './use-wish.js';
+import type { Wishing } from './waitlist-follower.js';
 
 interface Props {
   saleId: string;
@@ -26,10 +26,12 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
   const view = useView(session);
   // A login loads the reservations of its account.
   const account = useAccount(logins, session.refresh, view.sale);
-  useMailLanguage(client, account, logins instanceof ShopLogin);
+  useMailLanguage(client, account, isShopLogin(logins));
   const purchase = usePurchase(session, view, { saleId, logins, account, tell, isPaidInShop });
   const onServed = (reservationId: string): void => showServed(reservationId, session, tell);
-  const wishing = useWish(client, view.sale, { isLoggedIn: logins.isLoggedIn, onServed });
+  const hasWaitlist = view.sale?.returns === 'list';
+  const waitlist = useLoaded(hasWaitlist, () => import('./waitlist-follower.js'));
+  const [wishing, setWishing] = useState<Wishing | null>(null);
   const showsRaffle = isRaffle(view.sale);
   const raffle = useLater(showsRaffle, () => import('./raffle/raffle-panel.js'));
   useEffect(() => tellStates(view.reservations, tell), [view.reservations]);
@@ -39,7 +41,20 @@ export function SalePanel({ saleId, logins, tell, isPaidInShop = false }: Props)
     return <Loading refusal={view.outdated} onRetry={() => void session.refresh()} />;
   if (raffle && showsRaffle)
     return <raffle.RafflePanel {...{ session, view, sale, logins, account, purchase, tell, onServed }} />;
-  return <RacePanel {...{ session, view, sale, logins, account, purchase, wishing }} />;
+  return (
+    <>
+      {hasWaitlist && waitlist && (
+        <waitlist.WaitlistFollower
+          client={client}
+          saleId={saleId}
+          isLoggedIn={logins.isLoggedIn}
+          onServed={onServed}
+          onChange={setWishing}
+        />
+      )}
+      <RacePanel {...{ session, view, sale, logins, account, purchase, wishing }} />
+    </>
+  );
 }
 
 /** Shows a reservation that the platform has made for a wish or a winner. */

@@ -1,7 +1,7 @@
 import type { Refusal, ReservationItem, SaleSession, SaleView } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isOwnLogin, ShopLogin, type Logins } from '../login/logins.js';
+import { isOwnLogin, isShopLogin, type Logins } from '../login/logins.js';
 import { laterIn, noChoice, textOf, withinLimit, withoutProductOf, type Later } from './choice.js';
 import { beginSteps, type TellStep } from './sale-steps.js';
 import { useChoice, type KeptChoice } from './use-choice.js';
@@ -85,10 +85,10 @@ export function usePurchase(session: SaleSession, view: SaleView, options: Optio
     const mustWait = view.phase === 'upcoming' || view.canReserve === 'at-turn';
     if (mustWait) kept.write({ items, isAsked: true });
     // A shop's page hears `floodgate-refused` if a guest presses.
-    else if (isLoggedIn || logins instanceof ShopLogin) void reserve(of, items);
+    else if (isLoggedIn || isShopLogin(logins)) void reserve(of, items);
     if (isLoggedIn || account !== null) return;
     setEarly({ of, items, atMs: Date.now() });
-    if (logins instanceof ShopLogin) logins.ask();
+    if (isShopLogin(logins)) logins.ask();
   };
   const canContinue = early !== null && !!account && (view.canReserve !== null || later !== null);
   useEffect(() => {

@@ -1,7 +1,7 @@
 import type { SaleSession, SaleView } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isOwnLogin, ShopLogin, type Logins } from '../login/logins.js';
+import { isOwnLogin, isShopLogin, type Logins } from '../login/logins.js';
 import { useWords } from '../texts/words.js';
 import type { TellStep } from './sale-steps.js';
 
@@ -38,7 +38,7 @@ export function useReservationActions(
       const payment = await openProvider((request) => session.pay(reservationId, request), language);
       if (payment.ok || logins.isLoggedIn) return;
       setWaitingId(reservationId);
-      if (logins instanceof ShopLogin) logins.ask();
+      if (isShopLogin(logins)) logins.ask();
     };
     setPress({ of: reservationId, action });
     if (action === 'cancel') await session.cancel(reservationId);
@@ -67,7 +67,7 @@ function useExpiry(logins: Logins, { toPay }: SaleView): [boolean, (asks: boolea
   const state = useState(false);
   const hasToPay = useRef(false);
   if (logins.isLoggedIn) hasToPay.current = !!toPay;
-  const hasExpired = !(logins instanceof ShopLogin) && logins.hasExpired;
+  const hasExpired = !isShopLogin(logins) && logins.hasExpired;
   useEffect(() => state[1](hasExpired && hasToPay.current), [hasExpired]);
   return state;
 }

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import css from '../look/sale/waiting-line.css?inline';
 import { addStyles } from '../look/styles.js';
 import { useWords } from '../texts/words.js';
-import type { Wishing } from './use-wish.js';
+import type { Wishing } from './waitlist-follower.js';
 import { useWishCardTexts } from './wish-card-texts.js';
 
 addStyles(css);

@@ -59,6 +59,25 @@ export const chinese: TextTable = {
   perAccount: (limit) => `每人限购 ${limit} 件`,
   payWithin: (duration) => `抢到后请在 ${duration}内付款`,
 
+  shipping: {
+    freeShipping: '包邮',
+    fee: (amount) => `运费：每单 ${amount}`,
+    freeFrom: (amount) => `满 ${amount} 包邮`,
+    only: (countries) => `仅配送至${countries}`,
+    many: (count) => `配送至 ${count} 个国家和地区`,
+  },
+
+  reminder: {
+    waiting: '我们会在开售前发邮件提醒您。',
+    sent: '提醒已发送。如时间有变，我们会再通知您。',
+    failed: '提醒邮件无法送达您的邮箱。',
+    remind: '开售提醒',
+    cancel: '取消提醒',
+    logIn: '登录后，我们会在开售前发邮件提醒您。',
+    noAddress: '您的账号没有可接收邮件的邮箱。',
+    tooLate: '本场活动已无法设置提醒。',
+  },
+
   find: '搜索商品',
   found: (items) => `共 ${items} 种商品`,
   left: (count) => `剩余 ${formatCount(count)} 件`,

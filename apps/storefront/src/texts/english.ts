@@ -72,6 +72,25 @@ export const english = {
   perAccount: (limit: number) => `Up to ${limit} per customer`,
   payWithin: (duration: string) => `Pay within ${duration}`,
 
+  shipping: {
+    freeShipping: 'Free shipping',
+    fee: (amount: string) => `Shipping: ${amount} per order`,
+    freeFrom: (amount: string) => `Free shipping from ${amount}`,
+    only: (countries: string) => `Ships only to ${countries}`,
+    many: (count: number) => `Ships to ${count} countries`,
+  },
+
+  reminder: {
+    waiting: 'We will email you before the sale opens.',
+    sent: 'Reminder sent. We will email you if the time changes.',
+    failed: 'We could not deliver the reminder to your email address.',
+    remind: 'Remind me',
+    cancel: 'Cancel reminder',
+    logIn: 'Log in, and we will email you before the sale opens.',
+    noAddress: 'Your account has no email address that we can write to.',
+    tooLate: 'Reminders are no longer available for this sale.',
+  },
+
   find: 'Find an item',
   found: (items: number) => `${items} ${items === 1 ? 'item' : 'items'}`,
   left: (count: number) => `${formatCount(count)} left`,

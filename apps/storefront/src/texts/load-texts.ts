@@ -1,4 +1,5 @@
-import { addTexts, loadLanguage, type BuyerLanguage } from '@floodgate/client';
+import { addTexts, hasAllTexts, loadLanguage, type BuyerLanguage } from '@floodgate/client';
+import { laterTexts, loadLaterTexts } from '@floodgate/pages';
 import { tables } from './words.js';
 
 /** A buyer who has waited this long for a file is better off with English than with an empty page. */
@@ -7,17 +8,24 @@ const waitMsMax = 5_000;
 /** Loads the texts of a language. @returns the language to show: English if the other one cannot be loaded */
 export async function loadTexts(language: BuyerLanguage): Promise<BuyerLanguage> {
   const tooLate = new Promise<'en'>((resolve) => setTimeout(resolve, waitMsMax, 'en'));
-  if (language !== 'zh-CN')
-    return (await Promise.all([Promise.race([loadLanguage(language), tooLate]), loadEnglish()]))[0];
-  // Chinese has all texts, so it needs no English ones.
-  return (await Promise.race([loadChinese().catch(() => 'en'), tooLate])) === language ? language : loadEnglish();
+  const loading = language === 'zh-CN' ? loadChinese() : loadFile(language);
+  const loaded = await Promise.race([loading.catch(() => 'en' as const), tooLate]);
+  // index.html has preloaded English for a language that needs it.
+  if (loaded === 'en' || !hasAllTexts(loaded)) await loadEnglish();
+  return loaded;
 }
 
-async function loadEnglish(): Promise<'en'> {
+async function loadFile(language: BuyerLanguage): Promise<BuyerLanguage> {
+  const loaded = await loadLanguage(language);
+  // The buyer changes the language of a page that already shows more than the first view.
+  if (laterTexts.isNeeded) await loadLaterTexts();
+  return loaded;
+}
+
+async function loadEnglish(): Promise<void> {
   const { english, englishTexts } = await import('./english.js');
   tables.en = english;
   addTexts({ en: englishTexts });
-  return 'en';
 }
 
 async function loadChinese(): Promise<'zh-CN'> {

@@ -241,6 +241,25 @@ export const storefront = {
   perAccount: (limit: number) => `Max. ${limit} pro Person`,
   payWithin: (duration: string) => `Zahlbar in ${duration}`,
 
+  shipping: {
+    freeShipping: 'Kostenloser Versand',
+    fee: (amount: string) => `Versand: ${amount} pro Bestellung`,
+    freeFrom: (amount: string) => `Versandkostenfrei ab ${amount}`,
+    only: (countries: string) => `Liefergebiet: ${countries}`,
+    many: (count: number) => `Lieferung in ${count} Länder`,
+  },
+
+  reminder: {
+    waiting: 'Sie erhalten vor dem Start eine E-Mail.',
+    sent: 'Erinnerung gesendet. Ändert sich die Zeit, erhalten Sie eine E-Mail.',
+    failed: 'Die Erinnerung konnte nicht zugestellt werden.',
+    remind: 'Erinnern',
+    cancel: 'Nicht erinnern',
+    logIn: 'Melden Sie sich an, dann erinnern wir Sie vor dem Start per E-Mail.',
+    noAddress: 'Für Ihr Konto ist keine E-Mail-Adresse hinterlegt.',
+    tooLate: 'Für diese Aktion sind keine Erinnerungen mehr möglich.',
+  },
+
   find: 'Artikel suchen',
   found: (items: number) => `${number(items)} Artikel`,
   left: (count: number) => `Noch ${number(count)}`,
@@ -671,14 +690,6 @@ export const money = {
   paid: 'Bezahlt',
 };
 
-export const shipping = {
-  freeShipping: 'Kostenloser Versand',
-  fee: (amount: string) => `Versand: ${amount} pro Bestellung`,
-  freeFrom: (amount: string) => `Versandkostenfrei ab ${amount}`,
-  only: (countries: string) => `Liefergebiet: ${countries}`,
-  many: (count: number) => `Lieferung in ${count} Länder`,
-};
-
 const parts = {
   amount: 'Ihre Bestellung bleibt unverändert.',
   items: 'Er gilt für einen Teil Ihrer Artikel; die übrigen behalten Sie.',
@@ -809,17 +820,6 @@ export const shopMails = {
   fullText: 'Vertragsbedingungen',
   testMark: '[Test]',
   testNotice: 'Dies ist eine Test-E-Mail mit Beispieldaten. Sie müssen nichts tun.',
-};
-
-export const remind = {
-  waiting: 'Sie erhalten vor dem Start eine E-Mail.',
-  sent: 'Erinnerung gesendet. Ändert sich die Zeit, erhalten Sie eine E-Mail.',
-  failed: 'Die Erinnerung konnte nicht zugestellt werden.',
-  remind: 'Erinnern',
-  cancel: 'Nicht erinnern',
-  logIn: 'Melden Sie sich an, dann erinnern wir Sie vor dem Start per E-Mail.',
-  noAddress: 'Für Ihr Konto ist keine E-Mail-Adresse hinterlegt.',
-  tooLate: 'Für diese Aktion sind keine Erinnerungen mehr möglich.',
 };
 
 export const raffleMails = {

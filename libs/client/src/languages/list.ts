@@ -1,4 +1,7 @@
-/** The languages that are one file each, by their tags. English and Chinese stand in the tables of texts instead. */
+/**
+ * The languages that are one file each, by their tags. English and Chinese stand in the tables of texts instead. Readers of a language that
+ * is not complete also load the English texts.
+ */
 export const languageFiles = {
-  de: { name: 'Deutsch', load: () => import('./de.js') },
+  de: { name: 'Deutsch', isComplete: true, load: () => import('./de.js') },
 };

@@ -5,9 +5,9 @@ import { addTranslation } from './translation.js';
 /** A language of buyers' pages and mails. Those beyond `Language` need `loadLanguage`. */
 export type BuyerLanguage = Language | keyof typeof languageFiles;
 
-const languages: Record<BuyerLanguage, { name: string; load?: () => Promise<object> }> = {
-  en: { name: 'English' },
-  'zh-CN': { name: '简体中文' },
+const languages: Record<BuyerLanguage, { name: string; isComplete: boolean; load?: () => Promise<object> }> = {
+  en: { name: 'English', isComplete: true },
+  'zh-CN': { name: '简体中文', isComplete: true },
   ...languageFiles,
 };
 
@@ -15,6 +15,9 @@ export const buyerLanguages = (): BuyerLanguage[] => Object.keys(languages) as B
 
 /** The name in the language itself, such as `Deutsch`. */
 export const languageName = (language: BuyerLanguage): string => languages[language].name;
+
+/** Whether the language needs no English texts for its gaps. */
+export const hasAllTexts = (language: BuyerLanguage): boolean => languages[language].isComplete;
 
 const withoutRegion = (tag: string): string | undefined => tag.toLowerCase().split(/[-_]/)[0];
 

@@ -8,7 +8,7 @@ import { splitTextTable } from './translation.js';
 const tables: Partial<Record<Language, TextTable>> = {};
 export const texts = splitTextTable('client', tables);
 
-/** For `@floodgate/client/lean`: adds `englishTexts` or `chineseTexts`. All languages but Chinese need the English ones. */
+/** For `@floodgate/client/lean`: adds `englishTexts` or `chineseTexts`. A language needs the English ones too, unless `hasAllTexts`. */
 export const addTexts = (added: typeof tables): void => void Object.assign(tables, added);
 
 /**

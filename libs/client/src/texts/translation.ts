@@ -11,7 +11,8 @@ export interface TextsIn<Texts> {
 /** The exports of each loaded file. */
 const translations = new Map<string, Partial<Record<string, unknown>>>();
 
-export const addTranslation = (language: string, sections: object): void => void translations.set(language, sections);
+export const addTranslation = (language: string, sections: object): void =>
+  void translations.set(language, { ...translations.get(language), ...sections });
 
 /** A table of texts for buyers. It does not compile if the file of a language has an unknown key or wrong parameters in this section. */
 /* @__NO_SIDE_EFFECTS__ */
@@ -32,10 +33,11 @@ export function splitTextTable<Section extends string, Texts extends object>(
   const completed = new Map<string, Texts>();
   const textsIn = (language: string): Texts => {
     const texts = (language === 'zh-CN' && tables[language]) || tables.en;
-    if (!texts) throw new Error(`No texts for "${section}": call addTexts first.`);
     const translated = translations.get(language)?.[section];
     if (translated && !completed.has(language)) completed.set(language, withFallback(translated, texts) as Texts);
-    return completed.get(language) ?? texts;
+    const found = completed.get(language) ?? texts;
+    if (!found) throw new Error(`No texts for "${section}": call addTexts first.`);
+    return found;
   };
   return Object.assign(textsIn, { section });
 }

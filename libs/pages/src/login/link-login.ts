@@ -1,4 +1,5 @@
 import type { BuyerLanguage } from '@floodgate/client';
+import { loadLaterTexts } from '../texts/later-texts.js';
 import type { LoginStore } from './login-store.js';
 
 const isLoginLink = (url: string): boolean => url.includes('#login=');
@@ -19,6 +20,7 @@ export async function finishLinkLogin(
     location.reload();
   });
   if (!isLoginLink(location.hash)) return false;
-  await (await import('./mail-login-link.js')).showLoginLink(logins, element, language);
+  const [{ showLoginLink }] = await Promise.all([import('./mail-login-link.js'), loadLaterTexts()]);
+  await showLoginLink(logins, element, language);
   return true;
 }

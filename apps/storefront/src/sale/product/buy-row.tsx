@@ -4,7 +4,7 @@ import { useState } from 'preact/hooks';
 import { allowanceOf } from '../limits.js';
 import { refusalIn } from '../refusal-in.js';
 import { selection, type Purchase } from '../use-purchase.js';
-import type { Wishing } from '../use-wish.js';
+import type { Wishing } from '../waitlist-follower.js';
 import { isBinding } from '../../terms/binding.js';
 import { TermsNote } from '../../terms/terms-note.js';
 import { useWords, type Words } from '../../texts/words.js';

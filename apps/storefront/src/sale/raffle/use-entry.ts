@@ -1,7 +1,7 @@
 import { enterRaffle, getRaffleEntry, withdrawRaffleEntry, type RaffleEntry, type Refusal } from '@floodgate/client';
 import { useStoredState } from '@floodgate/pages';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isOwnLogin, ShopLogin, type Logins } from '../../login/logins.js';
+import { isOwnLogin, isShopLogin, type Logins } from '../../login/logins.js';
 import { tellLanguage } from '../../login/mail-language.js';
 import type { TellStep } from '../sale-steps.js';
 import { hasNews } from './stage.js';
@@ -65,7 +65,7 @@ export function useEntry({ saleId, logins, account, tell }: Options, watched: Wa
   const enter = (itemId: string): void => {
     if (account !== null) return void act(itemId);
     setEarly({ itemId, atMs: Date.now() });
-    if (logins instanceof ShopLogin) logins.ask();
+    if (isShopLogin(logins)) logins.ask();
   };
   useEffect(() => {
     if (!early || entry === undefined) return;

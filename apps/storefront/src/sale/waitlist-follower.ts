@@ -1,5 +1,5 @@
-import { getWish, makeWish, removeWish, type Client, type Refusal, type Sale, type Wish } from '@floodgate/client';
-import { useEffect, useState } from 'preact/hooks';
+import { getWish, makeWish, removeWish, type Client, type Refusal, type Wish } from '@floodgate/client';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 
 /** Units come back when somebody's time to pay is over, which takes minutes. */
 const lookMs = 20_000;
@@ -17,25 +17,34 @@ export interface Wishing {
   remove: () => void;
 }
 
-/**
- * Follows the buyer's wish while the page is shown.
- * @param onServed called with the reservation that the wish got
- * @returns null in a sale that has no list for units that come back
- */
-export function useWish(
-  client: Client,
-  sale: Sale | null,
-  { isLoggedIn, onServed }: { isLoggedIn: boolean; onServed: (reservationId: string) => void },
-): Wishing | null {
+interface Props {
+  client: Client;
+  saleId: string;
+  isLoggedIn: boolean;
+  /** Called with the reservation that the wish got. */
+  onServed: (reservationId: string) => void;
+  onChange: (wishing: Wishing | null) => void;
+}
+
+/** Shows nothing. It is a component, so that only sales with a waitlist load its code. */
+export function WaitlistFollower(props: Props): null {
+  const wishing = useWish(props);
+  const { waiting, wasRemoved, busyWith, refusal } = wishing;
+  useLayoutEffect(() => props.onChange(wishing), [props.client, waiting, wasRemoved, busyWith, refusal]);
+  useLayoutEffect(() => () => props.onChange(null), []);
+  return null;
+}
+
+/** Follows the buyer's wish while the page is shown. */
+function useWish({ client, saleId, isLoggedIn, onServed }: Props): Wishing {
   const [found, setFound] = useState<Wish | null>(null);
   const [wasRemoved, setWasRemoved] = useState(false);
   const [busyWith, setBusyWith] = useState<string | null>(null);
   const [refusal, setRefusal] = useState<Wishing['refusal']>(null);
-  const saleId = sale?.returns === 'list' ? sale.id : null;
   const waiting = found?.state === 'WAITING' ? found : null;
 
   const look = async (): Promise<void> => {
-    if (saleId === null || document.visibilityState === 'hidden') return;
+    if (document.visibilityState === 'hidden') return;
     const answer = await getWish(client, saleId);
     if (!answer.ok) return;
     setFound(answer.value);
@@ -57,7 +66,6 @@ export function useWish(
       document.removeEventListener('visibilitychange', shown);
     };
   }, [waiting !== null]);
-  if (saleId === null) return null;
 
   const wish = async (itemId: string): Promise<void> => {
     setBusyWith(itemId);
