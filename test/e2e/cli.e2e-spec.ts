@@ -78,7 +78,7 @@ const cases: Record<string, () => Promise<void>> = {
   ...mailCases(() => ({ api, sql, ended })),
   ...eventCases(() => ({ api, ended })),
   ...apiKeyCases(() => ({ ended })),
-  ...staffCases(() => ({ dir, ended })),
+  ...staffCases(() => ({ api, dir, ended })),
   ...deadLetterCases(() => ({ stories, sql, ended })),
   // Complete rehearsals take long. rehearsal.drill-spec.ts has them.
   rehearse: async () => {

@@ -163,7 +163,7 @@ describe('promise: the audit log records who changed a sale, and each attempt wi
     for (const [id, { role, act, entry }] of Object.entries(adminOperations)) {
       if (!ids.has(id)) continue;
       const subject = await act(stage);
-      expected.push({ reason: null, ...entry, accountId: accountOf(role), subject } as Partial<Entry>);
+      expected.push({ reason: null, accountId: accountOf(role), ...entry, subject } as Partial<Entry>);
     }
     await eventually(async () => {
       const entries = await log();

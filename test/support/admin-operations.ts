@@ -4,6 +4,7 @@ import type pg from 'pg';
 import { expectStatus, nextPoll, type Api } from './api.js';
 import { certificateOf, untilArchived } from './archived-sale.js';
 import { apiKeyOperations } from './api-key-operations.js';
+import { selfPublishingOperations } from './self-publishing.js';
 import { staffOperations } from './staff-operations.js';
 import { deadLetterOperations } from './dead-letter-operations.js';
 import { draftOperations, move, some, type AdminOperation, type Stage } from './draft-operations.js';
@@ -26,6 +27,7 @@ export const adminOperations: Record<string, AdminOperation> = {
   ...partnerOperations,
   ...apiKeyOperations,
   ...staffOperations,
+  ...selfPublishingOperations,
   ...raffleOperations,
   approveSale: {
     role: 'approver',

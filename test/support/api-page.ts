@@ -48,6 +48,7 @@ const features: Readonly<Record<string, RegExp>> = {
   'Events, webhooks and keys': /^\/v1\/admin\/(events|webhooks|keys)/,
   'Sales partners': /\/partners/,
   'Staff list and its logins': /^\/v1\/(admin|login)\/staff/,
+  'Publishing alone': /^\/v1\/admin\/(self-publishers|approvers)/,
   'Block list and personal data': /^\/v1\/admin\/(block-list|persons)/,
   'Mails to buyers': /^\/v1\/admin\/(mail-preview|test-mails|.*\/mails)/,
   'Audits and reports':

@@ -25,8 +25,8 @@ export interface AdminOperation {
   role: 'merchant' | 'approver' | 'operator';
   /** Calls the operation. Returns the expected `subject` of its audit entry. */
   act: (stage: Stage) => Promise<string>;
-  /** The other expected fields of the audit entry, apart from `accountId`. */
-  entry: { action: string; reason?: unknown; before?: unknown; after?: unknown };
+  /** The other expected fields of the audit entry. Without `accountId`: the tests' account of the role. */
+  entry: { accountId?: string; action: string; reason?: unknown; before?: unknown; after?: unknown };
 }
 
 export const some = (members: object) => expect.objectContaining(members);

@@ -1,11 +1,15 @@
 import { expect } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import type { RecordsStage } from './records.cases.js';
+import { selfPublishingCases } from './self-publishing.js';
 
 /** The commands for the staff list. The cases build on each other. */
-export function staffCases(stage: () => Pick<RecordsStage, 'ended' | 'dir'>): Record<string, () => Promise<void>> {
+export function staffCases(
+  stage: () => Pick<RecordsStage, 'api' | 'ended' | 'dir'>,
+): Record<string, () => Promise<void>> {
   const email = `bo-${randomUUID().slice(0, 8)}@lantern.example`;
   return {
+    ...selfPublishingCases(stage),
     // This platform has no mail server. test/browser/staff-login.int-spec.ts logs in and out.
     login: async () => {
       const { err } = await stage().ended(1, `login ${email}`, { env: { XDG_CONFIG_HOME: stage().dir } });

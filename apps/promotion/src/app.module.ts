@@ -60,6 +60,7 @@ import { EndedLogin1777000077401 } from './migrations/1777000077401-ended-login.
 import { Staff1777000077600 } from './migrations/1777000077600-staff.migration.js';
 import { TermsText1778000078401 } from './migrations/1778000078401-terms-text.migration.js';
 import { PictureSize1780000080501 } from './migrations/1780000080501-picture-size.migration.js';
+import { SelfPublisher1781000081101 } from './migrations/1781000081101-self-publisher.migration.js';
 import { SaleDefaults1781000081201 } from './migrations/1781000081201-sale-defaults.migration.js';
 import { PictureDecoder } from './picture/decode/picture-decoder.js';
 import { OldPicturesJob } from './picture/old-pictures.job.js';
@@ -78,6 +79,7 @@ import { DraftCodes } from './sale/draft/draft-codes.js';
 import { CodeShortageController } from './sale/preflight/code-shortage.controller.js';
 import { ComparisonController } from './sale/change/comparison.controller.js';
 import { ProposalController } from './sale/change/proposal.controller.js';
+import { UpdateController } from './sale/change/update.controller.js';
 import { CopyController } from './sale/draft/copy.controller.js';
 import { DraftController } from './sale/draft/draft.controller.js';
 import { LostData } from './sale/draft/lost-data.js';
@@ -95,6 +97,8 @@ import { ShopEntity } from './shop/shop.entity.js';
 import { ShopStore } from './shop/shop.store.js';
 import { SaleWords } from './sale/search/sale-words.store.js';
 import { SearchController } from './sale/search/search.controller.js';
+import { SelfPublisherStore } from './staff/self-publisher.store.js';
+import { SelfPublishingController } from './staff/self-publishing.controller.js';
 import { StaffListStore } from './staff/staff-list.store.js';
 import { StaffLoginStore } from './staff/staff-login.store.js';
 import { StaffMemberEntity } from './staff/staff-member.entity.js';
@@ -154,6 +158,7 @@ const migrations = [
   TermsText1778000078401,
   DrawTerms1779000079102,
   PictureSize1780000080501,
+  SelfPublisher1781000081101,
   SaleDefaults1781000081201,
 ];
 /** The connection options for the Postgres schema of this app. */
@@ -182,6 +187,7 @@ export class AppModule {
       ],
       controllers: [
         DraftController,
+        UpdateController,
         SaleController,
         RehearsalController,
         ArmConsumer,
@@ -197,6 +203,7 @@ export class AppModule {
         PictureController,
         ApiKeyController,
         StaffController,
+        SelfPublishingController,
         SearchController,
         CopyController,
         ActivityController,
@@ -233,6 +240,7 @@ export class AppModule {
         ApiKeyStore,
         StaffListStore,
         StaffLoginStore,
+        SelfPublisherStore,
         SaleWords,
         ...settings(config),
       ],

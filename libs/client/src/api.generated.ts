@@ -692,7 +692,7 @@ export interface components {
             roles: string[];
             /** @description The merchant for whom the account acts, if it has the role `merchant`. Usually the account itself. */
             merchantId: string;
-            /** @description The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant. */
+            /** @description The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant. Operations that a merchant needs `allowSelfPublishing` for are listed only with that permission. */
             operations: {
                 [key: string]: "own" | "all";
             };
@@ -1963,6 +1963,22 @@ export interface components {
             token: string;
             /** @description True: also ends all other staff logins of the same address. */
             everywhere?: boolean;
+        };
+        SelfPublisher: {
+            merchantId: components["schemas"]["Account"];
+            /** @description The operator who gave the permission. */
+            actor: string;
+            allowedAt: components["schemas"]["Timestamp"];
+        };
+        SelfPublisherPage: {
+            items: components["schemas"]["SelfPublisher"][];
+            nextCursor: components["schemas"]["NextCursor"];
+        };
+        Approvers: {
+            /** @description Up to 20 addresses with the role `approver` on the staff list. The roles of an identity provider are unknown here. */
+            listed: string[];
+            /** @description Up to 20 accounts that have approved one of this merchant's last 100 sales. They may have lost the role since. */
+            earlier: string[];
         };
         WebhookInput: {
             /** @description An https URL without a user name. */

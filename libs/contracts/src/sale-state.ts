@@ -18,6 +18,8 @@ export const saleTransitions = {
   submit: { from: ['DRAFT'], to: 'SUBMITTED' },
   recall: { from: ['SUBMITTED'], to: 'DRAFT' },
   approve: { from: ['SUBMITTED'], to: 'APPROVED' },
+  /** Submits and approves in one step, for merchants who need no second person. */
+  publish: { from: ['DRAFT', 'SUBMITTED'], to: 'APPROVED' },
   reject: { from: ['SUBMITTED'], to: 'REJECTED' },
   pause: { from: ['OPEN'], to: 'PAUSED' },
   resume: { from: ['PAUSED'], to: 'ARMED' },

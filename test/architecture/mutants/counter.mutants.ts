@@ -18,8 +18,8 @@ export const counterMutants: readonly Mutant[] = [
     name: 'merchant-pauses-any-sale',
     guard: 'merchants pause only their own sales',
     file: 'apps/promotion/src/sale/sale.transitions.ts',
-    find: 'alsoForOwners.includes(action) && isOwner(sale, actor)',
-    replace: 'alsoForOwners.includes(action)',
+    find: 'if (isOwner(sale, actor)) {',
+    replace: '{',
     test: { path: steering, name: 'can be ended by the merchant only' },
   },
   {

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Route } from 'playwright-core';
-import { scopesOf } from '@floodgate/contracts';
+import { scopesOf, selfPublishingOperations } from '@floodgate/contracts';
 import { operations } from '../../../apps/gateway/src/openapi/openapi.document.js';
 import { consolePolicy, mailFramePolicy, previewPolicy } from '../../../apps/gateway/src/pages/page-files.js';
 import { repositoryRoot } from '../../../tools/local-platform/src/config.js';
@@ -19,11 +19,18 @@ const types: Record<string, string> = {
 const noMails = { items: [], byMail: true };
 
 /** Answers a browser with the built console, under the gateway's content security policy, and with the data of a scene. */
-export function fakeGateway({ roles, answers = {} }: Scene): FakeGateway & { sent: unknown[] } {
+export function fakeGateway({
+  roles,
+  publishesAlone,
+  token = tokenOf('ann'),
+  answers = {},
+}: Scene): FakeGateway & { sent: unknown[] } {
   const sent: unknown[] = [];
   const caller = { accountId: 'ann', roles: [...(roles ?? [])], merchantId: 'ann' };
   const me = { ...caller, operations: scopesOf(caller, operations.values()) };
-  const login = roles && { token: tokenOf('ann'), name: 'Ann', expiresAtMs: Date.now() + 3.6e6 };
+  for (const name of selfPublishingOperations)
+    if (!publishesAlone && me.operations[name] === 'own') delete me.operations[name];
+  const login = roles && { token, name: 'Ann', expiresAtMs: Date.now() + 3.6e6 };
   const given = {
     'GET /v1/time': () => ({ now: new Date().toISOString() }),
     'GET /v1/login': { kind: 'name' },
@@ -32,6 +39,7 @@ export function fakeGateway({ roles, answers = {} }: Scene): FakeGateway & { sen
     'GET /v1/admin/shop/defaults': {},
     'POST /v1/dev/login': () => ({ token: tokenOf('ann'), expiresAt: new Date(Date.now() + 3.6e6).toISOString() }),
     'GET /v1/admin/code-shortages': { items: [] },
+    'GET /v1/admin/approvers': { listed: ['cy@shop.example', 'di@shop.example'], earlier: [] },
     'GET /v1/admin/webhooks': { items: [] },
     ...answers,
   } as Readonly<Record<string, NonNullable<Scene['answers']>[string]>>;

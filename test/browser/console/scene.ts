@@ -23,6 +23,10 @@ export const noAnswer = { lost: true };
 export interface Scene {
   /** The roles of the account; null: nobody is logged in. */
   roles: readonly string[] | null;
+  /** Whether an operator lets this merchant publish without a second person. */
+  publishesAlone?: boolean;
+  /** The token of the login. Default: one of an identity provider. */
+  token?: string;
   /** The address after `/console/`, such as `#/orders?state=PAID`. */
   at: string;
   /** By `GET /v1/admin/orders`, without the query. Other requests are answered with 404. */

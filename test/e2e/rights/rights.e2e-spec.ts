@@ -39,6 +39,9 @@ beforeAll(async () => {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   theirs = new Belongings(api, `http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
   await theirs.create();
+  // The permission must not reach beyond the merchant's own sales.
+  for (const id of [theirs.merchantId, stranger])
+    expectStatus(200, await api.admin('operator', 'PUT', `/self-publishers/${id}`));
   const sql = new pg.Client({ connectionString: platform.run.postgres.url });
   await sql.connect();
   await storeSentMail(sql, theirs.orders.paid, theirs.buyer.accountId).finally(() => sql.end());

@@ -67,7 +67,7 @@ const written: Record<string, Row> = {
     'self',
     `joinAudience createChallenge createEntryToken listSaleReservations createReservation getWish createWish deleteWish
     getMe listMyReservations listMyOrders getMessageSettings setMessageSettings getShop saveShop createApiKey
-    getSaleDefaults saveSaleDefaults
+    getSaleDefaults saveSaleDefaults getApprovers
     listPictures uploadPicture getUnpaidReservations getReminder setReminder deleteReminder
     getRaffleEntry getRaffleEntryPath listMyRaffleEntries enterRaffle withdrawRaffleEntry logOutEverywhere`,
   ),
@@ -179,6 +179,11 @@ const written: Record<string, Row> = {
   listPartners: ofMerchant(403),
   savePartner: link(() => ({ skuIds: ['another'] })),
   removePartner: link(undefined, { restore: (theirs) => theirs.savePartner() }),
+
+  // Both the owner and the strangers may publish alone.
+  publishSale: draft(),
+  publishActivity: activity(),
+  drawRaffleWithoutBeacon: on(({ raffleId }) => raffleId)(() => ({ reason })),
 };
 
 const others = [...operations.values()].filter(({ id }) => !(id in written));

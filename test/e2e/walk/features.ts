@@ -44,6 +44,8 @@ const choices = {
   purge: [false, false, false, true],
   /** How many units of all sizes one buyer may have in a session. Only with `variants`. */
   productLimit: [null, 2],
+  /** The merchant publishes the sale, and lets its draw go ahead, without a second person. */
+  alone: [false, false, true],
 } as const;
 
 export type Features = { readonly [Name in keyof typeof choices]: (typeof choices)[Name][number] };

@@ -81,13 +81,18 @@ export const scripts: readonly Script[] = [
   },
   {
     name: 'units pass to the next session',
-    features: { sessions: 'two open ones' },
+    features: { sessions: 'two open ones', alone: true },
     acts: [buy('1 lamp'), buy('1 lamp'), ['an operator closes %, so that the next session gets its units', /^done$/]],
   },
   {
     name: 'a withdrawal with goods and vouchers',
     features: { products: ['lamp', 'ticket'], tax: true },
-    acts: [buy('1 lamp, 1 ticket'), buy('1 lamp', 1), ['an operator withdraws %', /^done$/]],
+    acts: [
+      buy('1 lamp, 1 ticket'),
+      buy('1 lamp', 1),
+      ['the merchant changes the prices of % without a second person', /^done$/],
+      ['the merchant withdraws % without an operator', /^done$/],
+    ],
   },
   {
     name: 'a hoarder',
@@ -124,7 +129,7 @@ export const scripts: readonly Script[] = [
   },
   {
     name: 'a raffle',
-    features: { mode: 'lottery', products: ['ticket'], units: 2, partner: true },
+    features: { mode: 'lottery', products: ['ticket'], units: 2, partner: true, alone: true },
     acts: [
       ['more buyers enter % than it has units', /^6 entries$/],
       ['more buyers enter % than it has units', /^6 entries$/],
@@ -133,7 +138,7 @@ export const scripts: readonly Script[] = [
       ['the buyer enters again, with another spelling and any product, and so changes %', /^ticket$/, 2],
       ['the time to enter % is over', /closed$/],
       ['the buyer takes % back', /out$/],
-      ['an operator lets the draw of % go ahead', /^done$/],
+      ['staff or the merchant let the draw of % go ahead', /^done$/],
       ['an operator blocks a spelling of %, and lifts the block', /counts again$/, 1],
       ['the buyer or the support cancels %', /released/],
       winners(3),

@@ -176,12 +176,28 @@ async function draft(caller: Caller, world: World, opensAtMs: number): Promise<S
   return { name: `session ${books.sessions.length + 1}`, id: sale.id, opensAtMs, itemIds, waveUnits, ...facts };
 }
 
-async function approve(caller: Caller, { cast, books }: World): Promise<void> {
+/** Lets the merchant do something without a second person. Afterwards it needs one again, as the other acts expect. */
+export async function withoutSecondPerson<T>(
+  caller: Caller,
+  { name, cast }: World,
+  work: () => Promise<T>,
+): Promise<T> {
+  await caller.must(cast.operator, 'allowSelfPublishing', { at: [name] });
+  const result = await work();
+  // The repetition of a request whose answer was lost gets 404.
+  await caller.send(cast.operator, 'forbidSelfPublishing', { at: [name] });
+  return result;
+}
+
+async function approve(caller: Caller, world: World): Promise<void> {
+  const { cast, books } = world;
   const saleIds = books.sessions.map(({ id }) => id);
   const isActivity = saleIds.length > 1;
   const activity =
     isActivity && (await caller.must(cast.merchant, 'createActivity', { body: { title: 'Walk', saleIds } }));
   const at = isActivity ? [activity.id] : saleIds;
+  const publish = () => caller.must(cast.merchant, isActivity ? 'publishActivity' : 'publishSale', { at });
+  if (world.features.alone) return withoutSecondPerson(caller, world, publish);
   await caller.must(cast.merchant, isActivity ? 'submitActivity' : 'submitSale', { at });
   await caller.must(cast.approver, isActivity ? 'approveActivity' : 'approveSale', { at });
 }

@@ -31,7 +31,7 @@ export const raffleCommands: readonly Command[] = [
     details: [
       "Possible once the list is closed and the time of the beacon's round has passed. The round is still used if it can be fetched now. A draw cannot be repeated. See docs/build/raffle.md.",
     ],
-    role: 'operator',
+    role: 'operator, or a merchant who publishes alone',
     parameters: [saleId],
     options: [auditReason],
     confirm: ([id]) =>

@@ -96,6 +96,16 @@ export const activityCommands: readonly Command[] = [
     parameters: [activityId],
     run: async ({ gateway, args: [id] }) => shown(gateway, await gateway.call('approveActivity', { path: { id } })),
   }),
+  command({
+    name: 'activity publish',
+    about: 'publish all sessions of an activity without a second person, or none',
+    role: 'merchant of the activity, who publishes alone',
+    parameters: [activityId],
+    async run({ gateway, args: [id] }) {
+      const { merchantId } = await gateway.call('getActivity', { path: { id } });
+      return shown(gateway, await gateway.asAccount(merchantId).call('publishActivity', { path: { id } }));
+    },
+  }),
 ];
 
 const settingsOf = (sale: SaleView, options: OptionsOf<[typeof title, typeof oneSession]>) => ({

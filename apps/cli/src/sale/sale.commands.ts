@@ -114,7 +114,7 @@ export const saleCommands: readonly Command[] = [
   command({
     name: 'sale close',
     about: 'end a sale before its time; orders stay payable',
-    role: 'operator',
+    role: 'operator, or a merchant who publishes alone',
     parameters: [saleId],
     confirm: ([id]) => `End the sale ${id} for good?`,
     run: (call) => move('closeSale', call),

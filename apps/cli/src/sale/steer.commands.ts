@@ -40,6 +40,14 @@ export const steerCommands: readonly Command[] = [
     run: async ({ gateway, args: [id] }) => changed(await gateway.call('submitSale', { path: { id } })),
   }),
   command({
+    name: 'sale publish',
+    about: 'publish a draft or a submitted sale without a second person',
+    details: ['An operator must allow this first, with `floodgate staff allow-publishing`.'],
+    role: 'merchant',
+    parameters: [saleId],
+    run: async ({ gateway, args: [id] }) => changed(await gateway.call('publishSale', { path: { id } })),
+  }),
+  command({
     name: 'sale recall',
     about: 'make a submitted sale a draft again',
     role: 'merchant',
@@ -58,7 +66,7 @@ export const steerCommands: readonly Command[] = [
   command({
     name: 'sale withdraw',
     about: 'cancel a sale: its orders end, and paid ones are refunded. Repeat the command to see how far this is',
-    role: 'operator',
+    role: 'operator, or a merchant who publishes alone',
     parameters: [saleId],
     confirm: ([id]) => `Withdraw the sale ${id}, and refund all buyers?`,
     // Shows the progress of a sale that is withdrawn already.

@@ -6,6 +6,8 @@ import { pagedTable } from '../output/list.js';
 
 const address = { name: 'address', about: 'the mail address; letter case is ignored' };
 
+const merchantId = { name: 'merchant', about: 'the id of the merchant, as in its sales' };
+
 export const rolesOption = {
   flags: '--roles <roles>',
   about: `comma-separated: ${listedRoles.join(', ')}`,
@@ -60,6 +62,41 @@ export const staffCommands: readonly Command[] = [
     async run({ gateway, args: [email] }) {
       await gateway.call('removeStaffMember', { path: { email } });
       return { value: { email }, lines: [`${email} is removed; every gateway refuses its logins within two seconds`] };
+    },
+  }),
+  command({
+    name: 'staff allow-publishing',
+    about: 'let a merchant publish, change, end and withdraw its sales without a second person',
+    details: [
+      'This holds for every person of the merchant, and for none of its API keys. See docs/operate/publish-alone.md.',
+    ],
+    role: 'operator',
+    parameters: [merchantId],
+    async run({ gateway, args: [id] }) {
+      const value = await gateway.call('allowSelfPublishing', { path: { merchantId: id } });
+      return { value, lines: [`${id} may publish without a second person`] };
+    },
+  }),
+  command({
+    name: 'staff publishers',
+    about: 'the merchants who may publish without a second person',
+    role: 'operator or auditor',
+    options: [limitOption],
+    run: (call) =>
+      pagedTable(call, 'listSelfPublishers', {}, [
+        { head: 'merchant', cell: (publisher) => publisher.merchantId },
+        { head: 'allowed by', cell: (publisher) => publisher.actor },
+        { head: 'since', cell: (publisher) => publisher.allowedAt },
+      ]),
+  }),
+  command({
+    name: 'staff forbid-publishing',
+    about: 'make a merchant need a second person again; its published sales go on',
+    role: 'operator',
+    parameters: [merchantId],
+    async run({ gateway, args: [id] }) {
+      await gateway.call('forbidSelfPublishing', { path: { merchantId: id } });
+      return { value: { merchantId: id }, lines: [`${id} needs a second person again`] };
     },
   }),
 ];

@@ -29,7 +29,9 @@ export function Frame({ me, onLanguage }: { me: Me; onLanguage: () => void }): J
   const [dialog, setDialog] = useState<'search' | 'keys' | null>(null);
   useFrameKeys(own, setDialog);
   useEffect(() => {
-    const first = own.find(({ startWith }) => startWith && may(me, startWith)) ?? own[0];
+    // People who sell begin at their tasks, whatever other roles they have.
+    const special = may(me, 'createSale') ? undefined : own.find(({ startWith }) => startWith && may(me, startWith));
+    const first = special ?? own[0];
     if (isStart && first) location.replace(addressOf(first.path));
   }, [isStart]);
   const before = useRef(address.area);

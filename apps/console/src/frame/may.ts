@@ -10,3 +10,6 @@ export function may(me: Me, operation: OperationName, sale?: { merchantId: strin
   const scope = me.operations[operation];
   return scope === 'all' || (scope === 'own' && (!sale || sale.merchantId === me.merchantId));
 }
+
+/** Whether this person may call an operation for the sales of all merchants. A merchant who publishes alone has only their own. */
+export const mayForAll = (me: Me, operation: OperationName): boolean => me.operations[operation] === 'all';

@@ -1,6 +1,6 @@
 import { isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { may } from '../frame/may.js';
+import { may, mayForAll } from '../frame/may.js';
 import type { Me, PageProps } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
@@ -8,6 +8,7 @@ import { Fault } from '../parts/fault.js';
 import { Time } from '../parts/values.js';
 import { useRaffle } from '../sales/raffle/use-raffle.js';
 import { SaleSteering } from '../sales/steering/sale-steering.js';
+import { OpenShop } from '../staff/open-shop.js';
 import { Cause } from './cause.js';
 import { Clock } from './clock.js';
 import { Controls } from './controls.js';
@@ -35,6 +36,7 @@ export default function LivePage({ me, place }: PageProps): JSX.Element {
   return (
     <>
       <Fault fault={fault} onRetry={retry} />
+      {isKnown && <OpenShop me={me} />}
       {isKnown && (
         <Empty isPage next={t.noSaleNext}>
           {t.noSale}
@@ -76,7 +78,7 @@ function FollowedSale({ saleId, sales, place, me }: FollowedProps): JSX.Element 
   if (!sale) return <p role="status">{t.connecting}</p>;
   if (place.query['view'] === 'wall')
     return <Wall {...{ sale, raffle, ageMs }} onLeave={() => place.go({ view: null })} />;
-  const isOperator = may(me, 'closeSale');
+  const isOperator = mayForAll(me, 'closeSale');
   const listed = sales.find(({ id }) => id === saleId);
   const isBefore = sale.condition.why === 'opening';
   const isRacing = !isBefore && !isRaffle(sale);

@@ -7,6 +7,7 @@ import { useAction } from '../parts/action.js';
 import { Confirm } from '../parts/confirm.js';
 import { Field } from '../parts/field.js';
 import { timeText, useLanguage } from '../parts/values.js';
+import { Approvers } from './publish/approvers.js';
 import { useRaffleTexts } from './raffle/raffle.texts.js';
 import { useSalesTexts } from './sales.texts.js';
 import { ChangeTable } from './terms/change-table.js';
@@ -19,16 +20,27 @@ interface Props extends Pick<PageProps, 'me'> {
   sale: Sale;
 }
 
-/** Lets an approver decide about a submitted sale. The decision counts only for the version on the page. */
-export function Approval({ sale, me }: Props): JSX.Element {
+/** What follows when this sale becomes public. */
+export function Consequence({ sale }: { sale: Sale }): JSX.Element {
   const t = useSalesTexts();
   const language = useLanguage();
   const raffle = useRaffleTexts();
+  const amount = sale.items.reduce((sum, { price, quota }) => sum + price.amount * quota, 0);
+  const value = formatMoney({ amount, currency: sale.items[0]!.price.currency }, language);
+  return (
+    <>
+      <p>{t.approveHint(timeText(sale.opensAt, language), unitsOf(sale), value)}</p>
+      {sale.entriesCloseAt && <p>{raffle.approveHint(timeText(sale.entriesCloseAt, language))}</p>}
+    </>
+  );
+}
+
+/** Lets an approver decide about a submitted sale. The decision counts only for the version on the page. */
+export function Approval({ sale, me }: Props): JSX.Element {
+  const t = useSalesTexts();
   const { run } = useAction();
   const [reason, setReason] = useState('');
   const shown = { path: { id: sale.id }, query: { version: sale.version } };
-  const amount = sale.items.reduce((sum, { price, quota }) => sum + price.amount * quota, 0);
-  const value = formatMoney({ amount, currency: sale.items[0]!.price.currency }, language);
   const approve = () => run('approveSale', shown);
   const reject = () => run('rejectSale', { ...shown, body: { reason } });
   if (sale.submittedBy === me.accountId) return <p class="notice">{t.ownSale}</p>;
@@ -37,8 +49,7 @@ export function Approval({ sale, me }: Props): JSX.Element {
       <h2>{t.approval}</h2>
       <div class="row">
         <Confirm title={t.approveTitle(sale.title)} action={t.approve} isPrimary onConfirm={approve} done={t.approved}>
-          <p>{t.approveHint(timeText(sale.opensAt, language), unitsOf(sale), value)}</p>
-          {sale.entriesCloseAt && <p>{raffle.approveHint(timeText(sale.entriesCloseAt, language))}</p>}
+          <Consequence sale={sale} />
         </Confirm>
         <Confirm title={t.rejectTitle(sale.title)} action={t.reject} onConfirm={reject} done={t.rejected}>
           <Field label={t.reason}>
@@ -56,11 +67,13 @@ export function Proposal({ sale, me }: Props): JSX.Element | null {
   const { proposal } = sale;
   if (!proposal) return null;
   const path = { id: sale.id };
-  const mayApprove = may(me, 'approveProposal', sale) && proposal.proposedBy !== me.accountId;
+  const mayApprove =
+    may(me, 'publishSale', sale) || (may(me, 'approveProposal', sale) && proposal.proposedBy !== me.accountId);
   return (
     <section class="changes" aria-label={t.proposal}>
       <h2>{t.proposal}</h2>
       <p>{t.proposalHint}</p>
+      {!mayApprove && may(me, 'getApprovers', sale) && <Approvers />}
       <ChangeTable changes={proposal.changes} />
       <div class="row">
         {mayApprove && (

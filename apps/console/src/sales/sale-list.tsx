@@ -9,6 +9,7 @@ import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
 import { Options } from '../parts/field.js';
 import { List } from '../parts/list.js';
+import { Loading } from '../parts/loading.js';
 import { More } from '../parts/more.js';
 import { Time } from '../parts/values.js';
 import { useTotalColumns } from '../result/total-columns.js';
@@ -48,7 +49,7 @@ export function SaleListPage(props: PageProps): JSX.Element {
 function SaleTable({ me, place }: PageProps): JSX.Element {
   const t = useSalesTexts();
   const { state } = queryIn<QueryOf<'listAdminSales'>>(place.query, ['state']);
-  const { items, more, fault, reload } = usePages('listAdminSales', { brief: true, limit: 50, state });
+  const { items, more, fault, isLoading, reload } = usePages('listAdminSales', { brief: true, limit: 50, state });
   const totals = useTotalColumns(me, items);
   const all = <a href={place.link({ state: null })}>{t.allSales}</a>;
   const missing = useMissingCodes();
@@ -62,6 +63,7 @@ function SaleTable({ me, place }: PageProps): JSX.Element {
           <Options of={Object.entries(t.states)} />
         </select>
       </label>
+      <Loading isLoading={isLoading} hasValue={items !== null} />
       <Fault fault={fault} onRetry={reload} />
       <List
         title={t.title}

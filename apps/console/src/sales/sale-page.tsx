@@ -7,14 +7,19 @@ import { addressOf } from '../frame/place.js';
 import { useAnswer } from '../parts/answer.js';
 import { Confirm } from '../parts/confirm.js';
 import { Fault } from '../parts/fault.js';
+import { Loading } from '../parts/loading.js';
 import { Time, useLanguage } from '../parts/values.js';
 import { Facts, type FactRow } from '../parts/facts.js';
 import { NotReady } from './check-list.js';
 import { SaleResult } from '../result/sale-result.js';
 import { SaleSessions } from '../sessions/sale-sessions.js';
 import { SaleWaves } from '../waves/sale-waves.js';
+import { useApprovalTexts } from './publish/approval.texts.js';
+import { Approvers } from './publish/approvers.js';
 import { PreviewLink } from './publish/preview-page.js';
+import { PublishSale } from './publish/publish-sale.js';
 import { isShareable, ShareSale } from './publish/share-sale.js';
+import { useFollowing } from './publish/use-following.js';
 import { useRaffleTexts } from './raffle/raffle.texts.js';
 import { SaleRaffle } from './raffle/sale-raffle.js';
 import { isOver, needsCodes, useShortage } from './code-shortage.js';
@@ -45,11 +50,15 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
   const t = useSalesTexts();
   const { value: sale, fault, reload } = useAnswer('getAdminSale', { path: { id } });
   const shortage = useShortage(sale && needsCodes(sale) ? id : null);
-  if (!sale) return <Fault fault={fault} onRetry={reload} />;
+  const approval = useApprovalTexts();
+  useFollowing(sale, me);
+  if (!sale) return fault ? <Fault fault={fault} onRetry={reload} /> : <Loading isLoading hasValue={false} />;
   const { state } = sale;
   const isOwn = may(me, 'updateSale', sale);
   const mayCheck = may(me, 'getPreflight', sale);
-  const isApprover = may(me, 'approveSale', sale) && state === 'SUBMITTED';
+  const isAlone = may(me, 'publishSale', sale);
+  const next = isAlone ? { ...t.next, ...approval.next } : t.next;
+  const isApprover = !isAlone && may(me, 'approveSale', sale) && state === 'SUBMITTED';
   const mayAddCodes = isOwn && isOneOf([...editable, 'SUBMITTED'], state);
   const isShort = Boolean(shortage.value?.items.length);
   const isRunningRaffle = isRaffle(sale) && isOneOf(['OPEN', 'PAUSED'], state);
@@ -60,8 +69,9 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
         <StateChip state={state} />
       </div>
       {(isOwn || !isApprover) && !isRunningRaffle && !(isShort && isOneOf(['APPROVED', 'ARMED', 'OPEN'], state)) && (
-        <p class="next-step">{t.next[state]}</p>
+        <p class="next-step">{next[state]}</p>
       )}
+      {isOwn && !isAlone && isOneOf(['DRAFT', 'SUBMITTED'], state) && <Approvers />}
       {sale.rejectionReason && (
         <blockquote class="notice fault">
           <b>{t.rejectedBecause}</b> {sale.rejectionReason}
@@ -70,6 +80,7 @@ export function SalePage({ me, place, id }: PageProps & { id: string }): JSX.Ele
       {sale.armError && <NotReady error={sale.armError} />}
       <MissingCodes {...{ sale, shortage, mayAddCodes }} />
       <Actions {...{ sale, me, place, isOwn }} />
+      {isAlone && isOneOf(['DRAFT', 'SUBMITTED'], state) && <PublishSale sale={sale} />}
       {isApprover && <Approval {...{ sale, me }} />}
       {!isOver(sale) && <Proposal {...{ sale, me }} />}
       <SaleResult {...{ sale, me }} />
@@ -130,7 +141,7 @@ function Actions({ sale, me, place, isOwn }: PageProps & { sale: Sale; isOwn: bo
   const path = { id: sale.id };
   return (
     <div class="row actions">
-      {isOwn && state === 'DRAFT' && (
+      {isOwn && state === 'DRAFT' && !may(me, 'publishSale', sale) && (
         <Confirm
           title={t.submitTitle(title)}
           action={t.submit}

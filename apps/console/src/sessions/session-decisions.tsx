@@ -9,6 +9,7 @@ import { DialogForm } from '../parts/dialog-form.js';
 import { Field } from '../parts/field.js';
 import type { Entered } from '../parts/form.js';
 import { say } from '../parts/notice.js';
+import { useApprovalTexts } from '../sales/publish/approval.texts.js';
 import { useSessionTexts } from './sessions.texts.js';
 
 interface Props {
@@ -28,6 +29,8 @@ export function SessionDecisions({ activity, me, isSubmitter }: Props): JSX.Elem
   const units = submitted.reduce((sum, session) => sum + session.units, 0);
   const maySubmit = drafts.length > 0 && may(me, 'submitActivity', activity);
   const mayDecide = submitted.length > 0 && !isSubmitter && may(me, 'approveActivity', activity);
+  if (may(me, 'publishActivity', activity))
+    return <PublishSessions activity={activity} waiting={[...drafts, ...submitted]} />;
   if (!maySubmit && !mayDecide) return null;
   return (
     <>
@@ -63,6 +66,29 @@ export function SessionDecisions({ activity, me, isSubmitter }: Props): JSX.Elem
       </div>
       {isRejecting && <Reject activity={activity} count={submitted.length} onClose={() => setRejecting(false)} />}
     </>
+  );
+}
+
+function PublishSessions({
+  activity,
+  waiting,
+}: Pick<Props, 'activity'> & { waiting: Props['activity']['sessions'] }): JSX.Element | null {
+  const t = useApprovalTexts();
+  const { approveHint } = useSessionTexts();
+  if (waiting.length === 0) return null;
+  const shown = { path: { id: activity.id }, query: { revision: activity.revision } };
+  return (
+    <div class="row">
+      <Confirm
+        title={t.publishSessionsTitle(activity.title)}
+        action={t.publishSessions(waiting.length)}
+        isPrimary
+        onConfirm={(run) => run('publishActivity', shown)}
+        done={t.published}
+      >
+        <p>{approveHint(waiting.reduce((sum, { units }) => sum + units, 0))}</p>
+      </Confirm>
+    </div>
   );
 }
 

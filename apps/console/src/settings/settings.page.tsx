@@ -3,6 +3,8 @@ import type { PageProps } from '../frame/page.js';
 import { usePictureTexts } from '../pictures/pictures.texts.js';
 import { RemovePictureByLink } from '../pictures/remove-picture.js';
 import { Sections, type Section } from '../sections/sections.js';
+import { usePublishingTexts } from '../staff/publishing.texts.js';
+import { SelfPublishers } from '../staff/self-publishers.js';
 import { StaffList } from '../staff/staff-list.js';
 import { useStaffTexts } from '../staff/staff.texts.js';
 import { BlockList } from './block-list.js';
@@ -18,10 +20,12 @@ import './settings.css';
 export default function SettingsPage(props: PageProps): JSX.Element {
   const t = useSettingsTexts();
   const staff = useStaffTexts();
+  const publishing = usePublishingTexts();
   const pictures = usePictureTexts();
   const rows: readonly Section[] = [
     { path: 'switches', title: t.switches, about: t.switchesAbout, show: Switches },
     { path: 'staff', title: staff.title, about: staff.about, show: StaffList },
+    { path: 'publishing', title: publishing.title, about: publishing.about, show: SelfPublishers },
     { path: 'lines', title: t.lines, about: t.linesAbout, show: Lines },
     { path: 'blocks', title: t.blocks, about: t.blocksAbout, show: BlockList },
     { path: 'inventory', title: t.inventory, about: t.inventoryAbout, show: Inventory },

@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { useFrameTexts } from '../frame/frame.texts.js';
 import { roles as allRoles, type Role } from '../frame/page.js';
+import { rightsChanged } from '../frame/use-me.js';
 import { useAction } from '../parts/action.js';
 import { DialogForm, isRefused } from '../parts/dialog-form.js';
 import { Input } from '../parts/field.js';
@@ -31,6 +32,7 @@ export function MemberDialog({ draft, onClose }: { draft: MemberDraft; onClose: 
     const body = { roles: [...chosen], merchantId: text('merchantId').trim() || null };
     const saved = await run('saveStaffMember', { path: { email }, body });
     if (!saved.ok) return;
+    rightsChanged.value++;
     say(t.saved(saved.value.email));
     onClose();
   };

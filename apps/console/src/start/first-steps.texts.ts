@@ -15,7 +15,8 @@ export const useFirstStepTexts = textsOf({
       preview: step('Preview it', 'See the page as your buyers will.', 'Preview'),
       submit: step('Share it', 'Submit the sale for approval to get its link.', 'Review and submit'),
       wait: step('Share it', 'Your sale is waiting for approval. Then you get its link.', 'See status'),
-      share: step('Share it', 'An approved sale has a link, a QR code and lines for your website.', 'Get the link'),
+      publish: step('Share it', 'Publish the sale to get its link.', 'Review and publish'),
+      share: step('Share it', 'The published sale has a link, a QR code and lines for your website.', 'Get the link'),
     },
   },
   'zh-CN': {
@@ -30,7 +31,8 @@ export const useFirstStepTexts = textsOf({
       preview: step('预览活动', '看看买家将看到的页面。', '预览'),
       submit: step('分享活动', '提交审批，通过后即可获得链接。', '检查并提交'),
       wait: step('分享活动', '活动正在等待审批，通过后即可获得链接。', '查看状态'),
-      share: step('分享活动', '审批通过的活动有链接、二维码和网站嵌入代码。', '获取链接'),
+      publish: step('分享活动', '发布后即可获得链接。', '检查并发布'),
+      share: step('分享活动', '已发布的活动有链接、二维码和网站嵌入代码。', '获取链接'),
     },
   },
 });

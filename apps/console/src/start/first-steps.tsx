@@ -1,6 +1,7 @@
 import './first-steps.css';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { may } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { useAnswer } from '../parts/answer.js';
 import { isDoneHere, noteDone } from '../sales/publish/done-here.js';
@@ -35,7 +36,7 @@ function Steps({ me, sales, onHide }: StepsProps): JSX.Element | null {
   const { value } = useShop(me);
   if (!value) return null;
   const steps = stepsOf({
-    ...{ sales, hasShop: value.shop !== undefined },
+    ...{ sales, hasShop: value.shop !== undefined, isAlone: may(me, 'publishSale') },
     ...{ hasPreviewed: isDoneHere(me, 'preview'), hasShared: isDoneHere(me, 'share') },
   });
   const next = steps.find(({ isDone }) => !isDone);

@@ -5,7 +5,9 @@ import type { PageProps } from '../frame/page.js';
 import { useLoaded } from '../parts/answer.js';
 import { Empty } from '../parts/empty.js';
 import { Fault } from '../parts/fault.js';
+import { Loading } from '../parts/loading.js';
 import { timeText, useLanguage } from '../parts/values.js';
+import { OpenShop } from '../staff/open-shop.js';
 import { FirstSteps } from './first-steps.js';
 import './start.css';
 import { useStartTexts } from './start.texts.js';
@@ -19,13 +21,15 @@ export default function StartPage({ me }: PageProps): JSX.Element {
   const t = useStartTexts();
   const language = useLanguage();
   const read = async () => ({ ok: true, value: await readWork(call, me) }) as const;
-  const { value: work, reload } = useLoaded(`work of ${me.accountId}`, read, { everyMs: lookAgainMs });
+  const { value: work, isLoading, reload } = useLoaded(`work of ${me.accountId}`, read, { everyMs: lookAgainMs });
   const next = work?.next;
   const opening = next ? t.nextOpening(next.title, timeText(next.opensAt, language)) : t.noOpening;
   return (
     <>
       <h1>{t.title}</h1>
+      <OpenShop me={me} />
       {may(me, 'createSale') && <FirstSteps me={me} />}
+      <Loading isLoading={isLoading} hasValue={work !== null} />
       <Fault fault={work?.fault ?? null} onRetry={reload} />
       {work?.tasks.length === 0 && !work.fault && <Empty next={opening}>{t.nothing}</Empty>}
       {work && work.tasks.length > 0 && (

@@ -1,7 +1,7 @@
 import type { Page, Refusal, Result, Schemas } from '@floodgate/client';
 import type { QueryOf } from '@floodgate/contracts/api';
 import type { Call } from '../frame/api.js';
-import { may } from '../frame/may.js';
+import { may, mayForAll } from '../frame/may.js';
 import type { Me } from '../frame/page.js';
 import { isDrawLate } from '../sales/raffle/raffle-stage.js';
 
@@ -59,7 +59,7 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
   const isOwn = (sale: { merchantId: string }): boolean => may(me, 'updateSale', sale);
   const upcoming = byOpening(sales, 'APPROVED', 'ARMED').filter(({ opensAt }) => Date.parse(opensAt) > nowMs);
   const short = shortages.items.filter(isOwn);
-  const isWatched = (sale: Sale): boolean => may(me, 'closeSale') || isOwn(sale);
+  const isWatched = (sale: Sale): boolean => mayForAll(me, 'closeSale') || isOwn(sale);
   const raffles = byOpening(sales, 'OPEN', 'PAUSED')
     .filter((sale) => isWatched(sale) && Date.parse(sale.entriesCloseAt ?? '') <= nowMs && !drawn.has(sale.id))
     .slice(0, rafflesMax);
@@ -92,10 +92,10 @@ export async function readWork(call: Call, me: Me, nowMs = Date.now()): Promise<
     ),
     ...withdrawalsIn(orders.withdrawn),
     ...byOpening(changed, 'APPROVED', 'ARMED', 'OPEN', 'PAUSED')
-      .filter(({ proposal }) => proposal && proposal.proposedBy !== me.accountId)
+      .filter((sale) => sale.proposal && (sale.proposal.proposedBy !== me.accountId || may(me, 'publishSale', sale)))
       .map((sale): Task => ({ kind: 'change-to-approve', sale })),
     ...byOpening(submitted, 'SUBMITTED')
-      .filter(({ submittedBy }) => submittedBy !== me.accountId)
+      .filter((sale) => sale.submittedBy !== me.accountId || may(me, 'publishSale', sale))
       .map((sale): Task => ({ kind: 'to-approve', sale })),
     ...byOpening(rejected, 'REJECTED')
       .filter(isOwn)
@@ -140,7 +140,7 @@ async function readLists(call: Call, me: Me) {
         ownOrders({ buyerWithdrawal: 'open' }),
       ]),
       salesWith(true, {}),
-      salesWith(may(me, 'approveSale'), { state: 'SUBMITTED' }),
+      salesWith(may(me, 'approveSale') || may(me, 'publishSale'), { state: 'SUBMITTED' }),
       salesWith(isMerchant, { state: 'REJECTED' }),
       salesWith(may(me, 'approveProposal'), { proposal: 'waiting' }),
       list(isMerchant && call('listCodeShortages', { query: {} })),

@@ -20,15 +20,23 @@ export class ActivityController {
     return created(await this.services.ask('create-activity', ask));
   }
 
-  /** Answers after this gateway's catalogue has the sales, so that the caller's next request finds them. */
   @Operation('approveActivity')
-  async approveActivity({ actor, path, query }: Call<'approveActivity'>): Promise<Answer> {
+  approveActivity(call: Call<'approveActivity'>): Promise<Answer> {
+    return this.makePublic('approve', call);
+  }
+
+  @Operation('publishActivity')
+  publishActivity(call: Call<'publishActivity'>): Promise<Answer> {
+    return this.makePublic('publish', call);
+  }
+
+  /** Answers after this gateway's catalogue has the sales, so that the caller's next request finds them. */
+  private async makePublic(
+    action: 'approve' | 'publish',
+    { actor, path, query }: Call<'approveActivity' | 'publishActivity'>,
+  ): Promise<Answer> {
     const ask = { actor, activityId: path.id, reason: null, nowMs: this.clock.nowOrLocalMs() };
-    const approved = await this.services.ask('move-activity', {
-      ...ask,
-      action: 'approve',
-      seenRevision: query.revision,
-    });
+    const approved = await this.services.ask('move-activity', { ...ask, action, seenRevision: query.revision });
     if (approved.ok) await this.catalogue.refresh();
     return approved;
   }

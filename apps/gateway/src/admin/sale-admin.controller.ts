@@ -44,11 +44,23 @@ export class SaleAdminController {
     return this.judgeProposal(null, call);
   }
 
-  /** Answers after this gateway's catalogue has the sale, so that the caller's next request finds it. */
   @Operation('approveSale')
-  async approveSale({ actor, path, query }: Call<'approveSale'>): Promise<Answer> {
+  approveSale(call: Call<'approveSale'>): Promise<Answer> {
+    return this.makePublic('approve', call);
+  }
+
+  @Operation('publishSale')
+  publishSale(call: Call<'publishSale'>): Promise<Answer> {
+    return this.makePublic('publish', call);
+  }
+
+  /** Answers after this gateway's catalogue has the sale, so that the caller's next request finds it. */
+  private async makePublic(
+    action: 'approve' | 'publish',
+    { actor, path, query }: Call<'approveSale' | 'publishSale'>,
+  ): Promise<Answer> {
     const ask = { actor, saleId: path.id, reason: null, nowMs: this.clock.nowOrLocalMs(), ...seenIn(query) };
-    const approved = await this.services.ask('move-sale', { ...ask, action: 'approve' });
+    const approved = await this.services.ask('move-sale', { ...ask, action });
     if (approved.ok) await this.catalogue.refresh();
     return approved;
   }

@@ -1,13 +1,20 @@
 import { Controller } from '@nestjs/common';
-import { accept, merchantOf, scopesOf } from '@floodgate/contracts';
+import { accept, merchantOf, scopesOf, selfPublishingOperations, type Actor, type Scope } from '@floodgate/contracts';
 import { operations } from '../openapi/openapi.document.js';
 import { Operation, type Answer, type Call } from '../openapi/operation.decorator.js';
+import { Services } from '../services.js';
 import { Callers } from './callers.js';
+
+/** The console must open also while promotion is away. It then offers only what every merchant may do. */
+const permissionTimeoutMs = 2_000;
 
 /** Tells a page whose token it has, and what this account may do. */
 @Controller()
 export class MeController {
-  constructor(private readonly callers: Callers) {}
+  constructor(
+    private readonly callers: Callers,
+    private readonly services: Services,
+  ) {}
 
   @Operation('getMe')
   async getMe({ actor, request }: Call<'getMe'>): Promise<Answer> {
@@ -18,7 +25,16 @@ export class MeController {
       accountId,
       roles,
       merchantId: merchantOf(actor),
-      operations: scopesOf(actor, operations.values()),
+      operations: await this.operationsOf(actor),
     });
+  }
+
+  private async operationsOf(actor: Actor): Promise<Record<string, Scope>> {
+    const scopes = scopesOf(actor, operations.values());
+    const asMerchant = selfPublishingOperations.filter((name) => scopes[name] === 'own');
+    if (asMerchant.length === 0) return scopes;
+    const isAllowed = await this.services.ask('check-self-publishing', { actor }, permissionTimeoutMs);
+    if (!isAllowed.ok || !isAllowed.value) for (const name of asMerchant) delete scopes[name];
+    return scopes;
   }
 }

@@ -50,6 +50,8 @@ const actionsAboutStaff: ReadonlySet<unknown> = new Set([
   'save-staff-member',
   'remove-staff-member',
   'end-staff-logins',
+  'allow-self-publishing',
+  'forbid-self-publishing',
   'log-in',
   'log-out',
 ]);

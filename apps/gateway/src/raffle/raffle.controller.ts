@@ -1,7 +1,7 @@
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import { Controller } from '@nestjs/common';
-import { refuse, type Outcome } from '@floodgate/contracts';
+import { hasRight, refuse, type Actor, type Outcome, type Refusal } from '@floodgate/contracts';
 import { PlatformClock } from '../board/platform-clock.js';
 import { codingsOf } from '../http/codings.js';
 import { Operation, writtenByHandler, type Answer, type Call } from '../openapi/operation.decorator.js';
@@ -62,7 +62,17 @@ export class RaffleController {
 
   @Operation('drawRaffleWithoutBeacon')
   async drawRaffleWithoutBeacon({ path, actor, body }: Call<'drawRaffleWithoutBeacon'>): Promise<Answer> {
-    return forStaff(await this.services.ask('draw-raffle', { actor, saleId: path.id, reason: body.reason }));
+    const refusal = hasRight(actor, 'operate') ? null : await this.refuseMerchant(actor, path.id);
+    return refusal ?? forStaff(await this.services.ask('draw-raffle', { actor, saleId: path.id, reason: body.reason }));
+  }
+
+  /** Only promotion knows whose sale it is, and who needs no second person. */
+  private async refuseMerchant(actor: Actor, saleId: string): Promise<Refusal | null> {
+    const sale = await this.services.ask('get-sale', { actor, saleId, nowMs: this.clock.nowOrLocalMs() });
+    if (!sale.ok) return sale;
+    const isAllowed = await this.services.ask('check-self-publishing', { actor });
+    if (!isAllowed.ok) return isAllowed;
+    return isAllowed.value ? null : refuse('FORBIDDEN', 'needs-second-person');
   }
 }
 

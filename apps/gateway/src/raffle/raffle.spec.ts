@@ -21,6 +21,7 @@ import { Receipts } from '../reservation/reserve-items.js';
 import { callOperation } from '../testing/contract.js';
 import { FakeClient } from '../testing/fake.client.js';
 import { aLane, aSale, bearer, hour, startBuyersGateway, type Gateway } from '../testing/gateway.fixture.js';
+import { staffSale } from '../testing/staff-sale.js';
 import { Raffles } from './raffles.js';
 
 const aRaffle = (saleId: string, changes: Partial<SaleDocument> = {}): SaleDocument =>
@@ -277,5 +278,19 @@ describe('a raffle', () => {
     expect((await callOperation(gateway.app, 'drawRaffleWithoutBeacon', { path, ...given })).json).toEqual(raffle);
     expect(client.bodies('draw-raffle')).toMatchObject([{ actor: { accountId: 'olga' }, reason: 'drand is down' }]);
     expect((await callOperation(gateway.app, 'drawRaffleWithoutBeacon', given)).json.code).toBe('NOT_FOUND');
+  });
+
+  it('is drawn by a merchant only with the permission, and only if it is their own', async () => {
+    const draw = async (accountId: string, isAllowed: boolean) => {
+      client.on('check-self-publishing', () => accept(isAllowed));
+      const given = { path: { id: 'old' }, headers: bearer(accountId, 'merchant'), body: { reason: 'drand is down' } };
+      return (await callOperation(gateway.app, 'drawRaffleWithoutBeacon', given)).status;
+    };
+    client.on('draw-raffle', () => accept(raffle));
+    client.on('get-sale', ({ actor }) =>
+      actor.accountId === 'owner' ? accept(staffSale) : refuse('NOT_FOUND', 'No.'),
+    );
+    expect([await draw('other', true), await draw('owner', false), await draw('owner', true)]).toEqual([404, 403, 200]);
+    expect(client.count('draw-raffle')).toBe(1);
   });
 });

@@ -1,4 +1,4 @@
-import { accept, type Answer, type Ask } from '@floodgate/contracts';
+import { accept, saleTransitions, type Answer, type Ask } from '@floodgate/contracts';
 import { Answers, Jobs } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
 import { pictureWarnings } from '../sale/pictures.js';
@@ -6,43 +6,50 @@ import { PreflightFacts } from '../sale/preflight/preflight.facts.js';
 import { warnings } from '../sale/preflight/preflight.js';
 import type { Sale } from '../sale/sale.js';
 import { lanesFor, lanesMaxToken } from '../sale/sale.lanes.js';
+import { approves } from '../sale/sale.transitions.js';
+import { SelfPublisherStore } from '../staff/self-publisher.store.js';
 import { ActivityStore } from './activity.store.js';
 import { activityView } from './activity.view.js';
 import { judgeSessions } from './judge-sessions.js';
 
-/** Submits, recalls, approves and rejects all sessions of an activity together. */
+/** Submits, recalls, approves, publishes and rejects all sessions of an activity together. */
 @Controller()
 export class ApprovalController {
   constructor(
     private readonly activities: ActivityStore,
     private readonly facts: PreflightFacts,
     private readonly jobs: Jobs,
+    private readonly publishers: SelfPublisherStore,
     @Inject(lanesMaxToken) private readonly lanesMax: number,
   ) {}
 
   /** `judgeSessions` lists the refusals. */
   @Answers('move-activity')
   async move(ask: Ask<'move-activity'>): Promise<Answer<'move-activity'>> {
-    const { actor, activityId, action, reason, nowMs } = ask;
+    const { activityId, action, reason, nowMs } = ask;
+    const actor = await this.publishers.check(ask.actor);
     const change = { accountId: actor.accountId, action, reason };
     const moved = await this.activities.change(activityId, change, (sales) => {
-      const judged = judgeSessions(sales, ask);
-      if (!judged.ok || action !== 'approve') return judged;
+      const judged = judgeSessions(sales, { ...ask, actor });
+      if (!judged.ok || !approves(action)) return judged;
       return accept(
         judged.value.map((changes, at) => changes && { ...changes, lanes: lanesFor(sales[at]!, this.lanesMax) }),
       );
     });
     if (!moved.ok) return moved;
     // Starts the job now, because a session that is approved after its opening time should sell as soon as possible.
-    if (action === 'approve') this.jobs.wake('arm-sales');
+    if (approves(action)) this.jobs.wake('arm-sales');
     const view = activityView(moved.value, nowMs);
-    if (!view.ok || action !== 'submit') return view;
-    const found = await Promise.all(moved.value.map((sale) => this.warningsOf(sale, nowMs)));
+    if (!view.ok || (action !== 'submit' && action !== 'publish')) return view;
+    const found = await Promise.all(
+      moved.value
+        .filter(({ state }) => state === saleTransitions[action].to)
+        .map((sale) => this.warningsOf(sale, nowMs)),
+    );
     return accept({ ...view.value, warnings: found.flat() });
   }
 
   private async warningsOf(sale: Sale, nowMs: number) {
-    if (sale.state !== 'SUBMITTED') return [];
     const found = [...warnings(sale, await this.facts.ofSale(sale), nowMs), ...pictureWarnings(sale)];
     return found.map((warning) => ({ saleId: sale.id, ...warning }));
   }

@@ -75,6 +75,7 @@ const concerned: Record<ActivityAction, readonly StoredSaleState[]> = {
   submit: ['DRAFT', 'REJECTED'],
   recall: ['SUBMITTED'],
   approve: ['SUBMITTED'],
+  publish: ['DRAFT', 'REJECTED', 'SUBMITTED'],
   reject: ['SUBMITTED'],
 };
 
@@ -104,7 +105,7 @@ export function judgeSessions(
     const isConcerned = concerned[action].includes(sale.state);
     // A rejected activity can be submitted again after a change of one session. The others need no change.
     const judged = isConcerned
-      ? judgeAction(action === 'submit' ? { ...sale, state: 'DRAFT' } : sale, action, actor, reason, nowMs)
+      ? judgeAction(sale.state === 'REJECTED' ? { ...sale, state: 'DRAFT' } : sale, action, actor, reason, nowMs)
       : accept(null);
     if (!judged.ok) return { ...judged, detail: `Session ${sale.id}: ${judged.detail}` };
     const refusal = judged.value && judgeSale(sale, judged.value, sales, nowMs);

@@ -12,6 +12,8 @@ const onAccounts: ReadonlySet<string> = new Set([
   'save-staff-member',
   'remove-staff-member',
   'end-staff-logins',
+  'allow-self-publishing',
+  'forbid-self-publishing',
 ]);
 /** Fields of `before` and `after` that contain an account. */
 const accountMembers: ReadonlySet<string> = new Set([
@@ -25,7 +27,7 @@ const accountMembers: ReadonlySet<string> = new Set([
 ]);
 /** Paths of refused requests with an account, which may contain slashes. */
 const accountPath =
-  /^\/v1\/admin\/(?:block-list|persons|staff)\/(.+?)(?:\/story|\/logins(?:\/end)?|\/unpaid-reservations\/reset)?$/;
+  /^\/v1\/admin\/(?:block-list|persons|self-publishers|staff)\/(.+?)(?:\/story|\/logins(?:\/end)?|\/unpaid-reservations\/reset)?$/;
 const idCharacters = String.raw`[\w.~-]`;
 
 /** All accounts that an entry names, in any of its fields. */

@@ -73,6 +73,7 @@ export const accountColumns: Declaration = {
   refusal_report: { plain: 'report_id' },
   sale_defaults: { plain: 'defaults', staff: 'merchant_id' },
   sale_words: { plain: 'sale_id words' },
+  self_publisher: { staff: 'merchant_id actor' },
   shop: { plain: 'profile', staff: 'merchant_id' },
   staff_login: {
     rules: [{ rows: isPerson('t.email'), deletes: 'hash email' }],

@@ -15,6 +15,7 @@ import {
   type SaleView,
 } from '@floodgate/contracts';
 import { Answers, Jobs } from '@floodgate/platform';
+import { SelfPublisherStore } from '../staff/self-publisher.store.js';
 import { changeRules } from './change/change-sale.js';
 import { PreflightFacts } from './preflight/preflight.facts.js';
 import { preflight, warnings } from './preflight/preflight.js';
@@ -24,7 +25,7 @@ import { isPublic } from './sale-news.js';
 import type { Sale } from './sale.js';
 import { lanesMaxToken, lanesFor } from './sale.lanes.js';
 import { SaleStore } from './sale.store.js';
-import { isInReach, judgeAction, maySee } from './sale.transitions.js';
+import { approves, isInReach, judgeAction, loggedAction, maySee } from './sale.transitions.js';
 import { briefView, saleDocument, saleView } from './sale.view.js';
 
 /** Lists sales, changes their state, and checks them before arming. Refusals are return values; exceptions mean that a server is down. */
@@ -34,6 +35,7 @@ export class SaleController {
     private readonly sales: SaleStore,
     private readonly facts: PreflightFacts,
     private readonly jobs: Jobs,
+    private readonly publishers: SelfPublisherStore,
     @Inject(lanesMaxToken) private readonly lanesMax: number,
   ) {}
 
@@ -62,21 +64,24 @@ export class SaleController {
     });
   }
 
-  /** Submits, recalls, approves, rejects, pauses, resumes, closes or withdraws a sale. `judgeAction` lists the refusals. */
+  /** Submits, recalls, approves, publishes, rejects, pauses, resumes, closes or withdraws a sale. `judgeAction` lists the refusals. */
   @Answers('move-sale')
-  async move({ actor, saleId, action, reason, seenVersion, nowMs }: Ask<'move-sale'>): Promise<Answer<'move-sale'>> {
-    const drawTerms = action === 'approve' ? await this.drawTermsFor(saleId) : null;
-    const outcome = await this.sales.change(saleId, { accountId: actor.accountId, action, reason }, (sale) => {
+  async move(request: Ask<'move-sale'>): Promise<Answer<'move-sale'>> {
+    const { saleId, action, reason, seenVersion, nowMs } = request;
+    const actor = await this.publishers.check(request.actor);
+    const drawTerms = approves(action) ? await this.drawTermsFor(saleId) : null;
+    const change = { accountId: actor.accountId, action: loggedAction(action, actor), reason };
+    const outcome = await this.sales.change(saleId, change, (sale) => {
       if (!isInReach(sale, action, actor)) return notFound();
       const judged = ifSeen(judgeAction(sale, action, actor, reason, nowMs), sale, seenVersion, nowMs);
-      if (!judged.ok || action !== 'approve') return judged;
+      if (!judged.ok || !approves(action)) return judged;
       const approved = { ...judged.value, lanes: lanesFor(sale, this.lanesMax) };
       if (!isRaffle(sale)) return accept(approved);
       return drawTerms ? accept({ ...approved, drawTerms }) : refuse('UNAVAILABLE', 'draw-round-unavailable');
     });
     // Starts the job now, because a sale that is approved after its opening time should sell as soon as possible.
-    if (outcome.ok && action === 'approve') this.jobs.wake('arm-sales');
-    if (!outcome.ok || action !== 'submit') return viewed(outcome, nowMs);
+    if (outcome.ok && approves(action)) this.jobs.wake('arm-sales');
+    if (!outcome.ok || (action !== 'submit' && action !== 'publish')) return viewed(outcome, nowMs);
     const facts = await this.facts.ofSale(outcome.value);
     const found = [...warnings(outcome.value, facts, nowMs), ...pictureWarnings(outcome.value)];
     return accept({ ...saleView(outcome.value, nowMs), warnings: found });
@@ -92,7 +97,7 @@ export class SaleController {
   @Answers('get-change-rules')
   async rules({ actor, saleId, nowMs }: Ask<'get-change-rules'>): Promise<Answer<'get-change-rules'>> {
     const found = await this.findFor(actor, saleId);
-    return found.ok ? accept(changeRules(found.value, nowMs)) : found;
+    return found.ok ? accept(changeRules(found.value, nowMs, await this.publishers.check(actor))) : found;
   }
 
   /** Lists all public sales for the gateways, with their secrets. A secret must not leave the platform. */

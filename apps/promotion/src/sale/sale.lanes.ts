@@ -22,3 +22,7 @@ export function lanesFor(
   );
   return Math.max(1, Math.min(lanesMax, Math.floor(scarcest / unitsPerLaneMin)));
 }
+
+/** Adds the number of lanes to an approved change. It follows from limits and quotas, which change only before the lanes exist. */
+export const withLanes = (sale: Sale, changes: Partial<Sale>, lanesMax: number): Partial<Sale> =>
+  sale.isCopied ? changes : { ...changes, lanes: lanesFor({ ...sale, ...changes }, lanesMax) };

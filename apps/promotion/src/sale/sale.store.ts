@@ -117,6 +117,12 @@ export class SaleStore {
     return cut(rows, limit, (row) => String(row.position), brief ? Infinity : itemsPerPageMax);
   }
 
+  /** The second persons who have approved the last 100 sales of a merchant, the latest first. */
+  async recentApprovers(merchantId: string): Promise<string[]> {
+    const rows = await this.database.query<{ account: string }>(recentApproversSql, [merchantId]);
+    return rows.map(({ account }) => account);
+  }
+
   /** The approved sales with vouchers that are not over, by their opening. @param merchantId null: of all merchants */
   async withVouchers(merchantId: string | null, nowMs: number, limit: number): Promise<Sale[]> {
     const query = this.rows
@@ -240,6 +246,12 @@ function cut(
 }
 
 const described = ({ description }: { description?: string | null }): number => description?.length ?? 0;
+
+const recentApproversSql = `
+SELECT approved_by AS account
+FROM (SELECT approved_by, submitted_by, position FROM sale
+      WHERE merchant_id = $1 AND NOT ${isRehearsalSql('id')} ORDER BY position DESC LIMIT 100) recent
+WHERE approved_by <> submitted_by GROUP BY approved_by ORDER BY max(position) DESC`;
 
 /** The sale is approved, and not over at the time `:now`. */
 const isRunningSql = `state IN ('APPROVED', 'ARMED', 'PAUSED') AND closes_at > :now`;

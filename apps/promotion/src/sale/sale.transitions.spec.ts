@@ -5,13 +5,13 @@ import {
   saleStateAt,
   saleTransitions,
   storedSaleStates,
-  type Actor,
   type SaleAction,
   type SaleState,
   type StoredSaleState,
 } from '@floodgate/contracts';
 import { draftSale } from '../support/sale.samples.js';
 import { actionRights, isOwner, judgeAction, maySee } from './sale.transitions.js';
+import type { CheckedActor } from './second-person.js';
 
 const opensAtMs = 1_000;
 const closesAtMs = 2_000;
@@ -24,7 +24,11 @@ const everyCase = storedSaleStates.flatMap((state) =>
 
 const sale = (state: StoredSaleState) => ({ ...draftSale(), state, opensAtMs, closesAtMs, submittedBy: 'merchant-1' });
 const roleOf = (action: SaleAction): string => rolesWith(actionRights[action]);
-const holder = (action: SaleAction): Actor => ({ accountId: 'colleague', roles: [roleOf(action)] });
+const holder = (action: SaleAction): CheckedActor => ({
+  accountId: 'colleague',
+  roles: [roleOf(action)],
+  ...(action === 'publish' && { merchantId: 'merchant-1', publishesAlone: true }),
+});
 
 describe('transitions of a sale', () => {
   it.each(everyCase)(
@@ -34,7 +38,7 @@ describe('transitions of a sale', () => {
       const seen = saleStateAt(sale(state), nowMs);
       const outcome = judgeAction(sale(state), action, holder(action), 'because', nowMs);
       const from: readonly SaleState[] = saleTransitions[action].from;
-      const allowed = from.includes(seen) && !(action === 'approve' && when === 'after');
+      const allowed = from.includes(seen) && !(['approve', 'publish'].includes(action) && when === 'after');
       expect(outcome).toMatchObject(
         allowed
           ? { ok: true, value: { state: saleTransitions[action].to } }

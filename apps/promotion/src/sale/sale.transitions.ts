@@ -12,18 +12,20 @@ import {
   saleTransitions,
   type Actor,
   type Outcome,
+  type Refusal,
   type Right,
   type SaleAction,
   type SaleState,
 } from '@floodgate/contracts';
 import type { Sale } from './sale.js';
-import { isAuthor } from './second-person.js';
+import { decidesAlone, isAuthor, type CheckedActor } from './second-person.js';
 
 /** The right that each action needs. The table `saleTransitions` defines in which states each action is possible. */
 export const actionRights = {
   submit: 'sell',
   recall: 'sell',
   approve: 'approve',
+  publish: 'sell',
   reject: 'approve',
   pause: 'operate',
   resume: 'operate',
@@ -33,6 +35,16 @@ export const actionRights = {
 
 /** Actions of operators that merchants may do too, with their own sales. */
 const alsoForOwners: readonly SaleAction[] = ['pause', 'resume'];
+
+/** Actions that merchants may do only if they need no second person. */
+const forOwnersAlone: readonly SaleAction[] = ['publish', 'close', 'withdraw'];
+
+/** Whether the action makes a sale public. */
+export const approves = (action: SaleAction): boolean => saleTransitions[action].to === 'APPROVED';
+
+/** The name of an action in the audit log. It shows that a merchant has done what otherwise takes an operator. */
+export const loggedAction = (action: SaleAction, actor: Actor): string =>
+  forOwnersAlone.includes(action) && !hasRight(actor, actionRights[action]) ? `${action}-alone` : action;
 
 /** Actions that the person who submitted or last edited the sale may not do. */
 const judgements: readonly SaleAction[] = ['approve', 'reject'];
@@ -52,14 +64,13 @@ export type Changes = Partial<
 export function judgeAction(
   sale: Sale,
   action: SaleAction,
-  actor: Actor,
+  actor: CheckedActor,
   reason: string | null,
   nowMs: number,
 ): Outcome<Changes> {
-  const right = actionRights[action];
-  const isAsOwner = !hasRight(actor, right);
-  if (isAsOwner && !(alsoForOwners.includes(action) && isOwner(sale, actor)))
-    return refuse('FORBIDDEN', because('action-needs-role', { action, roles: rolesWith(right) }));
+  const isAsOwner = !hasRight(actor, actionRights[action]);
+  const forbidden = refuseActor(sale, action, actor);
+  if (forbidden) return forbidden;
   if (judgements.includes(action) && isAuthor(actor, sale.submittedBy, sale.editedBy)) {
     return refuse('FORBIDDEN', because('own-sale', { action }));
   }
@@ -72,7 +83,7 @@ export function judgeAction(
   const takesPauseOver = action === 'pause' && state === 'PAUSED' && sale.pausedByMerchant && !isAsOwner;
   if (!from.includes(state) && !takesPauseOver)
     return refuse('INVALID_TRANSITION', because('state-forbids-action', { state, action }), { state });
-  if (action === 'approve' && nowMs >= sale.closesAtMs) {
+  if (approves(action) && nowMs >= sale.closesAtMs) {
     return refuse('INVALID_TRANSITION', 'window-passed', { state });
   }
   if (action === 'resume' && isAsOwner && !sale.pausedByMerchant) return refuse('FORBIDDEN', 'paused-by-operator');
@@ -84,6 +95,17 @@ export function judgeAction(
   return action === 'withdraw' && (sale.state === 'APPROVED' || nowMs < sale.opensAtMs)
     ? accept({ ...changes, neverOpened: true })
     : accept(changes);
+}
+
+function refuseActor(sale: Sale, action: SaleAction, actor: CheckedActor): Refusal | null {
+  const right = actionRights[action];
+  if (action !== 'publish' && hasRight(actor, right)) return null;
+  if (isOwner(sale, actor)) {
+    if (alsoForOwners.includes(action)) return null;
+    if (forOwnersAlone.includes(action))
+      return decidesAlone(actor, sale) ? null : refuse('FORBIDDEN', 'needs-second-person');
+  }
+  return refuse('FORBIDDEN', because('action-needs-role', { action, roles: rolesWith(right) }));
 }
 
 /** Whether the actor may see the sale. Merchants see their own sales, and other staff see all sales. */
@@ -103,6 +125,7 @@ function changesBy(action: SaleAction, accountId: string): Changes {
   if (action === 'submit') return { state, submittedBy: accountId, rejectionReason: null };
   if (action === 'recall') return { state, submittedBy: null };
   if (action === 'approve') return { state, approvedBy: accountId, armError: null };
+  if (action === 'publish') return { ...changesBy('submit', accountId), ...changesBy('approve', accountId) };
   // The error of an earlier arming is irrelevant for a sale that will not be armed.
   return { state, armError: null };
 }

@@ -50,6 +50,12 @@ export class StaffListStore {
     return member ?? null;
   }
 
+  /** The first addresses with the role `approver`. */
+  async approvers(): Promise<string[]> {
+    const sql = "SELECT email FROM staff_member WHERE 'approver' = ANY (roles) ORDER BY email LIMIT 100";
+    return (await this.database.query<{ email: string }>(sql)).map(({ email }) => email);
+  }
+
   /** Reads an entry, and keeps it and its logins from changing until the transaction ends. So no login outlives a removal. */
   async lock(tx: Transaction, fixedOperators: readonly string[], email: string): Promise<StaffMemberView | null> {
     await tx.query("SELECT pg_advisory_xact_lock(hashtextextended('staff member ' || $1, 0))", [email]);

@@ -30,8 +30,8 @@ describe('the request of an operation', () => {
 
 describe('mayCall', () => {
   it('needs one of the roles of the operation', () => {
-    expect(mayCall(['merchant', 'operator'], 'closeSale')).toBe(true);
-    expect(mayCall(['merchant'], 'closeSale')).toBe(false);
+    expect(mayCall(['merchant', 'operator'], 'purgeSale')).toBe(true);
+    expect(mayCall(['merchant'], 'purgeSale')).toBe(false);
   });
 
   it('needs no role for a public operation', () => {

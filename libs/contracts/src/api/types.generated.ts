@@ -689,7 +689,7 @@ export interface Schemas {
         roles: string[];
         /** @description The merchant for whom the account acts, if it has the role `merchant`. Usually the account itself. */
         merchantId: string;
-        /** @description The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant. */
+        /** @description The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant. Operations that a merchant needs `allowSelfPublishing` for are listed only with that permission. */
         operations: {
             [key: string]: "own" | "all";
         };
@@ -1960,6 +1960,22 @@ export interface Schemas {
         token: string;
         /** @description True: also ends all other staff logins of the same address. */
         everywhere?: boolean;
+    };
+    SelfPublisher: {
+        merchantId: Schemas["Account"];
+        /** @description The operator who gave the permission. */
+        actor: string;
+        allowedAt: Schemas["Timestamp"];
+    };
+    SelfPublisherPage: {
+        items: Schemas["SelfPublisher"][];
+        nextCursor: Schemas["NextCursor"];
+    };
+    Approvers: {
+        /** @description Up to 20 addresses with the role `approver` on the staff list. The roles of an identity provider are unknown here. */
+        listed: string[];
+        /** @description Up to 20 accounts that have approved one of this merchant's last 100 sales. They may have lost the role since. */
+        earlier: string[];
     };
     WebhookInput: {
         /** @description An https URL without a user name. */
@@ -4411,6 +4427,19 @@ export interface Operations {
         /** @constant */
         answerName: "Activity";
     };
+    publishActivity: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                revision?: string;
+            };
+        };
+        answer: Schemas["Activity"];
+        /** @constant */
+        answerName: "Activity";
+    };
     rejectActivity: {
         input: {
             path: {
@@ -4794,6 +4823,56 @@ export interface Operations {
                 email: string;
             };
         };
+    };
+    listSelfPublishers: {
+        input: {
+            query?: {
+                /** @default 20 */
+                limit?: number;
+                cursor?: string;
+            };
+        };
+        answer: Schemas["SelfPublisherPage"];
+        /** @constant */
+        answerName: "SelfPublisherPage";
+        /** @enum {unknown} */
+        defaulted: "limit";
+    };
+    allowSelfPublishing: {
+        input: {
+            path: {
+                merchantId: Schemas["Account"];
+            };
+        };
+        answer: Schemas["SelfPublisher"];
+        /** @constant */
+        answerName: "SelfPublisher";
+    };
+    forbidSelfPublishing: {
+        input: {
+            path: {
+                merchantId: Schemas["Account"];
+            };
+        };
+    };
+    getApprovers: {
+        input: Record<string, never>;
+        answer: Schemas["Approvers"];
+        /** @constant */
+        answerName: "Approvers";
+    };
+    publishSale: {
+        input: {
+            path: {
+                id: Schemas["Id"];
+            };
+            query?: {
+                version?: number;
+            };
+        };
+        answer: Schemas["Sale"];
+        /** @constant */
+        answerName: "Sale";
     };
     listWebhooks: {
         input: {

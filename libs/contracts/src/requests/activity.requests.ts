@@ -19,7 +19,7 @@ export const activityRequests = {
   'move-activity': toPromotion({
     actor,
     activityId,
-    action: z.enum(['submit', 'recall', 'approve', 'reject']),
+    action: z.enum(['submit', 'recall', 'approve', 'publish', 'reject']),
     /** The `revision` that the actor has seen. With another one, nothing changes. */
     seenRevision: z.string().optional(),
     reason: z.string().nullable(),

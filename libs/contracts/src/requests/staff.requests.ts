@@ -38,6 +38,15 @@ export const staffRequests = {
   /** Also ends its logins. INVALID_REQUEST for a fixed operator. */
   'remove-staff-member': toPromotion({ actor, fixedOperators, email }).outcome<null>(),
   'end-staff-logins': toPromotion({ actor, fixedOperators, email }).outcome<null>(),
+  /** By id. */
+  'list-self-publishers': toPromotion({}).page<View.Schema<'SelfPublisher'>>(),
+  'allow-self-publishing': toPromotion({ actor, merchantId: accountSchema }).outcome<View.Schema<'SelfPublisher'>>(),
+  /** NOT_FOUND if the merchant does not have the permission. */
+  'forbid-self-publishing': toPromotion({ actor, merchantId: accountSchema }).outcome<null>(),
+  /** Whether the actor needs no second person for the sales of their merchant. */
+  'check-self-publishing': toPromotion({ actor }).outcome<boolean>(),
+  /** `hasStaffList`: the addresses of the list can log in. */
+  'get-approvers': toPromotion({ actor, hasStaffList: z.boolean() }).outcome<View.Schema<'Approvers'>>(),
   /** After the gateway has seen the right code. FORBIDDEN if the address is not listed. */
   'start-staff-login': toPromotion({ fixedOperators, email, hash }).outcome<{ expiresMs: number }>(),
   /** `everywhere`: also all other logins of the same address. A repetition changes nothing. */

@@ -37,6 +37,7 @@ export const acts: readonly Act[] = [
 export const noActs: Readonly<Record<string, readonly string[]>> = {
   'each walk sends it at its start': [
     ...['createSale', 'submitSale', 'approveSale', 'createActivity', 'submitActivity', 'approveActivity'],
+    ...['publishSale', 'publishActivity'],
     ...['savePartner', 'changePartnerSecret'],
   ],
   'walks send it at their end': ['startOrderExport', 'purgeSale'],

@@ -1,8 +1,8 @@
 import type { Session } from '../books.js';
 import { awaitNewOffer, readOffer } from '../offers.js';
 import { outcomeOf, type Scene } from '../purchase.js';
-import { awaited } from '../waiting.js';
-import { saveShop, yuan } from '../world.js';
+import { awaited, demand } from '../waiting.js';
+import { saveShop, withoutSecondPerson, yuan } from '../world.js';
 import { act, pick, runningSessions } from './act.js';
 
 const shop = { name: 'the shop' };
@@ -23,6 +23,15 @@ export const offerActs = [
     sends: ['updateSale', 'approveProposal'],
     on: runningSessions,
     play: (scene, session) => changePrices(scene, session, 50),
+    isAlone: true,
+  }),
+  act({
+    does: 'the merchant changes the prices of % without a second person',
+    weight: 1,
+    sends: ['allowSelfPublishing', 'updateSale', 'forbidSelfPublishing'],
+    on: runningSessions,
+    play: (scene, session, die) =>
+      withoutSecondPerson(scene.caller, scene, () => changePrices(scene, session, pick([-50, 50], die), true)),
     isAlone: true,
   }),
   act({
@@ -50,7 +59,7 @@ export const offerActs = [
 ];
 
 /** Free items stay free, and no price falls below the amounts that acts refund. */
-async function changePrices(scene: Scene, session: Session, change: number): Promise<string> {
+async function changePrices(scene: Scene, session: Session, change: number, isAlone = false): Promise<string> {
   const { caller, cast } = scene;
   const at = [session.id];
   const before = await readOffer(scene, session);
@@ -61,8 +70,10 @@ async function changePrices(scene: Scene, session: Session, change: number): Pro
   }));
   const proposed = await caller.send(cast.merchant, 'updateSale', { at, body: { items } });
   const { proposal } = await caller.read(cast.approver, 'getAdminSale', { at });
-  if (!proposal) return proposed.isAccepted ? 'no change' : outcomeOf(proposed);
-  await caller.must(cast.approver, 'approveProposal', { at, body: { proposedAt: proposal.proposedAt } });
+  const differs = items.some(({ price }: any, index: number) => price.amount !== sale.items[index].price.amount);
+  if (!proposal && !(proposed.isAccepted && differs)) return proposed.isAccepted ? 'no change' : outcomeOf(proposed);
+  demand(isAlone === !proposal, 'a new price waits exactly if the merchant needs a second person', session.name);
+  if (proposal) await caller.must(cast.approver, 'approveProposal', { at, body: { proposedAt: proposal.proposedAt } });
   await awaitNewOffer(scene, session, before);
   return 'done';
 }

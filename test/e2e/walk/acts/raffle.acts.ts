@@ -14,6 +14,7 @@ import {
 import { endTimeToEnter } from '../time-travel.js';
 import { awaited, demand } from '../waiting.js';
 import type { World } from '../world.js';
+import { withoutSecondPerson } from '../world.js';
 import { act, openSessions, pick } from './act.js';
 
 const raffles = (world: World): Session[] => (world.books.raffle ? openSessions(world) : []);
@@ -87,15 +88,21 @@ export const raffleActs = {
     isAlone: true,
   }),
   draw: act({
-    does: 'an operator lets the draw of % go ahead',
+    does: 'staff or the merchant let the draw of % go ahead',
     weight: 0,
     sends: ['drawRaffleWithoutBeacon'],
     on: inStage('closed'),
     async play(scene) {
       const { caller, cast, books } = scene;
       const at = raffleId(scene);
+      const isAlone = scene.features.alone;
+      const goAhead = () =>
+        caller.send(isAlone ? cast.merchant : cast.operator, 'drawRaffleWithoutBeacon', {
+          at,
+          body: { reason: 'Walk' },
+        });
       await caller.until(async () => {
-        const { body } = await caller.send(cast.operator, 'drawRaffleWithoutBeacon', { at, body: { reason: 'Walk' } });
+        const { body } = await (isAlone ? withoutSecondPerson(caller, scene, goAhead) : goAhead());
         const raffle = await caller.read(cast.merchant, 'getAdminRaffle', { at });
         awaited(raffle.state === 'DRAWN', 'an operator can let a draw go ahead', body.detail ?? raffle.state);
         numberEntries(scene, raffle);

@@ -4,7 +4,7 @@ import { keptOf, owedOf, toShip } from '../fate.js';
 import { outcomeOf, type Scene } from '../purchase.js';
 import { awaited, demand } from '../waiting.js';
 import { creditUnits, hasOpenWithdrawal } from '../withdrawals.js';
-import { hourMs, newCodes, timeOf, uploadCodes, type World } from '../world.js';
+import { hourMs, newCodes, timeOf, uploadCodes, withoutSecondPerson, type World } from '../world.js';
 import { act, openSessions, pick } from './act.js';
 
 const lastSession = ({ books }: World): Session => books.sessions.at(-1)!;
@@ -69,7 +69,7 @@ export const saleActs = [
     weight: 0.3,
     sends: ['closeSale'],
     on: afterOrders(3),
-    play: close,
+    play: (scene, session) => close(scene, session),
     isAlone: true,
   }),
   act({
@@ -77,8 +77,26 @@ export const saleActs = [
     weight: 0.8,
     sends: ['withdrawSale'],
     on: afterOrders(2),
-    play: withdraw,
+    play: (scene, session) => withdraw(scene, session),
     // Its job runs later, and races with the next acts, unless a buyer has withdrawn too.
+    isAlone: true,
+  }),
+  act({
+    does: 'the merchant closes % without an operator',
+    weight: 0.15,
+    sends: ['closeSale'],
+    on: afterOrders(3),
+    play: (scene, session) =>
+      withoutSecondPerson(scene.caller, scene, () => close(scene, session, scene.cast.merchant)),
+    isAlone: true,
+  }),
+  act({
+    does: 'the merchant withdraws % without an operator',
+    weight: 0.3,
+    sends: ['withdrawSale'],
+    on: afterOrders(2),
+    play: (scene, session) =>
+      withoutSecondPerson(scene.caller, scene, () => withdraw(scene, session, scene.cast.merchant)),
     isAlone: true,
   }),
   act({
@@ -143,12 +161,12 @@ export async function uploadAgain(scene: Scene, product: Product): Promise<strin
   return 'nothing is added';
 }
 
-async function withdraw(scene: Scene, session: Session): Promise<string> {
+async function withdraw(scene: Scene, session: Session, by = scene.cast.operator): Promise<string> {
   const { caller, cast, books } = scene;
   const waiting = books.orders.filter((order) => order.session === session && hasOpenWithdrawal(order));
   const refunded = waiting.map((order) => new Map(order.items.map((item) => [item, toShip(order, item)])));
   session.isWithdrawn = true;
-  await caller.must(cast.operator, 'withdrawSale', { at: [session.id] });
+  await caller.must(by, 'withdrawSale', { at: [session.id] });
   for (const [at, order] of waiting.entries()) {
     creditUnits(order, refunded[at]!);
     await caller.until(async () => {
@@ -162,9 +180,9 @@ async function withdraw(scene: Scene, session: Session): Promise<string> {
   return 'done';
 }
 
-async function close({ caller, cast }: Scene, session: Session): Promise<string> {
+async function close({ caller, cast }: Scene, session: Session, by = cast.operator): Promise<string> {
   session.isClosed = true;
-  await caller.must(cast.operator, 'closeSale', { at: [session.id] });
+  await caller.must(by, 'closeSale', { at: [session.id] });
   return 'done';
 }
 

@@ -42,7 +42,7 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
   if (!raffle) return fault?.status === 404 && isOver(sale) ? null : <Fault fault={fault} onRetry={reload} />;
   const stage = stageOf(raffle, sale.state, Date.now());
   const [what, next] = stageText(stage, raffle, sale);
-  const isOperator = may(me, 'drawRaffleWithoutBeacon');
+  const mayDraw = may(me, 'drawRaffleWithoutBeacon', sale);
   const isDrawn = raffle.drawnAt !== null;
   const count = (value: number, isKnown = true) => (isKnown ? formatCount(value) : null);
   return (
@@ -51,8 +51,8 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
       <div class={stage === 'late' ? 'notice warn' : 'card'}>
         <h2 aria-live="polite">{what}</h2>
         <p>{next}</p>
-        {stage === 'late' && !isOperator && plannedRound(raffle) && <p>{t.askTeam}</p>}
-        {stage === 'late' && isOperator && plannedRound(raffle) && <GoAhead sale={sale} />}
+        {stage === 'late' && !mayDraw && plannedRound(raffle) && <p>{t.askTeam}</p>}
+        {stage === 'late' && mayDraw && plannedRound(raffle) && <GoAhead sale={sale} />}
         {isDrawn && !raffle.beacon && <p class="notice warn">{t.unproven}</p>}
         <Proof raffle={raffle} />
       </div>
@@ -74,7 +74,7 @@ export function SaleRaffle({ sale, me }: { sale: Sale; me: Me }): JSX.Element | 
   );
 }
 
-/** Lets an operator end the wait for the beacon. */
+/** Lets an operator, or a merchant who publishes alone, end the wait for the beacon. */
 function GoAhead({ sale: { id, title } }: { sale: Sale }): JSX.Element {
   const t = useRaffleTexts();
   const [reason, setReason] = useState('');

@@ -1,6 +1,6 @@
 import { isRaffle, type Schemas } from '@floodgate/client';
 import type { JSX } from 'preact';
-import { may } from '../../frame/may.js';
+import { may, mayForAll } from '../../frame/may.js';
 import type { Me } from '../../frame/page.js';
 import { useAction } from '../../parts/action.js';
 import { Confirm } from '../../parts/confirm.js';
@@ -15,7 +15,7 @@ interface Props {
   me: Me;
 }
 
-/** The buttons that recall a submitted sale, or pause, resume and add units to a running one. */
+/** The buttons that recall a submitted sale, or pause, resume, end and add units to a running one. */
 export function SaleSteering({ sale, me }: Props): JSX.Element {
   const t = useSteeringTexts();
   const raffle = useRaffleTexts();
@@ -37,6 +37,18 @@ export function SaleSteering({ sale, me }: Props): JSX.Element {
       )}
       {state === 'PAUSED' && maySteer && <Resume sale={sale} me={me} />}
       {['ARMED', 'OPEN', 'PAUSED'].includes(state) && may(me, 'updateSale', sale) && <AddUnits saleId={id} />}
+      {['OPEN', 'PAUSED'].includes(state) && may(me, 'closeSale', sale) && (
+        <Confirm
+          title={t.endTitle(title)}
+          action={t.end}
+          isDangerous
+          onConfirm={(run) => run('closeSale', { path })}
+          done={t.ended}
+        >
+          <p>{t.endHint}</p>
+          {isRaffle(sale) && <p>{raffle.endHint}</p>}
+        </Confirm>
+      )}
     </>
   );
 }
@@ -62,7 +74,7 @@ function Resume({ sale, me }: Props): JSX.Element {
   const t = useSteeringTexts();
   const { run, isBusy, fault } = useAction();
   const path = { id: sale.id };
-  const isOperator = may(me, 'closeSale', sale);
+  const isOperator = mayForAll(me, 'closeSale');
   const isMerchants = sale.pausedBy === 'merchant';
   if (!isOperator && !isMerchants) return <p class="notice warn paused-by">{t.byOperator}</p>;
   const resume = async (): Promise<void> => {

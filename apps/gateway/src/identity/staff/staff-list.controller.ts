@@ -24,6 +24,11 @@ export class StaffListController {
     return this.services.ask('list-staff', { fixedOperators: this.fixedOperators, ...pageQuery(query) });
   }
 
+  @Operation('getApprovers')
+  getApprovers({ actor }: Call<'getApprovers'>): Promise<Answer> {
+    return this.services.ask('get-approvers', { actor, hasStaffList: this.logins.isOn });
+  }
+
   @Operation('saveStaffMember')
   saveStaffMember({ actor, path, body: { roles, merchantId = null } }: Call<'saveStaffMember'>): Promise<Answer> {
     const { fixedOperators } = this;

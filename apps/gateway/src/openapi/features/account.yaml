@@ -112,5 +112,5 @@ components:
           description: 'The merchant for whom the account acts, if it has the role `merchant`. Usually the account itself.'
         operations:
           type: object
-          description: The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant.
+          description: The operations that the caller may call, by `operationId`. `own` is for what belongs to the caller's merchant or account, `all` for what belongs to any merchant. Operations that a merchant needs `allowSelfPublishing` for are listed only with that permission.
           additionalProperties: { type: string, enum: [own, all] }

@@ -98,6 +98,22 @@ paths:
         '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
         '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
 
+  /v1/admin/activities/{id}/publish:
+    post:
+      operationId: publishActivity
+      summary: Publish all sessions of an activity that are not approved yet, or none
+      description: As `publishSale`, for drafts and for submitted and rejected sessions.
+      x-roles: [merchant]
+      parameters:
+        - { $ref: '#/components/parameters/ActivityId' }
+        - { $ref: '#/components/parameters/SeenRevision' }
+      responses:
+        '200':
+          description: The activity with its sessions.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Activity' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
   /v1/admin/activities/{id}/reject:
     post:
       operationId: rejectActivity

@@ -194,7 +194,8 @@ paths:
         Possible once the list is closed and the time of its round has passed. The round is still used if it can be fetched now.
         Otherwise `beacon` is null, and buyers, export and verifier are told that the draw cannot be proven. The audit log gets an entry.
         A raffle that was approved without a beacon needs no go-ahead: it is drawn at the closing.
-      x-roles: [operator]
+        Merchants get 403 unless they may publish alone (`allowSelfPublishing`).
+      x-roles: [merchant, operator]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       requestBody:
         required: true

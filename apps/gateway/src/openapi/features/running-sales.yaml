@@ -73,8 +73,8 @@ paths:
     post:
       operationId: closeSale
       summary: End a sale early
-      description: Takes effect at all gateways within a second.
-      x-roles: [operator]
+      description: Takes effect at all gateways within a second. Merchants get 403 unless they may publish alone (`allowSelfPublishing`).
+      x-roles: [merchant, operator]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':
@@ -87,8 +87,8 @@ paths:
     post:
       operationId: withdrawSale
       summary: Withdraw a sale
-      description: Takes effect at all gateways within a second.
-      x-roles: [operator]
+      description: Takes effect at all gateways within a second. Merchants get 403 unless they may publish alone (`allowSelfPublishing`).
+      x-roles: [merchant, operator]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       responses:
         '200':

@@ -68,7 +68,8 @@ paths:
       description: |-
         Replaces the given top-level fields. A rejected sale becomes a draft again. After the approval, texts, pictures, the closing
         time and further accounts of the audience apply at once; other changes wait in `proposal` for a second person, or are
-        refused. `warnings` names imported data that is removed; with `dryRun` they come before anything is changed.
+        refused. `warnings` names imported data that is removed; with `dryRun` they come before anything is changed. Nothing waits
+        if the caller is a person whose merchant may publish alone (`allowSelfPublishing`).
 
         Items are matched by their SKU: an item keeps its id and codes if its position changes, and gets them back if it is removed
         and added again. Each change must leave a sale that is valid as a whole and fits its activity. This is checked again at the
@@ -110,8 +111,10 @@ paths:
     post:
       operationId: approveProposal
       summary: Apply a proposed change
-      description: The change of an approved sale that waits in `proposal`. The account that proposed it may not approve it.
-      x-roles: [approver]
+      description: |-
+        The change of an approved sale that waits in `proposal`. The account that proposed it may not approve it, unless its merchant
+        may publish alone (`allowSelfPublishing`). Other merchants get 403.
+      x-roles: [merchant, approver]
       parameters: [{ $ref: 'common.yaml#/components/parameters/AdminSaleId' }]
       requestBody:
         required: true

@@ -1,5 +1,14 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { accept, refuse, refuseInRaffle, type Answer, type Ask, type Refusal } from '@floodgate/contracts';
+import {
+  accept,
+  hasRight,
+  refuse,
+  refuseInRaffle,
+  type Actor,
+  type Answer,
+  type Ask,
+  type Refusal,
+} from '@floodgate/contracts';
 import { Answers, Database, Jobs } from '@floodgate/platform';
 import { Controller } from '@nestjs/common';
 import { AdminActs } from '../../common/admin-acts.js';
@@ -34,7 +43,7 @@ export class RaffleController {
     return refuse('NOT_FOUND', raffle.closedAt ? 'entry-page-not-found' : 'entry-list-not-closed');
   }
 
-  /** Only stores the permission, so that the job makes the draw also after a crash. The gateway has checked the operator's role. */
+  /** Only stores the permission, so that the job makes the draw also after a crash. The gateway has checked the actor's right. */
   @Answers('draw-raffle')
   async goAhead({ actor, saleId, reason }: Ask<'draw-raffle'>): Promise<Answer<'draw-raffle'>> {
     const raffle = await readRaffle(this.database, saleId);
@@ -44,20 +53,22 @@ export class RaffleController {
     }
     const refusal = refusalOfDraw(raffle);
     if (refusal) return refusal;
-    if (!raffle.goAheadAt) await this.allow(raffle, actor.accountId, reason);
+    if (!raffle.goAheadAt) await this.allow(raffle, actor, reason);
     this.jobs.wake('raffles');
     await Promise.race([this.jobs.run('raffles'), delay(drawnWithinMs, undefined, { ref: false })]);
     return accept(await raffleView(this.database, (await readRaffle(this.database, saleId))!));
   }
 
-  private async allow({ saleId, round }: Raffle, accountId: string, reason: string): Promise<void> {
+  private async allow({ saleId, round }: Raffle, actor: Actor, reason: string): Promise<void> {
+    const { accountId } = actor;
+    const action = hasRight(actor, 'operate') ? 'draw-raffle' : 'draw-raffle-alone';
     await this.database.transaction(async (tx) => {
       const allowed = await tx.query(
         'UPDATE raffle SET go_ahead_at = clock_ms() WHERE sale_id = $1 AND go_ahead_at IS NULL AND (drawn_at IS NULL OR round IS NULL) RETURNING 1',
         [saleId],
       );
       if (allowed.length > 0)
-        await this.acts.note(tx, { accountId, action: 'draw-raffle', subject: saleId, reason, after: { round } });
+        await this.acts.note(tx, { accountId, action, subject: saleId, reason, after: { round } });
     });
   }
 }

@@ -22,7 +22,7 @@ import { isoTime } from '@floodgate/platform';
 import { armLeadMs } from '../arming/arm-time.js';
 import { patchedContent } from '../draft/sale-input.js';
 import type { FieldChange, Sale, SaleItem } from '../sale.js';
-import { isAuthor } from '../second-person.js';
+import { decidesAlone, isAuthor, type CheckedActor } from '../second-person.js';
 import { applied, changedFields } from './changed-fields.js';
 import { nameOf } from './proposal.view.js';
 import { regroupingFault } from './regrouped-variants.js';
@@ -72,10 +72,16 @@ export function changeSale(sale: Sale, patch: unknown, actor: Actor, nowMs: numb
  * Returns what the proposed change of a sale changes. Refuses with `FORBIDDEN`, or with `INVALID_TRANSITION` and `state`.
  * @param seenAtMs the time of the proposal that the approver has seen: the merchant may have replaced it
  */
-export function approveProposal(sale: Sale, actor: Actor, seenAtMs: number, nowMs: number): Outcome<Partial<Sale>> {
-  if (!may(actor, 'approve', sale)) return refuse('FORBIDDEN', 'change-needs-approver');
+export function approveProposal(
+  sale: Sale,
+  actor: CheckedActor,
+  seenAtMs: number,
+  nowMs: number,
+): Outcome<Partial<Sale>> {
+  const isAlone = decidesAlone(actor, sale);
+  if (!isAlone && !may(actor, 'approve', sale)) return refuse('FORBIDDEN', 'change-needs-approver');
   if (!sale.proposal) return nothingProposed(sale, nowMs);
-  if (isAuthor(actor, sale.proposal.by)) return refuse('FORBIDDEN', 'own-change');
+  if (!isAlone && isAuthor(actor, sale.proposal.by)) return refuse('FORBIDDEN', 'own-change');
   const { atMs, changes } = sale.proposal;
   if (atMs !== seenAtMs)
     return refuse('INVALID_TRANSITION', because('other-change-proposed', { at: isoTime(atMs) }), {
@@ -129,7 +135,7 @@ function ruledAs(sale: Sale, nowMs: number): SaleState {
 }
 
 /** The fields whose change is refused now, and those whose change waits for a second person. */
-export function changeRules(sale: Sale, nowMs: number): View.Schema<'ChangeRules'> {
+export function changeRules(sale: Sale, nowMs: number, actor?: CheckedActor): View.Schema<'ChangeRules'> {
   const state = ruledAs(sale, nowMs);
   const effectFor = (field: keyof typeof allTerms): Effect => {
     const effect = allTerms[field].change[state];
@@ -141,7 +147,7 @@ export function changeRules(sale: Sale, nowMs: number): View.Schema<'ChangeRules
     namesOf(allTerms)
       .filter((field) => effectFor(field) === effect)
       .map(apiName);
-  return { refused: having('refused'), consent: having('consent') };
+  return { refused: having('refused'), consent: actor && decidesAlone(actor, sale) ? [] : having('consent') };
 }
 
 /**

@@ -1,38 +1,40 @@
 import { accept, may, refuse, type Actor, type Answer, type Ask, type Outcome } from '@floodgate/contracts';
 import { Answers } from '@floodgate/platform';
 import { Controller, Inject } from '@nestjs/common';
+import { SelfPublisherStore } from '../../staff/self-publisher.store.js';
 import { notFound } from '../draft/edit-sale.js';
 import type { Sale } from '../sale.js';
-import { lanesMaxToken, lanesFor } from '../sale.lanes.js';
+import { lanesMaxToken, withLanes } from '../sale.lanes.js';
 import { SaleStore } from '../sale.store.js';
 import { isOwner, maySee } from '../sale.transitions.js';
 import { saleView } from '../sale.view.js';
+import { decidesAlone, type CheckedActor } from '../second-person.js';
 import { approveProposal, nothingProposed } from './change-sale.js';
 
-/** Lets a second person apply or discard a change of an approved sale. */
+/** Lets a second person, or a merchant who needs none, apply or discard a change of an approved sale. */
 @Controller()
 export class ProposalController {
   constructor(
     private readonly sales: SaleStore,
+    private readonly publishers: SelfPublisherStore,
     @Inject(lanesMaxToken) private readonly lanesMax: number,
   ) {}
 
   @Answers('judge-proposal')
-  async judge({ actor, saleId, approves, nowMs }: Ask<'judge-proposal'>): Promise<Answer<'judge-proposal'>> {
+  async judge({ saleId, approves, nowMs, ...request }: Ask<'judge-proposal'>): Promise<Answer<'judge-proposal'>> {
+    const actor = await this.publishers.check(request.actor);
     const change = { accountId: actor.accountId, action: approves ? 'approve-change' : 'reject-change' };
     const outcome = await this.sales.change(saleId, change, (sale) => {
       if (!maySee(sale, actor) && !may(actor, 'approve', sale)) return notFound();
+      if (approves && decidesAlone(actor, sale)) change.action = 'change-alone';
       return approves ? this.approve(sale, actor, approves.proposedAtMs, nowMs) : reject(sale, actor, nowMs);
     });
     return outcome.ok ? accept(saleView(outcome.value, nowMs)) : outcome;
   }
 
-  private approve(sale: Sale, actor: Actor, seenAtMs: number, nowMs: number): Outcome<Partial<Sale>> {
+  private approve(sale: Sale, actor: CheckedActor, seenAtMs: number, nowMs: number): Outcome<Partial<Sale>> {
     const changes = approveProposal(sale, actor, seenAtMs, nowMs);
-    // The number of lanes follows from limits and quotas. Both change only before the lanes exist.
-    return changes.ok && !sale.isCopied
-      ? accept({ ...changes.value, lanes: lanesFor({ ...sale, ...changes.value }, this.lanesMax) })
-      : changes;
+    return changes.ok ? accept(withLanes(sale, changes.value, this.lanesMax)) : changes;
   }
 }
 

@@ -60,6 +60,7 @@ export const missingReasons = {
   'rehearsal-not-found': 'There is no such rehearsal.',
   'shop-not-found': 'This shop has no profile yet.',
   'staff-member-not-found': 'This address is not on the staff list.',
+  'self-publisher-not-found': 'No merchant with this id may publish alone.',
   'switch-not-found': 'There is no such switch.',
   'lane-not-found': 'Redis does not have this lane',
   'not-a-raffle': 'This sale is no raffle.',

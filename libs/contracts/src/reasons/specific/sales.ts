@@ -34,6 +34,7 @@ export const saleReasons = {
   'rehearsal-ended': 'The rehearsal has ended.',
   'change-needs-approver': 'To approve a change takes the role approver.',
   'own-change': 'You proposed this change, so another person must approve it.',
+  'needs-second-person': 'A merchant may do this only if an operator lets it publish alone.',
   'other-change-proposed': withParams(
     { at: sampleTime },
     ({ at }) => `Another change was proposed at ${at}. Look at it first.`,

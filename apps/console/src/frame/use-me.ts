@@ -1,0 +1,53 @@
+import { noAnswer, type Refusal, type Schemas } from '@floodgate/client';
+import { useCallback, useEffect, useState } from 'preact/hooks';
+import { Shared } from '../parts/shared.js';
+import { call } from './api.js';
+import { logins } from './login.js';
+import { roles, type Me } from './page.js';
+
+/** Rises when this page has changed somebody's roles or permissions, which may be those of its own user. */
+export const rightsChanged = new Shared(0);
+
+/** After this time, the page offers what an operator has allowed elsewhere, and no longer what was taken back. */
+const refreshMs = 60_000;
+
+/** Who is logged in; null while that is unknown. A login that has only expired stays: the next request asks for a new one. */
+export function useMe(): { me: Me | 'nobody' | null; fault: Refusal | null; load: () => void } {
+  const [me, setMe] = useState<Me | 'nobody' | null>(logins.current ? null : 'nobody');
+  const [fault, setFault] = useState<Refusal | null>(null);
+  const show = (answer: Schemas['Me']): void => {
+    const found = { ...answer, roles: roles.filter((role) => answer.roles.includes(role)) };
+    setMe((known) => (JSON.stringify(known) === JSON.stringify(found) ? known : found));
+  };
+  const load = useCallback(async (): Promise<void> => {
+    if (!logins.current) return setMe('nobody');
+    setFault(null);
+    setMe((known) => (known === 'nobody' ? null : known));
+    const answer = await call('getMe', {});
+    // During an update, a gateway of an earlier release may answer. It does not say what the person may do.
+    if (answer.ok && !answer.value.operations) return setFault(noAnswer('The gateway is being updated.'));
+    if (answer.ok) show(answer.value);
+    else if (answer.status === 401) logins.set(null);
+    else setFault(answer);
+  }, []);
+  useEffect(() => {
+    void load();
+    return logins.subscribe(() => void load());
+  }, [load]);
+  useEffect(() => {
+    // A failure changes nothing, so that nobody loses what they are typing.
+    const refresh = async (): Promise<void> => {
+      const token = logins.current?.token;
+      if (!token || document.visibilityState !== 'visible') return;
+      const answer = await call('getMe', {});
+      if (answer.ok && answer.value.operations && logins.current?.token === token) show(answer.value);
+    };
+    const timer = setInterval(() => void refresh(), refreshMs);
+    const unsubscribe = rightsChanged.subscribe(() => void refresh());
+    return () => {
+      clearInterval(timer);
+      unsubscribe();
+    };
+  }, []);
+  return { me, fault, load: () => void load() };
+}

@@ -1,0 +1,61 @@
+import { textsOf } from '@floodgate/pages';
+
+export const usePublishingTexts = textsOf({
+  en: {
+    title: 'Publishing alone',
+    about:
+      'These merchants need no approver. Their people publish, change prices, end and withdraw sales, and start a delayed draw. Their API keys cannot. The audit log shows each use.',
+    none: 'Every merchant needs an approver.',
+    merchant: 'Merchant',
+    allowedBy: 'Allowed by',
+    since: 'Since',
+    actions: 'Actions',
+    add: 'Add a merchant',
+    allow: 'Allow',
+    idHint: 'The merchant’s id, exactly as in the staff list and in its sales.',
+    idFault: 'Enter an id of letters without accents, digits and punctuation.',
+    effect: 'Nobody will check this merchant’s sales and prices before buyers see them.',
+    allowed: (merchant: string) => `${merchant} can publish alone`,
+    forbid: 'Require approval',
+    forbidTitle: (merchant: string) => `Require approval for ${merchant} again?`,
+    forbidEffect: 'New sales and new prices wait for an approver. Published sales go on.',
+    forbidden: (merchant: string) => `${merchant} needs an approver again`,
+
+    openShop: 'Open your shop',
+    openShopHint:
+      'Nobody sells here yet. If this is your own shop, you can create and publish its sales yourself, without an approver.',
+    shopId: 'Shop id',
+    shopIdHint: 'A short name such as lantern-shop. Buyers can see it, and your sales keep it.',
+    open: 'Open my shop',
+    opened: 'Your shop is open',
+    others: 'Or add merchants and approvers',
+  },
+  'zh-CN': {
+    title: '独立发布',
+    about:
+      '这些商家无需审批。其人员可以发布活动、修改价格、结束和撤回活动，以及启动延迟的抽签；其 API 密钥不可以。每次使用都会记入审计日志。',
+    none: '所有商家都需要审批。',
+    merchant: '商家',
+    allowedBy: '授权人',
+    since: '授权时间',
+    actions: '操作',
+    add: '添加商家',
+    allow: '允许',
+    idHint: '商家编号，须与员工名单及其活动中的完全一致。',
+    idFault: '请输入由英文字母、数字和半角标点组成的编号。',
+    effect: '该商家的活动和价格将不经审核直接展示给买家。',
+    allowed: (merchant) => `${merchant} 可以独立发布`,
+    forbid: '恢复审批',
+    forbidTitle: (merchant) => `让 ${merchant} 重新需要审批？`,
+    forbidEffect: '新活动和新价格将等待审批。已发布的活动不受影响。',
+    forbidden: (merchant) => `${merchant} 已恢复审批`,
+
+    openShop: '开设您的店铺',
+    openShopHint: '这里还没有商家。如果这是您自己的店铺，您可以自行创建并发布活动，无需审批。',
+    shopId: '店铺编号',
+    shopIdHint: '简短的英文名称，例如 lantern-shop。买家可见，活动将一直使用此编号。',
+    open: '开设店铺',
+    opened: '店铺已开设',
+    others: '或添加商家和审批人',
+  },
+});

@@ -1,0 +1,105 @@
+openapi: 3.1.0
+info: { title: Publishing without a second person, version: 1.0.0 }
+tags: [{ name: Admin }]
+
+paths:
+  /v1/admin/self-publishers:
+    get:
+      operationId: listSelfPublishers
+      summary: The merchants who may publish without a second person
+      description: Sorted by id.
+      x-roles: [operator, auditor]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/Limit' }
+        - { $ref: 'common.yaml#/components/parameters/Cursor' }
+      responses:
+        '200':
+          description: One page of the list.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SelfPublisherPage' } } }
+
+  /v1/admin/self-publishers/{merchantId}:
+    put:
+      operationId: allowSelfPublishing
+      summary: Let a merchant publish without a second person
+      description: |-
+        Every person who works for this merchant can then publish, change, end and withdraw its sales, and let a draw go ahead. Its API
+        keys cannot. A repetition changes nothing. See `docs/operate/publish-alone.md`.
+      x-roles: [operator]
+      parameters: [{ $ref: '#/components/parameters/SelfPublisherId' }]
+      responses:
+        '200':
+          description: The permission.
+          content: { application/json: { schema: { $ref: '#/components/schemas/SelfPublisher' } } }
+    delete:
+      operationId: forbidSelfPublishing
+      summary: Make a merchant need a second person again
+      description: Applies from the merchant's next request. Published sales go on.
+      x-roles: [operator]
+      parameters: [{ $ref: '#/components/parameters/SelfPublisherId' }]
+      responses:
+        '204': { description: The merchant needs a second person. }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+
+  /v1/admin/approvers:
+    get:
+      operationId: getApprovers
+      summary: Who can approve the caller's sales
+      x-roles: [merchant]
+      responses:
+        '200':
+          description: The approvers, without the caller.
+          content: { application/json: { schema: { $ref: '#/components/schemas/Approvers' } } }
+
+  /v1/admin/sales/{id}/publish:
+    post:
+      operationId: publishSale
+      summary: Publish a draft or a submitted sale without a second person
+      description: |-
+        Does what `submitSale` and `approveSale` do, in one step, and has the `warnings` of the first. 403 unless an operator has called
+        `allowSelfPublishing` for the merchant.
+      x-roles: [merchant]
+      parameters:
+        - { $ref: 'common.yaml#/components/parameters/AdminSaleId' }
+        - { $ref: 'common.yaml#/components/parameters/SeenVersion' }
+      responses:
+        '200':
+          description: The sale with all fields.
+          content: { application/json: { schema: { $ref: 'sales.yaml#/components/schemas/Sale' } } }
+        '404': { $ref: 'problems.yaml#/components/responses/NotFound' }
+        '409': { $ref: 'problems.yaml#/components/responses/InvalidTransition' }
+
+components:
+  parameters:
+    SelfPublisherId:
+      name: merchantId
+      in: path
+      required: true
+      description: As in the merchant's sales, with the same letter case.
+      schema: { $ref: 'common.yaml#/components/schemas/Account' }
+
+  schemas:
+    SelfPublisher:
+      type: object
+      required: [merchantId, actor, allowedAt]
+      properties:
+        merchantId: { $ref: 'common.yaml#/components/schemas/Account' }
+        actor: { type: string, description: The operator who gave the permission. }
+        allowedAt: { $ref: 'common.yaml#/components/schemas/Timestamp' }
+    SelfPublisherPage:
+      type: object
+      required: [items, nextCursor]
+      properties:
+        items: { type: array, items: { $ref: '#/components/schemas/SelfPublisher' } }
+        nextCursor: { $ref: 'common.yaml#/components/schemas/NextCursor' }
+    Approvers:
+      type: object
+      required: [listed, earlier]
+      properties:
+        listed:
+          type: array
+          items: { type: string }
+          description: Up to 20 addresses with the role `approver` on the staff list. The roles of an identity provider are unknown here.
+        earlier:
+          type: array
+          items: { type: string }
+          description: Up to 20 accounts that have approved one of this merchant's last 100 sales. They may have lost the role since.

@@ -1,0 +1,111 @@
+import {
+  accept,
+  because,
+  hasRight,
+  refuseField,
+  type Answer,
+  type Ask,
+  type Outcome,
+  type Refusal,
+} from '@floodgate/contracts';
+import { Answers } from '@floodgate/platform';
+import { Controller, Inject } from '@nestjs/common';
+import { SelfPublisherStore } from '../../staff/self-publisher.store.js';
+import { notAMerchant } from '../draft/draft.controller.js';
+import { editSale, ifSeen, notFound } from '../draft/edit-sale.js';
+import { LostData } from '../draft/lost-data.js';
+import { pictureWarnings } from '../pictures.js';
+import { unpayable } from '../preflight/payable-prices.js';
+import { PreflightFacts } from '../preflight/preflight.facts.js';
+import type { Sale } from '../sale.js';
+import { lanesMaxToken, withLanes } from '../sale.lanes.js';
+import { SaleStore } from '../sale.store.js';
+import { saleView } from '../sale.view.js';
+import { decidesAlone, type CheckedActor } from '../second-person.js';
+import { approveProposal } from './change-sale.js';
+import { applied } from './changed-fields.js';
+
+type Request = Ask<'update-sale'> & { actor: CheckedActor };
+
+/** What a patch does to a sale. */
+interface Update {
+  changes: Partial<Sale>;
+  /** The part that needs a second person. */
+  proposal: Sale['proposal'];
+  /** Whether the actor needs none, so that `changes` contain that part. */
+  isAlone: boolean;
+}
+
+/** Lets merchants change their sales, before and after the approval. */
+@Controller()
+export class UpdateController {
+  constructor(
+    private readonly sales: SaleStore,
+    private readonly lostData: LostData,
+    private readonly facts: PreflightFacts,
+    private readonly publishers: SelfPublisherStore,
+    @Inject(lanesMaxToken) private readonly lanesMax: number,
+  ) {}
+
+  /**
+   * Replaces top-level fields of a sale. `editSale` lists the refusals. The warnings name data that the change deletes, such as imported
+   * codes.
+   */
+  @Answers('update-sale')
+  async update(given: Ask<'update-sale'>): Promise<Answer<'update-sale'>> {
+    const request = { ...given, actor: await this.publishers.check(given.actor) };
+    const { actor, saleId, nowMs } = request;
+    const preview = await this.preview(request);
+    if (!preview.ok) return preview;
+    const change = { accountId: actor.accountId, action: 'update' };
+    const outcome = await this.sales.change(saleId, change, (sale) => {
+      const update = this.updateOf(sale, request);
+      if (!update.ok) return update;
+      // Only the locked sale shows whether the permission is used.
+      if (update.value.isAlone) change.action = 'change-alone';
+      return accept(update.value.changes);
+    });
+    return outcome.ok ? accept({ ...saleView(outcome.value, nowMs), warnings: preview.value.warnings ?? [] }) : outcome;
+  }
+
+  /** Returns what `update` would return, but changes nothing. */
+  @Answers('preview-sale-update')
+  async previewUpdate(request: Ask<'preview-sale-update'>): Promise<Answer<'preview-sale-update'>> {
+    return this.preview({ ...request, actor: await this.publishers.check(request.actor) });
+  }
+
+  private async preview(request: Request): Promise<Answer<'preview-sale-update'>> {
+    if (!hasRight(request.actor, 'sell')) return notAMerchant();
+    const sale = await this.sales.find(request.saleId);
+    if (!sale) return notFound();
+    const update = this.updateOf(sale, request);
+    if (!update.ok) return update;
+    const { changes, proposal } = update.value;
+    const fault = (await this.sales.judge(sale, changes)) ?? (await this.priceFault(sale, proposal));
+    if (fault) return fault;
+    const changed = { ...sale, ...changes };
+    const warnings = [...(await this.lostData.warnings(sale, changed)), ...pictureWarnings(changed)];
+    return accept({ ...saleView(changed, request.nowMs), warnings });
+  }
+
+  /** A merchant who needs no second person approves the proposal of this patch at once, by the same rules as an approver. */
+  private updateOf(sale: Sale, { actor, patch, seenVersion, nowMs }: Request): Outcome<Update> {
+    const edited = ifSeen(editSale(sale, patch, actor, nowMs), sale, seenVersion, nowMs);
+    if (!edited.ok) return edited;
+    const { proposal } = edited.value;
+    if (!proposal || !decidesAlone(actor, sale)) return accept({ changes: edited.value, proposal, isAlone: false });
+    const approved = approveProposal({ ...sale, ...edited.value }, actor, proposal.atMs, nowMs);
+    if (!approved.ok) return approved;
+    const changes = withLanes(sale, { ...edited.value, ...approved.value }, this.lanesMax);
+    return accept({ changes, proposal, isAlone: true });
+  }
+
+  /** Refuses prices that no payment provider takes. Before the arming, the checklist finds them. */
+  private async priceFault(sale: Sale, proposal: Sale['proposal']): Promise<Refusal | null> {
+    if (!sale.isCopied || !proposal?.changes.some(({ field }) => field === 'items.price')) return null;
+    const wanted = { ...sale, ...applied(sale, proposal.changes) };
+    const { stock } = await this.facts.ofSale(wanted);
+    const message = unpayable(wanted, stock?.amounts ?? null);
+    return message ? refuseField('/items', because('prices-unpayable', { problem: message })) : null;
+  }
+}
