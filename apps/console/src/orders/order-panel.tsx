@@ -13,7 +13,8 @@ import { Fault } from '../parts/fault.js';
 import { useKeys } from '../parts/keys.js';
 import { copy } from '../parts/notice.js';
 import { Amount, Time, useLanguage } from '../parts/values.js';
-import { EditAddress } from './address/edit-address.js';
+import { useAddressTexts } from './address/address.texts.js';
+import { AddressDialog, EditAddress, useLacksAddress } from './address/edit-address.js';
 import { BuyerWithdrawals, WithdrawalWarning } from './buyer-withdrawals.js';
 import { TaxTable } from '../sales/tax-table.js';
 import { itemsOf, standingOf, toPack, type Item, type Order, type Parcel, type Recipient } from './order.js';
@@ -73,7 +74,7 @@ export function OrderPanel({ id, me, place }: Props): JSX.Element {
 function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): JSX.Element {
   const t = useOrdersTexts();
   const { run, isBusy, fault } = useAction();
-  const [open, setOpen] = useState<'ship' | 'parcel' | 'refund' | null>(null);
+  const [open, setOpen] = useState<'ship' | 'parcel' | 'refund' | 'address' | null>(null);
   const [refused, setRefused] = useState<readonly ParcelRow[]>([]);
   const standing = standingOf(order);
   const mayShip = may(me, 'moveParcels', order.sale);
@@ -85,7 +86,9 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
     setRefused(rows.filter(({ result }) => result === 'refused'));
   };
   const print = (): void => place.go(['slips'], { ids: order.id });
-  const toShip = mayShip && (standing === 'open' || standing === 'packed');
+  const isWaiting = mayShip && (standing === 'open' || standing === 'packed');
+  const lacksAddress = useLacksAddress(order, isWaiting);
+  const toShip = isWaiting && lacksAddress === false;
   useKeys({
     ...(toShip ? { s: { does: t.keys.ship, press: () => setOpen('ship') } } : {}),
     ...(mayRefund ? { r: { does: t.keys.refund, press: () => setOpen('refund') } } : {}),
@@ -93,6 +96,7 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
   });
   return (
     <>
+      {lacksAddress && <AddressNeeded onAdd={() => setOpen('address')} />}
       <div class="row">
         {toShip && (
           <button class="primary" aria-busy={isBusy} onClick={() => setOpen('ship')}>
@@ -127,9 +131,22 @@ function Actions({ order, me, place }: { order: Order; me: Me; place: Place }): 
           onClose={() => setOpen(null)}
         />
       )}
+      {open === 'address' && <AddressDialog order={order} onClose={() => setOpen(null)} />}
       {open === 'refund' && <RefundDialog order={order} onClose={() => setOpen(null)} />}
       {refused.length > 0 && <Results rows={refused} onClose={() => setRefused([])} />}
     </>
+  );
+}
+
+function AddressNeeded({ onAdd }: { onAdd: () => void }): JSX.Element {
+  const t = useAddressTexts();
+  return (
+    <div class="notice address-needed">
+      <p>{t.needed}</p>
+      <button class="primary" onClick={onAdd}>
+        {t.add}
+      </button>
+    </div>
   );
 }
 

@@ -32,6 +32,7 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
   const props = { order, choice, onChange };
   const { share } = choice;
   const plan = planOf(order, choice);
+  const action = plan ? t.refundOf(formatMoney(plan.amount, language)) : t.refund;
   const missing = share === 'items' ? t.noUnits : t.noAmount(formatMoney(order.money.left, language));
   const refund = async (form: Entered): Promise<void> => {
     if (!plan) return setIncomplete(share);
@@ -51,10 +52,7 @@ export function RefundDialog({ order, onClose }: { order: Order; onClose: () => 
         <MoneyQuestion {...props} problem={!plan && incomplete === share ? missing : null} />
         {share === 'all' || share === 'items' ? <UnitsQuestion {...props} /> : <p>{t.partHint}</p>}
         <Input label={t.reason} hint={t.reasonHint} name="reason" required maxLength={500} />
-        <p class="refund-total">
-          {t.buyerGets} <output>{plan ? formatMoney(plan.amount, language) : '–'}</output>
-        </p>
-        <Submit action={t.refund} isDangerous other={[t.close, onClose]} isBusy={isBusy} fault={fault} />
+        <Submit action={action} isDangerous other={[t.close, onClose]} isBusy={isBusy} fault={fault} />
       </Form>
     </Dialog>
   );

@@ -269,8 +269,19 @@ export const scenes: Scenes = {
     act: async (page) => {
       await page.getByRole('button', { name: /^(Refund|退款)$/ }).click();
       await page.locator('dialog input[value=items]').click();
+      await page.locator('dialog input[name="units S1-1"][max="2"]').fill('1');
     },
-    shows: 'dialog:has(.used) input[name="units S1-1"][max="2"]',
+    shows: 'dialog:has(.used) .danger:has-text("16.60")',
+  },
+  'without-address': {
+    ...merchant,
+    at: `#/orders/${some[2]!.id}`,
+    answers: {
+      ...answers,
+      [`GET /v1/orders/${some[2]!.id}/recipient`]: { recipient: null, asked: 'address', mayChange: true },
+    },
+    // Ship would be a second main button.
+    shows: '.order:has(.address-needed .primary):not(:has(.row .primary))',
   },
   'held-back': {
     ...merchant,

@@ -4,6 +4,8 @@ export const useAddressTexts = textsOf({
   en: {
     edit: 'Edit',
     add: 'Add address',
+    addRecipient: 'Add recipient',
+    needed: 'The buyer has not given an address yet. Add it to ship this order.',
     title: 'Edit the recipient',
     save: 'Save',
     cancel: 'Cancel',
@@ -29,6 +31,8 @@ export const useAddressTexts = textsOf({
   'zh-CN': {
     edit: '修改',
     add: '添加地址',
+    addRecipient: '添加收件人',
+    needed: '买家尚未填写地址。添加地址后才能发货。',
     title: '修改收件信息',
     save: '保存',
     cancel: '取消',

@@ -36,27 +36,43 @@ const beforePacking: readonly Standing[] = ['unpaid', 'waiting', 'open'];
 export function EditAddress({ order, me }: { order: Order; me: Me }): JSX.Element | null {
   const t = useAddressTexts();
   const [isOpen, setOpen] = useState(false);
-  const { value, fault, reload } = useAnswer('getRecipient', isOpen && { path: { id: order.id } });
   const standing = standingOf(order);
   const isPossible = beforePacking.includes(standing) || (standing === 'packed' && !order.recipient);
   const isOffered = isPossible && order.recipient !== undefined && may(me, 'setRecipient', order.sale);
-  const close = (): void => setOpen(false);
   return (
     <>
       {isOffered && (
         <button class="link edit-address" onClick={() => setOpen(true)}>
-          {order.recipient ? t.edit : t.add}
+          {order.recipient ? t.edit : t.addRecipient}
         </button>
       )}
-      {isOpen && (
-        <Dialog title={t.title} onClose={close}>
-          <Fault fault={fault} onRetry={reload} />
-          {value?.mayChange && <AddressForm order={order} asked={value.asked} onClose={close} />}
-          {value?.mayChange === false && <p role="alert">{t.tooLate}</p>}
-          {value?.mayChange === false && <Submit action={t.close} onClick={close} />}
-        </Dialog>
-      )}
+      {isOpen && <AddressDialog order={order} onClose={() => setOpen(false)} />}
     </>
+  );
+}
+
+/**
+ * Whether the order's sale asks for an address that the order lacks, so that it cannot be shipped. Null while this is unknown. If the
+ * request fails, the result is false: the platform still refuses to ship such an order.
+ */
+export function useLacksAddress(order: Order, isToShip: boolean): boolean | null {
+  const isWanted = isToShip && order.recipient === null;
+  const { value, fault } = useAnswer('getRecipient', isWanted && { path: { id: order.id } });
+  if (!isWanted) return false;
+  if (value) return value.asked === 'address';
+  return fault ? false : null;
+}
+
+export function AddressDialog({ order, onClose }: { order: Order; onClose: () => void }): JSX.Element {
+  const t = useAddressTexts();
+  const { value, fault, reload } = useAnswer('getRecipient', { path: { id: order.id } });
+  return (
+    <Dialog title={order.recipient ? t.title : t.addRecipient} onClose={onClose}>
+      <Fault fault={fault} onRetry={reload} />
+      {value?.mayChange && <AddressForm order={order} asked={value.asked} onClose={onClose} />}
+      {value?.mayChange === false && <p role="alert">{t.tooLate}</p>}
+      {value?.mayChange === false && <Submit action={t.close} onClick={onClose} />}
+    </Dialog>
   );
 }
 
