@@ -13,30 +13,24 @@ export function Figures({ sale, raffle }: { sale: LiveSale; raffle: Raffle | nul
   const words = useRaffleTexts();
   const language = useLanguage();
   const money = useMoney(sale);
-  const { units, perSecond, orders, undecidedMs } = sale;
+  const { units, perSecond, orders } = sale;
+  const ofOrders = orders && t.ofOrders(orders.ordered);
+  const ofPaid = raffle ? `${words.live.unpaid}: ${formatCount(sumOf(raffle, 'unpaid'))}` : ofOrders;
   return (
     <dl class="live-figures">
       <Figure title={t.left} value={formatCount(units.left)} more={t.of(units.quota)}>
         <meter aria-label={t.left} max={Math.max(1, units.quota)} value={units.left} />
       </Figure>
-      {isRaffle(sale) ? (
-        <Figure title={words.live.entries} value={raffle ? formatCount(raffle.entries) : '–'} more="" />
-      ) : (
-        <Figure title={t.orders} value={formatCount(perSecond.orders)} more={t.reservations(perSecond.reservations)} />
-      )}
-      <Figure
-        title={t.paid}
-        value={orders ? formatCount(orders.paid) : '–'}
-        more={orders && money ? `${t.ofOrders(orders.ordered)} · ${formatMoney(money.kept, language)}` : ''}
-      >
+      <Figure title={t.revenue} value={money ? formatMoney(money.kept, language) : '–'}>
         {money && money.refunded.amount > 0 && (
           <small class="refunded">{t.refunded(formatMoney(money.refunded, language))}</small>
         )}
       </Figure>
+      <Figure title={t.paid} value={orders ? formatCount(orders.paid) : '–'} more={ofPaid} />
       {isRaffle(sale) ? (
-        <Figure title={words.live.unpaid} value={raffle ? formatCount(sumOf(raffle, 'unpaid')) : '–'} more="" />
+        <Figure title={words.live.entries} value={raffle ? formatCount(raffle.entries) : '–'} />
       ) : (
-        <Figure title={t.undecided} value={t.shortTime(undecidedMs)} more={t.oldest} isLate={undecidedMs >= 5_000} />
+        <Figure title={t.orders} value={formatCount(perSecond.orders)} more={t.reservations(perSecond.reservations)} />
       )}
     </dl>
   );
@@ -45,18 +39,17 @@ export function Figures({ sale, raffle }: { sale: LiveSale; raffle: Raffle | nul
 interface Props {
   title: string;
   value: string;
-  more: string;
-  isLate?: boolean;
+  more?: string | null;
   children?: ComponentChildren;
 }
 
-function Figure({ title, value, more, isLate = false, children }: Props): JSX.Element {
+function Figure({ title, value, more, children }: Props): JSX.Element {
   return (
-    <div class={isLate ? 'late' : undefined}>
+    <div>
       <dt>{title}</dt>
       <dd>
-        <b class={value.length > 6 ? 'long' : undefined}>{value}</b>
-        <small>{more}</small>
+        <b style={{ '--signs': value.length }}>{value}</b>
+        {more && <small>{more}</small>}
         {children}
       </dd>
     </div>

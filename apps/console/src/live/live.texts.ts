@@ -2,12 +2,6 @@ import { formatCount as n, type Refusal } from '@floodgate/client';
 import { textsOf } from '@floodgate/pages';
 import type { LiveSale } from './live-sale.js';
 
-/** `7 s`, `3 min`, `2 h`: short, because it stands beside large digits. */
-const shortTime =
-  (second: string, longer: (seconds: number) => string) =>
-  (ms: number): string =>
-    ms < 50 ? `0 ${second}` : ms < 9_950 ? `${(ms / 1_000).toFixed(1)} ${second}` : longer(ms / 1_000);
-
 export const peopleWait = (count: number): string =>
   count === 1 ? '1 person is waiting' : `${n(count)} people are waiting`;
 
@@ -82,7 +76,6 @@ export const useLiveTexts = textsOf({
   en: {
     refusal: reasonIn(refusalsEnglish),
     about: (seconds: number) => `about ${about(seconds)}`,
-    shortTime: shortTime('s', about),
     sales: 'Sales',
     openFor: (time: string) => `open for ${time}`,
     wall: 'Wall view',
@@ -98,8 +91,7 @@ export const useLiveTexts = textsOf({
     paid: 'orders paid',
     ofOrders: (count: number) => `of ${n(count)}`,
     refunded: (amount: string) => `after ${amount} in refunds`,
-    undecided: 'awaiting an order',
-    oldest: 'longest wait',
+    revenue: 'revenue',
     course: 'Per second',
     kinds: { reservations: 'reservations', orders: 'orders', payments: 'payments', releases: 'releases' },
     ago: (seconds: number) => `${about(seconds)} ago`,
@@ -165,7 +157,6 @@ export const useLiveTexts = textsOf({
   'zh-CN': {
     refusal: reasonIn(refusalsChinese),
     about: (seconds) => `约 ${aboutInChinese(seconds)}`,
-    shortTime: shortTime('秒', aboutInChinese),
     sales: '活动',
     openFor: (time) => `已开售 ${time}`,
     wall: '大屏',
@@ -181,8 +172,7 @@ export const useLiveTexts = textsOf({
     paid: '已付款订单',
     ofOrders: (count) => `共 ${n(count)}`,
     refunded: (amount) => `已扣除退款 ${amount}`,
-    undecided: '等待订单',
-    oldest: '当前最久',
+    revenue: '销售额',
     course: '每秒',
     kinds: { reservations: '预订', orders: '订单', payments: '付款', releases: '释放' },
     ago: (seconds) => `${aboutInChinese(seconds)}前`,
