@@ -78,4 +78,12 @@ export const counterMutants: readonly Mutant[] = [
     replace: 'if ((isRefused || spare) && code.codeId < 0)',
     test: { path: till, name: 'sees that the code of a refunded order' },
   },
+  {
+    name: 'till-guesses-a-code',
+    guard: 'a code in another spelling counts only if it is the only match',
+    file: 'apps/order/src/delivery/codes/code-finder.ts',
+    find: 'matches.length === 1',
+    replace: 'matches.length > 0',
+    test: { path: till, name: 'finds a code in small letters' },
+  },
 ];

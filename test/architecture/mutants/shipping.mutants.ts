@@ -77,4 +77,12 @@ export const shippingMutants: readonly Mutant[] = [
     replace: "isServed(country) ? country : (served?.[0] ?? '')",
     test: { path: 'test/browser/storefront/shipping.int-spec.ts', name: 'offers only its countries' },
   },
+  {
+    name: 'defaults-skip-the-rules-of-sales',
+    guard: "a shop's default shipping passes the rules of a sale's",
+    file: 'apps/promotion/src/shop/sale-defaults-input.ts',
+    find: 'faults.length > 0',
+    replace: 'false',
+    test: { path: 'apps/promotion/src/shop/shop.int-spec.ts', name: 'refuses defaults with' },
+  },
 ];

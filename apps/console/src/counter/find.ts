@@ -28,8 +28,8 @@ export async function find(call: Call, typed: string, isOwn: (order: Order) => b
     const order = await findOrder(call, code, isOwn);
     if (!order.ok || order.value.is !== 'unknown') return order;
   }
-  const voucher = await call('lookUpCode', { body: { code } });
-  if (voucher.ok) return found({ is: 'voucher', code, voucher: voucher.value });
+  const voucher = await call('lookUpCode', { body: { code, fuzzy: true } });
+  if (voucher.ok) return found({ is: 'voucher', code: voucher.value.code ?? code, voucher: voucher.value });
   if (voucher.status === 409) return found({ is: 'old' });
   if (!isUnknown(voucher)) return voucher;
   const search = code.normalize('NFKC');

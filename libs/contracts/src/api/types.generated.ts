@@ -2385,6 +2385,8 @@ export interface Schemas {
     CodeLookUpRequest: {
         /** @description As for `redeemAtTill`. */
         code: string;
+        /** @description True: if no buyer has exactly this code, also tries it in capital letters, in small letters, and with other dashes. 404 unless exactly one code matches. Redeem the `code` of the response then. */
+        fuzzy?: boolean;
     };
     CodeLookUp: {
         /**
@@ -2392,6 +2394,8 @@ export interface Schemas {
          * @enum {string}
          */
         state: "valid" | "redeemed" | "invalid";
+        /** @description Only if `fuzzy` has found the code in another spelling: that spelling. */
+        code?: string;
         /** @description True: the code is unused, but the buyer has withdrawn from its purchase. Only `despiteWithdrawal` redeems it. */
         withdrawn?: boolean;
         redeemedAt?: Schemas["Timestamp"];

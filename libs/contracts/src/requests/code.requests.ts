@@ -82,8 +82,10 @@ export const codeRequests = {
     reference: z.string().optional(),
     despiteWithdrawal: z.boolean().optional(),
   }).outcome<View.TillRedemptionView>(),
-  /** What a code of the merchant is for, and whether it can be redeemed. Changes nothing. */
-  'look-up-code': toOrder({ actor, code: codeSchema }).outcome<View.Schema<'CodeLookUp'>>(),
+  /** What a code of the merchant is for, and whether it can be redeemed. Changes nothing. `fuzzy`: also in other spellings. */
+  'look-up-code': toOrder({ actor, code: codeSchema, fuzzy: z.boolean().optional() }).outcome<
+    View.Schema<'CodeLookUp'>
+  >(),
   /**
    * Takes ids of free codes for paid orders from Redis: all that an order needs, or none. A repetition returns the same ids.
    * `short`: Redis has too few codes of `itemId`; `pool` says up to which id it was loaded, for `load-codes`.

@@ -20,7 +20,8 @@ async function scan(page: Page, code: string): Promise<void> {
 /** Loses the first answer, and refuses a repetition with another reference. */
 function losingOnce(): GivenAnswer {
   let first: string | undefined;
-  return ({ body: { reference } }) => {
+  return ({ body: { reference, codes } }) => {
+    if (codes.join() !== 'KINO-7Q2K') return refused(404, 'NOT_FOUND');
     if (first) return reference === first ? { codes: [] } : refused(409, 'INVALID_TRANSITION');
     first = reference;
     return noAnswer;
@@ -34,9 +35,15 @@ export const scenes: Scenes = {
     shows: '.found.is-warn .use:has-text("49.90")',
   },
   'redeemed-after-a-lost-answer': {
-    ...{ roles, at, answers: { ...frame, [lookUp]: voucher, 'POST /v1/admin/codes/redeem': losingOnce() } },
+    roles,
+    at,
+    answers: {
+      ...frame,
+      [lookUp]: ({ body }) => (body.fuzzy ? { ...voucher, code: 'KINO-7Q2K' } : refused(404, 'NOT_FOUND')),
+      'POST /v1/admin/codes/redeem': losingOnce(),
+    },
     act: async (page) => {
-      await scan(page, 'KINO-7Q2K');
+      await scan(page, 'kino7q2k');
       await page.locator('.found.is-ready .use').click();
     },
     shows: '.found.is-done',

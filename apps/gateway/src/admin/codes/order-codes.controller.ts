@@ -35,7 +35,7 @@ export class OrderCodesController {
 
   @Operation('lookUpCode', { rule: (body: { code?: unknown } | null) => checkCode(body?.code, '/code') })
   lookUpCode({ actor, body }: Call<'lookUpCode'>): Promise<Answer> {
-    return this.services.ask('look-up-code', { actor, code: codeText(body.code) });
+    return this.services.ask('look-up-code', { actor, code: codeText(body.code), fuzzy: body.fuzzy });
   }
 
   @Operation('reissueCodes', { rule: checkCodes })

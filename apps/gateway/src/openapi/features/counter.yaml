@@ -31,12 +31,18 @@ components:
       additionalProperties: false
       properties:
         code: { type: string, minLength: 1, maxLength: 250, description: 'As for `redeemAtTill`.' }
+        fuzzy:
+          type: boolean
+          description: >-
+            True: if no buyer has exactly this code, also tries it in capital letters, in small letters, and with other dashes.
+            404 unless exactly one code matches. Redeem the `code` of the response then.
     CodeLookUp:
       type: object
       required: [state, orderId, itemId, skuId, title]
       properties:
         state:
           { type: string, enum: [valid, redeemed, invalid], description: '`invalid`: refunded, replaced or withdrawn.' }
+        code: { type: string, description: 'Only if `fuzzy` has found the code in another spelling: that spelling.' }
         withdrawn:
           type: boolean
           description: 'True: the code is unused, but the buyer has withdrawn from its purchase. Only `despiteWithdrawal` redeems it.'

@@ -3,6 +3,7 @@ import { numbers, texts, type Transaction } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { OldCodeStore } from '../../stock/codes/import/old-code.store.js';
 import { CodeCipher } from '../../stock/codes/pool/code-cipher.js';
+import { counterSpellingsOf } from '../../stock/codes/pool/code-spellings.js';
 
 interface Found {
   fingerprint: string;
@@ -24,6 +25,18 @@ export class CodeFinder {
     const found = [...(await this.findNew(tx, merchantId, all)), ...(await this.findOld(tx, merchantId, all))];
     const owners = new Map(found.toReversed().map(({ fingerprint, owner }) => [fingerprint, owner]));
     return wanted.map((forms) => forms.map((form) => owners.get(form)).find((owner) => owner !== undefined) ?? null);
+  }
+
+  /** The code that somebody meant who typed it in another letter case or with other dashes. Null unless buyers have exactly one such code. */
+  async onlySimilar(
+    tx: Transaction,
+    merchantId: string,
+    typed: string,
+  ): Promise<{ code: string; owner: string } | null> {
+    const codes = counterSpellingsOf(typed);
+    const owners = await this.owners(tx, merchantId, codes);
+    const matches = owners.flatMap((owner, at) => (owner === null ? [] : [{ code: codes[at]!, owner }]));
+    return matches.length === 1 ? matches[0]! : null;
   }
 
   private findNew(tx: Transaction, merchantId: string, fingerprints: readonly string[]): Promise<Found[]> {

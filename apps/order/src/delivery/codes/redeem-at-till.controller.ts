@@ -55,17 +55,20 @@ export class RedeemAtTillController {
 
   /** Says what `redeem` would do with a code. Refusals: NOT_FOUND, and INVALID_TRANSITION if the records of its sale are deleted. */
   @Answers('look-up-code')
-  async lookUp({ actor, code: text }: Ask<'look-up-code'>): Promise<Answer<'look-up-code'>> {
+  async lookUp({ actor, code: typed, fuzzy }: Ask<'look-up-code'>): Promise<Answer<'look-up-code'>> {
     const { owners, reader, redeemer } = this.codes;
     return this.database.transaction(async (tx) => {
-      const [rid] = await this.finder.owners(tx, merchantOf(actor), [text]);
+      const [exact] = await this.finder.owners(tx, merchantOf(actor), [typed]);
+      const similar = !exact && fuzzy ? await this.finder.onlySimilar(tx, merchantOf(actor), typed) : null;
+      const rid = exact ?? similar?.owner;
       if (!rid) return unknown;
+      const text = similar?.code ?? typed;
       const order = await this.orders.lock(tx, rid);
       if (!order) return spent;
       const code = reader.match(await owners.ofOwners(tx, [rid], true), text);
       if (!code) return unknown;
       const { skuId, title } = itemOf(await readOffer(tx, order), code.itemId);
-      const facts = { orderId: rid, itemId: code.itemId, skuId, title };
+      const facts = { orderId: rid, itemId: code.itemId, skuId, title, ...(similar && { code: similar.code }) };
       if (code.state === 'REDEEMED') {
         const redeemedAt = (await owners.redeemedAt(tx, code.codeId))?.toISOString();
         return accept({ ...facts, state: 'redeemed', redeemedAt });

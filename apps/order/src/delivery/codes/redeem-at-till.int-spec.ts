@@ -10,8 +10,8 @@ afterAll(() => vouchers.stop());
 
 const redeem = (sale: SaleDocument, codes: string[], reference?: string) =>
   vouchers.at.service.client.ask('redeem-at-till', { actor: merchantOf(sale), codes, reference });
-const lookUp = (sale: SaleDocument, code: string) =>
-  vouchers.at.service.client.ask('look-up-code', { actor: merchantOf(sale), code });
+const lookUp = (sale: SaleDocument, code: string, fuzzy?: boolean) =>
+  vouchers.at.service.client.ask('look-up-code', { actor: merchantOf(sale), code, fuzzy });
 
 describe('a till that has only codes', () => {
   it('redeems codes of several orders and sales at once, and learns what they are for', async () => {
@@ -67,6 +67,17 @@ describe('a till that has only codes', () => {
     expect(await lookUp(sale, 'look-1')).toMatchObject({
       value: { state: 'redeemed', redeemedAt: expect.stringMatching(/Z$/) },
     });
+  });
+
+  it('finds a code in small letters and without dashes, if it asks for that and only one code matches', async () => {
+    const codes = ['SPA-7Q2K-9', 'TWIN-12', 'TWIN1-2'];
+    const sale = await vouchers.sale(codes);
+    for (const _ of codes) await vouchers.fulfilled(await vouchers.paid(sale));
+    expect(await lookUp(sale, 'spa7q2k9', true)).toMatchObject({ value: { state: 'valid', code: 'SPA-7Q2K-9' } });
+    expect(await lookUp(sale, 'spa7q2k9')).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await lookUp(await vouchers.sale([]), 'spa7q2k9', true)).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await lookUp(sale, 'twin12', true)).toMatchObject({ code: 'NOT_FOUND' });
+    expect(await lookUp(sale, 'TWIN-12', true)).toMatchObject({ value: { state: 'valid' } });
   });
 
   it('sees that the code of a refunded order is not valid', async () => {

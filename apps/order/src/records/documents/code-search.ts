@@ -1,7 +1,7 @@
 import { Database, texts } from '@floodgate/platform';
 import { Injectable } from '@nestjs/common';
 import { CodeCipher } from '../../stock/codes/pool/code-cipher.js';
-import { spellingsOf } from './code-spellings.js';
+import { spellingsOf } from '../../stock/codes/pool/code-spellings.js';
 
 /** Finds orders for staff by a code that a buyer quotes. Tills use `CodeFinder`, which accepts only the exact code. */
 @Injectable()

@@ -1,4 +1,5 @@
 import { codesWithPin, codeText, quotedText } from '@floodgate/contracts';
+import { layoutsOf } from './code-layouts.js';
 
 /** Merchants print long codes in groups of these sizes. */
 const groupSizes = [3, 4, 5];
@@ -12,10 +13,18 @@ export function spellingsOf(text: string): string[] {
   const quoted = quotedText(text);
   // No fingerprint contains a PIN. It is not compared either, so that a search cannot be used to guess it.
   const codes = [quoted, quoted.replace(/[ ,;(]+PIN(?![a-z]).*$/i, '')];
-  const shapes = codes.flatMap(shapesOf).flatMap((code) => [code, code.toUpperCase(), code.toLowerCase()]);
+  const shapes = codes.flatMap(shapesOf).flatMap(casesOf);
   const [withPin] = codesWithPin(exact).slice(-1);
   return [...new Set([exact, exact.normalize('NFD'), withPin?.code ?? exact, ...shapes])];
 }
+
+/** The same for a counter. It can try many more places for the dashes, because it looks at one merchant's codes. A PIN stays. */
+export function counterSpellingsOf(text: string): string[] {
+  const quoted = quotedText(text);
+  return [...new Set([...shapesOf(quoted), ...layoutsOf(quoted.replaceAll(/[ -]/g, ''))].flatMap(casesOf))];
+}
+
+const casesOf = (code: string): string[] => [code, code.toUpperCase(), code.toLowerCase()];
 
 function shapesOf(code: string): string[] {
   const bare = code.replaceAll(/[ -]/g, '');
