@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from '@jest/globals';
 import { expectStatus, type Api } from './api.js';
@@ -12,7 +12,7 @@ interface Stage {
   ended: (exit: number, args: string, options?: CliOptions) => Promise<CliRun>;
 }
 
-/** Test cases of the commands that import and show the codes of a voucher. */
+/** Test cases of the commands that import, generate and show the codes of a voucher. */
 export const codeFileCases = (stage: () => Stage): Record<string, () => Promise<void>> => ({
   'codes import': async () => {
     const { id, asMerchant } = await voucherDraft(stage());
@@ -27,6 +27,17 @@ export const codeFileCases = (stage: () => Stage): Record<string, () => Promise<
       errors: [{ line: 3 }],
     });
     await stage().ended(2, `codes import ${id} ${id}-1 ${file}.gone`, asMerchant);
+  },
+  'codes generate': async () => {
+    const { id, asMerchant } = await voucherDraft(stage());
+    const file = path.join(stage().dir, `${id}.csv`);
+    const generate = `codes generate ${id} ${id}-1 ${file}`;
+    expect((await stage().ended(0, generate, asMerchant)).out).toContain('2 received: 2 added');
+    const written = readFileSync(file, 'utf8');
+    expect(written).toMatch(/^code\r\n(?:\w{4}-\w{4}-\w{4}\r\n){2}$/);
+    expect((await stage().ended(2, `${generate}.2`, asMerchant)).err).toContain('lacks no codes');
+    await stage().ended(2, `${generate} --count 1`, asMerchant);
+    expect(readFileSync(file, 'utf8')).toBe(written);
   },
   'codes status': async () => {
     const { id, asMerchant } = await voucherDraft(stage());

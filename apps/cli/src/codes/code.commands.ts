@@ -1,8 +1,10 @@
 import type { CodePoolView } from '@floodgate/contracts';
+import { generatedCodesMax } from '@floodgate/contracts/random-code';
 import { command, type Command, type Parameter, type Result } from '../command/command.js';
-import { saleId } from '../command/options.js';
+import { integer, saleId } from '../command/options.js';
 import { forGatewayToCheck } from '../gateway/checked-input.js';
 import { pairs } from '../output/table.js';
+import { generateCodes } from './generate-codes.js';
 import { importCodes } from './import-codes.js';
 
 const item: Parameter = { name: 'item-id', about: 'a voucher of the sale' };
@@ -20,6 +22,20 @@ export const codeCommands: readonly Command[] = [
       { flags: '--charset <name>', about: 'of a file that is not in UTF-8 or UTF-16, such as windows-1252' },
     ],
     run: importCodes,
+  }),
+  command({
+    name: 'codes generate',
+    about: 'add random codes to an item, and write them into a file for your till',
+    role: 'merchant',
+    parameters: [saleId, item, { name: 'file', about: 'a new CSV file; the platform never shows the codes again' }],
+    options: [
+      {
+        flags: '--count <n>',
+        about: 'how many codes; without it, as many as are missing',
+        parse: integer('--count', 1, generatedCodesMax),
+      },
+    ],
+    run: generateCodes,
   }),
   command({
     name: 'codes status',

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { copy } from '../parts/notice.js';
+import { saveFile } from '../parts/save-file.js';
 import { codesCsv, type Invitation } from './members.js';
 import { useMemberTexts } from './members.texts.js';
 
@@ -14,11 +15,7 @@ export function GeneratedCodes({ codes, onDone }: { codes: readonly Invitation[]
   useEffect(() => button.current?.focus(), []);
   const texts = codes.map(({ code }) => code);
   const download = (): void => {
-    const link = document.createElement('a');
-    link.href = URL.createObjectURL(new Blob([codesCsv(codes)], { type: 'text/csv' }));
-    link.download = 'invitation-codes.csv';
-    link.click();
-    URL.revokeObjectURL(link.href);
+    saveFile('invitation-codes.csv', new Blob([codesCsv(codes)], { type: 'text/csv' }));
     setKept(true);
   };
   const copyAll = (): void => {

@@ -1,3 +1,4 @@
+import { randomCode } from '@floodgate/contracts/random-code';
 import { cellText, ColumnCheck } from '@floodgate/contracts/tables';
 import { countIn, linesIn } from '../parts/typed.js';
 import type { FieldRow } from '../spreadsheet/columns/opened-file.js';
@@ -67,15 +68,8 @@ export function fileCodes(rows: readonly FieldRow<'code' | 'uses'>[]): Entries<I
   return { entries: [...entries.values()], refused };
 }
 
-/** 32 signs, so each is equally likely. I, O, 0 and 1 are missing, because people confuse them. */
-const signs = 'ABCDEFGHJKLMNPQRSTUVWXYZ23456789';
-
-/** Codes such as `K7PM-2XQD-9HTA`, with 60 random bits. No spreadsheet takes them for a number, a date or a formula. */
-export function newCodes(count: number, uses: number): Invitation[] {
-  const group = (): string =>
-    Array.from(crypto.getRandomValues(new Uint8Array(4)), (byte) => signs[byte % signs.length]).join('');
-  return Array.from({ length: count }, () => ({ code: `${group()}-${group()}-${group()}`, uses }));
-}
+export const newCodes = (count: number, uses: number): Invitation[] =>
+  Array.from({ length: count }, () => ({ code: randomCode(), uses }));
 
 /** Only for codes of {@link newCodes}, which need no quotes. */
 export const codesCsv = (codes: readonly Invitation[]): string =>

@@ -103,6 +103,7 @@ export const scenes: Scenes = {
     },
     act: async (page) => {
       await page.locator('.sale-items td button').click();
+      await page.locator('dialog [name=file]').click();
       await choose(page, 'codes-pin.csv');
       expect((await sentBy(page, 'dialog .end .primary'))[0]).toBe('?pin=pin');
       await page.locator('.imported').waitFor();

@@ -1,0 +1,36 @@
+import type { JSX } from 'preact';
+import { Fault } from '../../parts/fault.js';
+import { ListFile, ListSubmit, useList } from '../../spreadsheet/lists/list-file.js';
+import { codeLayout } from '../../spreadsheet/lists/list-layouts.js';
+import { listTable } from '../../spreadsheet/lists/list-table.js';
+import { useSalesTexts } from '../sales.texts.js';
+import { ImportResult } from './import-result.js';
+import { useCodeImport, type Voucher } from './use-code-import.js';
+
+/** The browser holds the whole list. The command line sends files of any length. */
+const rowsMax = 1_000_000;
+
+/** Imports the codes of a voucher from a file. */
+export function CodeFile({ onClose, ...voucher }: Voucher & { onClose: () => void }): JSX.Element {
+  const t = useSalesTexts();
+  const { send, isBusy, fault, result } = useCodeImport(voucher);
+  const list = useList(codeLayout, rowsMax);
+  const hasPins = list.file?.header.columns.pin !== undefined;
+  const sendRows = async (): Promise<void> => {
+    if (list.rows && (await send(listTable(list.rows, hasPins ? ['code', 'pin'] : ['code']), hasPins)))
+      list.setFile(null);
+  };
+  return (
+    <>
+      {!list.file && (result ? <ImportResult result={result} saleId={voucher.saleId} /> : <p>{t.addCodesHint}</p>)}
+      <ListFile list={list} />
+      <Fault fault={fault} />
+      <ListSubmit
+        list={list}
+        action={(count) => t.addCount(count, hasPins)}
+        {...{ isBusy, onClose }}
+        onSend={() => void sendRows()}
+      />
+    </>
+  );
+}

@@ -1,0 +1,34 @@
+import type { Refusal, Schemas } from '@floodgate/client';
+import { useState } from 'preact/hooks';
+import { useAction } from '../../parts/action.js';
+import { bodyOf, type ListTable } from '../../spreadsheet/lists/list-table.js';
+
+/** The item that gets codes. */
+export interface Voucher {
+  saleId: string;
+  item: Schemas['SaleItem'];
+}
+
+export interface CodeImport {
+  isBusy: boolean;
+  fault: Refusal | null;
+  /** Of the last import. Its lines are those that the merchant sees. */
+  result: Schemas['CodeImport'] | null;
+  /** Resolves to null if the request has failed. */
+  send: (table: ListTable, hasPins?: boolean) => Promise<Schemas['CodeImport'] | null>;
+}
+
+/** Sends a table of codes. The same table can be sent again, because the platform skips duplicates. */
+export function useCodeImport({ saleId, item }: Voucher): CodeImport {
+  const { run, isBusy, fault } = useAction();
+  const [result, setResult] = useState<Schemas['CodeImport'] | null>(null);
+  const send: CodeImport['send'] = async (table, hasPins = false) => {
+    if (isBusy) return null;
+    const path = { id: saleId, itemId: item.id };
+    const answer = await run('importCodes', { path, query: { pin: hasPins ? 'pin' : undefined }, body: bodyOf(table) });
+    if (!answer.ok) return null;
+    setResult({ ...answer.value, errors: answer.value.errors.map((one) => ({ ...one, line: table.rowOf(one.line) })) });
+    return answer.value;
+  };
+  return { isBusy, fault, result, send };
+}
