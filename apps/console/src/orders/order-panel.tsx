@@ -178,7 +178,7 @@ function Details({ order, me }: { order: Order; me: Me }): JSX.Element {
         <tbody>
           {itemsOf(order).map((item) => (
             <tr key={item.itemId}>
-              <td>{item.quantity} ×</td>
+              <td>{item.quantity}&nbsp;×</td>
               <td>
                 <span dir="auto">{item.title}</span> <small>{item.skuId}</small>
                 <Units item={item} />

@@ -2,7 +2,6 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Dialog } from '../../parts/confirm.js';
 import { saveFile } from '../../parts/save-file.js';
-import { useSalesTexts } from '../sales.texts.js';
 import { useCodeTexts } from './codes.texts.js';
 import type { Generated } from './generate-codes.js';
 
@@ -24,7 +23,7 @@ export function CodeDownload({ codes, skuId, onClose }: Props): JSX.Element {
   return (
     <Dialog
       key={isWarned}
-      title={useSalesTexts().codesAdded(codes.count, 0)}
+      title={t.added(codes.count)}
       onClose={isSaved || isWarned ? onClose : () => setWarned(true)}
     >
       <p>{t.forTill}</p>
